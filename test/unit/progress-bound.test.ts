@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { WaitConfig } from '../../src/kernel/protocol.ts';
 import { progressBound as pbft } from '../../src/protocols/pbft/bound.ts';
-import { progressBound as streamlet } from '../../src/protocols/streamlet/bound.ts';
+import { streamlet as manifest } from '../../src/protocols/streamlet/index.ts';
 
+const streamlet = manifest.progressBound;
 const ms = 1_000;
 
 function waitOf(changes: Partial<WaitConfig>, options: Partial<WaitConfig['options']> = {}): WaitConfig {

@@ -6,7 +6,7 @@ import {
   type Propose,
   type Status,
 } from '../../src/protocols/streamlet/messages.ts';
-import { limits, patienceEpochs } from '../../src/protocols/streamlet/options.ts';
+import { limits, patienceEpochs } from '../../src/protocols/streamlet/state.ts';
 import { known } from '../../src/runtime/known.ts';
 import { runScenario } from '../../src/runtime/run.ts';
 import type { RunReport } from '../../src/scenarios/expect.ts';

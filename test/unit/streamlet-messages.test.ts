@@ -7,7 +7,7 @@ import type { Reply } from '../../src/kernel/message.ts';
 import { waitingMost } from '../../src/protocols/shared/requests.ts';
 import { streamlet } from '../../src/protocols/streamlet/index.ts';
 import { blockDigest, genesisDigest } from '../../src/protocols/streamlet/messages.ts';
-import { leaderOf, limits } from '../../src/protocols/streamlet/options.ts';
+import { leaderOf, limits } from '../../src/protocols/streamlet/state.ts';
 import {
   authenticator,
   block,

@@ -1,20 +1,62 @@
 /**
- * Stores proposals and votes. The rules are applied later (voting.ts), so the order of arrival does not
- * matter. New messages are echoed. Two different statements of one replica in one epoch are kept as evidence.
+ * Stores requests, proposals and votes. The rules are applied later (voting.ts), so the order of arrival does
+ * not matter. New messages are echoed. Two different statements of one replica in one epoch are kept as
+ * evidence.
  */
+
 import type { Endpoint } from '../../kernel/ids.ts';
+import type { Request } from '../../kernel/message.ts';
+import type { Chain } from '../shared/chain/chain.ts';
 import { connect, keepOrphan, placedParent } from '../shared/chain/orphans.ts';
 import { blockAt, blocksOf } from '../shared/chain/tree.ts';
 import { keepEvidence } from '../shared/evidence.ts';
 import { hasReplica } from '../shared/mask.ts';
+import { keepReply, keepWaiting, sendReply } from '../shared/requests.ts';
 import { voteIn } from '../shared/tally.ts';
 import { broadcast, type Done, recheck } from '../shared/turn.ts';
-import { chain } from './chain.ts';
-import { blockDigest, echoOf, type Propose, type Vote } from './messages.ts';
-import { echoes, limits } from './options.ts';
-import { addWaiting } from './requests.ts';
-import { cite, refuse } from './rules.ts';
-import { newBlock, quorumOf, signalBlock, storeBlock, type Turn, withVote } from './state.ts';
+import { watchWork } from './charts.ts';
+import { type Block, blockDigest, echoOf, type Propose, type Vote } from './messages.ts';
+import { cite, isPlanted, refuse, rules } from './rules.ts';
+import {
+  type BlockState,
+  limits,
+  newBlock,
+  quorumOf,
+  type Recheck,
+  type StreamletState,
+  signalBlock,
+  storeBlock,
+  type Turn,
+  votesOf,
+  withVote,
+} from './state.ts';
+
+/** What the shared code for chains asks of Streamlet. */
+export const chain: Chain<BlockState, StreamletState, Recheck> = {
+  viewWord: 'epoch',
+  rules,
+  recheck: ({ view, digest }) => ({ view, digest }),
+  execute: 'execute',
+  proofOf: votesOf,
+  messageOf: (block): Block => ({
+    type: 'BLOCK',
+    proposal: block.proposal as Propose,
+    votes: votesOf(block),
+  }),
+  finalised(turn, block) {
+    signalBlock(turn, block, 'final');
+    turn.state = { ...turn.state, grewAt: turn.state.epoch };
+  },
+  executed(turn, request, result, epoch, isReplay) {
+    keepReply(turn, request, { timestamp: request.timestamp, result, epoch });
+    if (!isReplay) sendReply(turn, request.client, { view: epoch, resend: false });
+  },
+};
+
+/** Adds a waiting request. It replaces an older one of the same client. */
+export function addWaiting(turn: Turn, request: Request): Done {
+  if (keepWaiting(turn, request, turn.state.epoch)) watchWork(turn);
+}
 
 /** How a message arrived: directly or as an echo, inside an answer, or from this replica itself. */
 export type Way = 'heard' | 'answer' | 'own';
@@ -99,5 +141,6 @@ function accuse(turn: Turn, first: Propose | Vote, second: Propose | Vote): Done
 
 /** Sends a message that this replica sees for the first time to all others. */
 function echo(turn: Turn, message: Propose | Vote): Done {
-  if (echoes(turn.ctx)) broadcast(turn, echoOf(message));
+  const { ctx } = turn;
+  if (ctx.options.own?.echo !== false && !isPlanted(ctx, 'no-echo')) broadcast(turn, echoOf(message));
 }

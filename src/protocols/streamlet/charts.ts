@@ -1,13 +1,16 @@
 /**
- * Streamlet's statecharts. The chart of a block goes from unseen to final. The chart of a replica has two
- * parallel parts: whether a request waits to become final, and whether the replica has voted in this epoch.
- * The epoch clock is the only timer. While nothing waits it has another name, so that a run without work
- * counts as quiet although epochs never end.
+ * Streamlet's statecharts, and the epoch clock that drives them. The chart of a block goes from unseen to
+ * final. The chart of a replica has two parallel parts: whether a request waits to become final, and whether
+ * the replica has voted in this epoch. The epoch clock is the only timer. While nothing waits it has another
+ * name, so that a run without work counts as quiet although epochs never end.
  */
 import { setup } from 'xstate';
-import type { TimeUs } from '../../kernel/ids.ts';
+import type { StepContext } from '../../kernel/context.ts';
+import type { TimerName, TimeUs } from '../../kernel/ids.ts';
 import { type Chart, type ChartState, createChart } from '../../replica/chart-runner.ts';
-import { phaseChart } from '../shared/mode.ts';
+import { driverOf, phaseChart } from '../shared/mode.ts';
+import type { Done, TurnOf } from '../shared/turn.ts';
+import type { Epoch } from './messages.ts';
 
 const phases = {
   unseen: 'Somebody voted for the block, but the block itself is not here.',
@@ -32,7 +35,7 @@ export interface ModeVariables {
   readonly left: TimeUs;
 }
 
-export type ModeSignal = 'waited' | 'drained' | 'began' | 'voted';
+type ModeSignal = 'waited' | 'drained' | 'began' | 'voted';
 
 export const modeChart: Chart<ModeVariables> = createChart(
   setup({
@@ -72,7 +75,69 @@ export const modeChart: Chart<ModeVariables> = createChart(
 );
 
 /** The phase of the mode chart, by part. */
-export interface ModePhase {
+interface ModePhase {
   readonly work: 'idle' | 'busy';
   readonly vote: 'open' | 'cast';
+}
+
+export function modePhase({ mode }: ClockTurn['state']): ModePhase {
+  return mode.phase as unknown as ModePhase;
+}
+
+type Own = Pick<StepContext, 'options'>;
+
+/** 2Δ. */
+export function epochLength({ options }: Own): TimeUs {
+  return Number(options.own?.epoch ?? 200_000);
+}
+
+/** The epoch at this time. Epoch e lasts from (e − 1) to e times the epoch length. */
+export function epochAt(ctx: Own, now: TimeUs): Epoch {
+  return Math.floor(now / epochLength(ctx)) + 1;
+}
+
+/** The time until the next epoch begins. */
+export function timeLeft(ctx: StepContext): TimeUs {
+  return epochAt(ctx, ctx.now) * epochLength(ctx) - ctx.now;
+}
+
+/**
+ * A message that arrives exactly at the end of an epoch still belongs to it, because messages are handled
+ * before timers at the same instant.
+ */
+export function isDuring(ctx: StepContext, epoch: Epoch): boolean {
+  return ctx.now <= epoch * epochLength(ctx);
+}
+
+/** The part of a replica's state that the clock reads. */
+type ClockTurn = TurnOf<
+  { readonly epoch: Epoch; readonly mode: ChartState<ModeVariables>; readonly waiting: readonly unknown[] },
+  unknown
+>;
+
+const clock = driverOf<ClockTurn, ModeVariables, ModeSignal>(modeChart, ({ ctx }) => ({
+  left: timeLeft(ctx),
+}));
+export const signalMode = clock.signal;
+
+/** Tells the chart that a timer fired. Returns true iff an epoch begins. */
+export function fireClock(turn: ClockTurn, timer: TimerName): boolean {
+  const isClock = timer === 'epoch' || timer === 'idle-epoch';
+  return isClock && clock.fire(turn, timer).includes('beginEpoch');
+}
+
+/** Starts the epoch clock, for the first time or in a new process. */
+export function startClock(turn: ClockTurn): Done {
+  clock.start(turn);
+  watchWork(turn);
+}
+
+/**
+ * Tells the chart whether a request waits to become final. At the end of an epoch it does nothing: the clock
+ * is about to fire, and a restart would skip an epoch.
+ */
+export function watchWork(turn: ClockTurn): Done {
+  if (epochAt(turn.ctx, turn.ctx.now) > turn.state.epoch) return;
+  const isBusy = turn.state.waiting.length > 0 || turn.ctx.options.own?.everyEpoch === true;
+  signalMode(turn, isBusy ? 'waited' : 'drained');
 }

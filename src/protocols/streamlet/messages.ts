@@ -4,7 +4,7 @@
  */
 import { digestText } from '../../kernel/hash.ts';
 import type { Digest } from '../../kernel/ids.ts';
-import type { Request } from '../../kernel/message.ts';
+import type { Message, Request } from '../../kernel/message.ts';
 import { requestDigest } from '../../kernel/signed.ts';
 import { fetchBlock } from '../shared/chain/orphans.ts';
 import { clientReply, clientRequest } from '../shared/messages/clients.ts';
@@ -128,3 +128,12 @@ export type StreamletMessage = NonNullable<typeof messages.holds>;
 
 /** One ECHO object per message, which all replicas of a host share. */
 export const echoOf = remembered((of: Propose | Vote): Echo => ({ type: 'ECHO', of }));
+
+/** The blocks that a message proposes or carries, each with its parent. */
+export const blocksIn = remembered((message: Message) =>
+  messages.statements(message).flatMap(({ phase, message: one }) => {
+    if (phase !== 'PROPOSE') return [];
+    const { parent } = one as Propose;
+    return [{ digest: blockDigest(one as Propose), parent: parent === genesisDigest ? null : parent }];
+  }),
+);

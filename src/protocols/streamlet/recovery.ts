@@ -8,16 +8,16 @@ import type { Stable } from '../../kernel/input.ts';
 import { finalise } from '../shared/chain/execution.ts';
 import { atPlace, findBlock, type Place, placeOf } from '../shared/chain/tree.ts';
 import { broadcast, type Done } from '../shared/turn.ts';
-import { chain } from './chain.ts';
-import { blockChart } from './charts.ts';
-import { startClock } from './clock.ts';
+import { chain } from './blocks.ts';
+import { blockChart, epochAt, startClock } from './charts.ts';
 import { type Block, blockDigest, type Epoch, type Status } from './messages.ts';
-import { epochAt, patienceEpochs, statusEvery } from './options.ts';
 import {
   type BlockState,
   genesis,
   initialState,
   newBlock,
+  patienceEpochs,
+  statusEvery,
   storeBlock,
   type Turn,
   withVote,

@@ -1,28 +1,41 @@
 /** Streamlet's steps: which handler takes which input, and what is checked before. */
+
 import type { StepContext } from '../../kernel/context.ts';
 import type { Endpoint } from '../../kernel/ids.ts';
+import type { Request } from '../../kernel/message.ts';
 import { answerFetch, answerStatus } from '../shared/chain/catch-up.ts';
 import { onApplied } from '../shared/chain/execution.ts';
+import { askAgain } from '../shared/chain/orphans.ts';
+import { payloadFor } from '../shared/chain/payload.ts';
 import { blockAt } from '../shared/chain/tree.ts';
 import { judgeRequest, type Refusal, refusal } from '../shared/judged.ts';
+import { sign } from '../shared/messages/signing.ts';
+import { receiveRequest } from '../shared/requests.ts';
 import type { Inspect, Steps } from '../shared/steps.ts';
-import type { Done } from '../shared/turn.ts';
-import { takeProposal, takeVote } from './blocks.ts';
-import { chain } from './chain.ts';
-import { fireClock, startClock, watchWork } from './clock.ts';
-import { beginEpoch } from './epochs.ts';
+import { broadcast, type Done } from '../shared/turn.ts';
+import { addWaiting, chain, takeProposal, takeVote } from './blocks.ts';
+import { epochAt, fireClock, modePhase, signalMode, startClock, watchWork } from './charts.ts';
 import {
   type Block,
   blockDigest,
   messages,
   type Propose,
+  propose as proposeType,
   type StreamletMessage,
   type Vote,
 } from './messages.ts';
-import { batchOf, leaderOf, limits } from './options.ts';
-import { onRecover } from './recovery.ts';
-import { onRequest } from './requests.ts';
-import { initialState, type Recheck, type StreamletState, type Turn } from './state.ts';
+import { onRecover, watchStatus } from './recovery.ts';
+import { cite, rules } from './rules.ts';
+import {
+  batchOf,
+  initialState,
+  leaderOf,
+  limits,
+  type Recheck,
+  type StreamletState,
+  type Turn,
+} from './state.ts';
+import { blockName } from './view.ts';
 import { explainNoVote, look } from './voting.ts';
 
 export const steps: Steps<StreamletMessage, StreamletState, Recheck> = {
@@ -57,6 +70,42 @@ export const steps: Steps<StreamletMessage, StreamletState, Recheck> = {
   look,
   judge,
 };
+
+/**
+ * Reads the epoch from the clock, which may have gone on while the replica was paused. The leader proposes a
+ * child of the longest notarised chain that it knows, and a replica that has waited too long sends a STATUS.
+ */
+function beginEpoch(turn: Turn): Done {
+  const { ctx } = turn;
+  const epoch = epochAt(ctx, ctx.now);
+  turn.state = { ...turn.state, epoch };
+  signalMode(turn, 'began');
+  watchWork(turn);
+  askAgain(turn, epoch, limits.fetches);
+  watchStatus(turn);
+  if (leaderOf(epoch, ctx) === ctx.self && modePhase(turn.state).work === 'busy') propose(turn);
+}
+
+function propose(turn: Turn): Done {
+  const { epoch, tip } = turn.state;
+  const { self } = turn.ctx;
+  const payload = payloadFor(turn.state, batchOf(turn.ctx));
+  const proposal = sign(turn.ctx, proposeType, { epoch, parent: tip.digest, payload });
+  const { length } = tip;
+  const parent = blockName(tip.digest);
+  cite(turn, 'propose', { self, epoch, parent, slot: length + 1, length, requests: payload.length });
+  broadcast(turn, proposal);
+  takeProposal(turn, proposal, 'own', self);
+}
+
+/** A request waits until it is final, and then every replica replies. */
+function onRequest(turn: Turn, request: Request): Done {
+  receiveRequest(turn, request, {
+    rules,
+    view: turn.state.replies[request.client]?.epoch ?? 0,
+    add: addWaiting,
+  });
+}
 
 /** A known proposal changes nothing. */
 function onPropose(turn: Turn, proposal: Propose, from: Endpoint): Done {

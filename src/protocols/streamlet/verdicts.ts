@@ -2,7 +2,9 @@
  * Streamlet's own verdicts. They read only the trace. A block counts as notarised once two thirds of the
  * replicas have sent a vote for it, whoever received the votes.
  */
+
 import { type AlwaysRule, alwaysProperty, type Violation } from '../../kernel/always.ts';
+import type { EvidenceRules, HeightOf, SignedStatement } from '../../kernel/evidence.ts';
 import type { Facts } from '../../kernel/facts.ts';
 import type { Digest } from '../../kernel/ids.ts';
 import type { LostDiskRule } from '../../kernel/lost-disk.ts';
@@ -146,3 +148,29 @@ export const lostDisk: LostDiskRule = {
   },
   isOver: (forgotten, { decidedView }) => decidedView > forgotten.view,
 };
+
+/**
+ * What convicts a replica: two proposals or two votes in one epoch, and a vote for a shorter chain than an
+ * earlier one, because what an honest replica knows only grows.
+ */
+export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
+  alone: () => null,
+  compared: { VOTE: 'VOTE' },
+  together(one, other, heightOf) {
+    if (one.view === other.view) return null;
+    const [first, second] = one.view < other.view ? [one, other] : [other, one];
+    const before = chainBelow(first, heightOf);
+    if (before === null) return null;
+    const after = chainBelow(second, heightOf);
+    if (after === null || after >= before) return null;
+    const later = `and on one of ${after} in epoch ${second.view}`;
+    return `voted on a chain of ${before} in epoch ${first.view}, ${later}`;
+  },
+  place: ({ view }) => `in epoch ${view}`,
+};
+
+/** The number of blocks below the one that the vote is for. */
+function chainBelow({ digest }: SignedStatement, heightOf: HeightOf): number | null {
+  const height = digest === null ? null : heightOf(digest);
+  return height === null ? null : height - 1;
+}

@@ -22,12 +22,9 @@ import { cell, liarsText, listText, requestsText, variables } from '../shared/de
 import { hasReplica } from '../shared/mask.ts';
 import { askedAbout } from '../shared/requests.ts';
 import { segmentsOf } from '../shared/ring.ts';
-import { votesOf } from './chain.ts';
-import { levels, phaseOf } from './charts.ts';
-import { modePhase } from './clock.ts';
+import { epochLength, levels, modePhase, phaseOf } from './charts.ts';
 import { genesisDigest } from './messages.ts';
-import { epochLength, leaderOf } from './options.ts';
-import { type BlockState, quorumOf, type StreamletState } from './state.ts';
+import { type BlockState, leaderOf, quorumOf, type StreamletState, votesOf } from './state.ts';
 
 type Config = PropertyConfig & { readonly self: ReplicaId };
 

@@ -9,11 +9,9 @@ import { blockAt, blocksOf, childrenOf, type Place, parentOf, placeOf } from '..
 import { hasReplica } from '../shared/mask.ts';
 import { sign } from '../shared/messages/signing.ts';
 import { broadcast, type Done, persist, recheck } from '../shared/turn.ts';
-import { takeVote } from './blocks.ts';
-import { chain, votesOf } from './chain.ts';
-import { signalMode } from './clock.ts';
+import { chain, takeVote } from './blocks.ts';
+import { isDuring, signalMode } from './charts.ts';
 import { vote as voteType } from './messages.ts';
-import { isDuring } from './options.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import {
   type BlockState,
@@ -23,6 +21,7 @@ import {
   signalBlock,
   storeBlock,
   type Turn,
+  votesOf,
 } from './state.ts';
 
 export function look(turn: Turn, what: Recheck): Done {

@@ -3,16 +3,16 @@
  * tells nobody. An honest copy of the liar follows the public chain. The liar shows its chain when the
  * payment counts there and its own chain is longer. It tries this once.
  */
-import type { Effect } from '../../kernel/effect.ts';
-import type { Input } from '../../kernel/input.ts';
-import type { Behaviour, Copy, LieOutcome } from '../../kernel/lie.ts';
-import { isRecord } from '../../kernel/signed.ts';
-import { saysOnly } from '../../replica/behaviours/speech.ts';
+import type { Effect } from '../../../kernel/effect.ts';
+import type { Input } from '../../../kernel/input.ts';
+import type { Behaviour, Copy, LieOutcome } from '../../../kernel/lie.ts';
+import { isRecord } from '../../../kernel/signed.ts';
+import { saysOnly } from '../../../replica/behaviours/speech.ts';
+import type { Block } from '../messages.ts';
+import { drawLuck, isMining, overtime } from '../mining.ts';
+import { cite } from '../rules.ts';
+import type { NakamotoState } from '../state.ts';
 import { atItsSpeed, foundIn, heightIn, hiddenMost, type MinerTurn, percent, shown } from './hiding.ts';
-import type { Block } from './messages.ts';
-import { drawLuck, isMining, overtime } from './mining.ts';
-import { cite } from './rules.ts';
-import type { NakamotoState } from './state.ts';
 
 interface Race {
   readonly copy: Copy | null;
