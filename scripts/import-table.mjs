@@ -27,7 +27,7 @@ export const PURE_ROOMS = [
 
 /** @type {readonly Row[]} */
 export const IMPORT_TABLE = [
-  { files: 'kernel/hash.ts', rooms: ['kernel'], packages: ['@noble/hashes'] },
+  { files: 'kernel/sha256.ts', rooms: ['kernel'], packages: ['@noble/hashes'] },
   { files: 'kernel/ed25519.ts', rooms: ['kernel'], packages: ['@noble/curves'] },
   { files: 'kernel', rooms: [], packages: [] },
   { files: 'ledger', rooms: ['kernel'], packages: [] },

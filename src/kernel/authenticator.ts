@@ -3,7 +3,7 @@
  * holds. It cannot be forged inside the simulation and proves nothing outside it. `ed25519` uses real
  * signatures (RFC 8032). Both kinds derive test keys from the seed.
  */
-import { digestAfter, digestText, hashPrefix } from './hash.ts';
+import { digestsAfter, digestText } from './hash.ts';
 import { type Digest, endpointName, type Hex, type Signature, type Signer } from './ids.ts';
 
 export type AuthenticatorKind = 'simulated' | 'ed25519';
@@ -41,8 +41,8 @@ export async function createAuthenticator(kind: AuthenticatorKind, seed: number)
  * HMAC to prevent.
  */
 export function createSimulated(seed: number): Authenticator {
-  const keys = memoize((signer) => hashPrefix(secretOf(seed, signer)));
-  const tag = (signer: Signer, digest: Digest): Signature => digestAfter(keys(signer), digest);
+  const keys = memoize((signer) => digestsAfter(secretOf(seed, signer)));
+  const tag = (signer: Signer, digest: Digest): Signature => keys(signer)(digest);
   return remember({
     kind: 'simulated',
     sign: tag,

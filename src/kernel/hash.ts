@@ -2,60 +2,23 @@
  * SHA-256 over bytes, text and plain data. The digest of a message is remembered per object: a broadcast is
  * one object, so it is hashed once for all its receivers. This relies on messages never being mutated.
  */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { hexToBytes } from '@noble/hashes/utils.js';
-import { asciiBytes, canonicalText } from './canonical.ts';
-import type { Digest, Hex } from './ids.ts';
+import { canonicalText } from './canonical.ts';
+import type { Digest } from './ids.ts';
+import { nodeSha256 } from './node-sha256.ts';
+import { portableSha256 } from './sha256.ts';
 
-export { hexToBytes };
+export { bytesToHex, type Hasher, hexToBytes } from './sha256.ts';
 
-export function sha256Bytes(bytes: Uint8Array): Uint8Array {
-  // Resets one instance instead of creating a new one, which takes a third of the time of a short hash.
-  beginning._cloneInto(working).update(bytes).digestInto(scratch);
-  return scratch.slice();
-}
+export const { ofBytes: sha256Hex, after: digestsAfter, stream: createHasher } = nodeSha256 ?? portableSha256;
 
-export function sha256Hex(bytes: Uint8Array): Digest {
-  beginning._cloneInto(working).update(bytes).digestInto(scratch);
-  return bytesToHex(scratch);
-}
-
-const beginning = sha256.create();
-const working = sha256.create();
-const scratch = new Uint8Array(32);
-
-/**
- * Lower-case hex digits. Builds the text in large pieces, because engines keep a string that was joined pair
- * by pair as a tree of its parts: 873 bytes for one digest instead of 88 in Node 20.
- */
-export function bytesToHex(bytes: Uint8Array): Hex {
-  let text = '';
-  for (let start = 0; start < bytes.length; start += pieceBytes) {
-    const count = Math.min(pieceBytes, bytes.length - start);
-    const characters = new Array<number>(count * 2);
-    for (let i = 0; i < count; i++) {
-      const byte = bytes[start + i] ?? 0;
-      characters[2 * i] = hexDigit(byte >> 4);
-      characters[2 * i + 1] = hexDigit(byte & 15);
-    }
-    text += String.fromCharCode(...characters);
-  }
-  return text;
-}
-
-/** Bytes per piece. Engines limit the number of arguments of one call. */
-const pieceBytes = 4_096;
-
-function hexDigit(value: number): number {
-  return value < 10 ? 48 + value : 87 + value;
-}
+const digestAnew = digestsAfter('');
 
 /** SHA-256 of ASCII text. Recent short texts are remembered, because all replicas hash the same ones. */
 export function digestText(text: string): Digest {
-  if (text.length > recentLength) return finish(beginning, text);
+  if (text.length > recentLength) return digestAnew(text);
   let digest = recent.get(text);
   if (digest === undefined) {
-    digest = finish(beginning, text);
+    digest = digestAnew(text);
     if (recent.size >= recentMost) recent = new Map();
     recent.set(text, digest);
   }
@@ -65,29 +28,6 @@ export function digestText(text: string): Digest {
 let recent = new Map<string, Digest>();
 const recentLength = 512;
 const recentMost = 512;
-
-/** The hash state after a prefix, such as a key, that many texts share. */
-export type HashPrefix = typeof beginning;
-
-export function hashPrefix(text: string): HashPrefix {
-  return sha256.create().update(asciiBytes(text));
-}
-
-/** SHA-256 of the prefix's text followed by `text`. */
-export function digestAfter(prefix: HashPrefix, text: string): Digest {
-  return finish(prefix, text);
-}
-
-/** Short texts share one buffer: allocating a new one costs as much as hashing it. */
-function finish(prefix: HashPrefix, text: string): Digest {
-  const isShort = text.length <= kept.length;
-  const bytes = isShort ? kept.subarray(0, encoder.encodeInto(text, kept).written) : encoder.encode(text);
-  prefix._cloneInto(working).update(bytes).digestInto(scratch);
-  return bytesToHex(scratch);
-}
-
-const encoder = new TextEncoder();
-const kept = new Uint8Array(4_096);
 
 /** SHA-256 of the canonical encoding of plain data. The result is not remembered. */
 export function digestValue(value: unknown): Digest {
@@ -116,24 +56,4 @@ export function fingerprint(value: object): Fingerprint {
 /** The size alone. Many messages are never hashed. */
 export function sizeOf(value: object): number {
   return known.get(value)?.bytes ?? canonicalText(value).length;
-}
-
-/** Incremental SHA-256. `digest` can be called at any time and does not end the stream. */
-export interface Hasher {
-  update(bytes: Uint8Array): void;
-  digest(): Digest;
-  /** An independent copy of the current state. */
-  clone(): Hasher;
-}
-
-export function createHasher(): Hasher {
-  return wrap(sha256.create());
-}
-
-function wrap(state: ReturnType<typeof sha256.create>): Hasher {
-  return {
-    update: (bytes) => void state.update(bytes),
-    digest: () => bytesToHex(state.clone().digest()),
-    clone: () => wrap(state.clone()),
-  };
 }

@@ -98,7 +98,7 @@ const CAUGHT: readonly Planted[] = [
 ];
 
 const LEFT_ALONE: readonly Planted[] = [
-  [importsFollowTheTable, 'src/kernel/hash.ts', "import { sha256 } from '@noble/hashes/sha2.js';"],
+  [importsFollowTheTable, 'src/kernel/sha256.ts', "import { sha256 } from '@noble/hashes/sha2.js';"],
   [importsFollowTheTable, 'src/kernel/ids.ts', "import { x } from './other.ts';"],
   [importsFollowTheTable, 'src/protocols/raft/x.ts', "import { setup } from 'xstate'; import './rules.ts';"],
   [importsFollowTheTable, 'src/protocols/raft/x.ts', "import type { AnyStateMachine } from 'xstate';"],

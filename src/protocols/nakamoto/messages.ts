@@ -2,7 +2,7 @@
  * Nakamoto's messages (Nakamoto 2008, §5). Nobody signs a block: its digest proves the work that found it.
  * The work is real and small: a miner tries one number after the other until the digest ends in two zeros.
  */
-import { digestAfter, hashPrefix } from '../../kernel/hash.ts';
+import { digestsAfter } from '../../kernel/hash.ts';
 import type { Digest, ReplicaId } from '../../kernel/ids.ts';
 import type { Request } from '../../kernel/message.ts';
 import { requestDigest } from '../../kernel/signed.ts';
@@ -32,8 +32,10 @@ export function hasWork(found: Digest): boolean {
 
 /** The digests of a template with one number after the other. */
 export function digestsOf({ height, parent, payload, replica: miner }: Template): (nonce: number) => Digest {
-  const content = hashPrefix(`BLOCK|${height}|${parent}|${payload.map(requestDigest).join(',')}|${miner}|`);
-  return (nonce) => digestAfter(content, `${nonce}`);
+  const digestOf = digestsAfter(
+    `BLOCK|${height}|${parent}|${payload.map(requestDigest).join(',')}|${miner}|`,
+  );
+  return (nonce) => digestOf(`${nonce}`);
 }
 
 export const blockDigest = remembered((found: Template & { readonly nonce: number }): Digest => {

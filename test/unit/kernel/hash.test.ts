@@ -1,35 +1,47 @@
-/** The kept SHA-256 instance and the one-piece hex digits give what Node's own give. */
+/** Both kinds of SHA-256 give the same digests, and the hex digits are those of Node. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { bytesToHex, createHasher, hexToBytes, sha256Bytes, sha256Hex } from '../../../src/kernel/hash.ts';
+import { bytesToHex, hexToBytes, sha256Hex } from '../../../src/kernel/hash.ts';
+import { nodeSha256 } from '../../../src/kernel/node-sha256.ts';
+import { portableSha256, type Sha256 } from '../../../src/kernel/sha256.ts';
 
 const samples = [0, 1, 31, 32, 55, 56, 63, 64, 65, 119, 120, 128, 1000, 10_000].map((length) =>
   Uint8Array.from({ length }, (_, i) => (i * 131 + length) % 256),
 );
 
-describe('sha256', () => {
-  it('equals the platform’s, also after other uses of the same instance', () => {
-    for (const sample of [...samples, ...samples.toReversed()]) {
-      const expected = createHash('sha256').update(sample).digest('hex');
-      expect(sha256Hex(sample)).toBe(expected);
-      expect(bytesToHex(sha256Bytes(sample))).toBe(expected);
+const expected = (data: string | Uint8Array): string => createHash('sha256').update(data).digest('hex');
+
+describe.each([
+  ['in JavaScript', portableSha256],
+  ['of Node', nodeSha256 as Sha256],
+])('SHA-256 %s', (_name, { ofBytes, after, stream }) => {
+  it('hashes bytes, also after other uses of the same instance', () => {
+    for (const sample of [...samples, ...samples.toReversed()])
+      expect(ofBytes(sample)).toBe(expected(sample));
+  });
+
+  it('hashes texts after a prefix, whatever their length and their characters', () => {
+    const texts = [0, 55, 1_365, 1_366, 4_096, 5_000].flatMap((n) => ['a'.repeat(n), '€'.repeat(n)]);
+    for (const prefix of ['', 'key|', 'k'.repeat(64)]) {
+      const digestOf = after(prefix);
+      for (const text of [...texts, '\ud800']) expect(digestOf(text)).toBe(expected(prefix + text));
     }
   });
 
-  it('hands out bytes that a later digest does not overwrite', () => {
-    const first = sha256Bytes(Uint8Array.of(1));
-    const copy = first.slice();
-    sha256Bytes(Uint8Array.of(2));
-    expect(first).toEqual(copy);
+  it('keeps a stream apart from other digests and from its clone', () => {
+    const first = stream();
+    first.update(Uint8Array.of(1, 2));
+    expect(first.digest()).toBe(ofBytes(Uint8Array.of(1, 2)));
+    const second = first.clone();
+    first.update(Uint8Array.of(3));
+    second.update(Uint8Array.of(4));
+    expect(first.digest()).toBe(expected(Uint8Array.of(1, 2, 3)));
+    expect(second.digest()).toBe(expected(Uint8Array.of(1, 2, 4)));
   });
+});
 
-  it('leaves a stream alone', () => {
-    const stream = createHasher();
-    stream.update(Uint8Array.of(1, 2));
-    sha256Hex(Uint8Array.of(9));
-    stream.update(Uint8Array.of(3));
-    expect(stream.digest()).toBe(sha256Hex(Uint8Array.of(1, 2, 3)));
-  });
+it('uses the SHA-256 of Node where there is one', () => {
+  expect(sha256Hex).toBe(nodeSha256?.ofBytes);
 });
 
 describe('bytesToHex', () => {
