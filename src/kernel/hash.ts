@@ -3,15 +3,28 @@
  * one object, so it is hashed once for all its receivers. This relies on messages never being mutated.
  */
 import { canonicalText } from './canonical.ts';
-import type { Digest } from './ids.ts';
+import { writeHex } from './hex.ts';
+import type { Digest, Hex } from './ids.ts';
 import { nodeSha256 } from './node-sha256.ts';
 import { portableSha256 } from './sha256.ts';
 
-export { bytesToHex, type Hasher, hexToBytes } from './sha256.ts';
+export { bytesToHex } from './hex.ts';
+export { type Hasher, hexToBytes } from './sha256.ts';
 
 export const { ofBytes: sha256Hex, after: digestsAfter, stream: createHasher } = nodeSha256 ?? portableSha256;
 
 const digestAnew = digestsAfter('');
+
+/** SHA-256 of the bytes that validated lower-case hex digits stand for. */
+export function digestHex(digits: Hex): Digest {
+  const length = digits.length >> 1;
+  // Allocating a short buffer costs as much as hashing it.
+  const bytes = length <= kept.length ? kept.subarray(0, length) : new Uint8Array(length);
+  writeHex(bytes, 0, digits, length);
+  return sha256Hex(bytes);
+}
+
+const kept = new Uint8Array(1_024);
 
 /** SHA-256 of ASCII text. Recent short texts are remembered, because all replicas hash the same ones. */
 export function digestText(text: string): Digest {

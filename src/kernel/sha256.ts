@@ -1,6 +1,7 @@
 /** SHA-256 in plain JavaScript. It runs everywhere, and the page uses it. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { Digest, Hex } from './ids.ts';
+import { bytesToHex } from './hex.ts';
+import type { Digest } from './ids.ts';
 
 export { hexToBytes } from '@noble/hashes/utils.js';
 
@@ -56,30 +57,4 @@ function wrap(state: State): Hasher {
     digest: () => bytesToHex(state.clone().digest()),
     clone: () => wrap(state.clone()),
   };
-}
-
-/**
- * Lower-case hex digits. Builds the text in large pieces, because engines keep a string that was joined pair
- * by pair as a tree of its parts: 873 bytes for one digest instead of 88 in Node 20.
- */
-export function bytesToHex(bytes: Uint8Array): Hex {
-  let text = '';
-  for (let start = 0; start < bytes.length; start += pieceBytes) {
-    const count = Math.min(pieceBytes, bytes.length - start);
-    const characters = new Array<number>(count * 2);
-    for (let i = 0; i < count; i++) {
-      const byte = bytes[start + i] ?? 0;
-      characters[2 * i] = hexDigit(byte >> 4);
-      characters[2 * i + 1] = hexDigit(byte & 15);
-    }
-    text += String.fromCharCode(...characters);
-  }
-  return text;
-}
-
-/** Bytes per piece. Engines limit the number of arguments of one call. */
-const pieceBytes = 4_096;
-
-function hexDigit(value: number): number {
-  return value < 10 ? 48 + value : 87 + value;
 }

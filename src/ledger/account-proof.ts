@@ -4,8 +4,8 @@
  */
 import type { AccountProof } from '../kernel/application.ts';
 import { invariant } from '../kernel/assert.ts';
+import { digestHex } from '../kernel/hash.ts';
 import type { Digest } from '../kernel/ids.ts';
-import { sha256Of } from './hashing.ts';
 import { accountKey } from './state-keys.ts';
 import { bitAt, emptyHash, innerHash, keyHashOf, leafHash, type Trie } from './trie.ts';
 import { checkProof, prove, type Terminal } from './trie-proof.ts';
@@ -29,6 +29,6 @@ export function proveAccount(trie: Trie, account: number): AccountProof {
 }
 
 function hashOfEnd(path: Digest, terminal: Terminal): Digest {
-  if (terminal.kind === 'leaf') return leafHash(path, sha256Of(terminal.value));
+  if (terminal.kind === 'leaf') return leafHash(path, digestHex(terminal.value));
   return terminal.kind === 'empty' ? emptyHash : leafHash(terminal.keyHash, terminal.valueHash);
 }

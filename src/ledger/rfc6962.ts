@@ -4,14 +4,15 @@
  * different lists have different roots.
  */
 import { invariant } from '../kernel/assert.ts';
+import { digestHex } from '../kernel/hash.ts';
 import type { Digest, Hex } from '../kernel/ids.ts';
 import { isCount, isDigest } from '../kernel/signed.ts';
-import { joined, sha256Of } from './hashing.ts';
+import { joined } from './hashing.ts';
 import { limits } from './limits.ts';
 
 /** The root over the leaf hashes. Without leaves it is the SHA-256 of nothing (RFC 6962 §2.1). */
 export function treeRoot(leaves: readonly Digest[]): Digest {
-  if (leaves.length === 0) return sha256Of('');
+  if (leaves.length === 0) return digestHex('');
   return rootOf(leaves, 0, leaves.length);
 }
 

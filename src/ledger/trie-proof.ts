@@ -2,9 +2,10 @@
  * Proofs that a key is present or absent under a state root: the siblings from the root down, and the end of
  * the path. Verification needs only the root and is total on hostile proofs.
  */
+
+import { digestHex } from '../kernel/hash.ts';
 import type { Digest, Hex } from '../kernel/ids.ts';
 import { isDigest, isHex, isRecord } from '../kernel/signed.ts';
-import { sha256Of } from './hashing.ts';
 import { limits } from './limits.ts';
 import { bitAt, emptyHash, innerHash, keyHashOf, leafHash, type Trie } from './trie.ts';
 
@@ -37,7 +38,7 @@ export function prove(trie: Trie, key: Hex): TrieProof {
   }
   if (node.kind === 'empty') return { siblings, terminal: { kind: 'empty' } };
   if (node.keyHash === path) return { siblings, terminal: { kind: 'leaf', value: node.value } };
-  const terminal = { kind: 'other', keyHash: node.keyHash, valueHash: sha256Of(node.value) } as const;
+  const terminal = { kind: 'other', keyHash: node.keyHash, valueHash: digestHex(node.value) } as const;
   return { siblings, terminal };
 }
 
@@ -73,7 +74,7 @@ function terminalOf(
   const { kind, value, keyHash, valueHash } = terminal;
   if (kind === 'empty') return { hash: emptyHash, value: null };
   if (kind === 'leaf' && isHex(value, limits.valueDigits))
-    return { hash: leafHash(path, sha256Of(value)), value };
+    return { hash: leafHash(path, digestHex(value)), value };
   if (kind !== 'other' || !isDigest(keyHash) || !isDigest(valueHash)) return null;
   return isOtherUnderSamePath(path, keyHash, depth)
     ? { hash: leafHash(keyHash, valueHash), value: null }

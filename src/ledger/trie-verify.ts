@@ -2,9 +2,10 @@
  * Verifies a received state before it is used: recomputes every hash, checks the place of every entry, and
  * refuses nodes that a deletion would have collapsed. Total on hostile data, with limits on depth and size.
  */
+
+import { digestHex } from '../kernel/hash.ts';
 import type { Digest } from '../kernel/ids.ts';
 import { hasOnly, isDigest, isHex, isRecord } from '../kernel/signed.ts';
-import { sha256Of } from './hashing.ts';
 import { limits } from './limits.ts';
 import { bitAt, emptyHash, innerHash, keyHashOf, leafHash } from './trie.ts';
 
@@ -50,7 +51,7 @@ function lookAtLeaf(node: Record<string, unknown>, path: readonly (0 | 1)[]): Se
   if (!hasOnly(node, 5) || !isHex(key, limits.keyDigits) || !isHex(value, limits.valueDigits)) return null;
   if (!isDigest(keyHash) || keyHash !== keyHashOf(key)) return null;
   for (let depth = 0; depth < path.length; depth++) if (bitAt(keyHash, depth) !== path[depth]) return null;
-  return { kind: 'leaf', hash: leafHash(keyHash, sha256Of(value)) };
+  return { kind: 'leaf', hash: leafHash(keyHash, digestHex(value)) };
 }
 
 function lookAtInner(node: Record<string, unknown>, walk: Walk): Seen | null {

@@ -4,8 +4,9 @@
  * entries, not on their history. Nodes are plain data, and hashes are hex digits.
  */
 import { invariant } from '../kernel/assert.ts';
+import { digestHex } from '../kernel/hash.ts';
 import type { Digest, Hex } from '../kernel/ids.ts';
-import { joined, sha256Of, tagged } from './hashing.ts';
+import { joined, tagged } from './hashing.ts';
 import { limits } from './limits.ts';
 
 export type Trie = Empty | Leaf | Inner;
@@ -48,7 +49,7 @@ export function put(trie: Trie, key: Hex, value: Hex, keyHash: Digest = keyHashO
   invariant(withinLimits, 'expected a key and a value within the limits of verification');
   const end = descend(trie, keyHash);
   if (end.kind === 'leaf' && end.keyHash === keyHash && end.value === value) return trie;
-  const hash = leafHash(keyHash, sha256Of(value));
+  const hash = leafHash(keyHash, digestHex(value));
   return insert(trie, { kind: 'leaf', hash, keyHash, key, value }, 0);
 }
 

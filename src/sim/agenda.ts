@@ -9,8 +9,8 @@ export class Agenda<T> {
   private readonly buckets = new Map<TimeUs, T[]>();
   /** The buckets of a clone that has not been used yet, in the order of `times`. They replace the map. */
   private packed: readonly T[][] | null = null;
-  /** Buckets that no clone shares. Only these may be changed. */
-  private readonly own = new Set<T[]>();
+  /** Buckets that no clone shares. Only these may be changed. Null while there is no clone. */
+  private own: Set<T[]> | null = null;
   /** The last used bucket, because copies of one broadcast are often due together. */
   private lastAt: TimeUs = -1;
   private last: T[] = [];
@@ -32,7 +32,7 @@ export class Agenda<T> {
     this.unpack();
     const items = this.buckets.get(at) ?? [];
     this.buckets.delete(at);
-    this.own.delete(items);
+    this.own?.delete(items);
     if (at === this.lastAt) this.lastAt = -1;
     this.removeFirst();
     return items;
@@ -77,7 +77,8 @@ export class Agenda<T> {
       packed.push(needed);
     }
     copy.packed = packed;
-    this.own.clear();
+    copy.own = new Set();
+    this.own = new Set();
     this.lastAt = -1;
     return copy;
   }
@@ -94,10 +95,10 @@ export class Agenda<T> {
     this.unpack();
     let bucket = this.buckets.get(at);
     if (bucket === undefined) this.siftUp(at);
-    if (bucket === undefined || !this.own.has(bucket)) {
+    if (bucket === undefined || this.own?.has(bucket) === false) {
       bucket = bucket?.slice() ?? [];
       this.buckets.set(at, bucket);
-      this.own.add(bucket);
+      this.own?.add(bucket);
     }
     this.lastAt = at;
     this.last = bucket;

@@ -6,6 +6,7 @@
  *    22 sent u16 · 24 lost u16 · 26 copies sent, mixed u32 · 30 input · 46 effects · 62 root, 16 bytes each
  */
 import { createHasher, digestValue, type Hasher, hexToBytes } from '../kernel/hash.ts';
+import { writeHex } from '../kernel/hex.ts';
 import type { Digest, Endpoint, Hex } from '../kernel/ids.ts';
 import { messageDigest } from '../kernel/signed.ts';
 import type { Accepted, Envelope, TraceEvent } from '../kernel/trace.ts';
@@ -37,7 +38,7 @@ export class TraceHash {
     this.view.setUint32(start + 11, event.cause + 1);
     this.writeSent(start, event.sent);
     this.writeBody(start, event);
-    writeHex(this.block, start + 46, effects);
+    this.writeDigest(start + 46, effects);
     this.used = start + recordBytes;
   }
 
@@ -91,7 +92,7 @@ export class TraceHash {
         this.writeHead(start, kinds[event.input.kind], event.replica);
         if (event.input.kind === 'message') this.writeEnvelope(start, event.input.envelope);
         else if (event.input.kind === 'timer') this.writeText(start + 30, event.input.timer);
-        if (event.root !== null) writeHex(this.block, start + 62, event.root);
+        if (event.root !== null) this.writeDigest(start + 62, event.root);
         return;
       case 'client':
         this.writeHead(start, kinds[event.action.kind], event.client);
@@ -104,7 +105,7 @@ export class TraceHash {
       case 'command':
         this.writeHead(start, kinds.command, 'session');
         this.writeText(start + 30, digestValue([event.command, event.refused, event.note]));
-        if (event.root !== null) writeHex(this.block, start + 62, event.root);
+        if (event.root !== null) this.writeDigest(start + 62, event.root);
         return;
       case 'lost':
         this.writeHead(start, kinds.lost, event.envelope.to);
@@ -121,11 +122,16 @@ export class TraceHash {
     this.view.setUint16(start + 15, place(envelope.from));
     this.view.setUint32(start + 17, envelope.number);
     this.block[start + 21] = (envelope.duplicate ? 1 : 0) | (envelope.resend ? 2 : 0);
-    writeHex(this.block, start + 30, messageDigest(envelope.message));
+    this.writeDigest(start + 30, messageDigest(envelope.message));
+  }
+
+  /** Writes the first 16 bytes. An empty digest leaves them zero. */
+  private writeDigest(start: number, digest: Hex): void {
+    writeHex(this.block, start, digest, 16);
   }
 
   private writeText(start: number, text: string): void {
-    writeHex(this.block, start, text.length === 64 ? text : digestValue(text));
+    this.writeDigest(start, text.length === 64 ? text : digestValue(text));
   }
 }
 
@@ -156,16 +162,4 @@ function mix(before: number, word: number): number {
 /** Clients come after the replicas: c0 is 0x8000. */
 function place(endpoint: Endpoint): number {
   return typeof endpoint === 'number' ? endpoint : 0x8000 + Number(endpoint.slice(1));
-}
-
-/** Writes the first 16 bytes of a hex string. A shorter one leaves the rest zero. */
-function writeHex(bytes: Uint8Array, start: number, hex: Hex): void {
-  const digits = Math.min(hex.length, 32);
-  for (let i = 0; i < digits; i += 2) {
-    bytes[start + (i >> 1)] = (nibble(hex.charCodeAt(i)) << 4) | nibble(hex.charCodeAt(i + 1));
-  }
-}
-
-function nibble(code: number): number {
-  return code < 58 ? code - 48 : code - 87;
 }

@@ -3,8 +3,9 @@
  * shows every trader other neighbours (Hu, Zhang and Guo, "Breaking the Binding: Attacks on the Merkle
  * Approach to Prove Liabilities and its Applications", 2018). The other invents an account that owes money.
  */
+
+import { digestHex } from '../../kernel/hash.ts';
 import { u32, u128 } from '../encoding.ts';
-import { sha256Of } from '../hashing.ts';
 import { larger } from '../pricing/fixed-point.ts';
 import {
   added,
@@ -50,10 +51,10 @@ export const soundRule: Rule = { line: lineNode, join: joinNodes };
 
 /** The hash of a node covers the total of its children, and not what each of them has. */
 export const totalRule: Rule = {
-  line: ({ account, sums }) => ({ hash: sha256Of(u32.write(account) + u128.write(sums.cash)), sums }),
+  line: ({ account, sums }) => ({ hash: digestHex(u32.write(account) + u128.write(sums.cash)), sums }),
   join(left, right) {
     const sums = added(left.sums, right.sums);
-    return { hash: sha256Of(u128.write(sums.cash) + left.hash + right.hash), sums };
+    return { hash: digestHex(u128.write(sums.cash) + left.hash + right.hash), sums };
   },
 };
 

@@ -3,9 +3,10 @@
  * hashes of all others. To look at one of those is an error, so a step cannot pass over a record that the
  * proof leaves out.
  */
+
+import { digestHex } from '../../kernel/hash.ts';
 import type { Digest, Hex } from '../../kernel/ids.ts';
 import { bytes, type Codec, decode, h32, type Reader, refuse, u8 } from '../encoding.ts';
-import { sha256Of } from '../hashing.ts';
 import { limits } from '../limits.ts';
 import { emptyTrie, innerHash, keyHashOf, leafHash, type Trie } from '../trie.ts';
 
@@ -99,5 +100,5 @@ function readLeaf(from: Reader): Trie | undefined {
   const value = key === undefined ? undefined : bytes.read(from);
   if (key === undefined || value === undefined) return undefined;
   const keyHash = keyHashOf(key);
-  return { kind: 'leaf', hash: leafHash(keyHash, sha256Of(value)), keyHash, key, value };
+  return { kind: 'leaf', hash: leafHash(keyHash, digestHex(value)), keyHash, key, value };
 }

@@ -1,7 +1,7 @@
 /** Both kinds of SHA-256 give the same digests, and the hex digits are those of Node. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { bytesToHex, hexToBytes, sha256Hex } from '../../../src/kernel/hash.ts';
+import { bytesToHex, digestHex, hexToBytes, sha256Hex } from '../../../src/kernel/hash.ts';
 import { nodeSha256 } from '../../../src/kernel/node-sha256.ts';
 import { portableSha256, type Sha256 } from '../../../src/kernel/sha256.ts';
 
@@ -49,6 +49,14 @@ describe('bytesToHex', () => {
     for (const sample of samples) {
       expect(bytesToHex(sample)).toBe(Buffer.from(sample).toString('hex'));
       expect(hexToBytes(bytesToHex(sample))).toEqual(sample);
+    }
+  });
+});
+
+describe('digestHex', () => {
+  it('hashes the bytes that the digits stand for, also after longer ones', () => {
+    for (const sample of [...samples, ...samples.toReversed()]) {
+      expect(digestHex(bytesToHex(sample))).toBe(expected(sample));
     }
   });
 });

@@ -5,12 +5,11 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { describe, expect, it } from 'vitest';
-import { hexToBytes } from '../../../src/kernel/hash.ts';
+import { digestHex, hexToBytes } from '../../../src/kernel/hash.ts';
 import { createLedger } from '../../../src/ledger/application.ts';
 import { codes } from '../../../src/ledger/codes.ts';
 import { map, option } from '../../../src/ledger/composites.ts';
 import { type Codec, decode, i128, str, u32, u64, u128 } from '../../../src/ledger/encoding.ts';
-import { sha256Of } from '../../../src/ledger/hashing.ts';
 import type { SignatureVerifier } from '../../../src/ledger/keys.ts';
 import {
   checkConsistency,
@@ -75,7 +74,7 @@ describe('transactions', () => {
     for (const { account, scheme, pub, sig } of vector.auth) {
       const statement = { account, scheme, key: pub, digest: hash, signature: sig };
       expect(realVerifier.verify(statement)).toBe(true);
-      expect(realVerifier.verify({ ...statement, digest: sha256Of(hash) })).toBe(false);
+      expect(realVerifier.verify({ ...statement, digest: digestHex(hash) })).toBe(false);
     }
   });
 

@@ -10,7 +10,7 @@ import { keepEvidence } from '../../shared/evidence.ts';
 import { addVote, countFor, hasVoted, type Tally, voteOf, votesFor } from '../../shared/tally.ts';
 import { type SlotAction, type SlotPhase, type SlotSignal, slotChart } from '../charts.ts';
 import type { Commit, CommitCertificate, PrePrepare, Prepare, Proposal } from '../messages.ts';
-import { emptySlot, type SlotState, slotOf, withSlot } from '../state.ts';
+import { emptySlot, type SlotState, slotOf, withSlot, withVotes } from '../state.ts';
 import {
   broadcast,
   cite,
@@ -111,7 +111,7 @@ function heldText({ ctx }: Turn, proposal: Proposal | null, count: number): stri
 function storePrepare(turn: Turn, entry: SlotState, message: Prepare): number {
   const { slot, digest } = message;
   const prepares = addVote(entry.prepares, message);
-  turn.state = withSlot(turn.state, { ...entry, prepares });
+  turn.state = withSlot(turn.state, withVotes(entry, prepares, entry.commits));
   const count = countFor(prepares, digest);
   if (count >= preparesNeeded(turn.ctx) && phaseOf(entry) === 'pre-prepared') recheck(turn, slot);
   return count;
@@ -130,7 +130,7 @@ export function onCommit(turn: Turn, message: Commit): Done {
 function storeCommit(turn: Turn, entry: SlotState, message: Commit): number {
   const { slot, digest } = message;
   const commits = addVote(entry.commits, message);
-  turn.state = withSlot(turn.state, { ...entry, commits });
+  turn.state = withSlot(turn.state, withVotes(entry, entry.prepares, commits));
   const count = countFor(commits, digest);
   if (count >= commitsNeeded(turn.ctx) && phaseOf(entry) === 'prepared') recheck(turn, slot);
   return count;
