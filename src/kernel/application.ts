@@ -36,7 +36,7 @@ export interface Application {
 }
 
 export interface OperationReading {
-  /** "account 1 pays account 2 25.00 USD" */
+  /** "account 1 pays 25.00 USD to account 2" */
   readonly text: string;
   /** The same for readers who know the account that sends it: "25 USD to account 2". */
   readonly short: string;

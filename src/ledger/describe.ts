@@ -59,7 +59,7 @@ export function readOperation(transactions: Transactions, raw: unknown): Operati
   };
 }
 
-/** "account 1 pays account 2 25.00 USD (nonce 3)" */
+/** "account 1 pays 25.00 USD to account 2 (nonce 3)" */
 export function describeOperation(transactions: Transactions, raw: unknown): string {
   const read = readOperation(transactions, raw);
   return read === null ? 'unreadable operation' : `${read.text} (nonce ${read.nonce})`;

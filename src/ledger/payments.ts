@@ -86,7 +86,7 @@ export const transferring = encode({
   declared: {
     name: 'transfer',
     says: 'One account pays another.',
-    sentence: 'account {account} pays account {to} {amount}',
+    sentence: 'account {account} pays {amount} to account {to}',
     short: '{amount} to account {to}',
     signedBy: ['account'],
     statement: 'out',

@@ -179,7 +179,7 @@ export interface ClientFrame {
   /** The open request, or the last answered one. */
   readonly request: {
     readonly timestamp: number;
-    /** "account 1 pays account 2 25.00 USD (nonce 3)" */
+    /** "account 1 pays 25.00 USD to account 2 (nonce 3)" */
     readonly text: string;
     /** Null for bytes that are no operation. */
     readonly operation: OperationReading | null;

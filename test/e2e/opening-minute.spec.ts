@@ -24,7 +24,7 @@ test('five rounds pay, three replicas still pay, two wait', async ({ page }) => 
     await expect(page.getByRole('button', { name, exact: true }), name).toBeVisible();
   await expect(page.getByRole('button', { name: 'Transfer', exact: true })).toHaveCount(0);
   await expect(
-    page.getByRole('button', { name: /^Client c0: account 1 pays account 2/ }),
+    page.getByRole('button', { name: /^Client c0: account 1 pays .* to account 2/ }),
   ).toHaveAccessibleName(/paid: 2/);
   await expectNoAxeViolations(page);
 

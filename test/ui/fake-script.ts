@@ -117,7 +117,7 @@ function flight(leg: Leg): Flight {
 }
 
 const TRANSFER: OperationReading = {
-  text: 'account 1 pays account 2 25.00 USD',
+  text: 'account 1 pays 25.00 USD to account 2',
   short: '25 USD to account 2',
   account: 1,
   nonce: '0',
@@ -198,7 +198,7 @@ function clientAt(cursor: number, done: number): Frame['clients'][number] {
         ? null
         : {
             timestamp: 1,
-            text: 'account 1 pays account 2 25.00 USD (nonce 0)',
+            text: 'account 1 pays 25.00 USD to account 2 (nonce 0)',
             operation: TRANSFER,
             state: paid ? 'accepted' : 'waiting',
             equal,

@@ -95,11 +95,7 @@ function ClientLabels({ client, layout, more, alone }: ClientLabelProps) {
   if (!alone) {
     const count = request === null ? '' : replyCount(request);
     return (
-      <text
-        className={classOf(true, request?.outcome != null)}
-        x={layout.compact ? left : radius + 8}
-        y={layout.compact ? radius + 16 : 4}
-      >
+      <text className={classOf(true, request?.outcome != null)} x={left} y={radius + 16}>
         {count}
         {more}
       </text>
@@ -155,9 +151,10 @@ function narrow(text: string): string[] {
   return lines;
 }
 
-/** Breaks a long text into two lines at a space near its middle. */
+/** Breaks a long text into two lines at a space near its middle. An amount stays with its asset. */
 function halves(text: string): string[] {
   if (text.length <= 26) return [text];
-  const cut = text.lastIndexOf(' ', Math.ceil(text.length * 0.6));
+  const joined = text.replace(/(?<=\d) (?=[A-Z])/g, '_');
+  const cut = joined.lastIndexOf(' ', Math.ceil(text.length * 0.65));
   return [text.slice(0, cut), text.slice(cut + 1)];
 }

@@ -81,7 +81,8 @@ export function stageLayout(
   const asideOf = (detail: Level['detail']): number => (compact ? 20 : ASIDE[detail]);
   const radiusOf = ({ glyph, detail }: Pick<Level, 'glyph' | 'detail'>): number =>
     Math.min(
-      h / 2 - glyph / 2 - (compact ? PHONE_WORDS : isLow ? 18 : 34),
+      // Names alone stand above and below the ring, so they need their room on a low stage too.
+      h / 2 - glyph / 2 - (compact ? PHONE_WORDS : isLow && detail !== 'name' ? 18 : 34),
       w / 2 - glyph / 2 - asideOf(detail),
       // On a phone the thumb can reach the whole ring.
       compact && w < 430 ? PHONE_RADIUS : Number.POSITIVE_INFINITY,
@@ -211,8 +212,8 @@ function clientPlaces(count: number, ring: Ring, size: number, compact: boolean)
     // In a wide ring, the usual place beside the ring is taken by words.
     const x = Math.max(size + 16, stretch > 1 ? 0 : rim.x - 120);
     const top = compact ? size + 12 : Math.max(size + 16, rim.y);
-    // The clients' counts are below them on a small stage, otherwise beside them.
-    const pitch = 2 * size + (compact ? 26 : 14);
+    // The counts are below the clients, where no message starts.
+    const pitch = 2 * size + 26;
     return Array.from({ length: count }, (_, index) => ({ x, y: top + index * pitch }));
   }
   return [{ x: Math.max(size + EDGE, rim.x - 150), y: Math.max(116, rim.y + 84) }].slice(0, count);

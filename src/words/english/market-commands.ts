@@ -5,7 +5,7 @@ import type { Done, Market, Refusal, Terms, Trader } from '../../projection/mark
 import { durationWords, inUsd, traderName, wholeUsd } from './market.ts';
 import { counted, wholeSentence } from './names.ts';
 
-/** "1001 pays 1004 20,338.74 USD for the right to buy 10 bitcoins at 66,000 USD each." */
+/** "1001 pays 20,338.74 USD to 1004 for the right to buy 10 bitcoins at 66,000 USD each." */
 export function commandWords({ row, text }: Done, market: Pick<Market, 'series' | 'quote'>): string {
   return wholeSentence((row && plainWords(row, market)) ?? text);
 }
@@ -33,7 +33,7 @@ function plainWords(row: Row, { series, quote }: Pick<Market, 'series' | 'quote'
     case 'trade': {
       const quantity = Number(row['quantity']);
       const paid = inUsd(usdIn(row, 'premium') * BigInt(quantity));
-      return option && `${who('buyer')} pays ${who('seller')} ${paid} for ${rightWords(option, quantity)}`;
+      return option && `${who('buyer')} pays ${paid} to ${who('seller')} for ${rightWords(option, quantity)}`;
     }
     case 'check':
       return `Could ${who('account')} keep its promises after a bad day?`;

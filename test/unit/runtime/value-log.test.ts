@@ -17,7 +17,7 @@ const says = (slot: number, digest: string, view: number | null = 0): MessageSum
 
 /** An operation of these runs is the nonce of the same payment. */
 const as = (nonce: string): OperationReading => ({
-  text: 'account 1 pays account 2 25.00 USD',
+  text: 'account 1 pays 25.00 USD to account 2',
   short: '25 USD to account 2',
   account: 1,
   nonce,
