@@ -1,17 +1,10 @@
 /**
  * Traces that the tests of malachite's Quint model produced, replayed on our replicas. Whatever the model
- * says of a validator, ours must be in the same step, with the same locked and valid value.
+ * says of a validator, ours must be in the same step, with the same locked and valid value. It must sign and
+ * decide the same.
  */
 import { describe, expect, it } from 'vitest';
-import { quorumOf, validatorsOf } from '../../src/protocols/shared/members/validators.ts';
-import { count, enterRound, roundAhead } from '../../src/protocols/shared/rounds/log.ts';
-import { hasVoted, weightHeard } from '../../src/protocols/shared/tally.ts';
-import { beginTurn } from '../../src/protocols/shared/turn.ts';
-import { tendermint } from '../../src/protocols/tendermint/index.ts';
-import { nil, type Signed } from '../../src/protocols/tendermint/messages.ts';
-import { kit, roundOf, type TendermintState } from '../../src/protocols/tendermint/state.ts';
-import { type ItfState, itfStates, tagOf, type Variant } from '../support/itf.ts';
-import { LoneReplica } from '../support/lone-replica.ts';
+import { type ItfState, itfStates, tagOf, type Variant, valueIn } from '../support/itf.ts';
 import {
   type Core,
   type ModelProposal,
@@ -20,6 +13,7 @@ import {
   Validator,
   Values,
 } from '../support/malachite.ts';
+import { replayVotes } from '../support/malachite-votes.ts';
 import { nameResults, published } from '../support/published.ts';
 
 nameResults();
@@ -27,7 +21,7 @@ nameResults();
 interface Driver {
   readonly es: {
     readonly cs: Core & { readonly step: unknown };
-    readonly chain: readonly unknown[];
+    readonly chain: readonly { readonly decision: ModelProposal }[];
     readonly pendingInputs: readonly unknown[];
     readonly pendingStepChange: unknown;
     readonly proposals: readonly ModelProposal[];
@@ -45,10 +39,6 @@ function stepOf({ _hist: hist }: ItfState): Step {
   if (!Array.isArray(hist)) return hist as Step;
   const [validator, input, output] = hist;
   return { validator, input, output };
-}
-
-function valueIn<T>(variant: unknown): T {
-  return (variant as Variant).value as T;
 }
 
 /** Our replicas take turns as proposers, so the first proposer of the trace is replica 0, and so on. */
@@ -98,8 +88,8 @@ function replaySystem(states: readonly ItfState[]): void {
       own.set(name, open);
       open.delete(JSON.stringify(valueIn(input)));
       if (['VoteOutput', 'ProposalOutput'].includes(tagOf(output))) open.add(JSON.stringify(valueIn(output)));
-      if (tagOf(output) === 'VoteOutput')
-        expect(validator.hasVoted(valueIn<ModelVote>(output)), `state ${at}: ${now}`).toBe(true);
+      const before = system(states[Math.max(0, at - 1)] as ItfState)[name] as Driver;
+      compareOutput(validator, output, before.es.cs.height, `state ${at}: ${now}`);
     }
     last = now;
     for (const [other, validator] of validators) {
@@ -111,6 +101,20 @@ function replaySystem(states: readonly ItfState[]): void {
       compare(validator, isLate ? { ...cs, step: 'PrevoteStep' } : cs, `state ${at}, ${other}`);
     }
   }
+  for (const [name, validator] of validators)
+    for (const { decision } of (system(states.at(-1) as ItfState)[name] as Driver).es.chain)
+      expect(validator.decided(decision.height), `the chain of ${name}`).toEqual(val(decision.proposal));
+}
+
+const val = (value: string) => ({ tag: 'Val', value });
+
+/** The other outputs set timers or skip a round, which the next states show. */
+function compareOutput(validator: Validator, output: unknown, height: number, where: string): void {
+  const tag = tagOf(output);
+  if (tag === 'VoteOutput') expect(validator.hasVoted(valueIn(output)), where).toBe(true);
+  if (tag === 'ProposalOutput') expect(validator.hasProposed(valueIn(output)), where).toBe(true);
+  if (tag === 'DecidedOutput')
+    expect(validator.decided(height), where).toEqual(val(valueIn<[number, string]>(output)[1]));
 }
 
 function deliver(validator: Validator, input: unknown): void {
@@ -175,7 +179,7 @@ function replayInputs(states: readonly ItfState[]): void {
         srcAddress: `r${(height - first + inRound) % 4}`,
       });
     const all = (valueId: unknown) => others.map(() => valueId);
-    const mixed = ['Nil', { tag: 'Val', value: 'one' }, { tag: 'Val', value: 'two' }];
+    const mixed = ['Nil', val('one'), val('two')];
     const value = typeof input === 'string' ? null : (input as Variant).value;
     switch (tagOf(input)) {
       case 'ProposeValueCInput':
@@ -209,7 +213,7 @@ function replayInputs(states: readonly ItfState[]): void {
         break;
       case 'ProposalAndCommitAndValidCInput': {
         const [inRound, decided] = value as readonly [number, string];
-        votes('Precommit', all({ tag: 'Val', value: decided }), inRound);
+        votes('Precommit', all(val(decided)), inRound);
         break;
       }
       case 'RoundSkipCInput':
@@ -221,69 +225,23 @@ function replayInputs(states: readonly ItfState[]): void {
         validator.fire(tagOf(input).slice('Timeout'.length, -'CInput'.length));
         break;
     }
-    if (tagOf(output) === 'VoteOutput')
-      expect(validator.hasVoted(valueIn<ModelVote>(output)), `state ${at}`).toBe(true);
+    compareOutput(validator, output, height, `state ${at}`);
     // A replica of ours begins the next round and votes for its own proposal at once.
     const isBetween = stepName(core.step) === 'unstarted' || tagOf(output) === 'ProposalOutput';
     if (round >= 0 && !isBetween) compare(validator, core, `state ${at}: ${tagOf(input)}`);
   }
 }
 
-/** The thresholds that the votes of a round have crossed, in the words of the model. */
-function crossed(state: TendermintState, round: number): readonly string[] {
-  const names = [
-    ['PREVOTE', 'Polka'],
-    ['PRECOMMIT', 'Precommit'],
-  ] as const;
-  return names.flatMap(([type, name]) => {
-    const tally = roundOf(state, round)[type];
-    const equal = tally.groups.filter((group) => group.count >= quorumOf(state));
-    return [
-      ...(weightHeard(tally, validatorsOf(state)) >= quorumOf(state) ? [`${name}Any`] : []),
-      ...equal.map(({ digest }) => `${name}${digest === nil ? 'Nil' : 'Value'}`),
-    ];
-  });
-}
-
-/** The model counts the votes of all rounds at once. Our log does so once it has entered them. */
-function replayVotes(states: readonly ItfState[]): void {
-  const { validatorSet: weights } = (states[0] as ItfState)['bookkeeper'] as {
-    readonly validatorSet: Readonly<Record<string, number>>;
-  };
-  const names = Object.keys(weights);
-  const lone = new LoneReplica(tendermint, { replicas: names.length, weights: Object.values(weights) });
-  const turn = beginTurn(lone.state, lone.context);
-  const heard: Signed[] = [];
-  const skipped = new Set<number>();
-  for (const [at, state] of states.entries()) {
-    if (tagOf(state['weightedVote']) !== 'WV') continue;
-    const [vote, , current] = valueIn<readonly [ModelVote, number, number]>(state['weightedVote']);
-    const { round } = vote;
-    const type = vote.voteType === 'Prevote' ? 'PREVOTE' : 'PRECOMMIT';
-    const digest = vote.valueId === 'Nil' ? nil : valueIn<string>(vote.valueId);
-    const replica = names.indexOf(vote.srcAddress);
-    const message: Signed = { type, slot: 1, round, digest, replica, signature: digest };
-    enterRound(kit, turn, Math.max(round, turn.state.round));
-    const known = crossed(turn.state, round);
-    // A second vote for another value is only evidence in the model.
-    if (!hasVoted(roundOf(turn.state, round)[type], replica)) count(kit, turn, message);
-    heard.push(message);
-    const news = crossed(turn.state, round).filter((one) => !known.includes(one));
-    const later = heard.filter((one) => one.round === round && round > current);
-    if (!skipped.has(round) && roundAhead({ ...turn.state, later }) !== undefined) {
-      skipped.add(round);
-      news.push('Skip');
-    }
-    const emitted = tagOf(state['lastEmitted']).replace('VKOutput', '');
-    if (emitted === 'No') expect(news, `state ${at}`).toEqual([]);
-    else expect(news, `state ${at}`).toContain(emitted);
-  }
-}
-
 describe.each(published(/\.itf\.json(\.gz)?$/))('%s', (file) => {
   const states = itfStates(file);
   const [start = {}] = states;
-  if ('system' in start) it('our replicas go the same way', () => replaySystem(states));
-  else if ('weightedVote' in start) it('our votes cross the same thresholds', () => replayVotes(states));
-  else it('our replica answers each input in the same way', () => replayInputs(states));
+  const replay = 'system' in start ? replaySystem : 'weightedVote' in start ? replayVotes : replayInputs;
+  it('our replicas go the same way', () => replay(states));
+
+  // A positive control: the model decides, or writes into its chain, another value than it voted for.
+  const text = JSON.stringify(states);
+  const places = [/("DecidedOutput","value":\[\d+,")/g, /("decision":\{[^}]*"proposal":")/g];
+  const changed = places.map((place) => text.replace(place, '$1not ')).filter((one) => one !== text);
+  for (const other of changed)
+    it('another decided value is noticed', () => expect(() => replay(JSON.parse(other))).toThrow(/not /));
 });

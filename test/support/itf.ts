@@ -47,3 +47,8 @@ function plain(value: unknown): unknown {
 export function tagOf(value: unknown): string {
   return typeof value === 'string' ? value : (value as Variant).tag;
 }
+
+/** The value of a variant that has one. The model says what its type is. */
+export function valueIn<T>(variant: unknown): T {
+  return (variant as Variant).value as T;
+}

@@ -75,8 +75,8 @@ const idleClient = 900;
 
 export class Validator {
   readonly replica: LoneReplica<TendermintState>;
-  /** What the replica has signed, as the model writes votes. */
-  readonly votes = new Set<string>();
+  /** The votes and proposals that the replica has signed. */
+  private readonly signed = new Set<string>();
   private requests = 0;
   /** The signatures of its own messages that the model has delivered to it. */
   private readonly heard = new Set<string>();
@@ -152,11 +152,15 @@ export class Validator {
     return { ...log, PREVOTE: counted(log.PREVOTE), PRECOMMIT: counted(log.PRECOMMIT) };
   }
 
-  /** Notes the votes. A replica that waits for a proposal gets a request, so that its timer runs. */
+  /** Notes what it signed. A replica that waits for a proposal gets a request, so that its timer runs. */
   private note(effects: ReturnType<LoneReplica<TendermintState>['take']>): void {
-    for (const message of broadcasts(effects) as readonly Signed[])
-      if (message.type === 'PREVOTE' || message.type === 'PRECOMMIT')
-        this.votes.add(`${message.type} ${message.slot - 1 + this.first} ${message.round} ${message.digest}`);
+    for (const message of broadcasts(effects) as readonly Signed[]) {
+      const value =
+        message.type === 'PROPOSAL'
+          ? `${requestDigest(message.request)} ${message.validRound}`
+          : message.digest;
+      this.signed.add(`${message.type} ${message.slot} ${message.round} ${value}`);
+    }
     const { replica } = this;
     const { self } = replica.context;
     if (stepOf(replica.state) === 'idle' && proposerOf(replica.state) !== self)
@@ -168,7 +172,12 @@ export class Validator {
   hasVoted({ height, round, valueId, voteType }: ModelVote): boolean {
     const value = typeof valueId === 'string' ? null : ((valueId as Variant).value as string);
     const digest = value === null ? nil : requestDigest(this.values.requestOf(value));
-    return this.votes.has(`${voteType.toUpperCase()} ${height} ${round} ${digest}`);
+    return this.signed.has(`${voteType.toUpperCase()} ${this.slotOf(height)} ${round} ${digest}`);
+  }
+
+  hasProposed({ height, round, proposal: value, validRound }: ModelProposal): boolean {
+    const digest = requestDigest(this.values.requestOf(value));
+    return this.signed.has(`PROPOSAL ${this.slotOf(height)} ${round} ${digest} ${validRound}`);
   }
 
   private idOf(name: string): number {
