@@ -1,7 +1,7 @@
 /** Builds the page if its sources are newer. Imports only Node's own modules. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { fromRoot, runTool } from './run.mjs';
+import { fromRoot, run } from './run.mjs';
 
 /** The sources of the built page. */
 const SOURCES = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json'];
@@ -10,7 +10,7 @@ const SOURCES = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.
 export async function builtPage() {
   if (isStale()) {
     process.stdout.write('Building the page …\n');
-    const code = await runTool('vite', ['build', '--logLevel', 'warn']);
+    const code = await run(process.execPath, ['scripts/build.mjs', '--logLevel', 'warn']);
     if (code !== 0) process.exit(code);
   }
   return fromRoot('dist');

@@ -7,7 +7,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { sep } from 'node:path';
 import { ensure } from './ensure.mjs';
 import { readFlags } from './flags.mjs';
-import { fromRoot, ROOT, run, runTool } from './run.mjs';
+import { fromRoot, ROOT, run } from './run.mjs';
 import { version } from './version.mjs';
 
 readFlags(`node scripts/prepare.mjs
@@ -23,7 +23,7 @@ if (!isOwnInstallation) {
   await writeProtocolTypes(fromRoot('lib/types'));
   copyFileSync(fromRoot('scripts/template/protocol.ts'), fromRoot('lib/template.ts'));
   writeFileSync(fromRoot('lib/version.txt'), version());
-  process.exit(await runTool('vite', ['build', '--logLevel', 'warn']));
+  process.exit(await run(process.execPath, ['scripts/build.mjs', '--logLevel', 'warn']));
 }
 
 /**

@@ -23,10 +23,13 @@ describe('a message', () => {
     expect(table({ text: '' })).toThrow(/text for VOTE of Toy/);
   });
 
-  it('without a style is a type error', () => {
-    const { shape: _shape, ...bare } = looks;
+  it('without a style is a type error, and is named', () => {
+    const { shape: _shape, ...shapeless } = looks;
+    const { hue: _hue, ...hueless } = looks;
     // @ts-expect-error The shape is missing.
-    expect(signed('VOTE', { slot: slot() }, bare)).toHaveProperty('type', 'VOTE');
+    expect(() => defineMessages(words, [signed('VOTE', {}, shapeless)])).toThrow(/shape for VOTE of Toy/);
+    // @ts-expect-error The hue is missing.
+    expect(() => defineMessages(words, [signed('VOTE', {}, hueless)])).toThrow(/hue for VOTE of Toy/);
   });
 });
 
@@ -37,10 +40,10 @@ describe('a rule', () => {
     expect(() => defineRules('toy', {}, { vote: { ...row, sentence: '' } })).toThrow('toy/vote');
   });
 
-  it('without a sentence at all is a type error', () => {
+  it('without a sentence at all is a type error, and is named', () => {
     const { sentence: _sentence, ...bare } = row;
     // @ts-expect-error The sentence is missing.
-    expect(defineRules('toy', {}, { vote: bare }).rules).toHaveProperty('toy/vote');
+    expect(() => defineRules('toy', {}, { vote: bare })).toThrow('toy/vote');
   });
 });
 

@@ -74,8 +74,9 @@ export function defineMessages<const T extends readonly MessageType[]>(
   parts: readonly MessageType[] = [],
 ): MessageTable<MessageOf<Exclude<T[number], { readonly type: 'REPLY' }>>> {
   for (const { type, looks } of types) {
-    invariant(looks.says !== '', `expected a sentence for ${type} of ${words.title}, found none`);
-    invariant(looks.text !== '', `expected a text for ${type} of ${words.title}, found none`);
+    const { shape, hue, says, text } = looks;
+    for (const [part, given] of Object.entries({ shape, hue, sentence: says, text }))
+      invariant(given, `expected a ${part} for ${type} of ${words.title}, found none`);
   }
   const received = types.filter(({ type }) => type !== 'REPLY');
   const byType = new Map(received.map((one) => [one.type, { definition: one, hasForm: formOf(one) }]));

@@ -69,13 +69,13 @@ export function defineRules<const R extends Rows>(
   for (const [name, row] of Object.entries(rows as Rows)) {
     const rule = ids.get(name) as RuleId;
     const { code: lines, refusals: codes = {}, bugs: planted = {}, ...text } = row;
-    invariant(text.sentence !== '', `expected a sentence for rule ${rule}, found none`);
+    invariant(text.sentence, `expected a sentence for rule ${rule}, found none`);
     rules[rule] = text;
     for (const [why, refusal] of Object.entries(codes)) {
       refusalRules[why] = rule;
       if (refusal === null) continue;
-      const says = typeof refusal === 'string' ? refusal : refusal[0];
-      invariant(says !== '', `expected a reason for refusal ${why} of rule ${rule}, found none`);
+      const says = typeof refusal === 'string' ? refusal : refusal?.[0];
+      invariant(says, `expected a reason for refusal ${why} of rule ${rule}, found none`);
       refusals[why] = says;
     }
     for (const [bug, [title, why]] of Object.entries(planted)) bugs[bug] = { title, rule, why };
