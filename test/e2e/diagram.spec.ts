@@ -32,6 +32,25 @@ test('the wheel zooms, a drag pans, and a marked stretch is looked into', async 
   await expectNoAxeViolations(page);
 });
 
+test('one finger pans, two fingers zoom, and neither moves the playhead', async ({ page, context }) => {
+  const before = await cursor(page);
+  const box = await strip(page);
+  const device = await context.newCDPSession(page);
+  const touch = async (...moves: readonly (readonly number[])[]) => {
+    for (const [step, places] of [...moves, []].entries()) {
+      const type = step === 0 ? 'touchStart' : places.length > 0 ? 'touchMove' : 'touchEnd';
+      const touchPoints = places.map((x, id) => ({ id, x: box.x + x, y: box.y + 40 }));
+      await device.send('Input.dispatchTouchEvent', { type, touchPoints });
+    }
+  };
+  const whole = await picture(page);
+  await touch([500, 600], [450, 650], [300, 800]);
+  const near = await changed(page, whole);
+  await touch([500], [560], [700]);
+  await changed(page, near);
+  expect(await cursor(page)).toBe(before);
+});
+
 test('filters leave out what is not asked for', async ({ page }) => {
   const all = await inked(page);
   await page.getByRole('combobox', { name: 'Messages' }).selectOption('PREPARE');

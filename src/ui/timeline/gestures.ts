@@ -2,6 +2,17 @@
  * Pointer and wheel on the diagram: dragging pans, the wheel or two fingers zoom, dragging with Shift selects
  * a stretch to zoom into, and a press without a drag is a click. The minimap's frame can be dragged.
  */
+import {
+  type D3DragEvent,
+  type D3ZoomEvent,
+  drag,
+  mean,
+  pointer,
+  pointers,
+  select,
+  zoom,
+  zoomIdentity,
+} from 'd3';
 import type { DiagramLayer } from './diagram-layer.ts';
 import type { Geometry } from './lanes.ts';
 import { minimapLength } from './minimap.ts';
@@ -17,11 +28,6 @@ export interface GestureTargets {
 /** A press that moves less than this is a click, CSS px. */
 const STILL = 4;
 
-interface Pointer {
-  readonly a: number;
-  readonly c: number;
-}
-
 /** Listens on the diagram. Returns a function that stops it. */
 export function listenToGestures(
   element: HTMLElement,
@@ -29,90 +35,77 @@ export function listenToGestures(
   geometry: () => Geometry | null,
   targets: GestureTargets,
 ): () => void {
-  const pointers = new Map<number, Pointer>();
-  let begun: (Pointer & { readonly brush: boolean }) | null = null;
-  let moved = false;
-  const place = (event: MouseEvent): Pointer => {
-    const box = element.getBoundingClientRect();
+  const onAxes: OnAxes = ([x, y]) => {
     // A lecture enlarges the whole diagram.
-    const scale = box.width / (element.offsetWidth || box.width || 1);
-    const [x, y] = [(event.clientX - box.left) / scale, (event.clientY - box.top) / scale];
-    return geometry()?.turned === true ? { a: y, c: x } : { a: x, c: y };
+    const scale = element.getBoundingClientRect().width / element.offsetWidth || 1;
+    return geometry()?.turned === true ? [y / scale, x / scale] : [x / scale, y / scale];
   };
-  const onDown = (event: PointerEvent) => {
-    if (event.button !== 0) return;
-    const here = place(event);
-    pointers.set(event.pointerId, here);
-    if (pointers.size === 1) [begun, moved] = [{ ...here, brush: event.shiftKey }, false];
-    else moved = true;
-  };
-  const onMove = (event: PointerEvent) => {
-    const here = place(event);
-    const before = pointers.get(event.pointerId);
-    if (before === undefined || begun === null) return targets.hover(here.a, here.c);
-    if (!moved && Math.hypot(here.a - begun.a, here.c - begun.c) < STILL) return;
-    if (!moved) element.setPointerCapture(event.pointerId);
-    moved = true;
-    pointers.set(event.pointerId, here);
-    if (pointers.size === 2) pinch(layer, pointers, event.pointerId, before);
-    else if (begun.brush) layer.brush([begun.a, here.a]);
-    else {
-      layer.pan(here.a - before.a);
-      targets.scroll(before.c - here.c);
-    }
-  };
-  const onUp = (event: PointerEvent) => {
-    const start = pointers.delete(event.pointerId) && pointers.size === 0 ? begun : null;
-    if (start === null) return;
-    const here = place(event);
-    if (!moved && event.type === 'pointerup') targets.click(here.a, here.c);
-    else if (start.brush && Math.abs(here.a - start.a) >= STILL) {
-      const ends = [layer.positionAt(start.a), layer.positionAt(here.a)];
-      layer.show(Math.min(...ends), Math.max(...ends));
-    }
-    layer.brush(null);
-    begun = null;
-  };
-  const onWheel = (event: WheelEvent) => {
-    event.preventDefault();
-    const { a } = place(event);
-    if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))
-      layer.pan(-(event.deltaX || event.deltaY));
-    else layer.zoom(wheelFactor(event), a);
-  };
-  element.addEventListener('pointerdown', onDown);
-  element.addEventListener('pointermove', onMove);
-  element.addEventListener('pointerup', onUp);
-  element.addEventListener('pointercancel', onUp);
-  element.addEventListener('pointerleave', targets.leave);
-  element.addEventListener('wheel', onWheel, { passive: false });
-  return () => {
-    element.removeEventListener('pointerdown', onDown);
-    element.removeEventListener('pointermove', onMove);
-    element.removeEventListener('pointerup', onUp);
-    element.removeEventListener('pointercancel', onUp);
-    element.removeEventListener('pointerleave', targets.leave);
-    element.removeEventListener('wheel', onWheel);
-  };
+  const placeOf = (event: MouseEvent) => onAxes(pointer(event, element));
+  const diagram = select(element)
+    .call(panAndZoom(layer, targets, onAxes))
+    .on('dblclick.zoom', null)
+    .call(stretchToZoom(element, layer, onAxes))
+    .on('click.own', (event) => targets.click(...placeOf(event)))
+    .on('pointermove.own', (event) => event.buttons === 0 && targets.hover(...placeOf(event)))
+    .on('pointerleave.own', targets.leave)
+    .on(
+      'wheel.own',
+      (event: WheelEvent) => {
+        event.preventDefault();
+        if (isSideways(event)) layer.pan(-(event.deltaX || event.deltaY));
+      },
+      { passive: false },
+    );
+  return () => void diagram.on('.zoom .drag .own', null);
 }
 
-/** As in d3-zoom. A pinch on a trackpad arrives as a wheel event with the Control key and small steps. */
-export function wheelFactor({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
-  const unit = [0.002, 0.05, 1][deltaMode] ?? 1;
-  return 2 ** (-deltaY * unit * (ctrlKey ? 10 : 1));
+/** Converts pixels of the element to those along and across the axis of time. */
+type OnAxes = (point: readonly [number, number]) => [along: number, across: number];
+
+/** The layer has its own limits and follows the playhead, so it gets only the changes of D3's transform. */
+function panAndZoom(layer: DiagramLayer, targets: GestureTargets, onAxes: OnAxes) {
+  let before = zoomIdentity;
+  return zoom<HTMLElement, unknown>()
+    .clickDistance(STILL)
+    .touchable(true)
+    .filter((event) => (event.type === 'wheel' ? !isSideways(event) : !event.button && !event.shiftKey))
+    .on('zoom', function ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) {
+      if (transform.k === 1 && before === zoomIdentity && Math.hypot(transform.x, transform.y) < STILL)
+        return;
+      const points = pointers(sourceEvent, this);
+      const middle: [number, number] = [mean(points, ([x]) => x) ?? 0, mean(points, ([, y]) => y) ?? 0];
+      const [along, across] = onAxes(middle);
+      const [wasAlong, wasAcross] = onAxes(before.apply(transform.invert(middle)));
+      if (transform.k !== before.k) layer.zoom(transform.k / before.k, wasAlong);
+      else targets.scroll(wasAcross - across);
+      if (sourceEvent.type !== 'wheel') layer.pan(along - wasAlong);
+      before = transform;
+    })
+    .on('end', function () {
+      before = zoomIdentity;
+      select(this).property('__zoom', zoomIdentity);
+    });
 }
 
-function pinch(
-  layer: DiagramLayer,
-  pointers: ReadonlyMap<number, Pointer>,
-  id: number,
-  before: Pointer,
-): void {
-  const [now, other] = [pointers.get(id), [...pointers].find(([key]) => key !== id)?.[1]];
-  if (now === undefined || other === undefined) return;
-  const [was, is] = [Math.abs(before.a - other.a), Math.abs(now.a - other.a)];
-  if (was > 8 && is > 8) layer.zoom(is / was, (now.a + other.a) / 2);
-  layer.pan((now.a - before.a) / 2);
+function stretchToZoom(element: HTMLElement, layer: DiagramLayer, onAxes: OnAxes) {
+  type Stretch = D3DragEvent<HTMLElement, unknown, Record<'x' | 'y', number>>;
+  const endsOf = ({ subject, x, y }: Stretch) =>
+    [onAxes([subject.x, subject.y])[0], onAxes([x, y])[0]] as const;
+  return drag<HTMLElement, unknown>()
+    .container(element)
+    .clickDistance(STILL)
+    .filter((event) => event.shiftKey && event.button === 0)
+    .on('drag', (stretch: Stretch) => layer.brush(endsOf(stretch)))
+    .on('end', (stretch: Stretch) => {
+      const [from, to] = endsOf(stretch);
+      const ends = [layer.positionAt(from), layer.positionAt(to)];
+      if (Math.abs(to - from) >= STILL) layer.show(Math.min(...ends), Math.max(...ends));
+      layer.brush(null);
+    });
+}
+
+function isSideways({ shiftKey, deltaX, deltaY }: WheelEvent): boolean {
+  return shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
 }
 
 /** A press on the minimap centres that place; dragging moves it further. */
