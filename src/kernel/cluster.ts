@@ -1,9 +1,9 @@
 /** The cluster that a protocol is made for: its fault model, and the numbers that follow from its size. */
 
 import type { Members } from './members.ts';
-import { majority, maxFaults, moreThanTwoThirds, quorum, weakQuorum } from './quorum.ts';
+import { majority, maxFaults, moreThanTwoThirds, quorum, surelyCorrect, weakQuorum } from './quorum.ts';
 
-export { moreThanTwoThirds, weakQuorum };
+export { moreThanTwoThirds, surelyCorrect, weakQuorum };
 
 export interface ClusterRules {
   /** What a faulty replica does: it stops, or it does anything. */

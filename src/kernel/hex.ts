@@ -27,7 +27,7 @@ function hexDigit(value: number): number {
   return '0123456789abcdef'.charCodeAt(value);
 }
 
-/** Writes the first `most` bytes of `digits` from `start` on. The caller has checked the digits. */
+/** Writes at most `most` bytes to `bytes[start]` and after. The caller has checked the digits. */
 export function writeHex(bytes: Uint8Array, start: number, digits: Hex, most: number): void {
   const count = Math.min(digits.length >> 1, most);
   for (let i = 0; i < count; i++) {
@@ -35,7 +35,10 @@ export function writeHex(bytes: Uint8Array, start: number, digits: Hex, most: nu
   }
 }
 
-/** '0' is 48 and 'a' is 97. A branch would be guessed wrong for every third digit of a digest. */
+/**
+ * '0' is 0x30 and 'a' is 0x61, so bit 6 marks a letter, which is 9 more than its low bits. A branch would be
+ * slower, because the digits of a digest are random.
+ */
 function nibble(code: number): number {
   return (code & 15) + 9 * (code >> 6);
 }

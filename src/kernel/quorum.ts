@@ -20,6 +20,11 @@ export function weakQuorum(faults: number): number {
   return faults + 1;
 }
 
+/** Of so many replicas or votes, at least these are correct: n − f of all, and q − f of a quorum. */
+export function surelyCorrect(count: number, faults: number): number {
+  return count - faults;
+}
+
 /**
  * The smallest whole number that is at least two thirds of n, ceil(2n / 3): Streamlet's notarisation
  * threshold (Chan and Shi 2020, §2). With f = {@link maxFaults} of n it equals {@link quorum}.

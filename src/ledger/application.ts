@@ -3,9 +3,9 @@
  * itself: taking one is free, and comparing two visits only the parts that differ.
  */
 import type { Application, ReceiptReading, Snapshot } from '../kernel/application.ts';
+import { spellAmount } from '../kernel/assets.ts';
 import type { Digest } from '../kernel/ids.ts';
 import { proveAccount } from './account-proof.ts';
-import { spellAmount } from './assets.ts';
 import { type Code, counted, receiptCode } from './codes.ts';
 import { damaged, damageNote } from './corrupt.ts';
 import { accounts, describeOperation, describeState, type RecordKind, readOperation } from './describe.ts';

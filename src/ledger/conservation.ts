@@ -1,6 +1,6 @@
 /** Conservation: for each asset, what accounts, estates and funds hold equals the amount in custody. */
 import type { Snapshot } from '../kernel/application.ts';
-import { spellAmount } from './assets.ts';
+import { spellAmount } from '../kernel/assets.ts';
 import { createFold } from './fold.ts';
 import type { RawRecord } from './raw-state.ts';
 

@@ -1,9 +1,9 @@
 /** Damages one replica's copy of the state: a fault that no transaction and no signature explains. */
 import { amountEnd, decimalText } from '../kernel/amount.ts';
 import type { Damage } from '../kernel/application.ts';
+import { assets } from '../kernel/assets.ts';
 import type { Asset } from '../kernel/operation.ts';
 import { balanceOf, exists, readAccount, withBalance, writeAccount } from './account.ts';
-import { assets } from './assets.ts';
 import { accountNumbers } from './describe.ts';
 import { gatewayAccount } from './keys.ts';
 import type { Trie } from './trie.ts';

@@ -1,8 +1,8 @@
 /** Describes the state and operations of the ledger for people. */
 import { decimalText, readableAmount } from '../kernel/amount.ts';
 import type { ApplicationView, OperationReading, StateRecord } from '../kernel/application.ts';
+import { assets } from '../kernel/assets.ts';
 import { balanceOf, decodeAccount } from './account.ts';
-import { assets } from './assets.ts';
 import { wordsOf, writtenOf } from './fields.ts';
 import { accountOfKey } from './state-keys.ts';
 import type { Transactions } from './transaction.ts';

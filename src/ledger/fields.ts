@@ -1,11 +1,11 @@
 /** The typed fields of an operation: as bytes, as values of a row, and as words. */
 import { decimalText, readableAmount, unitsOf } from '../kernel/amount.ts';
 import { invariant } from '../kernel/assert.ts';
+import { assetOf, assetOfNumber, assets, spellAmount } from '../kernel/assets.ts';
 import { digestText } from '../kernel/hash.ts';
 import type { Hex } from '../kernel/ids.ts';
 import { momentText, secondsOf } from '../kernel/moment.ts';
 import { type Field, type Row, type RowValue, unitIn } from '../kernel/operation.ts';
-import { assetOf, assetOfNumber, assets, spellAmount } from './assets.ts';
 import { list } from './composites.ts';
 import { bytes, type Codec, h32, i128, u8, u16, u32, u64, u128 } from './encoding.ts';
 

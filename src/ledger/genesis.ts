@@ -1,5 +1,6 @@
 /** Builds the state before the first slot from the plain data of a scenario. */
 import { invariant } from '../kernel/assert.ts';
+import { assetOf } from '../kernel/assets.ts';
 import {
   absentAccount,
   balanceOf,
@@ -10,7 +11,6 @@ import {
   writeAccount,
   writeReserve,
 } from './account.ts';
-import { assetOf } from './assets.ts';
 import type { LedgerGenesis } from './keys.ts';
 import { emptyTrie, type Trie } from './trie.ts';
 import { viewOf } from './view.ts';

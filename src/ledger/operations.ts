@@ -3,8 +3,9 @@
  * table. The rules of a market (src/ledger/market/market.ts) and of a rollup (src/ledger/rollup/rollup.ts)
  * load later.
  */
+
+import { assets } from '../kernel/assets.ts';
 import type { Declaration } from '../kernel/operation.ts';
-import { assets } from './assets.ts';
 import { bugs } from './bugs/list.ts';
 import { deciding, opening, payingIn, stepping } from './market/rows/contracts.ts';
 import { bidding, checking, closing, funding } from './market/rows/defaults.ts';

@@ -1,5 +1,6 @@
 /** Deposits and transfers: all that a ledger without a market executes. */
 import { amountEnd } from '../kernel/amount.ts';
+import { assetOfNumber } from '../kernel/assets.ts';
 import {
   type Account,
   balanceOf,
@@ -10,7 +11,6 @@ import {
   writeAccount,
   writeReserve,
 } from './account.ts';
-import { assetOfNumber } from './assets.ts';
 import { type Code, codes } from './codes.ts';
 import { struct } from './composites.ts';
 import { u16, u32, u128 } from './encoding.ts';

@@ -1,9 +1,9 @@
 /** Runs the same cut under each protocol, for the page that compares them. */
 import type { Snapshot } from '../kernel/application.ts';
+import { assetOf } from '../kernel/assets.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { balanceOf, readAccount } from '../ledger/account.ts';
 import { trieOf } from '../ledger/application.ts';
-import { assetOf } from '../ledger/assets.ts';
 import { viewOf } from '../ledger/view.ts';
 import { type CutRun, cutStory } from '../projection/cut.ts';
 import { type Cut, cutProtocols, cutScenario, payees } from '../scenarios/cut.ts';

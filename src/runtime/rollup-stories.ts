@@ -1,7 +1,7 @@
 /**
  * Stories about a rollup: as scenarios whose rows any replicas can order, and as a table of what they cost.
  */
-import { decimalText } from '../kernel/amount.ts';
+import { usdText } from '../kernel/assets.ts';
 import { createSimulated } from '../kernel/authenticator.ts';
 import { isProved, opening, type people, play, stories } from '../ledger/rollup/stories.ts';
 import { rollupRun } from '../scenarios/rollup-run.ts';
@@ -35,7 +35,7 @@ export interface StoryCost {
 export function storyCosts(steps: number): readonly StoryCost[] {
   return Object.entries(stories).map(([story, plot]) => {
     const { scene, gains, burned } = play(createSimulated(seed), plot, steps);
-    const inUsd = (amount: bigint) => decimalText(amount, 6).replace(/\.?0+$/, '');
+    const inUsd = (amount: bigint) => usdText(amount).replace(/\.?0+$/, '');
     const { sequencer, watcher, alice, bob } = gains;
     return {
       story,

@@ -5,10 +5,10 @@
  */
 
 import { unitsOf } from '../kernel/amount.ts';
+import { assetOf } from '../kernel/assets.ts';
 import type { Authenticator } from '../kernel/authenticator.ts';
 import type { ClientId, Hex } from '../kernel/ids.ts';
 import { accountsIn, type Operation, operationOf, signersOf, withNames } from '../kernel/operation.ts';
-import { assetOf } from '../ledger/assets.ts';
 import { createGenesis, type LedgerGenesis, oracles } from '../ledger/keys.ts';
 import type { Encoded } from '../ledger/operation.ts';
 import { declaration, operations, rollupOperations } from '../ledger/operations.ts';

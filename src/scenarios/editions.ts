@@ -4,7 +4,7 @@
  * scenario, and the page can name the corrections that may change the run. All changes between two releases
  * are one edition.
  */
-import { byzantineCluster } from '../kernel/cluster.ts';
+import { byzantineCluster, surelyCorrect } from '../kernel/cluster.ts';
 import { patched } from './link-differences.ts';
 import type { Scenario, ScenarioCommand } from './types.ts';
 
@@ -75,7 +75,7 @@ const editions: readonly Edition[] = [
         what: 'how many replicas must be up before progress is expected',
         concerns: ({ protocol: { replicas } }) => {
           const faults = byzantineCluster.faultsOf(replicas);
-          return byzantineCluster.quorum(replicas, faults) < replicas - faults;
+          return byzantineCluster.quorum(replicas, faults) < surelyCorrect(replicas, faults);
         },
       },
       {

@@ -9,7 +9,7 @@ export class Agenda<T> {
   private readonly buckets = new Map<TimeUs, T[]>();
   /** The buckets of a clone that has not been used yet, in the order of `times`. They replace the map. */
   private packed: readonly T[][] | null = null;
-  /** Buckets that no clone shares. Only these may be changed. Null while there is no clone. */
+  /** Buckets that no clone shares. Only these may be changed. Null until the first clone. */
   private own: Set<T[]> | null = null;
   /** The last used bucket, because copies of one broadcast are often due together. */
   private lastAt: TimeUs = -1;

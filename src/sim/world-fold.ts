@@ -3,6 +3,7 @@
  * known when its event is judged: its own vote counts in the certificate of the same event. A new standing,
  * such as being correct again, counts from the next event on.
  */
+import { surelyCorrect } from '../kernel/cluster.ts';
 import type { Effect } from '../kernel/effect.ts';
 import type { Endpoint, ReplicaId } from '../kernel/ids.ts';
 import type { Applied } from '../kernel/input.ts';
@@ -215,7 +216,8 @@ function certify(
   });
   const members = membersAt(state.membership.history, slot);
   const { quorum, faults } = members;
-  const signed = weightOf(members, voters) >= quorum && weightOf(members, senders) >= quorum - faults;
+  const signed =
+    weightOf(members, voters) >= quorum && weightOf(members, senders) >= surelyCorrect(quorum, faults);
   return { signed, root: lookUp(state.roots, slot)?.root };
 }
 

@@ -93,6 +93,7 @@ const CAUGHT: readonly Planted[] = [
   [readsNoSentence, 'src/ui/x.ts', "const [said] = text.split(' needs ');"],
   [thresholdsAreAsked, 'src/ui/x.tsx', 'const x = info.faults + 1;'],
   [thresholdsAreAsked, 'src/runtime/x.ts', 'const x = 2 * faults + one;'],
+  [thresholdsAreAsked, 'src/ui/x.tsx', 'const up = replicas - info.faults;'],
   [thresholdsAreAsked, 'src/scenarios/x.ts', 'const f = Math.floor((replicas - 1) / 3);'],
   [thresholdsAreAsked, 'src/sim/x.ts', "import { quorum } from '../kernel/quorum.ts';"],
 ];
@@ -137,7 +138,7 @@ const LEFT_ALONE: readonly Planted[] = [
   [readsNoSentence, 'src/ui/x.ts', 'const isNumber = /^[0-9]+$/.test(text);'],
   [readsNoSentence, 'src/words/english/x.ts', 'const isLate = / late$/.test(text);'],
   [thresholdsAreAsked, 'src/protocols/pbft/x.ts', 'const x = 2 * faults + 1;'],
-  [thresholdsAreAsked, 'src/ui/x.tsx', 'const up = replicas - faults; const half = replicas / 2;'],
+  [thresholdsAreAsked, 'src/ui/x.tsx', 'const last = replicas - 1; const half = replicas / 2;'],
 ];
 
 describe('caught', () => {

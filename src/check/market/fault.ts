@@ -1,5 +1,7 @@
 /** What the invariants of a market share. Sentences about a fault are in src/words. */
-import { decimalText, readableAmount } from '../../kernel/amount.ts';
+
+import { readableAmount } from '../../kernel/amount.ts';
+import { usdText } from '../../kernel/assets.ts';
 import type { Execution } from '../../sim/trace-world.ts';
 
 /** What contradicts an invariant, with the values that show it. */
@@ -27,7 +29,7 @@ export function firstOf<T>(items: Iterable<T>, check: (item: T) => Fault | null)
 
 /** "1,234.50 USD", from the smallest unit. */
 export function dollars(amount: bigint): string {
-  return `${readableAmount(decimalText(amount, 6))} USD`;
+  return `${readableAmount(usdText(amount))} USD`;
 }
 
 /** "C66", from the number of a series. */

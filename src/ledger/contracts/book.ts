@@ -2,10 +2,11 @@
  * A payoff as a book of calls and puts, so that a clearing house can margin it. Every payoff that is a line
  * with bends equals such a book at every price. A jump becomes a steep piece of line.
  */
+import { wholeBitcoin, wholeDollar } from '../../kernel/assets.ts';
 import type { OptionKind } from '../margin/scenarios.ts';
 import { larger } from '../pricing/fixed-point.ts';
 import { termLimits } from './limits.ts';
-import { type Payoff, payoffAt, wholeBitcoin } from './payoff.ts';
+import { type Payoff, payoffAt } from './payoff.ts';
 import { type Point, payoffLine } from './payoff-line.ts';
 
 export interface Lot {
@@ -78,7 +79,7 @@ function withoutJumps(payoff: Payoff): readonly Point[] {
   return line.map((point, index) => {
     const after = point.price + 1n;
     if (line[index + 1]?.price !== after) return point;
-    const price = larger(after - rampDollars * 1_000_000n, line[index - 1]?.price ?? 0n);
+    const price = larger(after - rampDollars * wholeDollar, line[index - 1]?.price ?? 0n);
     return { price, value: payoffAt(payoff, price) };
   });
 }

@@ -2,7 +2,7 @@
  * What a contract can need at most, known before it starts, and the checks that it must pass to be stored.
  */
 
-import { assets } from '../assets.ts';
+import { assets } from '../../kernel/assets.ts';
 import { larger } from '../pricing/fixed-point.ts';
 import { termCodec } from './bytes.ts';
 import { oracle, timeInName } from './debts.ts';

@@ -2,9 +2,10 @@
  * The payments of a payoff before any price is known: as expressions that a process computes once the oracle
  * has named the prices. `flows` gives the same payments as numbers.
  */
+import { wholeBitcoin } from '../../kernel/assets.ts';
 import type { Amount, Condition } from './escrow.ts';
 import { apply, number, substitute, substituteTest } from './expression.ts';
-import { bitcoin, type Payoff, wholeBitcoin } from './payoff.ts';
+import { bitcoin, type Payoff } from './payoff.ts';
 
 export interface Debt {
   readonly time: bigint;

@@ -4,7 +4,7 @@
  * says so with the effect `short`. Margin and a clearing house cover that gap instead.
  */
 
-import { assets } from '../assets.ts';
+import { assets } from '../../kernel/assets.ts';
 import { codes } from '../codes.ts';
 import { larger, smaller } from '../pricing/fixed-point.ts';
 import { type Debt, debtsOf, type Needs, oracle, owedTo, priceName } from './debts.ts';

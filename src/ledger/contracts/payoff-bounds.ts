@@ -1,9 +1,10 @@
 /** The checks that a composed payoff must pass before it is enforced or cleared. */
+import { wholeBitcoin } from '../../kernel/assets.ts';
 import { larger } from '../pricing/fixed-point.ts';
 import { checkAsset } from './bounds.ts';
 import type { Range } from './expression.ts';
 import { type Path, type Refusal, type Refuse, termLimits } from './limits.ts';
-import { bitcoin, type Payoff, wholeBitcoin } from './payoff.ts';
+import { bitcoin, type Payoff } from './payoff.ts';
 import { checkTest, hull, nothing, rangeOf } from './ranges.ts';
 
 /** What the payments inside a part can come to. */

@@ -3,7 +3,7 @@
  * and Seward, "Composing contracts" (2000). It says nothing about collateral: the same payoff can be cleared
  * with margin or held in escrow (enforce.ts).
  */
-import { assetOf } from '../assets.ts';
+import { btc, usd, wholeBitcoin } from '../../kernel/assets.ts';
 import { evaluate, holds, type Test, type Value } from './expression.ts';
 
 /** Reads the price of one bitcoin, in the smallest units of USD, at the time of the payment or condition. */
@@ -30,11 +30,8 @@ export interface Flow {
 
 export type PriceAt = (time: bigint) => bigint;
 
-export const dollar: number = assetOf('USD').number;
-export const bitcoin: number = assetOf('BTC').number;
-
-/** The smallest units in one bitcoin. */
-export const wholeBitcoin = 100_000_000n;
+export const dollar: number = usd.number;
+export const bitcoin: number = btc.number;
 
 /** Every payment of a contract that the holder acquires at `time`. */
 export function flows(payoff: Payoff, time: bigint, priceAt: PriceAt): readonly Flow[] {

@@ -2,10 +2,11 @@
  * Ready-made contracts that no payoff can express, because what they pay depends on what people do: a
  * purchase with an arbiter, and a loan against bitcoins.
  */
+import { wholeBitcoin } from '../../kernel/assets.ts';
 import { oracle } from './debts.ts';
 import type { Action, Amount, Party, Term } from './escrow.ts';
 import { apply, number } from './expression.ts';
-import { bitcoin, dollar, wholeBitcoin } from './payoff.ts';
+import { bitcoin, dollar } from './payoff.ts';
 
 const close: Term = { kind: 'close' };
 

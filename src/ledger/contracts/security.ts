@@ -3,6 +3,7 @@
  * house, which asks for a margin. Both say what each side must bring, and at which prices that is too little.
  */
 
+import { wholeBitcoin } from '../../kernel/assets.ts';
 import type { Pricer } from '../margin/pricer.ts';
 import { requirement } from '../margin/requirement.ts';
 import type { Quote } from '../margin/scenarios.ts';
@@ -14,7 +15,7 @@ import { debtsOf } from './debts.ts';
 import { collateralFor, type Deposit, effectsOf, enforce } from './enforce.ts';
 import type { Range } from './expression.ts';
 import { zero } from './instruments.ts';
-import { bitcoin, flows, type Payoff, wholeBitcoin, worth } from './payoff.ts';
+import { bitcoin, flows, type Payoff, worth } from './payoff.ts';
 import { bendsOf } from './payoff-line.ts';
 
 export type Side = Deposit['by'];

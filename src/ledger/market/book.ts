@@ -4,8 +4,8 @@
  * to zero.
  */
 import { invariant } from '../../kernel/assert.ts';
+import { assetOf } from '../../kernel/assets.ts';
 import { balanceOf, readAccount, writeAccount } from '../account.ts';
-import { assetOf } from '../assets.ts';
 import { map, struct } from '../composites.ts';
 import { i128, refined, u32, u64 } from '../encoding.ts';
 import { credited } from '../payments.ts';

@@ -1,6 +1,7 @@
 /** The rules for money that leaves an account or the ledger: its positions must keep their margin. */
+
+import { assetOfNumber } from '../../kernel/assets.ts';
 import { balanceOf, readAccount, readReserve, writeAccount, writeReserve } from '../account.ts';
-import { assetOfNumber } from '../assets.ts';
 import { type Code, codes } from '../codes.ts';
 import { struct } from '../composites.ts';
 import { u16, u32, u128 } from '../encoding.ts';

@@ -1,10 +1,10 @@
 /** The records of a market as the Inspector shows them. */
 import { decimalText, readableAmount } from '../../kernel/amount.ts';
 import type { StateRecord } from '../../kernel/application.ts';
+import { spellAmount, usdText } from '../../kernel/assets.ts';
 import type { Hex } from '../../kernel/ids.ts';
 import { momentText } from '../../kernel/moment.ts';
 import { decodeAccount } from '../account.ts';
-import { spellAmount } from '../assets.ts';
 import { oracle } from '../contracts/debts.ts';
 import type { Term } from '../contracts/escrow.ts';
 import { accounts, type RecordKind } from '../describe.ts';
@@ -136,7 +136,7 @@ function inWords(positions: Positions): string {
 }
 
 function inUsd(amount: bigint): string {
-  return readableAmount(decimalText(amount, 6));
+  return readableAmount(usdText(amount));
 }
 
 function inWad(value: bigint): string {

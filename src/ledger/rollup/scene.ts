@@ -2,6 +2,7 @@
  * Plays a rollup on a main ledger of its own, one row a tick. The rows that come out are ordinary requests,
  * and do the same on any replicas that order them as they stand.
  */
+import { wholeDollar } from '../../kernel/assets.ts';
 import type { Authenticator } from '../../kernel/authenticator.ts';
 import type { Digest, Hex } from '../../kernel/ids.ts';
 import type { Row } from '../../kernel/operation.ts';
@@ -52,7 +53,7 @@ export function createScene(
   const balances = opening.map(({ account, usd }) => ({
     account,
     asset: 'USD',
-    amount: String(usd * 1_000_000n),
+    amount: String(usd * wholeDollar),
   }));
   const accounts = [...opening.map(({ account }) => account), ...oracles];
   const genesis = createGenesis(authenticator, accounts, { balances });

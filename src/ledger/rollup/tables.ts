@@ -1,5 +1,5 @@
 /** The records of a rollup as the Inspector shows them. */
-import { spellAmount } from '../assets.ts';
+import { spellAmount } from '../../kernel/assets.ts';
 import type { RecordKind } from '../describe.ts';
 import { usd } from '../market/book.ts';
 import { batches, disputes, readRollup } from './book.ts';

@@ -220,8 +220,8 @@ export function withSlot(state: PbftState, entry: SlotState): PbftState {
   return withSlots(state, withMember(slots, index, entry));
 }
 
-/** Every vote copies the state and one entry. In Node 20, literals make a run a fifth faster than spreads. */
-function withSlots(state: PbftState, slots: PbftState['slots']): PbftState {
+/** Every vote copies the state, and a spread is slow in Node 20. `Required` lets no member be forgotten. */
+function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftState> {
   return {
     view: state.view,
     active: state.active,
@@ -251,7 +251,12 @@ function withSlots(state: PbftState, slots: PbftState['slots']): PbftState {
   };
 }
 
-export function withVotes(entry: SlotState, prepares: Tally<Prepare>, commits: Tally<Commit>): SlotState {
+/** The same for the entry that gets the vote. */
+export function withVotes(
+  entry: SlotState,
+  prepares: Tally<Prepare>,
+  commits: Tally<Commit>,
+): Required<SlotState> {
   return {
     slot: entry.slot,
     view: entry.view,

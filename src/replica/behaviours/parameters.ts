@@ -1,6 +1,8 @@
 /** Reads the parameters of behaviours. They may hold any value; invalid ones get a default. */
+
 import type { StepContext } from '../../kernel/context.ts';
 import type { ReplicaId, TimeUs } from '../../kernel/ids.ts';
+import { halvesOf } from '../../kernel/members.ts';
 
 type Parameters = Readonly<Record<string, unknown>>;
 
@@ -34,8 +36,7 @@ export function sidesOrHalves(
   if (sides.a.length + sides.b.length > 0) return sides;
   const liars = [ctx.self, ...fellows];
   const others = Array.from({ length: ctx.replicas }, (_, id) => id).filter((id) => !liars.includes(id));
-  const half = Math.ceil(others.length / 2);
-  return { a: others.slice(0, half), b: others.slice(half) };
+  return halvesOf(others);
 }
 
 /** A set of message types; null when the parameter is absent, which means all types. */

@@ -4,6 +4,7 @@
  * names fewer replicas breaks a rule. One with votes that were never sent is an accepted forgery, or the work
  * of more than f liars.
  */
+import { surelyCorrect } from '../../kernel/cluster.ts';
 import type { Commit } from '../../kernel/effect.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { areEqual, weightOf } from '../../kernel/members.ts';
@@ -63,7 +64,7 @@ function faultOf(
       { ...what, count, voters: replicaNames(voters), needed: members.quorum },
     );
   }
-  const sent = members.quorum - members.faults;
+  const sent = surelyCorrect(members.quorum, members.faults);
   if (weightOf(members, senders) >= sent) return null;
   const known =
     senders.length === 0 ? 'no correct replica' : `of the correct replicas only ${replicaNames(senders)}`;

@@ -2,9 +2,9 @@
  * Contracts to start from that no payoff can express, because what they pay depends on what people do. Their
  * amounts can be changed, and the page shows everything that can happen.
  */
-import { unitsOf } from '../../kernel/amount.ts';
+import { usdUnits, wholeBitcoin } from '../../kernel/assets.ts';
 import type { Term } from '../../ledger/contracts/escrow.ts';
-import { dollar, wholeBitcoin } from '../../ledger/contracts/payoff.ts';
+import { dollar } from '../../ledger/contracts/payoff.ts';
 import { purchase, securedLoan } from '../../ledger/contracts/processes.ts';
 
 interface DealField {
@@ -79,6 +79,6 @@ export function hashOfDeal({ id, fields }: Deal, typed: readonly string[]): stri
 
 /** In the smallest units of USD; null for anything but an amount from 0.01 to a thousand million dollars. */
 export function amountOf(typed: string): bigint | null {
-  const units = unitsOf(typed.trim().replaceAll(',', ''), 6);
+  const units = usdUnits(typed.trim().replaceAll(',', ''));
   return units !== null && units >= 10_000n && units <= 10n ** 15n ? units : null;
 }

@@ -1,6 +1,8 @@
 /** Everything that the page shows about a contract, computed by the ledger's own functions. */
+
 import { nice } from 'd3';
 import { unitsOf } from '../../kernel/amount.ts';
+import { cent } from '../../kernel/assets.ts';
 import type { Range } from '../../ledger/contracts/expression.ts';
 import { bought } from '../../ledger/contracts/instruments.ts';
 import { type Payoff, payoffAt } from '../../ledger/contracts/payoff.ts';
@@ -44,8 +46,6 @@ type FieldName = 'spot' | 'volatility' | 'highest';
 export type Problems = { readonly flaw: Flaw | null } & Readonly<Partial<Record<FieldName, string>>>;
 
 const pricer = createPricer();
-/** People pay whole cents. */
-const cent = 10_000n;
 
 export function problemsOf(draft: Draft): Problems | null {
   const { flaw } = termsOf(draft.parts);
@@ -80,6 +80,7 @@ export function reckon(draft: Omit<Draft, 'lookedAt'>): Reckoning {
   };
   const spot = wad(draft.spot, 6) ?? 0n;
   const exact = worthToday(payoff, quote, pricer);
+  // People pay whole cents.
   const worth = exact && (exact / cent) * cent;
   const whole = bought(draft.paid ? (worth ?? 0n) : 0n, payoff);
   const prices = pricesToShow(payoff, spot);

@@ -2,7 +2,9 @@
  * The run that puts a contract on the ledger of four replicas and lets one of its endings happen. Money is in
  * accounts from the start, so the run is short.
  */
+
 import { decimalText } from '../../kernel/amount.ts';
+import { btc, usd, usdText, wholeDollar } from '../../kernel/assets.ts';
 import type { Row } from '../../kernel/operation.ts';
 import { checkTerm, partiesOf } from '../../ledger/contracts/bounds.ts';
 import { termCodec } from '../../ledger/contracts/bytes.ts';
@@ -29,7 +31,7 @@ const contract = 'C1';
 const oracles = [101, 102, 103];
 const grace = 86_400n;
 /** The prices that the ledger takes: 1 to 1,000,000 dollars. */
-const [least, most] = [1_000_000n, 1_000_000_000_000n];
+const [least, most] = [wholeDollar, 1_000_000n * wholeDollar];
 
 export interface Play {
   readonly term: Term;
@@ -85,7 +87,7 @@ function rowsOf({ time, input }: Turn, before: bigint, price: bigint): readonly 
   }
   // Time passes with prices. One step does all that is due by then.
   if (time <= before) return [];
-  const text = decimalText(input?.kind === 'choice' ? input.number : price, 6);
+  const text = usdText(input?.kind === 'choice' ? input.number : price);
   const prices = oracles.map(() => text).join(' ');
   return [
     { kind: 'price', reporters: oracles, prices, volatility: '0.6', rate: '0', time: `${time}s` },
@@ -94,6 +96,6 @@ function rowsOf({ time, input }: Turn, before: bigint, price: bigint): readonly 
 }
 
 function moneyOf({ party, asset, amount }: Holding) {
-  const [name, decimals] = asset === bitcoin ? (['BTC', 8] as const) : (['USD', 6] as const);
+  const { name, decimals } = asset === bitcoin ? btc : usd;
   return { account: accounts[party] ?? 0, asset: name, amount: decimalText(amount, decimals) };
 }

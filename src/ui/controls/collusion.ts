@@ -2,15 +2,14 @@
 
 import { weakQuorum } from '../../kernel/cluster.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
-import { weightOf } from '../../kernel/members.ts';
+import { halvesOf, weightOf } from '../../kernel/members.ts';
 import type { Frame } from '../../projection/frame.ts';
 import type { Intervention } from '../../runtime/api.ts';
 
 /** All others in two groups. With weights, the heaviest replica that is left joins the lighter group. */
 export function sidesAgainst(liars: readonly ReplicaId[], { replicas, faulty }: Frame) {
   const rest = replicas.map(({ id }) => id).filter((id) => !liars.includes(id));
-  const half = Math.ceil(rest.length / 2);
-  if (faulty.weights === undefined) return { a: rest.slice(0, half), b: rest.slice(half) };
+  if (faulty.weights === undefined) return halvesOf(rest);
   const [a, b]: [ReplicaId[], ReplicaId[]] = [[], []];
   for (const id of rest.sort((x, y) => weightOf(faulty, [y]) - weightOf(faulty, [x])))
     (weightOf(faulty, a) <= weightOf(faulty, b) ? a : b).push(id);

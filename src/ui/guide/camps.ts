@@ -4,6 +4,7 @@
  */
 
 import type { OperationReading } from '../../kernel/application.ts';
+import { surelyCorrect } from '../../kernel/cluster.ts';
 import type { Digest, ReplicaId, Slot } from '../../kernel/ids.ts';
 import type { ClientFrame, Frame } from '../../projection/frame.ts';
 import { valueName } from '../payments.ts';
@@ -64,7 +65,7 @@ export function splitOf(frame: Frame): Split | null {
  */
 export function withOneFewer(split: Split, faults: number): Split {
   const replicas = split.replicas - 1;
-  const needed = replicas - faults;
+  const needed = surelyCorrect(replicas, faults);
   const seats = Array.from({ length: replicas }, (_, id) => id);
   const liars = seats.slice(0, faults);
   const sides = [seats.slice(needed), seats.slice(faults, needed)];

@@ -3,6 +3,7 @@
  * presses, so that it also fits after free play. This file covers the first payment and crashed replicas;
  * liars.ts covers the rest.
  */
+import { surelyCorrect } from '../../kernel/cluster.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { areEqual, weightOf } from '../../kernel/members.ts';
 import type { ClientFrame, Flight, Frame } from '../../projection/frame.ts';
@@ -138,7 +139,7 @@ function stuck(frame: Frame, info: RunInfo, client: ClientFrame, down: Down): Gu
     status === 'up' && waiting !== null ? [{ replica: id, waiting }] : [],
   );
   if (waits === undefined || frame.inFlight.length > 0) return underWay(frame, info, client, down);
-  const said = { kind: 'stuck', ...waits, needed: info.replicas - info.faults } as const;
+  const said = { kind: 'stuck', ...waits, needed: surelyCorrect(info.replicas, info.faults) } as const;
   return { said, act: { kind: 'recover', replica: down.at(-1) ?? 0 } };
 }
 

@@ -1,9 +1,11 @@
 /** A replica or the client on the map. It moves from city to city by pointer, finger or arrow key. */
+
 import { least } from 'd3';
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
 import type { City } from '../../scenarios/cities.ts';
 import { availableCities, moved, type Placement } from '../../scenarios/map/placement.ts';
 import { mapWords } from '../../words/words.ts';
+import { onArrows } from '../hooks/arrows.ts';
 import type { Point } from '../stage/curve.ts';
 import { go } from './address.ts';
 import type { Atlas } from './atlas.ts';
@@ -19,13 +21,6 @@ interface TokenProps {
 /** A shorter move of the pointer is a click, px. */
 const SLACK = 4;
 
-const DIRECTIONS: Readonly<Record<string, Point>> = {
-  ArrowLeft: { x: -1, y: 0 },
-  ArrowRight: { x: 1, y: 0 },
-  ArrowUp: { x: 0, y: -1 },
-  ArrowDown: { x: 0, y: 1 },
-};
-
 export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
   const { who, city } = token;
   const cities = availableCities(placement);
@@ -33,18 +28,13 @@ export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
     least(among, (one) => distance(atlas.pointOf(one), point)) ?? city;
   const moveTo = ({ name }: City) => go(moved(placement, who, name));
   const { held, cancel, handlers } = useDrag(atlas, (point) => moveTo(nearest(point)));
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'Escape') cancel();
-    const [direction, here] = [DIRECTIONS[event.key], atlas.pointOf(city)];
-    if (direction === undefined || event.altKey || event.metaKey) return;
-    event.preventDefault();
-    moveTo(
-      nearest(
-        here,
-        cities.filter((one) => liesAhead(here, atlas.pointOf(one), direction)),
-      ),
-    );
+  const moveOn = (direction: Point) => {
+    const here = atlas.pointOf(city);
+    const ahead = cities.filter((one) => liesAhead(here, atlas.pointOf(one), direction));
+    moveTo(nearest(here, ahead));
   };
+  const onArrow = onArrows({ x: (x) => moveOn({ x, y: 0 }), y: (y) => moveOn({ x: 0, y }) });
+  const onKeyDown = (event: KeyboardEvent) => (event.key === 'Escape' ? cancel() : onArrow(event));
   const isClient = typeof who !== 'number';
   return (
     <>

@@ -2,7 +2,7 @@
  * An order for one option. In the middle of a planned day it comes next, and the day goes on after it. With
  * several clients nobody can say which command is next, so there it comes last.
  */
-import { decimalText } from '../../kernel/amount.ts';
+import { usdText } from '../../kernel/assets.ts';
 import type { Row } from '../../kernel/operation.ts';
 import type { Market, Option } from '../../projection/market.ts';
 import { rightWords } from '../../words/words.ts';
@@ -65,6 +65,6 @@ function rowFor({ code, price }: Option, { accounts, risk }: Market): Row {
     seller: seller?.account ?? 0,
     series: code,
     quantity: '1',
-    premium: decimalText(price ?? 0n, 6).replace(/0{1,4}$/, ''),
+    premium: usdText(price ?? 0n).replace(/0{1,4}$/, ''),
   };
 }

@@ -1,5 +1,5 @@
 /** The numbers of the market as tables for CSV files. Names of columns include the units. */
-import { decimalText } from '../../kernel/amount.ts';
+import { usdText } from '../../kernel/assets.ts';
 import type { Option, Risk, Trader } from '../../projection/market.ts';
 import type { DataTable } from '../export/data-tables.ts';
 
@@ -46,5 +46,5 @@ export function scenariosCsv({ outcomes }: Pick<Risk, 'outcomes'>): DataTable {
 }
 
 function inUsd(amount: bigint): string {
-  return decimalText(amount, 6);
+  return usdText(amount);
 }

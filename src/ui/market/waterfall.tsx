@@ -2,6 +2,7 @@
  * Who pays what a trader cannot. One bar holds the money of all payers in their order, and is used up from
  * the left. The list below it gives the amounts.
  */
+import { wholeDollar } from '../../kernel/assets.ts';
 import type { Bill, Payer } from '../../projection/market.ts';
 import { inUsd, payerWords, sentenceCase, traderName, usdNumber } from '../../words/words.ts';
 
@@ -14,7 +15,7 @@ export function Waterfall({ bill, account }: { readonly bill: Bill; readonly acc
           <span
             key={payer.who}
             className={payer.who === 'nobody' ? 'is-nobody' : ''}
-            style={{ flexGrow: Number(largest(payer)) / 1e6 }}
+            style={{ flexGrow: Number(largest(payer)) / Number(wholeDollar) }}
           >
             <span style={{ width: `${(100 * Number(payer.pays)) / Number(largest(payer))}%` }} />
           </span>

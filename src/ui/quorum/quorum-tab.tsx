@@ -57,8 +57,9 @@ export function QuorumTab() {
       )}
       {info.cluster.quorum > 1 && (
         <TryQuorums
-          key={`${info.cluster.model} ${info.replicas}`}
+          key={`${info.cluster.model} ${info.replicas} ${info.cluster.quorum}`}
           replicas={info.replicas}
+          quorum={frame.faulty.weights === undefined ? info.cluster.quorum : undefined}
           model={info.cluster.model}
         />
       )}

@@ -1,7 +1,7 @@
 /**
  * Computes how many replicas two sets of q out of n share, and whether that proves anything if f are faulty.
  */
-import { type ClusterRules, clusters, liarsTolerated } from '../../kernel/cluster.ts';
+import { type ClusterRules, clusters, liarsTolerated, surelyCorrect } from '../../kernel/cluster.ts';
 import type { Share } from '../../words/words.ts';
 
 export type FaultModel = ClusterRules['model'];
@@ -11,5 +11,13 @@ export function shareOf(replicas: number, quorum: number, model: FaultModel): Sh
   const faults = cluster.faultsOf(replicas);
   const liars = liarsTolerated(cluster, replicas);
   const least = Math.max(0, 2 * quorum - replicas);
-  return { replicas, quorum, faults, liars, least, safe: least > liars, live: quorum <= replicas - faults };
+  return {
+    replicas,
+    quorum,
+    faults,
+    liars,
+    least,
+    safe: least > liars,
+    live: quorum <= surelyCorrect(replicas, faults),
+  };
 }

@@ -12,14 +12,16 @@ const seatsMost = 16;
 
 interface TryQuorumsProps {
   readonly replicas: number;
+  /** The protocol's quorum of these replicas; absent if they have weights. */
+  readonly quorum: number | undefined;
   readonly model: FaultModel;
 }
 
-export function TryQuorums({ replicas, model }: TryQuorumsProps) {
+export function TryQuorums({ replicas, quorum, model }: TryQuorumsProps) {
   const { least } = clusters[model];
   const first = Math.min(Math.max(least, replicas), seatsMost);
   const [n, setN] = useState(first);
-  const [q, setQ] = useState(defaultQuorum(first, model));
+  const [q, setQ] = useState((first === replicas && quorum) || defaultQuorum(first, model));
   const [sets, setSets] = useState<readonly (readonly number[])[]>([[], []]);
   const resize = (count: number) => {
     setN(count);

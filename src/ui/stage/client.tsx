@@ -151,10 +151,9 @@ function narrow(text: string): string[] {
   return lines;
 }
 
-/** Breaks a long text into two lines at a space near its middle. An amount stays with its asset. */
+/** Breaks a long text into two lines. The first is the longer one, so that an amount keeps its asset. */
 function halves(text: string): string[] {
   if (text.length <= 26) return [text];
-  const joined = text.replace(/(?<=\d) (?=[A-Z])/g, '_');
-  const cut = joined.lastIndexOf(' ', Math.ceil(text.length * 0.65));
+  const cut = text.lastIndexOf(' ', Math.ceil((2 * text.length) / 3));
   return [text.slice(0, cut), text.slice(cut + 1)];
 }

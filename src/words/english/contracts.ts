@@ -1,5 +1,7 @@
 /** Sentences about a contract: what is wrong with it, what each side gets, and what makes it safe. */
+
 import { decimalText, readableAmount } from '../../kernel/amount.ts';
+import { btc } from '../../kernel/assets.ts';
 import { momentText } from '../../kernel/moment.ts';
 import type { HeldContract } from '../../projection/market.ts';
 import { grouped } from './names.ts';
@@ -129,7 +131,10 @@ export function gainWords(gains: readonly Money[]): string {
 /** The numbers of the assets are those of the ledger. */
 function moneyWords({ asset, amount }: Money): string {
   if (asset === 1) return dollarWords(amount);
-  const bitcoins = readableAmount(decimalText(amount < 0n ? -amount : amount, 8)).replace(/\.00$/, '');
+  const bitcoins = readableAmount(decimalText(amount < 0n ? -amount : amount, btc.decimals)).replace(
+    /\.00$/,
+    '',
+  );
   return `${bitcoins} bitcoin`;
 }
 

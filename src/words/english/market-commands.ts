@@ -1,5 +1,7 @@
 /** What a command of a market does, and why the ledger refused it, for readers who know no finance. */
-import { readableAmount, unitsOf } from '../../kernel/amount.ts';
+
+import { readableAmount } from '../../kernel/amount.ts';
+import { usdUnits } from '../../kernel/assets.ts';
 import type { Row } from '../../kernel/operation.ts';
 import type { Done, Market, Refusal, Terms, Trader } from '../../projection/market.ts';
 import { durationWords, inUsd, traderName, wholeUsd } from './market.ts';
@@ -78,7 +80,7 @@ function sumOf(row: Row): string {
 }
 
 function usdIn(row: Row, field: string): bigint {
-  return unitsOf(String(row[field]), 6) ?? 0n;
+  return usdUnits(String(row[field])) ?? 0n;
 }
 
 /** "It has enough." or "Refused: not enough margin." Empty if there is nothing to add. */

@@ -1,7 +1,7 @@
 /**
  * Why the ledgers of a market went apart: what the replicas saw differently, who did what, and what it costs.
  */
-import { decimalText } from '../../kernel/amount.ts';
+import { usdText, wholeDollar } from '../../kernel/assets.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
 import type { Broken } from '../../projection/frame.ts';
 import type { MarketDifference } from '../../projection/market-difference.ts';
@@ -51,10 +51,8 @@ function opinionWords({ kind, about, mine, theirs }: MarketDifference, yes: stri
 function apart(...amounts: readonly [bigint, bigint]): readonly string[] {
   const [one, other] = amounts.map(inUsd);
   if (one !== other) return amounts.map(inUsd);
-  return amounts.map((amount) => `${grouped(amount / dollar)}.${decimalText(amount, 6).slice(-6)} USD`);
+  return amounts.map((amount) => `${grouped(amount / wholeDollar)}.${usdText(amount).split('.')[1]} USD`);
 }
-
-const dollar = 1_000_000n;
 
 /** "No ledger has the 3 votes it needs, so no balance is certain." */
 function votesWords(accepted: readonly ReplicaId[], refused: readonly ReplicaId[], needed: number): string {

@@ -1,5 +1,7 @@
 /** The market in plain words, for readers who have never heard of an option. */
+
 import { decimalText, readableAmount } from '../../kernel/amount.ts';
+import { cent, usdText, wholeDollar } from '../../kernel/assets.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
 import type {
   Default,
@@ -25,7 +27,7 @@ export function inUsd(amount: bigint): string {
 export function usdNumber(amount: bigint): string {
   const size = sizeOf(amount);
   const cents = (size + cent / 2n) / cent;
-  const text = size < cent ? decimalText(size, 6) : decimalText(cents, 2);
+  const text = size < cent ? usdText(size) : decimalText(cents, 2);
   return `${amount < 0n ? minus : ''}${readableAmount(text)}`;
 }
 
@@ -36,7 +38,7 @@ export function wholeUsd(amount: bigint): string {
 
 /** "66,001": for tables, where cents would hide the large numbers. */
 export function roundUsd(amount: bigint): string {
-  const dollars = (sizeOf(amount) + dollar / 2n) / dollar;
+  const dollars = (sizeOf(amount) + wholeDollar / 2n) / wholeDollar;
   return `${amount < 0n && dollars > 0n ? minus : ''}${grouped(Number(dollars))}`;
 }
 
@@ -238,8 +240,6 @@ function sizeOf<T extends bigint | number>(value: T): T {
   return value < 0 ? (-value as T) : value;
 }
 
-const cent = 10_000n;
-const dollar = 100n * cent;
 const hour = 3_600;
 const day = 24 * hour;
 const minus = '−';

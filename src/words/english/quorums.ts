@@ -1,5 +1,5 @@
 /** What follows from the size of a cluster: who may fail, what decides, and what two quorums share. */
-import { type ClusterRules, type Electorate, weakQuorum } from '../../kernel/cluster.ts';
+import { type ClusterRules, type Electorate, surelyCorrect, weakQuorum } from '../../kernel/cluster.ts';
 import type { ReplicaId, Slot, View } from '../../kernel/ids.ts';
 import { type Weighed, weightOf } from '../../kernel/members.ts';
 import { counted, grouped, repliesWords, seatNames } from './names.ts';
@@ -73,9 +73,8 @@ export function shareWords({ replicas, quorum, faults, liars, least, safe, live 
   }
   const shared = liars === 0 ? 'a replica, and none lies' : 'an honest replica';
   const honest = `${sum} ≥ ${needed}: any two share ${shared}.`;
-  return live
-    ? honest
-    : `${honest} But ${faults} silent ones leave ${replicas - faults}: it may never be reached.`;
+  const left = surelyCorrect(replicas, faults);
+  return live ? honest : `${honest} But ${faults} silent ones leave ${left}: it may never be reached.`;
 }
 
 /** What follows if all of `both` vote for two values. */

@@ -14,9 +14,10 @@ export function thresholdsAreAsked(source: Source): readonly string[] {
   return complaints;
 }
 
-/** `faults + 1`, `2 * info.faults`, `(replicas - 1) / 3` */
+/** `faults + 1`, `2 * info.faults`, `replicas - faults`, `(replicas - 1) / 3` */
 function isByHand({ type, operator, left, right }: Node): boolean {
   if (type !== 'BinaryExpression' || !isNode(left) || !isNode(right)) return false;
+  if (operator === '-') return lastName(right) === 'faults';
   if (operator === '+' || operator === '*') {
     return (
       (lastName(left) === 'faults' && isNumber(right)) || (isNumber(left) && lastName(right) === 'faults')

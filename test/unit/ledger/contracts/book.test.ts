@@ -1,6 +1,8 @@
 /** A payoff as a book of calls and puts: the book pays the same at every price. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { wholeBitcoin } from '../../../../src/kernel/assets.ts';
 import { bookOf } from '../../../../src/ledger/contracts/book.ts';
 import { number } from '../../../../src/ledger/contracts/expression.ts';
 import {
@@ -19,7 +21,7 @@ import {
   straddle,
   zero,
 } from '../../../../src/ledger/contracts/instruments.ts';
-import { dollar, type Payoff, payoffAt, wholeBitcoin } from '../../../../src/ledger/contracts/payoff.ts';
+import { dollar, type Payoff, payoffAt } from '../../../../src/ledger/contracts/payoff.ts';
 
 const usd = 1_000_000n;
 const bitcoins = wholeBitcoin;

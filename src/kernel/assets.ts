@@ -1,0 +1,53 @@
+/** The assets. Everything else that names them or counts their decimals reads this list. */
+import { decimalText, readableAmount, unitsOf } from './amount.ts';
+import { invariant } from './assert.ts';
+import type { Asset } from './operation.ts';
+
+export interface LedgerAsset extends Asset {
+  /** Encoded as a u16. */
+  readonly number: number;
+}
+
+export const usd: LedgerAsset = { number: 1, name: 'USD', decimals: 6, signs: ['$', 'US$'] };
+export const btc: LedgerAsset = { number: 2, name: 'BTC', decimals: 8, signs: ['₿'] };
+
+/** Ascending by number. */
+export const assets: readonly LedgerAsset[] = [usd, btc];
+
+// The marks let the first visit leave this file out.
+export const wholeBitcoin = /* @__PURE__ */ unitsIn(btc);
+export const wholeDollar = /* @__PURE__ */ unitsIn(usd);
+export const cent = /* @__PURE__ */ unitsIn(usd, 100n);
+
+/** The smallest units in one whole, or in one of so many parts. */
+function unitsIn({ decimals }: Asset, parts = 1n): bigint {
+  return 10n ** BigInt(decimals) / parts;
+}
+
+/** Prices and margins are in dollars. This writes them with all decimals. */
+export function usdText(units: bigint): string {
+  return decimalText(units, usd.decimals);
+}
+
+/** Null for a text that is no amount. */
+export function usdUnits(text: string): bigint | null {
+  return unitsOf(text, usd.decimals);
+}
+
+export function assetOfNumber(number: number): LedgerAsset | null {
+  return assets.find((asset) => asset.number === number) ?? null;
+}
+
+export function assetOf(name: string): LedgerAsset {
+  const found = assets.find((asset) => asset.name === name);
+  invariant(found, `expected an asset of the ledger, found ${name}`);
+  return found;
+}
+
+/** For sentences, with the asset's name: "1,025.50 USD". */
+export function spellAmount(amount: bigint, number: number): string {
+  const asset = assetOfNumber(number);
+  return asset
+    ? `${readableAmount(decimalText(amount, asset.decimals))} ${asset.name}`
+    : `${amount} units of unknown asset ${number}`;
+}
