@@ -95,7 +95,7 @@ function ClientLabels({ client, layout, more, alone }: ClientLabelProps) {
   if (!alone) {
     const count = request === null ? '' : replyCount(request);
     return (
-      <text className={classOf(true, request?.outcome != null)} x={left} y={radius + 16}>
+      <text className={classOf(true, request?.outcome != null)} x={left} y={radius + 12}>
         {count}
         {more}
       </text>
