@@ -154,6 +154,6 @@ function narrow(text: string): string[] {
 /** Breaks a long text into two lines. The first is the longer one, so that an amount keeps its asset. */
 function halves(text: string): string[] {
   if (text.length <= 26) return [text];
-  const cut = text.lastIndexOf(' ', Math.ceil((2 * text.length) / 3));
+  const cut = text.lastIndexOf(' ', Math.ceil(text.length * 0.63));
   return [text.slice(0, cut), text.slice(cut + 1)];
 }

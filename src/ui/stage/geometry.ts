@@ -81,8 +81,7 @@ export function stageLayout(
   const asideOf = (detail: Level['detail']): number => (compact ? 20 : ASIDE[detail]);
   const radiusOf = ({ glyph, detail }: Pick<Level, 'glyph' | 'detail'>): number =>
     Math.min(
-      // Names alone stand above and below the ring, so they need their room on a low stage too.
-      h / 2 - glyph / 2 - (compact ? PHONE_WORDS : isLow && detail !== 'name' ? 18 : 34),
+      h / 2 - glyph / 2 - (compact ? PHONE_WORDS : isLow ? 18 : 34),
       w / 2 - glyph / 2 - asideOf(detail),
       // On a phone the thumb can reach the whole ring.
       compact && w < 430 ? PHONE_RADIUS : Number.POSITIVE_INFINITY,
@@ -161,6 +160,11 @@ export function labelSide(layout: Layout, id: ReplicaId): LabelSide {
   const highest = NAME_HIGH - (layout.replicas[id]?.y ?? 0);
   // A name alone fits above and below the glyph, where there is no neighbour.
   if (layout.level.detail === 'name') {
+    // A low stage has no room there. Only a crowd has none beside the glyph either.
+    if (layout.height < COMPACT_BELOW.height && !layout.level.wavefront) {
+      const [x, y] = [half + 4, dy < 0 ? Math.max(-4, highest) : 14];
+      return dx < -0.01 ? { anchor: 'end', x: -x, y, grow: 'up' } : { anchor: 'start', x, y, grow: 'up' };
+    }
     return dy < 0
       ? { anchor: 'middle', x: 0, y: Math.max(-6 - half, highest), grow: 'up' }
       : { anchor: 'middle', x: 0, y: half + 14, grow: 'down' };

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Endpoint } from '../../../src/kernel/ids.ts';
 import { around, meets, wordBoxes } from '../../../src/ui/stage/boxes.ts';
 import { pointAt } from '../../../src/ui/stage/curve.ts';
-import { type Layout, labelDrop, labelRoom, labelSide, stageLayout } from '../../../src/ui/stage/geometry.ts';
+import { type Layout, labelRoom, labelSide, stageLayout } from '../../../src/ui/stage/geometry.ts';
 import { curveOf } from '../../../src/ui/stage/link-curves.ts';
 
 /** With panels folded, one or both open, and on large screens. */
@@ -89,18 +89,19 @@ describe('glyphs of a crowd', () => {
     [10, 640, 524, 72],
     [10, 1206, 530, 72],
     [16, 640, 524, 48],
-    [16, 640, 360, 36],
+    [16, 640, 360, 40],
     [31, 640, 524, 28],
     [31, 640, 403, 20],
   ])('of n = %i on %i x %i are as large as there is room for: %i', (n, width, height, glyph) => {
     expect(stageLayout(n, 1, width, height).level.glyph).toBe(glyph);
   });
 
-  it('leave room for the names above and below the ring on a low stage', () => {
+  it('have their names beside them on a low stage, where there is no room above and below', () => {
     const layout = stageLayout(9, 3, 1206, 350);
     expect(layout.level.detail).toBe('name');
-    expect(labelSide(layout, 0).y).toBeLessThanOrEqual(-6 - layout.level.glyph / 2);
-    expect(labelDrop(layout, 4)).toBeGreaterThanOrEqual(12);
+    const sides = [0, 4, 5].map((id) => labelSide(layout, id));
+    expect(sides.map(({ anchor }) => anchor)).toEqual(['start', 'start', 'end']);
+    for (const { x } of sides) expect(Math.abs(x)).toBeGreaterThan(layout.level.glyph / 2);
   });
 });
 

@@ -110,7 +110,7 @@ describe('transactions', () => {
   });
 
   it('is described for the reader', () => {
-    expect(ledger.describeOperation(transfer?.raw_hex ?? '')).toMatch(/1001.*1002.*25\.00 USD/);
+    expect(ledger.describeOperation(transfer?.raw_hex ?? '')).toMatch(/1001.*25\.00 USD.*1002/);
   });
 });
 
