@@ -14,22 +14,22 @@ export const btc: LedgerAsset = { number: 2, name: 'BTC', decimals: 8, signs: ['
 /** Ascending by number. */
 export const assets: readonly LedgerAsset[] = [usd, btc];
 
-// The marks let the first visit leave this file out.
+// Without the annotations, the bundler puts this file and its importers into the first visit.
 export const wholeBitcoin = /* @__PURE__ */ unitsIn(btc);
 export const wholeDollar = /* @__PURE__ */ unitsIn(usd);
 export const cent = /* @__PURE__ */ unitsIn(usd, 100n);
 
-/** The smallest units in one whole, or in one of so many parts. */
+/** The number of smallest units in one coin, divided by `parts`. */
 function unitsIn({ decimals }: Asset, parts = 1n): bigint {
   return 10n ** BigInt(decimals) / parts;
 }
 
-/** Prices and margins are in dollars. This writes them with all decimals. */
+/** Writes dollars with all decimals: "25.500000". */
 export function usdText(units: bigint): string {
   return decimalText(units, usd.decimals);
 }
 
-/** Null for a text that is no amount. */
+/** Reads dollars. Returns null if the text is not an amount. */
 export function usdUnits(text: string): bigint | null {
   return unitsOf(text, usd.decimals);
 }

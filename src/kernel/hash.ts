@@ -13,9 +13,9 @@ export { type Hasher, hexToBytes } from './sha256.ts';
 
 export const { ofBytes: sha256Hex, after: digestsAfter, stream: createHasher } = nodeSha256 ?? portableSha256;
 
-const digestAnew = digestsAfter('');
+const digestUncached = digestsAfter('');
 
-/** SHA-256 of the bytes that validated lower-case hex digits stand for. */
+/** SHA-256 of bytes that are given in lower-case hex. The caller has checked the digits. */
 export function digestHex(digits: Hex): Digest {
   const length = digits.length >> 1;
   // Allocating a short buffer costs as much as hashing it.
@@ -28,10 +28,10 @@ const kept = new Uint8Array(1_024);
 
 /** SHA-256 of ASCII text. Recent short texts are remembered, because all replicas hash the same ones. */
 export function digestText(text: string): Digest {
-  if (text.length > recentLength) return digestAnew(text);
+  if (text.length > recentLength) return digestUncached(text);
   let digest = recent.get(text);
   if (digest === undefined) {
-    digest = digestAnew(text);
+    digest = digestUncached(text);
     if (recent.size >= recentMost) recent = new Map();
     recent.set(text, digest);
   }

@@ -1,4 +1,4 @@
-/** Between bytes and lower-case hex digits, for the places where a run spends its time. */
+/** Fast conversions between bytes and lower-case hex digits. */
 import type { Hex } from './ids.ts';
 
 /**

@@ -58,7 +58,7 @@ export function weightOf({ weights }: Weighed, replicas: readonly ReplicaId[]): 
   return replicas.reduce((sum, replica) => sum + (weights[replica] ?? 0), 0);
 }
 
-/** Two sides of these replicas. With an odd number, the first side is larger. */
+/** Splits replicas into two sides. With an odd number, the first side is larger. */
 export function halvesOf(replicas: readonly ReplicaId[]): Record<'a' | 'b', ReplicaId[]> {
   const half = Math.ceil(replicas.length / 2);
   return { a: replicas.slice(0, half), b: replicas.slice(half) };

@@ -1,5 +1,5 @@
 /**
- * The SHA-256 that Node brings. It hashes a text about four times as fast as JavaScript does, and the digests
+ * Node's built-in SHA-256. It hashes a text about four times as fast as JavaScript does, and the digests
  * are the same. This is the only pure file that looks at the machine.
  */
 import type { Digest } from './ids.ts';
@@ -21,7 +21,7 @@ interface NodeHash {
   digest(encoding: 'hex'): Digest;
 }
 
-// biome-ignore lint/style/noRestrictedGlobals: the machine changes the speed, and no result
+// biome-ignore lint/style/noRestrictedGlobals: both implementations give the same digests
 const node = (globalThis as Machine).process?.getBuiltinModule?.('node:crypto');
 
 /** Undefined in a browser. */

@@ -35,7 +35,7 @@ export interface Operation {
   readonly name: string;
   /** One sentence for people who choose it. */
   readonly says: string;
-  /** Describes one operation, with the names of fields as blanks: "{amount} to account {to}". */
+  /** Describes one operation, with the names of fields as blanks: "account {account} withdraws {amount}". */
   readonly sentence: string;
   /** The same for readers who know who sends it: "{amount} to account {to}"; absent: `sentence`. */
   readonly short?: string;

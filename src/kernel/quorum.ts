@@ -20,7 +20,7 @@ export function weakQuorum(faults: number): number {
   return faults + 1;
 }
 
-/** Of so many replicas or votes, at least these are correct: n − f of all, and q − f of a quorum. */
+/** The least number of correct replicas in a set: n − f in the cluster, and q − f in a quorum. */
 export function surelyCorrect(count: number, faults: number): number {
   return count - faults;
 }

@@ -1,6 +1,6 @@
 /** Runs the same cut under each protocol, for the page that compares them. */
 import type { Snapshot } from '../kernel/application.ts';
-import { assetOf } from '../kernel/assets.ts';
+import { btc } from '../kernel/assets.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { balanceOf, readAccount } from '../ledger/account.ts';
 import { trieOf } from '../ledger/application.ts';
@@ -52,5 +52,5 @@ export async function cutRun(source: ScenarioSource): Promise<CutRun | Problem> 
 }
 
 function hasBitcoin(state: Snapshot, account: number): boolean {
-  return balanceOf(readAccount(viewOf(trieOf(state)), account), assetOf('BTC').number) > 0n;
+  return balanceOf(readAccount(viewOf(trieOf(state)), account), btc.number) > 0n;
 }

@@ -73,6 +73,7 @@ const CAUGHT: readonly Planted[] = [
   [pureRoomsArePure, 'src/sim/x.ts', 'const f = async () => 1;'],
   [pureRoomsArePure, 'src/sim/x.ts', 'const x = { now: Date };'],
   [pureRoomsArePure, 'src/sim/x.ts', 'const x = globalThis;'],
+  [pureRoomsArePure, 'src/kernel/node-sha256.ts', 'const x = Date.now();'],
   [ledgerIsExact, 'src/ledger/x.ts', 'const x = Math.floor(1.5);'],
   [ledgerIsExact, 'src/ledger/x.ts', 'const x = base ** 2n;'],
   [ledgerIsExact, 'src/ledger/x.ts', "const x = parseFloat('1');"],

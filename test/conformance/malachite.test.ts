@@ -238,10 +238,10 @@ describe.each(published(/\.itf\.json(\.gz)?$/))('%s', (file) => {
   const replay = 'system' in start ? replaySystem : 'weightedVote' in start ? replayVotes : replayInputs;
   it('our replicas go the same way', () => replay(states));
 
-  // A positive control: the model decides, or writes into its chain, another value than it voted for.
+  // A positive control: the replay must fail if the trace's decision or chain has a wrong value.
   const text = JSON.stringify(states);
   const places = [/("DecidedOutput","value":\[\d+,")/g, /("decision":\{[^}]*"proposal":")/g];
-  const changed = places.map((place) => text.replace(place, '$1not ')).filter((one) => one !== text);
+  const changed = places.map((place) => text.replace(place, '$1WRONG ')).filter((one) => one !== text);
   for (const other of changed)
-    it('another decided value is noticed', () => expect(() => replay(JSON.parse(other))).toThrow(/not /));
+    it('another decided value is noticed', () => expect(() => replay(JSON.parse(other))).toThrow(/WRONG/));
 });

@@ -22,8 +22,7 @@ import {
   type Vote,
   vote as voteType,
 } from '../../src/protocols/streamlet/messages.ts';
-import type { StreamletState } from '../../src/protocols/streamlet/state.ts';
-import { leaderOf, ownOptions } from '../../src/protocols/streamlet/state.ts';
+import { leaderOf, ownOptions, type StreamletState } from '../../src/protocols/streamlet/state.ts';
 
 export const authenticator = createSimulated(7);
 

@@ -220,7 +220,7 @@ export function withSlot(state: PbftState, entry: SlotState): PbftState {
   return withSlots(state, withMember(slots, index, entry));
 }
 
-/** Every vote copies the state, and a spread is slow in Node 20. `Required` lets no member be forgotten. */
+/** Every vote copies the state, and a spread is slow in Node 20. `Required` catches a missing member. */
 function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftState> {
   return {
     view: state.view,
@@ -251,7 +251,7 @@ function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftSt
   };
 }
 
-/** The same for the entry that gets the vote. */
+/** The entry with new tallies. Like `withSlots`, it avoids a spread. */
 export function withVotes(
   entry: SlotState,
   prepares: Tally<Prepare>,

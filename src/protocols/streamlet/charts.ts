@@ -84,15 +84,13 @@ export function modePhase({ mode }: ClockTurn['state']): ModePhase {
   return mode.phase as unknown as ModePhase;
 }
 
-type Own = Pick<StepContext, 'options'>;
-
 /** 2Δ. */
-export function epochLength({ options }: Own): TimeUs {
+export function epochLength({ options }: Pick<StepContext, 'options'>): TimeUs {
   return Number(options.own?.epoch ?? 200_000);
 }
 
 /** The epoch at this time. Epoch e lasts from (e − 1) to e times the epoch length. */
-export function epochAt(ctx: Own, now: TimeUs): Epoch {
+export function epochAt(ctx: StepContext, now: TimeUs): Epoch {
   return Math.floor(now / epochLength(ctx)) + 1;
 }
 

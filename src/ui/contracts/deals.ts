@@ -2,7 +2,7 @@
  * Contracts to start from that no payoff can express, because what they pay depends on what people do. Their
  * amounts can be changed, and the page shows everything that can happen.
  */
-import { usdUnits, wholeBitcoin } from '../../kernel/assets.ts';
+import { cent, usdUnits, wholeBitcoin } from '../../kernel/assets.ts';
 import type { Term } from '../../ledger/contracts/escrow.ts';
 import { dollar } from '../../ledger/contracts/payoff.ts';
 import { purchase, securedLoan } from '../../ledger/contracts/processes.ts';
@@ -80,5 +80,5 @@ export function hashOfDeal({ id, fields }: Deal, typed: readonly string[]): stri
 /** In the smallest units of USD; null for anything but an amount from 0.01 to a thousand million dollars. */
 export function amountOf(typed: string): bigint | null {
   const units = usdUnits(typed.trim().replaceAll(',', ''));
-  return units !== null && units >= 10_000n && units <= 10n ** 15n ? units : null;
+  return units !== null && units >= cent && units <= 10n ** 15n ? units : null;
 }

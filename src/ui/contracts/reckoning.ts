@@ -2,7 +2,7 @@
 
 import { nice } from 'd3';
 import { unitsOf } from '../../kernel/amount.ts';
-import { cent } from '../../kernel/assets.ts';
+import { cent, usd } from '../../kernel/assets.ts';
 import type { Range } from '../../ledger/contracts/expression.ts';
 import { bought } from '../../ledger/contracts/instruments.ts';
 import { type Payoff, payoffAt } from '../../ledger/contracts/payoff.ts';
@@ -78,7 +78,7 @@ export function reckon(draft: Omit<Draft, 'lookedAt'>): Reckoning {
     rate: 0n,
     time: start,
   };
-  const spot = wad(draft.spot, 6) ?? 0n;
+  const spot = wad(draft.spot, usd.decimals) ?? 0n;
   const exact = worthToday(payoff, quote, pricer);
   // People pay whole cents.
   const worth = exact && (exact / cent) * cent;
@@ -94,7 +94,7 @@ export function reckon(draft: Omit<Draft, 'lookedAt'>): Reckoning {
     line: payoffLine(whole, prices),
     gainAt: (price) => payoffAt(whole, price),
     debtAt: (price) => debtAt(payoff, start, price),
-    escrow: secured(escrowed(payoff, wad(draft.highest, 6) ?? 0n, quote)),
+    escrow: secured(escrowed(payoff, wad(draft.highest, usd.decimals) ?? 0n, quote)),
     clearing: secured(cleared(payoff, quote, pricer)),
   };
 }

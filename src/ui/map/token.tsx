@@ -28,12 +28,12 @@ export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
     least(among, (one) => distance(atlas.pointOf(one), point)) ?? city;
   const moveTo = ({ name }: City) => go(moved(placement, who, name));
   const { held, cancel, handlers } = useDrag(atlas, (point) => moveTo(nearest(point)));
-  const moveOn = (direction: Point) => {
+  const moveTowards = (direction: Point) => {
     const here = atlas.pointOf(city);
     const ahead = cities.filter((one) => liesAhead(here, atlas.pointOf(one), direction));
     moveTo(nearest(here, ahead));
   };
-  const onArrow = onArrows({ x: (x) => moveOn({ x, y: 0 }), y: (y) => moveOn({ x: 0, y }) });
+  const onArrow = onArrows({ x: (x) => moveTowards({ x, y: 0 }), y: (y) => moveTowards({ x: 0, y }) });
   const onKeyDown = (event: KeyboardEvent) => (event.key === 'Escape' ? cancel() : onArrow(event));
   const isClient = typeof who !== 'number';
   return (

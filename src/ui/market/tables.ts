@@ -8,10 +8,10 @@ export function accountsCsv(accounts: readonly Trader[]): DataTable {
     columns: ['account', 'cash_usd', 'equity_usd', 'margin_usd', 'initial_margin_usd', 'status', 'options'],
     rows: accounts.map(({ account, cash, equity, maintenance, initial, status, positions }) => [
       account,
-      inUsd(cash),
-      equity === null ? '' : inUsd(equity),
-      inUsd(maintenance),
-      inUsd(initial),
+      usdText(cash),
+      equity === null ? '' : usdText(equity),
+      usdText(maintenance),
+      usdText(initial),
       status,
       positions.map(({ option, quantity }) => `${quantity} ${option.code}`).join(' '),
     ]),
@@ -24,9 +24,9 @@ export function optionsCsv(series: readonly Option[]): DataTable {
     rows: series.map(({ code, kind, strike, expiry, price, open }) => [
       code,
       kind,
-      inUsd(strike),
+      usdText(strike),
       expiry,
-      price === null ? '' : inUsd(price),
+      price === null ? '' : usdText(price),
       String(open),
     ]),
   };
@@ -38,13 +38,9 @@ export function scenariosCsv({ outcomes }: Pick<Risk, 'outcomes'>): DataTable {
     rows: outcomes.map(({ price, volatility, loss, divisor, bill }) => [
       price,
       volatility,
-      inUsd(loss),
+      usdText(loss),
       divisor,
-      inUsd(bill.missing),
+      usdText(bill.missing),
     ]),
   };
-}
-
-function inUsd(amount: bigint): string {
-  return usdText(amount);
 }

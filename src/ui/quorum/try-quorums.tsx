@@ -21,7 +21,9 @@ export function TryQuorums({ replicas, quorum, model }: TryQuorumsProps) {
   const { least } = clusters[model];
   const first = Math.min(Math.max(least, replicas), seatsMost);
   const [n, setN] = useState(first);
-  const [q, setQ] = useState((first === replicas && quorum) || defaultQuorum(first, model));
+  const [q, setQ] = useState(
+    first === replicas && quorum !== undefined ? quorum : defaultQuorum(first, model),
+  );
   const [sets, setSets] = useState<readonly (readonly number[])[]>([[], []]);
   const resize = (count: number) => {
     setN(count);

@@ -151,7 +151,7 @@ function narrow(text: string): string[] {
   return lines;
 }
 
-/** Breaks a long text into two lines. The first is the longer one, so that an amount keeps its asset. */
+/** Breaks a long text into two lines. The first is longer, so "25.00 USD" usually stays on one line. */
 function halves(text: string): string[] {
   if (text.length <= 26) return [text];
   const cut = text.lastIndexOf(' ', Math.ceil(text.length * 0.63));

@@ -160,7 +160,7 @@ export function labelSide(layout: Layout, id: ReplicaId): LabelSide {
   const highest = NAME_HIGH - (layout.replicas[id]?.y ?? 0);
   // A name alone fits above and below the glyph, where there is no neighbour.
   if (layout.level.detail === 'name') {
-    // A low stage has no room there. Only a crowd has none beside the glyph either.
+    // A low stage has no room there, so the name goes beside the glyph unless the neighbours are close.
     if (layout.height < COMPACT_BELOW.height && !layout.level.wavefront) {
       const [x, y] = [half + 4, dy < 0 ? Math.max(-4, highest) : 14];
       return dx < -0.01 ? { anchor: 'end', x: -x, y, grow: 'up' } : { anchor: 'start', x, y, grow: 'up' };

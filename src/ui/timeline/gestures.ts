@@ -70,6 +70,7 @@ function panAndZoom(layer: DiagramLayer, targets: GestureTargets, onAxes: OnAxes
     .touchable(true)
     .filter((event) => (event.type === 'wheel' ? !isSideways(event) : !event.button && !event.shiftKey))
     .on('zoom', function ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) {
+      // A small movement during a click must not pan.
       if (transform.k === 1 && before === zoomIdentity && Math.hypot(transform.x, transform.y) < STILL)
         return;
       const points = pointers(sourceEvent, this);
@@ -82,6 +83,7 @@ function panAndZoom(layer: DiagramLayer, targets: GestureTargets, onAxes: OnAxes
       before = transform;
     })
     .on('end', function () {
+      // Each gesture starts from the identity, so the transform cannot grow without limit.
       before = zoomIdentity;
       select(this).property('__zoom', zoomIdentity);
     });

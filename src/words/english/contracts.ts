@@ -1,7 +1,7 @@
 /** Sentences about a contract: what is wrong with it, what each side gets, and what makes it safe. */
 
 import { decimalText, readableAmount } from '../../kernel/amount.ts';
-import { btc } from '../../kernel/assets.ts';
+import { btc, usd } from '../../kernel/assets.ts';
 import { momentText } from '../../kernel/moment.ts';
 import type { HeldContract } from '../../projection/market.ts';
 import { grouped } from './names.ts';
@@ -130,12 +130,9 @@ export function gainWords(gains: readonly Money[]): string {
 
 /** The numbers of the assets are those of the ledger. */
 function moneyWords({ asset, amount }: Money): string {
-  if (asset === 1) return dollarWords(amount);
-  const bitcoins = readableAmount(decimalText(amount < 0n ? -amount : amount, btc.decimals)).replace(
-    /\.00$/,
-    '',
-  );
-  return `${bitcoins} bitcoin`;
+  if (asset === usd.number) return dollarWords(amount);
+  const bitcoins = readableAmount(decimalText(amount < 0n ? -amount : amount, btc.decimals));
+  return `${bitcoins.replace(/\.00$/, '')} bitcoin`;
 }
 
 /** "C1 holds 24,000 dollars of account 2. It waits for account 1 to pay in, until 1d." */

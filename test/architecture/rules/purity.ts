@@ -55,15 +55,16 @@ export function isPure(path: string): boolean {
   return PURE_ROOMS.some((room) => path.startsWith(`src/${room}/`));
 }
 
-/** It takes Node's SHA-256 if there is one. The linter still checks its other lines. */
+/** This file may read `globalThis`, to find Node's SHA-256. */
 const LOOKS_FOR_NODE = 'src/kernel/node-sha256.ts';
 
 /** No denied global, no inexact member of Math, nothing that waits. */
 export function pureRoomsArePure(source: Source): readonly string[] {
-  if (!isPure(source.path) || source.path === LOOKS_FOR_NODE) return [];
+  if (!isPure(source.path)) return [];
   // Whether a name is the global one is a question of scope, which the linter answers exactly. Here a name
   // that the file gives to anything of its own, such as `self`, is left to it.
-  const own = ownNames(source.program);
+  const own = new Set(ownNames(source.program));
+  if (source.path === LOOKS_FOR_NODE) own.add('globalThis');
   const globals = Object.fromEntries(
     Object.entries(deniedInPureRooms().globals).filter(([name]) => !own.has(name)),
   );
