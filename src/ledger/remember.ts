@@ -21,6 +21,9 @@ export function rememberExecutions(application: Application): Application {
       const known = last.get(state);
       if (known && known.slot === slot && isSameList(known.operations, operations)) return known.executed;
       const executed = application.execute(state, slot, operations);
+      // An empty slot leaves the state as it is, and would push the next slot's entry out. The replica that
+      // then executes that slot again would never share a state with the others.
+      if (executed.state === state) return executed;
       last.set(state, { slot, operations, executed });
       if (last.size > most) last.delete(last.keys().next().value as Snapshot);
       return executed;

@@ -210,4 +210,10 @@ describe('rememberExecutions', () => {
     expect(calls).toBe(5);
     expect(first).toEqual(ledger.execute(ledger.genesis, 1, [payment]));
   });
+
+  it('gives one state to replicas that execute an empty slot and a payment one after the other', () => {
+    const shared = rememberExecutions(ledger);
+    const replica = () => shared.execute(shared.execute(ledger.genesis, 1, []).state, 2, [payment]).state;
+    expect(replica()).toBe(replica());
+  });
 });
