@@ -2,10 +2,15 @@
 
 /** Throws unless `condition` holds. The message names what was expected, what was found, and where. */
 export function invariant(condition: unknown, message: string): asserts condition {
-  if (!condition) throw new Error(`invariant broken: ${message}`);
+  if (!condition) broken(message);
+}
+
+/** Throws. Code that runs for every message calls it in an `if`, so that it builds no text in advance. */
+export function broken(message: string): never {
+  throw new Error(`invariant broken: ${message}`);
 }
 
 /** The default branch of an exhaustive switch: a missing case is a compile error. */
 export function unreachable(value: never): never {
-  throw new Error(`invariant broken: unexpected case ${JSON.stringify(value)}`);
+  return broken(`unexpected case ${JSON.stringify(value)}`);
 }

@@ -1,6 +1,6 @@
 /** The state of one PBFT replica: immutable plain data, structurally shared between versions. */
 import type { Snapshot } from '../../kernel/application.ts';
-import { invariant } from '../../kernel/assert.ts';
+import { broken } from '../../kernel/assert.ts';
 import type { Digest, Hex, ReplicaId, Slot, View } from '../../kernel/ids.ts';
 import type { Request } from '../../kernel/message.ts';
 import type { StepContext } from '../../kernel/protocol.ts';
@@ -212,7 +212,7 @@ export function entriesOf(state: PbftState): readonly SlotState[] {
 /** The state with one entry replaced. Missing slots below it get empty entries. */
 export function withSlot(state: PbftState, entry: SlotState): PbftState {
   const index = entry.slot - state.stable.slot - 1;
-  invariant(index >= 0, `expected a slot above h = ${state.stable.slot}, found ${entry.slot}`);
+  if (index < 0) broken(`expected a slot above h = ${state.stable.slot}, found ${entry.slot}`);
   let { slots } = state;
   for (let i = slots.length; i < index; i++) {
     slots = withMember(slots, i, emptySlot(state.stable.slot + 1 + i, state.view, state.tick));
@@ -221,7 +221,7 @@ export function withSlot(state: PbftState, entry: SlotState): PbftState {
 }
 
 /** Every vote copies the state, and a spread is slow in Node 20. `Required` catches a missing member. */
-function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftState> {
+export function withSlots(state: PbftState, slots: PbftState['slots']): Required<PbftState> {
   return {
     view: state.view,
     active: state.active,

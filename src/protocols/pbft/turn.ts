@@ -5,7 +5,7 @@ import { quorum, weakQuorum } from '../../kernel/quorum.ts';
 import { primaryOf } from '../shared/rotation.ts';
 import type { TurnOf } from '../shared/turn.ts';
 import { isPlanted } from './rules.ts';
-import type { PbftState } from './state.ts';
+import { type PbftState, type SlotState, withSlot, withSlots, withVotes } from './state.ts';
 
 export { broadcast, type Done, persist, recheck, send } from '../shared/turn.ts';
 export { cite, refuse } from './rules.ts';
@@ -14,6 +14,16 @@ export { cite, refuse } from './rules.ts';
 export type Recheck = Slot | 'execute' | 'stable' | 'change' | 'release' | 'propose' | 'status';
 
 export type Turn = TurnOf<PbftState, Recheck>;
+
+/** Replaces the state by a copy with these changes. All copies have one shape, which engines read fastest. */
+export function update(turn: Turn, changes: Partial<PbftState>): void {
+  turn.state = Object.assign(withSlots(turn.state, turn.state.slots), changes);
+}
+
+/** The same for one entry of the log. */
+export function updateSlot(turn: Turn, entry: SlotState, changes: Partial<SlotState>): void {
+  turn.state = withSlot(turn.state, Object.assign(withVotes(entry, entry.prepares, entry.commits), changes));
+}
 
 /** The settings that thresholds depend on. */
 export type Cluster = Pick<StepContext, 'replicas' | 'faults' | 'bugs'>;

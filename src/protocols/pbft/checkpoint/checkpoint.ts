@@ -33,6 +33,7 @@ import {
   recheck,
   refuse,
   type Turn,
+  update,
 } from '../turn.ts';
 import { quorumText } from '../view/words.ts';
 import { modePhase, signalMode, watchRequests } from '../view-change/mode.ts';
@@ -46,7 +47,7 @@ export function takeCheckpoint(turn: Turn, { slot, root, snapshot }: Applied): D
   const message = sign(ctx, checkpoint, { slot, digest });
   const own = { slot, digest, content: { root, snapshot, replies }, message, since: state.tick };
   const others = state.ownCheckpoints.filter((one) => one.slot !== slot);
-  turn.state = { ...state, ownCheckpoints: [...others, own].sort((a, b) => a.slot - b.slot) };
+  update(turn, { ownCheckpoints: [...others, own].sort((a, b) => a.slot - b.slot) });
   keepSigned(turn);
   cite(turn, 'checkpoint', { self: ctx.self, slot, digest });
   broadcast(turn, message);
@@ -70,18 +71,10 @@ export function storeCheckpoint(turn: Turn, message: Checkpoint): boolean {
   const tally = turn.state.checkpoints.find((one) => one.slot === message.slot);
   if (tally && hasVoted(tally.votes, message.replica)) return false;
   const votes = addVote(tally?.votes ?? emptyTally, message);
-  turn.state = withTally(turn.state, message.slot, votes);
+  const others = turn.state.checkpoints.filter((one) => one !== tally);
+  update(turn, { checkpoints: [...others, { slot: message.slot, votes }].sort((a, b) => a.slot - b.slot) });
   recheck(turn, 'stable');
   return true;
-}
-
-function withTally(
-  state: PbftState,
-  slot: number,
-  votes: PbftState['checkpoints'][number]['votes'],
-): PbftState {
-  const others = state.checkpoints.filter((one) => one.slot !== slot);
-  return { ...state, checkpoints: [...others, { slot, votes }].sort((a, b) => a.slot - b.slot) };
 }
 
 /** Handles a signed CHECKPOINT for a slot where checkpoints are taken. */
@@ -121,7 +114,7 @@ function onAhead(turn: Turn, message: Checkpoint): Done {
   if (known && known.slot >= slot) {
     return refuse(turn, 'stale-checkpoint', { slot, low: known.slot, signer: replica });
   }
-  turn.state = { ...state, ahead: state.ahead.with(replica, message) };
+  update(turn, { ahead: state.ahead.with(replica, message) });
   const same = turn.state.ahead.filter((one) => one?.slot === slot && one.digest === message.digest);
   const count = same.length;
   cite(turn, 'checkpoint-vote', { slot, signer: replica, count, needed: quorumText(turn.ctx) });
@@ -167,7 +160,7 @@ export function certified(turn: Turn, slot: number, digest: Digest, proof: reado
   if (known !== null && known.slot > slot) return;
   const isNew = known?.slot !== slot;
   const asked = known?.asked ?? 0;
-  if (isNew) turn.state = { ...state, transfer: { slot, digest, proof, since: state.tick, asked } };
+  if (isNew) update(turn, { transfer: { slot, digest, proof, since: state.tick, asked } });
   if (isNew && own)
     cite(turn, 'diverged', { self: turn.ctx.self, slot, expected: digest, found: own.digest });
   /** A replica that is only late may still reach the state by executing slots, so it asks at a tick. */
@@ -222,17 +215,14 @@ function takeAhead(turn: Turn): Done {
   const high = highWatermark(turn);
   const inside = turn.state.ahead.filter((one) => one !== null && one.slot <= high) as readonly Checkpoint[];
   if (inside.length === 0) return;
-  turn.state = {
-    ...turn.state,
-    ahead: turn.state.ahead.map((one) => (one && one.slot <= high ? null : one)),
-  };
+  update(turn, { ahead: turn.state.ahead.map((one) => (one && one.slot <= high ? null : one)) });
   for (const message of inside) if (message.slot > turn.state.stable.slot) storeCheckpoint(turn, message);
 }
 
 /** Makes the fetched state the stable checkpoint. Decided slots above it are then executed again. */
 export function finishRestore(turn: Turn, { slot, root, snapshot }: Applied, replies: ReplyTable): Done {
   const { transfer } = turn.state;
-  turn.state = { ...turn.state, lastExec: slot, replies, ...afterRestore(turn.state, slot, replies) };
+  update(turn, { lastExec: slot, replies, ...afterRestore(turn.state, slot, replies) });
   cite(turn, 'restored', { self: turn.ctx.self, slot });
   if (transfer?.slot !== slot) return;
   makeStable(turn, { ...transfer, digest: checkpointDigest(root, replies) }, { root, snapshot, replies });

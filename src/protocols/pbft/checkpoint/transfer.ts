@@ -7,7 +7,7 @@ import { digestText, digestValue } from '../../../kernel/hash.ts';
 import type { Digest, ReplicaId } from '../../../kernel/ids.ts';
 import type { ReplyTable } from '../../shared/requests.ts';
 import type { Fetch, State } from '../messages.ts';
-import { cite, type Done, refuse, send, type Turn } from '../turn.ts';
+import { cite, type Done, refuse, send, type Turn, update } from '../turn.ts';
 import { modePhase, signalMode } from '../view-change/mode.ts';
 
 /**
@@ -33,10 +33,7 @@ export function askForState(turn: Turn): Done {
   if (to === undefined) return;
   const { slot, digest } = transfer;
   if (modePhase(turn.state).state === 'current') signalMode(turn, 'behind');
-  turn.state = {
-    ...turn.state,
-    transfer: { ...transfer, asked: transfer.asked + 1, since: turn.state.tick },
-  };
+  update(turn, { transfer: { ...transfer, asked: transfer.asked + 1, since: turn.state.tick } });
   cite(turn, 'fetch-state', { self, slot, to });
   send<Fetch>(turn, to, { type: 'FETCH', what: 'state', slot, digest }, transfer.asked > 0);
 }
@@ -52,11 +49,7 @@ export function onState(turn: Turn, message: State, from: ReplicaId): Done {
   if (root === null || checkpointDigest(root, replies) !== digest) {
     return refuse(turn, 'bad-state', { slot, from });
   }
-  turn.state = {
-    ...turn.state,
-    tentative: null,
-    pending: { cause: 'restore', slot, replies },
-  };
+  update(turn, { tentative: null, pending: { cause: 'restore', slot, replies } });
   /** The snapshot was verified above, so it is a state of this application. */
   turn.effects.push({ kind: 'restore', slot, snapshot: snapshot as Snapshot });
 }

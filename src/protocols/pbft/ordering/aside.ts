@@ -6,7 +6,7 @@
 import type { ReplicaId } from '../../../kernel/ids.ts';
 import { limits } from '../limits.ts';
 import type { Aside, PbftState, SlotMessage } from '../state.ts';
-import { cite, type Done, highWatermark, refuse, type Turn } from '../turn.ts';
+import { cite, type Done, highWatermark, refuse, type Turn, update } from '../turn.ts';
 import { oneString } from '../view/words.ts';
 import { isInWindow, nextStableSlot } from './predicates.ts';
 import { onCommit, onCommitCertificate, onPrePrepare, onPrepare } from './slots.ts';
@@ -64,7 +64,7 @@ function setAside(turn: Turn, from: ReplicaId, message: SlotMessage): Done {
       ? refuse(turn, 'already-certified', { slot })
       : refuse(turn, 'duplicate', { type, view, slot, signer });
   }
-  turn.state = { ...state, aside: state.aside.with(signer, [...kept, { from, message }]) };
+  update(turn, { aside: state.aside.with(signer, [...kept, { from, message }]) });
   cite(turn, 'set-aside', { type, view, slot, self: ctx.self, still: stillWords(turn, message) });
 }
 
@@ -94,7 +94,7 @@ export function releaseAside(turn: Turn): Done {
       return when === 'later';
     }),
   );
-  turn.state = { ...state, aside };
+  update(turn, { aside });
   for (const { message } of ready) {
     if (timeOf(turn.state, message, turn) === 'now') accept(turn, message);
   }

@@ -19,7 +19,7 @@ import {
 import { finishRestore, takeCheckpoint } from '../checkpoint/checkpoint.ts';
 import type { CommitCertificate } from '../messages.ts';
 import { type SlotState, slotOf } from '../state.ts';
-import { cite, type Done, recheck, type Turn } from '../turn.ts';
+import { cite, type Done, recheck, type Turn, update } from '../turn.ts';
 import { setFailures, watchProgress } from '../view-change/mode.ts';
 import { isPrepared } from './predicates.ts';
 import { phaseOf, signalSlot } from './slots.ts';
@@ -37,7 +37,7 @@ export function advanceExecution(turn: Turn): Done {
 function commitSlot(turn: Turn, slot: Slot, certificate: CommitCertificate): Done {
   const { request, view, commits } = certificate;
   const execute = commitOne(turn, request, { slot, view, certificate: commits });
-  turn.state = { ...turn.state, pending: { cause: 'commit', slot, execute } };
+  update(turn, { pending: { cause: 'commit', slot, execute } });
 }
 
 /** §5.1: all lower slots are executed and this one is prepared. Runs it on a copy and replies tentatively. */
@@ -49,7 +49,7 @@ function executeTentatively(turn: Turn, entry: SlotState): Done {
   const execute = toExecute(state, [request]);
   if (execute.length === 0) return;
   const tentative = { slot, digest: proposal.digest };
-  turn.state = { ...state, tentative, pending: { cause: 'execute', slot, execute } };
+  update(turn, { tentative, pending: { cause: 'execute', slot, execute } });
   cite(turn, 'tentative', { view: state.view, slot });
   turn.effects.push({ kind: 'execute', slot, commands: execute });
 }
@@ -61,7 +61,7 @@ export function onApplied(turn: Turn, applied: Applied): Done {
     pending?.cause === applied.cause && pending.slot === applied.slot,
     `expected the result of ${pending?.cause} ${pending?.slot}, found ${applied.cause} ${applied.slot}`,
   );
-  turn.state = { ...turn.state, pending: null };
+  update(turn, { pending: null });
   if (pending.cause === 'restore') finishRestore(turn, applied, pending.replies);
   else if (pending.cause === 'execute') replyTentatively(turn, pending.execute, applied);
   else finishCommit(turn, pending.execute, applied);
@@ -81,12 +81,7 @@ function finishCommit(turn: Turn, executed: readonly Request[], applied: Applied
   const { slot } = applied;
   const replay = slot <= turn.state.executedMost;
   const said = turn.state.tentative;
-  turn.state = {
-    ...turn.state,
-    lastExec: slot,
-    executedMost: Math.max(slot, turn.state.executedMost),
-    tentative: null,
-  };
+  update(turn, { lastExec: slot, executedMost: Math.max(slot, turn.state.executedMost), tentative: null });
   const entry = slotOf(turn.state, slot);
   const request = entry?.certificate?.request ?? null;
   for (const [i, one] of executed.entries()) {

@@ -23,8 +23,10 @@ import {
   recheck,
   refuse,
   type Turn,
+  update,
+  updateSlot,
 } from '../turn.ts';
-import { commitsText, oneString, ownMarked, preparesText } from '../view/words.ts';
+import { commitsText, heldText, ownMarked, preparesText } from '../view/words.ts';
 import { watchRequests } from '../view-change/mode.ts';
 import { compareCommits } from './evidence.ts';
 import { hasCounted, isCommittedLocal, isPrepared } from './predicates.ts';
@@ -39,7 +41,7 @@ export function propose(turn: Turn): Done {
     const slot = turn.state.seqNo + 1;
     const { view } = turn.state;
     const proposal = makeProposal(turn.ctx, view, slot, next.digest);
-    turn.state = { ...turn.state, seqNo: slot };
+    update(turn, { seqNo: slot });
     logProposal(turn, proposal, next.request);
     cite(turn, 'propose', {
       self: turn.ctx.self,
@@ -86,7 +88,7 @@ function onSecondProposal(turn: Turn, entry: SlotState, known: Proposal, message
 /** Writes a proposal and its request to the log, and to disk before the replica sends anything about it. */
 export function logProposal(turn: Turn, proposal: Proposal, request: Request | null): Done {
   const entry = entryOf(turn, proposal.slot);
-  turn.state = withSlot(turn.state, { ...entry, proposal, request });
+  updateSlot(turn, entry, { proposal, request });
   persist(turn, `log/${proposal.slot}`, { proposal, request });
 }
 
@@ -96,15 +98,8 @@ export function onPrepare(turn: Turn, message: Prepare): Done {
   if (hasCounted(entry.prepares, message, turn.ctx)) return refuseSecond(turn, entry.prepares, message);
   const count = storePrepare(turn, entry, message);
   const { slot, digest, replica } = message;
-  const proposal = entry.proposal?.digest === digest ? entry.proposal : null;
-  cite(turn, 'prepare', { slot, signer: replica, held: heldText(turn, proposal, count) });
-}
-
-/** "2 so far with R0’s PRE-PREPARE (needed: 2f + 1 = 3)". The middle part needs a matching PRE-PREPARE. */
-function heldText({ ctx }: Turn, proposal: Proposal | null, count: number): string {
-  const held =
-    proposal === null ? `${count} so far` : `${count + 1} so far with R${proposal.replica}’s PRE-PREPARE`;
-  return oneString(`${held} (needed: ${preparesText(ctx)})`);
+  const primary = entry.proposal?.digest === digest ? entry.proposal.replica : null;
+  cite(turn, 'prepare', { slot, signer: replica, held: heldText(turn.ctx, primary, count) });
 }
 
 /** Returns the number of matching PREPAREs, including this one. */
@@ -146,7 +141,7 @@ export function onCommitCertificate(turn: Turn, message: CommitCertificate): Don
   const entry = slotOf(state, slot) ?? emptySlot(slot, state.view, state.tick);
   if (entry.certificate !== null) return refuse(turn, 'already-certified', { slot });
   compareCommits(turn, commits);
-  turn.state = withSlot(turn.state, { ...entry, certificate: message });
+  updateSlot(turn, entry, { certificate: message });
   const signers = commits.map((vote) => vote.replica);
   cite(turn, 'certified', { self: turn.ctx.self, view, slot, signers });
   signalSlot(turn, slot, 'certified');
@@ -167,7 +162,7 @@ function refuseSecond<V extends Prepare | Commit>(turn: Turn, tally: Tally<V>, s
 
 /** Adds the request to a proposal that arrived without it. */
 export function fillBody(turn: Turn, entry: SlotState, request: Request): Done {
-  turn.state = withSlot(turn.state, { ...entry, request });
+  updateSlot(turn, entry, { request });
   persist(turn, `log/${entry.slot}`, { proposal: entry.proposal, request });
   addWaiting(turn, request);
   watchRequests(turn);
@@ -193,7 +188,7 @@ function onPrepared(turn: Turn, entry: SlotState): Done {
   if (proposal === null) return;
   const prepares = votesFor(entry.prepares, proposal.digest);
   const certificate = { proposal, prepares };
-  turn.state = withSlot(turn.state, { ...entry, prepared: certificate, preparedRequest: request });
+  updateSlot(turn, entry, { prepared: certificate, preparedRequest: request });
   persist(turn, `prepared/${slot}`, { certificate, request });
   cite(turn, 'prepared', {
     self: turn.ctx.self,
@@ -215,7 +210,7 @@ function onCommittedLocal(turn: Turn, entry: SlotState): Done {
   const commits = votesFor(entry.commits, proposal.digest);
   const { digest } = proposal;
   const certificate = { type: 'COMMIT-CERTIFICATE', view, slot, digest, request, commits } as const;
-  turn.state = withSlot(turn.state, { ...entry, certificate: entry.certificate ?? certificate });
+  updateSlot(turn, entry, { certificate: entry.certificate ?? certificate });
   const signers = ownMarked(signersOf(commits), turn.ctx.self);
   const needed = commitsText(turn.ctx);
   cite(turn, 'committed', { self: turn.ctx.self, view, slot, signers, count: commits.length, needed });
@@ -230,7 +225,7 @@ export function signalSlot(turn: Turn, slot: number, type: SlotSignal): Done {
   if (entry === null) return;
   const step = slotChart.send(entry.chart, { type });
   if (!step.moved) return;
-  turn.state = withSlot(turn.state, { ...entry, chart: step.state });
+  updateSlot(turn, entry, { chart: step.state });
   for (const action of step.actions) slotActions[action as SlotAction](turn, slot);
 }
 

@@ -21,7 +21,7 @@ import {
   type StableCheckpoint,
   withSlot,
 } from '../state.ts';
-import { type Done, isPrimary, recheck, type Turn } from '../turn.ts';
+import { type Done, isPrimary, recheck, type Turn, update } from '../turn.ts';
 import { signalMode, watchRequests } from '../view-change/mode.ts';
 import { newProposals } from '../view-change/new-proposals.ts';
 import { armStatus, sendStatus } from './status.ts';
@@ -63,15 +63,14 @@ function recoverStable(turn: Turn, record: Omit<StableCheckpoint, 'since'> | und
   if (record === undefined || record.content === null) return;
   const { slot, content } = record;
   if (turn.ctx.verifySnapshot(content.snapshot) !== content.root) return recoverOrderOnly(turn, record);
-  turn.state = {
-    ...turn.state,
+  update(turn, {
     stable: { ...record, since: longAgo },
     seqNo: slot,
     lastExec: slot,
     executedMost: slot,
     pending: { cause: 'restore', slot, replies: content.replies },
     replies: content.replies,
-  };
+  });
   turn.effects.push({ kind: 'restore', slot, snapshot: content.snapshot });
 }
 
@@ -79,7 +78,7 @@ function recoverStable(turn: Turn, record: Omit<StableCheckpoint, 'since'> | und
 function recoverOrderOnly(turn: Turn, { slot, digest, proof }: Omit<StableCheckpoint, 'since'>): Done {
   const transfer = { slot, digest, proof, since: 0, asked: 0 };
   const stable = { slot, digest, proof, content: null, since: longAgo };
-  turn.state = { ...turn.state, stable, seqNo: slot, executedMost: slot, transfer };
+  update(turn, { stable, seqNo: slot, executedMost: slot, transfer });
   askForState(turn);
 }
 
@@ -87,9 +86,9 @@ function recoverOrderOnly(turn: Turn, { slot, digest, proof }: Omit<StableCheckp
 function recoverView(turn: Turn, record: ViewRecord | undefined): Done {
   if (record === undefined) return;
   const { view, active, change, newView } = record;
-  turn.state = { ...turn.state, view, active, newView, newViewTick: longAgo, changeTick: longAgo };
+  update(turn, { view, active, newView, newViewTick: longAgo, changeTick: longAgo });
   if (active || change === null) return;
-  turn.state = { ...turn.state, failures: 1, changes: turn.state.changes.with(turn.ctx.self, change) };
+  update(turn, { failures: 1, changes: turn.state.changes.with(turn.ctx.self, change) });
   signalMode(turn, 'joined');
   turn.effects.push({ kind: 'broadcast', message: change, resend: true });
 }
@@ -98,14 +97,14 @@ function recoverLog(turn: Turn, stable: Stable): Done {
   const { stable: checkpoint, newView } = turn.state;
   const low = checkpoint.slot;
   const assigned = newView === null ? low : newProposals(newView.changes, turn.ctx).maxSlot;
-  turn.state = { ...turn.state, seqNo: Math.max(low, assigned) };
+  update(turn, { seqNo: Math.max(low, assigned) });
   for (let slot = low + 1; slot <= low + turn.ctx.options.windowSlots; slot++) {
     const log = stable[`log/${slot}`] as LogRecord | undefined;
     const prepared = stable[`prepared/${slot}`] as PreparedRecord | undefined;
     if (log === undefined && prepared === undefined) continue;
     turn.state = withSlot(turn.state, recoverSlot(turn, slot, log, prepared));
     if (log === undefined) continue;
-    if (log.proposal.view === turn.state.view) turn.state = { ...turn.state, seqNo: slot };
+    if (log.proposal.view === turn.state.view) update(turn, { seqNo: slot });
     if (log.request !== null) addWaiting(turn, log.request);
     recheck(turn, slot);
   }

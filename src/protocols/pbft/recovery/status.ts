@@ -10,7 +10,7 @@ import { idleTicks, limits, ticksBeforeResend } from '../limits.ts';
 import type { SlotReport, Status } from '../messages.ts';
 import { isAssigned } from '../ordering/predicates.ts';
 import { entriesOf, type PbftState, type SlotState } from '../state.ts';
-import { type Done, isPrimary, send, type Turn } from '../turn.ts';
+import { type Done, isPrimary, send, type Turn, update } from '../turn.ts';
 import { askAllForBodies } from '../view-change/fetch-body.ts';
 
 export const statusTimer = 'status';
@@ -22,7 +22,7 @@ export function armStatus(turn: Turn): Done {
 }
 
 export function onStatusTick(turn: Turn): Done {
-  turn.state = { ...turn.state, tick: turn.state.tick + 1 };
+  update(turn, { tick: turn.state.tick + 1 });
   armStatus(turn);
   if (!isOutstanding(turn.state)) {
     if (turn.state.tick % idleTicks === 0) sendStatus(turn);

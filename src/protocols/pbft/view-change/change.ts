@@ -23,6 +23,7 @@ import {
   recheck,
   refuse,
   type Turn,
+  update,
   weakOf,
 } from '../turn.ts';
 import { quorumText, slotWords } from '../view/words.ts';
@@ -54,7 +55,7 @@ export function onViewChange(turn: Turn, message: ViewChange): Done {
   if (known && known.view >= view) {
     return refuse(turn, 'duplicate', { type, view, slot: message.stableSlot, signer: replica });
   }
-  turn.state = { ...state, changes: state.changes.with(replica, message) };
+  update(turn, { changes: state.changes.with(replica, message) });
   comparePrepared(turn, message.prepared);
   const signers = changesFor(turn.state, view).map((one) => one.replica);
   cite(turn, 'view-change', {
@@ -120,17 +121,10 @@ function startViewChange(turn: Turn, view: View): Done {
   const { ctx } = turn;
   if (turn.state.tentative !== null) turn.effects.push({ kind: 'rollback' });
   setFailures(turn, turn.state.failures + 1);
-  turn.state = {
-    ...turn.state,
-    view,
-    active: false,
-    tentative: null,
-    newView: null,
-    changeTick: turn.state.tick,
-  };
+  update(turn, { view, active: false, tentative: null, newView: null, changeTick: turn.state.tick });
   const message = makeViewChange(turn);
   keepPrepared(turn);
-  turn.state = { ...turn.state, changes: turn.state.changes.with(ctx.self, message) };
+  update(turn, { changes: turn.state.changes.with(ctx.self, message) });
   persist(turn, 'view', { view, active: false, change: message, newView: null });
   const slots = slotWords(message.prepared.map((one) => one.proposal.slot));
   cite(turn, 'start-view-change', { self: ctx.self, view, low: message.stableSlot, slots });
@@ -154,7 +148,7 @@ function preparedIn(state: PbftState, ctx: Cluster): readonly PreparedCertificat
 function keepPrepared(turn: Turn): Done {
   if (!isPlanted(turn.ctx, 'certificates-forgotten')) return;
   const forgotten = entriesOf(turn.state).map((entry) => ({ ...entry, prepared: null }));
-  turn.state = { ...turn.state, slots: listOf(forgotten) };
+  update(turn, { slots: listOf(forgotten) });
 }
 
 /** The VIEW-CHANGEs for exactly this view, by signer. */

@@ -5,7 +5,7 @@ import type { Waiting } from '../../shared/requests.ts';
 import { type ModePhase, type ModeSignal, modeChart } from '../charts.ts';
 import { isPlanted } from '../rules.ts';
 import type { PbftState } from '../state.ts';
-import { type Done, isPrimary, type Turn } from '../turn.ts';
+import { type Done, isPrimary, type Turn, update } from '../turn.ts';
 
 /** Signals the mode chart. Returns true iff the chart asks to start a view change. */
 export function signalMode(turn: Turn, type: ModeSignal): boolean {
@@ -27,7 +27,7 @@ export function setFailures(turn: Turn, failures: number): Done {
   if (state.failures === failures) return;
   const counted = isPlanted(ctx, 'timeout-fixed') ? 0 : failures;
   const timeout = backedOff(ctx.options.requestTimeout, counted);
-  turn.state = { ...state, failures, mode: { phase: state.mode.phase, variables: { timeout } } };
+  update(turn, { failures, mode: { phase: state.mode.phase, variables: { timeout } } });
 }
 
 /**

@@ -24,6 +24,7 @@ import {
   recheck,
   refuse,
   type Turn,
+  update,
 } from '../turn.ts';
 import { slotWords } from '../view/words.ts';
 import { askForBodies, findBody } from './fetch-body.ts';
@@ -111,7 +112,7 @@ function renewed(state: PbftState, newView: NewView): PbftState {
 function keepExecuted(turn: Turn): Done {
   if (!isPlanted(turn.ctx, 'executed-again')) return;
   const { slot, content } = turn.state.stable;
-  turn.state = { ...turn.state, lastExec: slot, replies: content?.replies ?? {} };
+  update(turn, { lastExec: slot, replies: content?.replies ?? {} });
 }
 
 /** min-s may be above this replica's h. V contains the proof of that checkpoint. */

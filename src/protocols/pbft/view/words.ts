@@ -35,6 +35,20 @@ function needText(cluster: Cluster, needed: number): string {
 /** By the numbers in them, because every counted vote needs one. */
 const needTexts = new Map<number, string>();
 
+/** "2 so far with R0’s PRE-PREPARE (needed: 2f + 1 = 3)". Without a matching one, `primary` is null. */
+export function heldText(cluster: Cluster, primary: ReplicaId | null, count: number): string {
+  const needed = preparesText(cluster);
+  const key = count * 256 + (primary ?? 255);
+  const known = heldTexts.get(key);
+  if (known?.needed === needed) return known.text;
+  const held = primary === null ? `${count} so far` : `${count + 1} so far with R${primary}’s PRE-PREPARE`;
+  const text = `${held} (needed: ${needed})`;
+  heldTexts.set(key, { needed, text });
+  return text;
+}
+
+const heldTexts = new Map<number, { readonly needed: string; readonly text: string }>();
+
 const strings = new Map<string, string>();
 /** Far more than the different counts of one run. */
 const stringsMost = 4_096;
