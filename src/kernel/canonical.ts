@@ -51,10 +51,22 @@ function writeObject(value: object, depth: number): string {
   for (const key of sortedKeys(record)) {
     const member = record[key];
     if (member === undefined) continue;
-    text += `${(text.length > 1 ? ',' : '') + quote(key)}:${write(member, depth + 1)}`;
+    text += (text.length > 1 ? ',' : '') + label(key) + write(member, depth + 1);
   }
   return `${text}}`;
 }
+
+/** The quoted key and its colon. The first short keys are remembered, because all messages have the same. */
+function label(key: string): string {
+  let text = labels.get(key);
+  if (text === undefined) {
+    text = `${quote(key)}:`;
+    if (labels.size < 1_024 && key.length < 32) labels.set(key, text);
+  }
+  return text;
+}
+
+const labels = new Map<string, string>();
 
 /** Strings that need no escape: hex digits, type names and ids, which are nearly all strings in a run. */
 const plain = /^[\w>#+.\- /]*$/;

@@ -54,10 +54,9 @@ export function otherFact(facts: Facts, name: string, value: string | number): s
 
 /** The messages that the replica sent to others. A broadcast counts as sent to itself. */
 export function sentIn({ effects, replica }: ReplicaEvent): readonly { to: ReplicaId; message: Message }[] {
-  return effects.flatMap((effect) => {
-    if (effect.kind === 'send') return [{ to: effect.to, message: effect.message }];
-    return effect.kind === 'broadcast' ? [{ to: replica, message: effect.message }] : [];
-  });
+  return effects
+    .filter((effect) => effect.kind === 'send' || effect.kind === 'broadcast')
+    .map((effect) => ({ to: effect.kind === 'send' ? effect.to : replica, message: effect.message }));
 }
 
 export function commitsIn({ effects }: ReplicaEvent): readonly Commit[] {

@@ -3,6 +3,7 @@
  * Decoding never throws; it refuses, with a reason, all bytes that encoding cannot produce. This file holds
  * the simple types; composites.ts builds lists, maps and records from them.
  */
+import { broken } from '../kernel/assert.ts';
 import type { Hex } from '../kernel/ids.ts';
 import { isHex } from '../kernel/signed.ts';
 import { limits } from './limits.ts';
@@ -173,7 +174,7 @@ function large(size: number): Codec<bigint> {
 /** Throws: only our own code encodes values. A function, so that the text is built only on failure. */
 function outOfRange(expected: string, found: unknown): never {
   const shown = typeof found === 'object' ? 'another record' : String(found);
-  throw new Error(`invariant broken: expected ${expected}, found ${shown}`);
+  return broken(`expected ${expected}, found ${shown}`);
 }
 
 const identifier = /^[a-z0-9._-]*$/;

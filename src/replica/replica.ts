@@ -4,7 +4,7 @@
  * application's answer to a `commit` goes back to the protocol within the same step.
  */
 import type { Application } from '../kernel/application.ts';
-import { invariant } from '../kernel/assert.ts';
+import { broken } from '../kernel/assert.ts';
 import type { Authenticator } from '../kernel/authenticator.ts';
 import type { Effect } from '../kernel/effect.ts';
 import type { Digest, ReplicaId, TimeUs } from '../kernel/ids.ts';
@@ -110,7 +110,7 @@ export function createReplica(config: ReplicaConfig): Replica {
     let state = before.protocol;
     const inputs: Input[] = [input];
     for (let done = 0; done < inputs.length; done++) {
-      invariant(done < stepLimit, `expected at most ${stepLimit} inputs in one step, found more`);
+      if (done >= stepLimit) broken(`expected at most ${stepLimit} inputs in one step, found more`);
       const step = done === 0 ? first : protocol.step(state, inputs[done] as Input, ctx);
       state = step.state;
       for (const effect of step.effects) {

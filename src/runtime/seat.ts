@@ -3,7 +3,7 @@
  * inline host has n seats, a replica's worker has one. Both run this code.
  */
 import type { Application, Damage } from '../kernel/application.ts';
-import { invariant } from '../kernel/assert.ts';
+import { broken } from '../kernel/assert.ts';
 import type { Authenticator } from '../kernel/authenticator.ts';
 import type { ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
 import type { Input } from '../kernel/input.ts';
@@ -106,7 +106,7 @@ export class SeatRunner {
     let moved: Set<TimerName> | null = null;
     return inputs.map((input) => {
       if (input.kind === 'timer' && moved?.has(input.timer)) return null;
-      invariant(this.state !== null, `expected R${this.self} to be up for an input, found it crashed`);
+      if (this.state === null) broken(`expected R${this.self} to be up for an input, found it crashed`);
       const { state, effects, applied, root } = this.replica.step(this.state, this.asInput(input), at);
       this.state = state;
       for (const effect of effects) {

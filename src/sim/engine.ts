@@ -4,7 +4,7 @@
  * gives the same trace on every host.
  */
 
-import { invariant } from '../kernel/assert.ts';
+import { broken, invariant } from '../kernel/assert.ts';
 import type { Digest, Hex, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { Envelope, SimCommand, TraceEvent } from '../kernel/trace.ts';
 import { runClient } from './client-turns.ts';
@@ -260,10 +260,8 @@ export class Engine implements Core {
         if (!up) loseAtReceiver(this, instant, item as Envelope);
         else {
           const outcome = own?.[position];
-          invariant(
-            outcome !== undefined,
-            `expected outcome ${position} of R${replica} in the result, found none`,
-          );
+          if (outcome === undefined)
+            broken(`expected outcome ${position} of R${replica} in the result, found none`);
           if (outcome !== null) this.recordStep(instant, replica, item, outcome);
         }
       }

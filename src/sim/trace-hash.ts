@@ -32,7 +32,6 @@ export class TraceHash {
   add(event: TraceEvent, effects: Hex): void {
     if (this.used === this.block.length) this.makeRoom();
     const start = this.used;
-    this.block.fill(0, start, start + recordBytes);
     this.view.setUint32(start, Math.floor(event.at / 0x1_0000_0000));
     this.view.setUint32(start + 4, event.at >>> 0);
     this.view.setUint32(start + 11, event.cause + 1);
@@ -67,6 +66,7 @@ export class TraceHash {
   private flush(): void {
     if (this.used === 0) return;
     this.hasher.update(this.block.subarray(0, this.used));
+    this.block.fill(0);
     this.used = 0;
   }
 

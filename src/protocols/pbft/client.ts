@@ -16,6 +16,7 @@ export const pbftClient: ClientRule = {
   targets: leaderFirst,
   accept(replies, config, bugs) {
     const cluster = { ...config, bugs };
+    if (replies.length < finalNeeded(cluster)) return null;
     for (const { result, view } of replies) {
       const equal = distinct(replies.filter((reply) => reply.result === result));
       const final = equal.filter((reply) => !reply.tentative);

@@ -24,6 +24,9 @@ export const askAll: ClientRule = {
   targets: (_attempt, _leader, replicas) => Array.from({ length: replicas }, (_, replica) => replica),
   accept(replies, config, _bugs, trusted = firstMembers(config)) {
     const needed = weakQuorum(trusted.from === 0 ? config.faults : maxFaults(trusted.total));
+    // Most replies come before enough others, and comparing all pairs for each would cost n³.
+    const heard = replies.map(({ replica }) => replica);
+    if (weightOf(trusted, heard) < needed) return null;
     for (const one of replies) {
       const { result } = one;
       const equal = replies.filter((reply) => saysTheSame(reply, one) && !reply.tentative);

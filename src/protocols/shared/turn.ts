@@ -3,7 +3,7 @@
  * `settle` checks them until none fires, so the order of arrival does not matter. The turn exists only inside
  * one step, so the step stays a pure function.
  */
-import { invariant } from '../../kernel/assert.ts';
+import { broken } from '../../kernel/assert.ts';
 import type { Because, Effect } from '../../kernel/effect.ts';
 import type { ReplicaId, RuleId } from '../../kernel/ids.ts';
 import type { Message } from '../../kernel/message.ts';
@@ -42,10 +42,8 @@ export function settle<T extends TurnOf<unknown, unknown>>(
   look: (turn: T, what: T['agenda'][number]) => Done,
 ): Done {
   for (let round = 0; turn.agenda.length > 0; round++) {
-    invariant(
-      round < roundsMost,
-      `expected the rules to settle, found them still firing after ${round} rounds`,
-    );
+    if (round >= roundsMost)
+      broken(`expected the rules to settle, found them still firing after ${round} rounds`);
     look(turn, turn.agenda.shift());
   }
 }

@@ -76,8 +76,9 @@ export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
   alone: () => null,
   compared: { PREVOTE: 'PRECOMMIT', PRECOMMIT: 'PREVOTE' },
   together(one, other, _heightOf, hasQuorum) {
+    if (one.slot !== other.slot) return null;
     const [lock, vote] = one.phase === 'PRECOMMIT' ? [one, other] : [other, one];
-    if (lock.phase !== 'PRECOMMIT' || vote.phase !== 'PREVOTE' || lock.slot !== vote.slot) return null;
+    if (lock.phase !== 'PRECOMMIT' || vote.phase !== 'PREVOTE') return null;
     if (lock.view >= vote.view || lock.digest === vote.digest || lock.digest === nil || vote.digest === nil)
       return null;
     for (let view = lock.view; view < vote.view; view++) if (hasQuorum({ ...vote, view })) return null;

@@ -3,11 +3,13 @@
  * message counts in its own round, once that round has begun. Each value has its own voters, so a second vote
  * of a liar counts for its value too, and both votes are evidence.
  */
+
 import type { Digest, ReplicaId, Signature, Slot, View } from '../../../kernel/ids.ts';
 import { firstMembers, isMember, weightOf } from '../../../kernel/members.ts';
 import type { StepContext } from '../../../kernel/protocol.ts';
 import { moreThanAThird } from '../../../kernel/quorum.ts';
 import { type Evidence, keepEvidence } from '../evidence.ts';
+import { hasReplica } from '../mask.ts';
 import { type Validated, validatorsOf } from '../members/validators.ts';
 import type { RuleTable } from '../rules/define.ts';
 import { addFor, countFor, type Tally, voteIn } from '../tally.ts';
@@ -78,8 +80,7 @@ export function count<M extends RoundMessage>(kit: RoundKit<M>, turn: Turn<M>, m
   }
   const log = state.rounds[round] as Readonly<Record<string, Tally<M>>>;
   const tally = log[type] as Tally<M>;
-  const before = tally.groups.flatMap(({ votes }) => voteIn(votes, replica) ?? []);
-  if (before.length > 0 && !countsToo(kit, turn, message, before)) return false;
+  if (hasReplica(tally.heard, replica) && !countsToo(kit, turn, message, tally)) return false;
   const next = { ...log, [type]: addFor(tally, kit.digestOf(message), message, weight) } as RoundLog<M>;
   turn.state = { ...turn.state, rounds: state.rounds.with(round, next) };
   return true;
@@ -90,9 +91,10 @@ function countsToo<M extends RoundMessage>(
   { rules, digestOf }: RoundKit<M>,
   turn: Turn<M>,
   message: M,
-  before: readonly M[],
+  { groups }: Tally<M>,
 ): boolean {
   const { type, slot, round, replica: signer, signature } = message;
+  const before = groups.flatMap(({ votes }) => voteIn(votes, signer) ?? []);
   const digest = digestOf(message);
   const same = before.find((one) => digestOf(one) === digest);
   if (same?.signature === signature) return false;
