@@ -182,6 +182,7 @@ export const IMPORT_TABLE = [
     rooms: ['runtime/own'],
     packages: ['sucrase', 'acorn', 'acorn-walk', 'magic-string'],
   },
+  { files: 'cli/own/parse.ts', rooms: ['runtime/own'], packages: ['sucrase', 'acorn'] },
   {
     files: 'cli/queue',
     rooms: ['cli', 'kernel', 'projection', 'runtime/own'],

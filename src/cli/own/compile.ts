@@ -2,12 +2,14 @@
  * Compiles a protocol file for Node and for the workers of the page. It removes the types, refuses what
  * cannot be pure, and adds the calls by which a `Watch` follows the code. Every line keeps its number.
  */
-import { type AnyNode, type Node, type Program, parse } from 'acorn';
+
+import type { AnyNode, Node } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { transform } from 'sucrase';
 import { kitNames } from '../../runtime/own/manifest.ts';
 import { mistake } from '../../runtime/own/watch.ts';
+import { parsed } from './parse.ts';
 
 const kit = 'quorumscope/protocol';
 
@@ -36,22 +38,6 @@ export function compile(source: string, file: string): string {
   const body = transform(`${text}`, { transforms: ['imports'], disableESTransforms: true }).code;
   const run = `run(require, exports, $watch) {${body}\n;return [${constants}]; }`;
   return `({ file: ${JSON.stringify(file)}, ${run} })`;
-}
-
-function parsed(source: string, file: string): { readonly code: string; readonly tree: Program } {
-  try {
-    const plain = source.replace(/\r\n?/g, '\n').replace(/^#!.*/, '');
-    const { code } = transform(plain, { transforms: ['typescript'], disableESTransforms: true });
-    return {
-      code,
-      tree: parse(code, { ecmaVersion: 2024, sourceType: 'module', locations: true, preserveParens: true }),
-    };
-  } catch (error) {
-    // Both parsers add the place to their errors, and to the end of the message.
-    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    const found = message.replace(/ \(\d+:\d+\)$/, '');
-    throw mistake(`expected TypeScript, found a syntax error (${found})`, file, loc?.line ?? 1);
-  }
 }
 
 function importProblem(node: AnyNode): string | null {

@@ -102,6 +102,7 @@ it('fails a protocol that answers nothing, and allows labels, generators and dra
 
 it.each([
   ['const = 1;', 'syntax'],
+  ['if (slot > 0) {', 'bracket', 'function onProposal'],
   ['Math.random();', 'Math.random'],
   ['new Date();', 'Date'],
   ['(async () => {})();', 'async'],
