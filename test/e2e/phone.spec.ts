@@ -35,6 +35,13 @@ test('at first there is one Round, the guide’s; without the guide the dock has
   ).toBeVisible();
 });
 
+test('the key of rival values stands beside the name of the top replica', async ({ page }) => {
+  await openPage(page, '#/pbft/equivocating-primary?at=14');
+  const key = await stillBox(page.locator('.values-key'));
+  const name = await stillBox(page.locator('.label-name', { hasText: 'R0' }));
+  expect(key.x).toBeGreaterThanOrEqual(name.x + name.width);
+});
+
 test('at every width words of the stage stand clear of each other and of its edge', async ({ page }) => {
   await openPage(page);
   for (let press = 0; press <= 5; press += 1) {
