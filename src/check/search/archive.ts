@@ -8,8 +8,11 @@ interface Cell<Run> {
   visits: number;
 }
 
-/** The rarest of this many drawn situations is chosen. */
-const contestants = 4;
+/** Of this many drawn situations, the one with the lowest score is chosen. */
+const contestants = 8;
+
+/** Long runs meet many rare situations that lead nowhere, so cost counts as much as visits. */
+const score = ({ visits, cost }: Cell<unknown>) => visits * cost;
 
 export class Archive<Run> {
   private readonly byName = new Map<string, Cell<Run>>();
@@ -41,8 +44,10 @@ export class Archive<Run> {
   choose(draw: <T>(list: readonly T[]) => T): Run | null {
     if (this.size === 0) return null;
     const drawn = Array.from({ length: contestants }, () => draw(this.cells));
-    const rarest = drawn.reduce((best, cell) => (cell.visits < best.visits ? cell : best));
+    const rarest = drawn.reduce((best, cell) => (score(cell) < score(best) ? cell : best));
     rarest.visits++;
+    // The run may be a dead end. With every try, it is easier for another one to take its place.
+    rarest.cost *= 1.2;
     return rarest.run;
   }
 }
