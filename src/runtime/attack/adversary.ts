@@ -1,28 +1,15 @@
 /**
  * The random acts of the guided search. They aim at the messages that were just sent, and treat those of one
  * type alike, because protocols work in rounds (Winter et al., Randomized Testing of Byzantine Fault Tolerant
- * Algorithms, 2023). Liars may be twins: two replicas with one key (Bano et al., Twins, 2020).
+ * Algorithms, 2023).
  */
-import type { ReplicaId } from '../../kernel/ids.ts';
-import { type Envelope, envelopeId } from '../../kernel/trace.ts';
-import type { Question } from '../../projection/search.ts';
-import type { Dice } from '../../scenarios/dice.ts';
-import { drawCollusion, drawLie } from '../../scenarios/draw-lies.ts';
-import type { ScenarioCommandBody } from '../../scenarios/types.ts';
-import { known } from '../known.ts';
-import type { Arena } from './arena.ts';
+import { isClient } from '../../kernel/ids.ts';
+import { envelopeId } from '../../kernel/trace.ts';
+import { alter, collude, lie } from './liars.ts';
 import { limits } from './limits.ts';
-import { bribe, fieldsOf, otherNumbers, otherValues } from './versions.ts';
+import { type Acts, aimedAt, everybody, isUp, liarsOf, ofType, type Scene, typesOf } from './scene.ts';
 
-type Acts = readonly ScenarioCommandBody[];
-
-export interface Scene {
-  readonly question: Question;
-  readonly arena: Arena;
-  readonly dice: Dice;
-  /** The messages that were just sent and are on their way. */
-  readonly flying: readonly Envelope[];
-}
+type Tactic = (scene: Scene) => Acts;
 
 /** Some requests reach only some replicas, so that leaders propose different values. */
 export function openingActs(scene: Scene): Acts {
@@ -34,13 +21,48 @@ export function openingActs(scene: Scene): Acts {
   return dice.chance('lies-at-once', 0.4) ? [...cuts, ...dice.one('first-lie', [lie, collude])(scene)] : cuts;
 }
 
+/** How the adversary behaves during one run. */
+export interface Style {
+  readonly tactic: Tactic;
+  /** The chance that it acts before a round of messages. */
+  readonly zeal: number;
+  /** The chance that it fires timers when the cluster stands still. */
+  readonly haste: number;
+}
+
 /** Each run uses only a few kinds of acts, and those often (Groce et al., Swarm Testing, 2012). */
-export function drawTactics(scene: Scene): (scene: Scene) => Acts {
-  const network = isTimely(scene) ? [] : [drop, drop, drop, delay, delay, split, mute, heal, heal, expire];
-  const lies = scene.question.liars === 0 ? [] : [alter, alter, lie];
-  const kinds = [...network, ...lies, duplicate, crash, restart];
-  const few = [0, 1, 2].map(() => scene.dice.one('few', kinds));
-  return (now) => now.dice.one('act', few)(now);
+export function drawStyle(scene: Scene): Style {
+  const { dice, question } = scene;
+  const network = [drop, drop, drop, delay, delay, split, mute, heal, heal, expire, isolate, isolate, ask];
+  const lies = question.liars === 0 ? [] : [alter, alter, lie];
+  const kinds = [...(isTimely(scene) ? [] : network), ...lies, duplicate, crash, restart];
+  const few = Array.from({ length: dice.whole('kinds', 1, 3) }, () => dice.one('few', kinds));
+  return {
+    tactic: (now) => dice.one('act', few)(now),
+    zeal: dice.one('zeal', [0.1, 0.3, 0.6]),
+    haste: dice.one('haste', [0, 0.8]),
+  };
+}
+
+/**
+ * In some runs, some types of messages meet the same act in every round, so that sending them again repairs
+ * nothing. The tactic adds these acts to the chosen ones.
+ */
+export function drawGrudges(scene: Scene): Tactic {
+  const { dice, question } = scene;
+  const network = isTimely(scene) ? [] : [drop, drop, drop, delay, isolate];
+  const kinds = [...network, ...(question.liars === 0 ? [] : [alter, alter])];
+  const hasGrudges = kinds.length > 0 && dice.chance('grudges', 0.25);
+  const byType = new Map<string, Tactic>();
+  return (now) => {
+    let { chosen = [] } = now;
+    for (const type of hasGrudges ? typesOf(now.flying) : []) {
+      const act = byType.get(type) ?? (dice.chance('grudge', 0.4) ? dice.one('grudge-act', kinds) : () => []);
+      byType.set(type, act);
+      chosen = [...chosen, ...act({ ...now, chosen, flying: ofType(now.flying, type) })];
+    }
+    return chosen;
+  };
 }
 
 /** Mends the network and leaves at most f replicas faulty. The protocol must then answer all requests. */
@@ -55,7 +77,16 @@ export function closingActs(scene: Scene): Acts {
     if (down.includes(replica) || (isHarsh && liars.includes(replica))) return [{ do: 'crash', replica }];
     return [];
   });
-  return [...heal(), ...acts];
+  return [...heal(), ...acts, ...(dice.chance('slow', 0.04) ? slowDown(scene) : [])];
+}
+
+/** A good network may be slower than the first timeout. Timeouts must then grow. */
+function slowDown(scene: Scene): Acts {
+  if (reliesOnTime(scene)) return [];
+  const ms = (1.25 * scene.arena.parts.plan.options.requestTimeout) / 1000;
+  const delayMs = { min: ms, max: ms };
+  const all = everybody(scene);
+  return all.flatMap((from) => all.flatMap((to) => (to === from ? [] : { do: 'link', from, to, delayMs })));
 }
 
 function drop(scene: Scene): Acts {
@@ -71,19 +102,6 @@ function duplicate(scene: Scene): Acts {
   return aimedAt(scene).map((one) => ({ do: 'duplicate', message: envelopeId(one) }));
 }
 
-/** Messages of one type, to some of the replicas. They may also have one sender. */
-function aimedAt(scene: Scene): readonly Envelope[] {
-  const { dice, flying } = scene;
-  if (flying.length === 0) return [];
-  const one = dice.one('message', flying);
-  const receivers = [one.to, ...dice.some('receivers', everybody(scene)).slice(1)];
-  const hasOneSender = dice.chance('one-sender', 0.3);
-  return flying.filter(
-    ({ from, to, message }) =>
-      message.type === one.message.type && receivers.includes(to) && (!hasOneSender || from === one.from),
-  );
-}
-
 function split({ dice, question: { replicas } }: Scene): Acts {
   const order = dice.shuffled('groups', replicas);
   const size = dice.whole('group', 1, replicas - 1);
@@ -91,24 +109,52 @@ function split({ dice, question: { replicas } }: Scene): Acts {
   return [{ do: 'partition', groups }];
 }
 
+/** A replica that has just spoken is cut off before anybody hears it. All others are connected again. */
+export function isolate(scene: Scene): Acts {
+  const { dice, flying } = scene;
+  const speakers = everybody(scene).filter((one) => flying.some(({ from }) => from === one));
+  const alone = dice.one('alone', speakers.length > 0 ? speakers : everybody(scene));
+  const unheard = flying.filter(({ from, to }) => from === alone && !isClient(to));
+  return [
+    ...unheard.map((one) => ({ do: 'drop', message: envelopeId(one) }) as const),
+    { do: 'partition', groups: [[alone], everybody(scene).filter((one) => one !== alone)] },
+  ];
+}
+
+/** A client asks again, and now reaches one more replica. */
+export function ask(scene: Scene): Acts {
+  const { arena, dice } = scene;
+  const client = dice.whole('asker', 0, scene.question.requests - 1);
+  if (!arena.engine.state.clients[client]?.outstanding) return [];
+  return [
+    { do: 'mend', from: `c${client}`, to: dice.one('asked', everybody(scene)) },
+    { do: 'retry', client },
+  ];
+}
+
 function mute(scene: Scene): Acts {
   const [from = 0, ...others] = scene.dice.shuffled('mute', scene.question.replicas);
   return scene.dice.some('deaf', others).map((to) => ({ do: 'cut', from, to }));
 }
 
-/** Saves the wait for a timeout, during which routine messages would repair what was dropped. */
+/**
+ * Saves the wait for a timeout, during which routine messages would repair what was dropped. Timers of any
+ * name may fire, because the longest one may be the one that starts the repair.
+ */
 export function expire(scene: Scene): Acts {
   const { arena, dice } = scene;
-  const { cluster, idleTimers } = arena.parts.manifest;
-  if (cluster.clocked === true || cluster.timely === true) return [];
+  if (reliesOnTime(scene)) return [];
   const replicas = dice.chance('all-expire', 0.5) ? everybody(scene) : dice.some('expire', everybody(scene));
   const acts = replicas.flatMap((replica) => {
-    const timers = [...(arena.engine.state.replicas[replica]?.timers ?? [])];
-    const [timer] = timers.sort(([, a], [, b]) => b.dueAt - a.dueAt)[0] ?? [];
-    return timer === undefined ? [] : [{ do: 'expire', replica, timer } as const];
+    const timers = [...(arena.engine.state.replicas[replica]?.timers.keys() ?? [])];
+    return timers.map((timer) => ({ do: 'expire', replica, timer }) as const);
   });
-  const busy = acts.filter(({ timer }) => !idleTimers.includes(timer));
-  return busy.length > 0 || acts.length === 0 ? busy : [dice.one('idle-timer', acts)];
+  // The timers of a twin have a prefix.
+  const isIdle = (timer: string) => arena.parts.manifest.idleTimers.includes(timer.replace(/^.*\//, ''));
+  const busy = [...new Set(acts.map(({ timer }) => timer))].filter((timer) => !isIdle(timer));
+  if (busy.length === 0) return acts.length === 0 ? [] : [dice.one('idle-timer', acts)];
+  const name = dice.one('timer', busy);
+  return acts.filter(({ timer }) => timer === name);
 }
 
 function heal(): Acts {
@@ -128,70 +174,11 @@ function restart(scene: Scene): Acts {
   return [...(isUp(scene, replica) ? [{ do: 'crash', replica } as const] : []), { do: 'recover', replica }];
 }
 
-/** A replica becomes a liar with its first false message. */
-function alter(scene: Scene): Acts {
-  const { arena, dice } = scene;
-  const able = ableToLie(scene);
-  const aimed = aimedAt({
-    ...scene,
-    flying: scene.flying.filter(({ from }) => able.some((id) => id === from)),
-  });
-  const { from, message } = aimed.length === 0 ? {} : dice.one('altered', aimed);
-  if (typeof from !== 'number' || message === undefined) return [];
-  const fields = fieldsOf(arena.parts, from, arena.parts.host.memory(from), message);
-  const versions = fields.flatMap((field) => [...otherValues(field), ...otherNumbers(field)]);
-  if (versions.length === 0) return [];
-  const edits = dice.one('edits', versions);
-  const copies = aimed.filter((one) => one.message === message && one.from === from);
-  return [
-    ...(liarsOf(scene).includes(from) ? [] : [bribe(from)]),
-    ...copies.map((one) => ({ do: 'alter', message: envelopeId(one), edits }) as const),
-  ];
-}
-
-/** These lies only add messages, which makes runs long and breaks nothing that a duplicate would not. */
-const noisy = ['spam', 'replay', 'garbage'];
-
-function lie(scene: Scene): Acts {
-  const { dice, question } = scene;
-  const [able, protocol] = [ableToLie(scene), known.protocols[question.protocol]];
-  if (able.length === 0 || protocol === undefined) return [];
-  const behaviours = [...protocol.behaviours.filter((name) => !noisy.includes(name)), 'twin', 'twin'];
-  const { replicas, requests: clients } = question;
-  const setting = { replica: dice.one('liar', able), replicas, clients, calmMs: 0 };
-  const drawn = drawLie(dice, { ...setting, known: { ...protocol, behaviours } });
-  if (drawn === null) return [];
-  const { atMs: _atMs, ...act } = drawn;
-  return [act];
-}
-
-/** All liars deceive the same two groups. */
-function collude({ dice, question: { protocol, replicas, liars } }: Scene): Acts {
-  const setting = known.protocols[protocol];
-  if (liars === 0 || setting === undefined) return [];
-  const members = dice.shuffled('colluders', replicas).slice(0, liars);
-  const drawn = drawCollusion(dice, members, { replicas, known: setting, calmMs: limits.untilMs });
-  return drawn.filter((one) => one.do === 'behave').map(({ atMs: _atMs, ...act }) => act);
-}
-
-function ableToLie(scene: Scene): readonly ReplicaId[] {
-  const liars = liarsOf(scene);
-  return (liars.length < scene.question.liars ? everybody(scene) : liars).filter((one) => isUp(scene, one));
-}
-
-function liarsOf(scene: Scene): readonly ReplicaId[] {
-  return everybody(scene).filter((one) => scene.arena.engine.state.monitor.world.hasLied(one));
-}
-
-function everybody({ arena }: Scene): readonly ReplicaId[] {
-  return [...arena.engine.state.replicas.keys()];
-}
-
-function isUp({ arena }: Scene, replica: ReplicaId): boolean {
-  return arena.engine.state.replicas[replica]?.status === 'up';
-}
-
 /** Such a protocol promises nothing in a bad network. */
 function isTimely({ arena }: Scene): boolean {
   return arena.parts.manifest.cluster.timely === true;
+}
+
+function reliesOnTime(scene: Scene): boolean {
+  return isTimely(scene) || scene.arena.parts.manifest.cluster.clocked === true;
 }

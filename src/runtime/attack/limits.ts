@@ -24,8 +24,10 @@ export const limits = {
   situations: 5_000,
   /** The adversary acts during this many events for each pair of replicas. */
   hostileEvents: 60,
-  /** A good network then gets this many to answer all requests. */
-  calmEvents: 1_200,
+  /**
+   * A good network then gets this many to answer all requests. A slow one needs that many to show a stall.
+   */
+  calmEvents: 4_000,
   /** One method works this long before the other one has its turn. */
   turnMs: 50,
   headStartMs: 2_000,
