@@ -156,6 +156,11 @@ describe('the guided search', () => {
     expect(switches).not.toContain('echo');
   });
 
+  it.each(['tendermint', 'streamlet'])('forks %s by twins for two sides if too many lie', async (id) => {
+    const { found } = await searched(`protocol=${id}&liars=2&goal=fork&method=guided`, 200);
+    expect(found?.verdict).toBe('agreement');
+  });
+
   it('looks for a fork if too many lie, and shrinks what it finds', async () => {
     const { found } = await searched('liars=2&method=guided', 1_000);
     const attack = await attackOf(found ?? expect.unreachable(), () => false);

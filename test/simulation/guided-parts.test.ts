@@ -1,8 +1,10 @@
 /** The parts of the guided search: its acts, what it counts as new, and which run it keeps. */
+
 import { describe, expect, it } from 'vitest';
 import { Archive } from '../../src/check/search/archive.ts';
 import * as adversary from '../../src/runtime/attack/adversary.ts';
 import { Arena } from '../../src/runtime/attack/arena.ts';
+import { divide } from '../../src/runtime/attack/divide.ts';
 import { attackForm } from '../../src/runtime/attack/form.ts';
 import { Moments } from '../../src/runtime/attack/moments.ts';
 import type { Acts, Scene } from '../../src/runtime/attack/scene.ts';
@@ -65,6 +67,14 @@ describe('the adversary', () => {
     const acts = drawn(() => adversary.closingActs(scene)).flat();
     expect(acts.some((act) => act.do === 'link')).toBe(isSlow);
   });
+});
+
+it('a divided run with one liar has a lie of the protocol itself, and two halves', async () => {
+  const scene = await opened('protocol=streamlet');
+  await divide(scene);
+  const own = /^(equivocate|short-chain|late-votes|whisper|double-vote)$/;
+  const half = [expect.any(Number), expect.any(Number)];
+  expect(scene.arena.commands).toMatchObject([{ as: expect.stringMatching(own) }, { groups: [half, half] }]);
 });
 
 describe('situations', () => {

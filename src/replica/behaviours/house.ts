@@ -18,10 +18,27 @@ import { collude, twin } from './twin.ts';
 
 /** Adds the shared behaviours, their rule texts, the style of asides and a complete lie kit. */
 export function withHouseLies(manifest: Manifest): Manifest {
-  const { lies: own, behaviours, messages, rules, idleTypes, idleTimers } = manifest;
+  const { behaviours, messages, rules } = manifest;
+  return {
+    ...manifest,
+    lies: completed(manifest.lies),
+    behaviours: { ...houseLies(manifest), ...behaviours },
+    rules: { ...lieTexts, ...rules },
+    // A protocol with its own `collude` sends no asides.
+    messages: behaviours.collude === undefined ? [...messages, asideStyle] : messages,
+    summary: withAsides(manifest.summary),
+  };
+}
+
+/** The shared behaviours, by name. */
+export function houseLies({
+  lies: own,
+  idleTypes,
+  idleTimers,
+}: Manifest): Readonly<Record<string, Behaviour>> {
   const lies = completed(own);
   const idle = { types: new Set(idleTypes), timers: new Set(idleTimers) };
-  const house: Readonly<Record<string, Behaviour>> = {
+  return {
     silent,
     'silent-to': silentTo,
     withhold,
@@ -36,14 +53,5 @@ export function withHouseLies(manifest: Manifest): Manifest {
     collude,
     puppet: puppetOf(idle),
     bribed,
-  };
-  return {
-    ...manifest,
-    lies,
-    behaviours: { ...house, ...behaviours },
-    rules: { ...lieTexts, ...rules },
-    // A protocol with its own `collude` sends no asides.
-    messages: behaviours.collude === undefined ? [...messages, asideStyle] : messages,
-    summary: withAsides(manifest.summary),
   };
 }

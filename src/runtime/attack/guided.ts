@@ -3,36 +3,54 @@
  * situation, lets the adversary act for a while, and then lets the network be good. It uses the engine with
  * its time and its clients, so it also finds requests that wait for ever and clients that are deceived.
  */
+
 import type { Envelope, TraceEvent } from '../../kernel/trace.ts';
 import type { GuidedProgress, Question } from '../../projection/search.ts';
 import { createDice } from '../../scenarios/dice.ts';
 import { closingActs, drawGrudges, drawStyle, expire, openingActs, type Style } from './adversary.ts';
+import type { Arena } from './arena.ts';
+import { canDivide, divide } from './divide.ts';
 import type { Method } from './exhaustive.ts';
 import { alter, weighty } from './liars.ts';
 import { limits } from './limits.ts';
 import { Moments } from './moments.ts';
-import type { Scene } from './scene.ts';
+import type { Acts, Scene } from './scene.ts';
 import { arenasFor } from './settings.ts';
 
 type Remember = (flying: Scene['flying'], events: readonly TraceEvent[]) => void;
 
 export async function guided(question: Question, mostBytes: number): Promise<Method<GuidedProgress>> {
   const dice = createDice(question.seed);
-  const moments = new Moments(await arenasFor(question), mostBytes / question.replicas);
+  const arenas = await arenasFor(question);
+  const moments = new Moments(arenas, mostBytes / question.replicas);
   let runs = 0;
+
+  async function resume(): Promise<Arena> {
+    const { kind, moment } = moments.choose(dice);
+    const { arena, flying } = moment;
+    const scene = { question, arena, dice, flying };
+    arena.restore(moment);
+    // The style that led to a rare situation often leads further.
+    const style = (dice.chance('inherits', 0.5) ? moment.style : null) ?? drawStyle(scene);
+    await harass(scene, style, kind === 'lies', moments.follow(scene, moment, style));
+    if (dice.chance('calm', 0.25)) await calm(scene, closingActs(scene));
+    return arena;
+  }
+
+  async function beginDivided(): Promise<Arena> {
+    const arena = dice.one('setting', arenas);
+    const scene = { question, arena, dice, flying: [] };
+    arena.restore(arena.beginning);
+    await divide(scene);
+    await calm(scene, [{ do: 'heal' }]);
+    return arena;
+  }
+
   return {
     async advance(goOn) {
       while (goOn()) {
         runs++;
-        const { kind, moment } = moments.choose(dice);
-        const { arena, flying } = moment;
-        const scene = { question, arena, dice, flying };
-        arena.restore(moment);
-        // The style that led to a rare situation often leads further.
-        const style = (dice.chance('inherits', 0.5) ? moment.style : null) ?? drawStyle(scene);
-        const remember = moments.follow(scene, moment, style);
-        await harass(scene, style, kind === 'lies', remember);
-        if (arena.engine.ended === null && dice.chance('calm', 0.25)) await calm(scene);
+        const arena = await (canDivide(question) && dice.chance('divides', 0.15) ? beginDivided() : resume());
         const finding = arena.finding();
         if (finding !== null) return finding;
       }
@@ -80,9 +98,9 @@ function stands({ arena: { engine } }: Scene): boolean {
   return busyInFlight === 0 || (engine.nextTime ?? now) > now + 1000 * limits.delayMs;
 }
 
-async function calm(scene: Scene): Promise<void> {
-  const { arena, question } = scene;
-  await arena.instant(closingActs(scene));
+async function calm({ arena, question }: Scene, closing: Acts): Promise<void> {
+  if (arena.engine.ended !== null) return;
+  await arena.instant(closing);
   const { engine } = arena;
   const most = limits.calmEvents * question.replicas ** 2;
   while (engine.ended === null && engine.state.events < most && engine.state.monitor.isWaiting())

@@ -1,6 +1,7 @@
 /**
  * The lies of the guided search. Liars may be twins: two replicas with one key (Bano et al., Twins, 2020).
  */
+
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { envelopeId } from '../../kernel/trace.ts';
 import { drawCollusion, drawLie } from '../../scenarios/draw-lies.ts';
@@ -49,10 +50,15 @@ export function alter(scene: Scene): Acts {
 const noisy = ['spam', 'replay', 'garbage'];
 
 export function lie(scene: Scene): Acts {
+  const all = known.protocols[scene.question.protocol]?.behaviours ?? [];
+  return lieOf(scene, [...all.filter((name) => !noisy.includes(name)), 'twin', 'twin']);
+}
+
+/** A replica takes up one of these behaviours. */
+export function lieOf(scene: Scene, behaviours: readonly string[]): Acts {
   const { dice, question } = scene;
   const [able, protocol] = [ableToLie(scene), known.protocols[question.protocol]];
   if (able.length === 0 || protocol === undefined) return [];
-  const behaviours = [...protocol.behaviours.filter((name) => !noisy.includes(name)), 'twin', 'twin'];
   const { replicas, requests: clients } = question;
   const setting = { replica: dice.one('liar', able), replicas, clients, calmMs: 0 };
   const drawn = drawLie(dice, { ...setting, known: { ...protocol, behaviours } });
