@@ -30,7 +30,7 @@ it('values have one number exactly if they are equal', () => {
 
 it('an archive chooses the cheapest run of the rarest situation, and keeps its limit', () => {
   const archive = new Archive<string>(2);
-  for (const cost of [1, 1, 1, 1]) archive.meet('usual', cost, () => 'usual');
+  for (const cost of [3, 3, 3, 3]) archive.meet('usual', cost, () => 'usual');
   for (const cost of [5, 3, 4]) archive.meet('rare', cost, () => `rare ${cost}`);
   archive.meet('one too many', 1, () => 'lost');
   let drawn = 0;
