@@ -27,12 +27,13 @@ const commands = `PROGRAM run FILE [--seed N] [--until-ms T] [--commands ROWS] [
                       requests (without TABLE), decisions, messages, or changes of replicas
     --out FILE        writes the table to a file and prints the report too
 
-PROGRAM swarm --protocol P --seeds A..B [--liars | --colluders] [--members] [--save DIR] [--json]
-        [--cores N | --queue URL]
+PROGRAM swarm --protocol P --seeds A..B [--liars | --colluders] [--members] [--every-fault] [--save DIR]
+        [--json] [--cores N | --queue URL]
     Runs one random scenario per seed, A and B included: sizes, delays, losses, crashes and partitions differ.
     --liars           some of the faulty replicas lie in random ways; in a protocol for crashes, one does
     --colluders       f + 1 replicas lie together; forks are counted, and only wrong evidence is a failure
     --members         short runs in which members and weights change; f counts by weight
+    --every-fault     faults of every kind; after one that the protocol does not tolerate, it must only recover
     --save DIR        writes each failing run as a session file for \`run\`
     --json            prints { protocol, seeds, runs, violated, stalled, wallMs }
     --cores N         the cores to use; all without it

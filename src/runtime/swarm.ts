@@ -12,7 +12,7 @@ import { known } from './known.ts';
 import { runScenario } from './run.ts';
 
 /** The seeds from `first` to `last`, both included. */
-export interface Batch extends Required<DrawOptions> {
+export interface Batch extends DrawOptions {
   readonly members: boolean;
   readonly first: number;
   readonly last: number;
@@ -40,7 +40,8 @@ export async function runBatch(batch: Batch, engine: Engine = { known, runScenar
     const scenario = scenarioOf(batch, seed, engine.known);
     const rows = workloadRows(scenario, null);
     if (!rows.ok) throw new Error(`a drawn scenario must be valid: ${rows.problem}`);
-    outcomes.push(outcomeOf(batch, seed, await engine.runScenario(scenario, rows.value, { hashes: false })));
+    const report = await engine.runScenario(scenario, rows.value, { hashes: false });
+    outcomes.push(outcomeOf(batch, seed, report, isBeyond(scenario, engine.known)));
   }
   return outcomes;
 }
@@ -51,17 +52,38 @@ export function scenarioOf(batch: Batch, seed: number, { protocols }: Known): Sc
   return (batch.members ? drawMembersScenario : drawScenario)(seed, batch, rules);
 }
 
-function outcomeOf({ liars, colluders }: Batch, seed: number, report: RunReport): Outcome {
+function isBeyond({ id, commands, network, protocol }: Scenario, { protocols }: Known): boolean {
+  const cluster = protocols[protocol.id]?.cluster;
+  if (!id.endsWith('every-fault') || cluster?.model !== 'crash') return false;
+  const verbs = [
+    'behave',
+    'lose-disk',
+    'corrupt',
+    ...(cluster.timely ? ['cut', 'partition', 'link', 'pause'] : []),
+  ];
+  return (
+    commands.some((command) => verbs.includes(command.do)) ||
+    (cluster.timely === true && network.lossRate > 0)
+  );
+}
+
+function outcomeOf(
+  { liars, colluders, everyFault }: Batch,
+  seed: number,
+  report: RunReport,
+  beyond: boolean,
+): Outcome {
   const all = report.verdicts.filter(({ verdict }) => verdict === 'violated');
   // With more than f liars only `evidence` must hold: it convicts liars only, and f + 1 after a fork.
   // A run without progress counts as stalled.
   const violated = all
     .filter(({ property }) => (colluders ? property === 'evidence' : property !== 'progress'))
+    .filter(({ kind }) => !beyond || kind === 'eventually')
     .map(({ property, event }) => ({ property, event }));
   return {
     seed,
     violated,
-    isStalled: !colluders && violated.length === 0 && isStalled(report, liars),
+    isStalled: !colluders && violated.length === 0 && isStalled(report, liars || everyFault === true),
     isFork: all.some(({ property }) => property === 'agreement'),
     broken: (violated[0] ?? all[0])?.property ?? null,
     changes: effectiveChanges(report),

@@ -6,7 +6,8 @@
 import { type ClusterRules, electorateOf } from '../kernel/cluster.ts';
 import { areEqual, type Change, changed, type Members, membersWith, weightOf } from '../kernel/members.ts';
 import { createDice, type Dice } from './dice.ts';
-import { type DrawOptions, drawOptions, drawWorkload, endOfLoss, outage, partition } from './draw.ts';
+import { type DrawOptions, drawOptions, drawWorkload } from './draw.ts';
+import { endOfLoss, outage, partition, payment } from './draw-faults.ts';
 import { drawCollusion, drawLie } from './draw-lies.ts';
 import { resolveScenario } from './resolve.ts';
 import type { KnownProtocol, Scenario, ScenarioCommand } from './types.ts';
@@ -118,8 +119,6 @@ function drawChange(setting: Setting, members: Members): Change {
   );
 }
 
-const row = { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: '1' } as const;
-
 /**
  * Where replicas may lie, one client asks for all changes: in another order they could give the liars more
  * than f. Payments follow the last change, so that its members decide a slot and a liar has two values.
@@ -140,5 +139,8 @@ function drawChanges(setting: Setting, first: Members): readonly ScenarioCommand
       client: onlyCrashes ? dice.whole('asker', 0, clients - 1) : 0,
     });
   }
-  return [...commands, ...[0, 1, 0, 1].map((client) => ({ atMs, do: 'submit', row, client }) as const)];
+  return [
+    ...commands,
+    ...[0, 1, 0, 1].map((client) => ({ atMs, do: 'submit', row: payment, client }) as const),
+  ];
 }

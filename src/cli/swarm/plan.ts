@@ -43,7 +43,12 @@ export function readPlan(cli: Cli, args: Arguments): Checked<Plan> {
   const cores = readCores(cli, args);
   if (!cores.ok) return cores;
   const [liars, colluders] = [args.has('--liars'), args.has('--colluders')];
-  const whole = { protocol, liars, colluders, members, first, last };
+  const everyFault = args.has('--every-fault');
+  const other = ['--liars', '--colluders', '--members'].find((flag) => args.has(flag));
+  if (everyFault && other !== undefined)
+    return refuse(`expected --every-fault or ${other}, found both, at the arguments`);
+  // A queue knows a swarm by its batches. Without the new key, it goes on with one that a release began.
+  const whole = { protocol, liars, colluders, members, ...(everyFault && { everyFault }), first, last };
   return accept({
     whole,
     seeds,

@@ -20,6 +20,7 @@ const shape = {
     '--liars': 'switch',
     '--colluders': 'switch',
     '--members': 'switch',
+    '--every-fault': 'switch',
     '--cores': 'value',
     '--queue': 'value',
     '--save': 'value',
@@ -85,7 +86,8 @@ function keep(cli: Cli, { whole, save }: Plan, { seed, violated, broken }: Outco
   const what = `seed ${seed} ${properties === '' ? 'stalled' : `violated ${properties}`}`;
   if (save === null) {
     const lies = whole.colluders ? ' --colluders' : whole.liars ? ' --liars' : '';
-    const seeds = `--seeds ${seed}..${seed}${lies}${whole.members ? ' --members' : ''}`;
+    const more = whole.members ? ' --members' : whole.everyFault ? ' --every-fault' : '';
+    const seeds = `--seeds ${seed}..${seed}${lies}${more}`;
     cli.err(`${what}; to keep it: ${cli.program} swarm --protocol ${whole.protocol} ${seeds} --save .\n`);
     return;
   }
