@@ -3,7 +3,7 @@
  * `(7.50)`. "1.250" can mean 1250 or 1.25, so it is refused unless the file shows its decimal mark.
  * A refusal says what was expected and found, and the caller adds where.
  */
-import { accept, type Checked, refuse, show } from './problem.ts';
+import { type Refused, show } from './problem.ts';
 
 export type DecimalMark = '.' | ',';
 
@@ -15,7 +15,17 @@ export interface Notation {
   readonly mark?: DecimalMark | null;
   /** What may stand before or after the number, in any case: `['$', 'USD']`. */
   readonly units?: readonly string[];
+  /** The field itself shows numbers as 66,000, so there a comma before three digits separates groups. */
+  readonly showsGroups?: boolean;
 }
+
+export interface Unread extends Refused {
+  readonly expected: string;
+  /** The text has two readings. `expected` then names a way to write each. */
+  readonly isUnclear?: true;
+}
+
+export type Read<T> = { readonly ok: true; readonly value: T } | Unread;
 
 export interface Range {
   readonly least?: number;
@@ -42,36 +52,38 @@ export function decimalMarkOf(cells: Iterable<Written>): DecimalMark | null {
  */
 export function readDecimal(
   written: Written,
-  { mark = null, units = [] }: Notation = {},
+  { mark = null, units = [], showsGroups = false }: Notation = {},
   expected = 'a number',
-): Checked<string> {
+): Read<string> {
   const parts = partsOf(String(written));
   const isKnown = (unit: string): boolean => units.some((one) => one.toLowerCase() === unit.toLowerCase());
-  const meant = typeof written === 'number' ? '.' : mark;
+  const meant =
+    typeof written === 'number' ? '.' : (mark ?? (showsGroups && !written.includes('.') ? '.' : null));
   const { '.': point = null, ',': comma = null } = parts?.units.every(isKnown) ? parts : {};
   if (meant === null && point !== null && comma !== null && point !== comma) {
     const [whole, fraction] = point.includes('.') ? [comma, point] : [point, comma];
     const ways = `${whole} or ${clearText(shortest(fraction))}`;
-    return refuse(`expected ${ways}, found ${show(written)}, which can mean both`);
+    const { problem } = unread(written, ways);
+    return { ok: false, problem: `${problem}, which can mean both`, expected: ways, isUnclear: true };
   }
   const read = meant === ',' ? (comma ?? point) : (point ?? comma);
-  return read === null ? refuse(`expected ${expected}, found ${found(written)}`) : accept(read);
+  return read === null ? unread(written, expected) : { ok: true, value: read };
 }
 
-/** A number within its range. One that has more digits than a `number` holds is refused if it is whole. */
-export function readNumber(written: Written, wanted: Notation & Range = {}): Checked<number> {
+/** A number within its range. A whole number is never rounded. */
+export function readNumber(written: Written, wanted: Notation & Range = {}): Read<number> {
   const { least = -Number.MAX_SAFE_INTEGER, most = Number.MAX_SAFE_INTEGER, decimals } = wanted;
   const expected = rangeText(wanted);
-  // The page and the command line write whole numbers as 10,000, so people may write them back.
-  const mark = wanted.mark ?? (decimals === 0 && !String(written).includes('.') ? '.' : null);
-  const read = readDecimal(written, { ...wanted, mark }, expected);
+  // Seeds and counts are no measurements: 1e3 is a slip or a piece of a digest.
+  if (decimals === 0 && /\de\d/.test(String(written))) return unread(written, expected);
+  const read = readDecimal(written, { showsGroups: decimals === 0, ...wanted }, expected);
   if (!read.ok) return read;
   const [, fraction = ''] = shortest(read.value).split('.');
   const value = Number(read.value);
   const isTooFine = decimals !== undefined && fraction.length > decimals;
-  if (value >= least && value <= most && !isTooFine) return accept(value);
+  if (value >= least && value <= most && !isTooFine) return { ok: true, value };
   const finest = isTooFine && decimals > 0 ? ` with at most ${decimals} decimals` : '';
-  return refuse(`expected ${expected}${finest}, found ${found(written)}`);
+  return unread(written, expected + finest);
 }
 
 /** Writes a number so that it has one reading: 1.125 becomes `1.1250`. For what a field shows at first. */
@@ -90,8 +102,9 @@ function rangeText({ least, most, decimals }: Range): string {
   return most === undefined ? `${kind} of at least ${least}` : `${kind} from ${least} to ${most}`;
 }
 
-function found(written: Written): string {
-  return String(written).trim() === '' ? 'nothing' : show(written);
+function unread(written: Written, expected: string): Unread {
+  const found = String(written).trim() === '' ? 'nothing' : show(written);
+  return { ok: false, problem: `expected ${expected}, found ${found}`, expected };
 }
 
 /** The plain number for each decimal mark, or null if the text does not fit it, and the units beside it. */

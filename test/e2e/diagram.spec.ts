@@ -60,7 +60,7 @@ test('filters leave out what is not asked for', async ({ page }) => {
   await expect.poll(() => inked(page)).toBeLessThan(prepares);
   await page.getByRole('combobox', { name: 'Messages' }).selectOption('');
   await page.getByRole('combobox', { name: 'Sender or receiver' }).selectOption('');
-  await page.getByRole('spinbutton', { name: 'Slot' }).fill('2');
+  await page.getByRole('textbox', { name: 'Slot' }).fill('2');
   await expect.poll(() => inked(page)).toBeLessThan(all);
   await expectNoAxeViolations(page);
 });

@@ -1,14 +1,12 @@
 /** The form for a damaged state: which value, and by how much. The application declares the fields. */
 import { useState } from 'react';
-import { unitsOf } from '../../kernel/amount.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
-import { unitIn } from '../../kernel/operation.ts';
 import type { RunInfo } from '../../runtime/api.ts';
 import { useActions } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
 import { seatName } from '../panels/words.ts';
 import { OperationControls } from './operation-controls.tsx';
-import { firstValues, type Values } from './operation-fields.ts';
+import { firstValues, unitsIn, type Values } from './operation-fields.ts';
 
 interface CorruptFormProps {
   readonly replica: ReplicaId;
@@ -25,9 +23,8 @@ export function CorruptForm({ replica, info, disk, onDone }: CorruptFormProps) {
   const [problems, setProblems] = useState({});
   const onSubmit = useSubmit(async () => {
     const delta = deltaOf(values, info);
-    const isWrong = !Number.isSafeInteger(delta) || delta === 0;
-    setProblems(isWrong ? { delta: 'Expected an amount other than zero, such as 1000.00 or -25.' } : {});
-    if (isWrong) return;
+    setProblems(typeof delta === 'string' ? { delta } : {});
+    if (typeof delta === 'string') return;
     const where = disk === true ? { disk } : {};
     if (await intervene({ do: 'corrupt', replica, ...values, delta, ...where }, 'faults')) onDone();
   });
@@ -46,13 +43,11 @@ export function CorruptForm({ replica, info, disk, onDone }: CorruptFormProps) {
   );
 }
 
-/** In smallest units, as a command holds it; not a number if the text is no amount. */
-function deltaOf(values: Values, { application }: RunInfo): number {
-  const field = application.damage.find(({ kind }) => kind === 'amount');
-  if (field?.kind !== 'amount') return Number.NaN;
-  const units = unitsOf(
-    String(values[field.name]).trim(),
-    unitIn(field, values, application.assets).decimals,
-  );
-  return units === null ? Number.NaN : Number(units);
+/** In smallest units, as a command holds it, or a sentence about the problem. */
+function deltaOf(values: Values, info: RunInfo): number | string {
+  const field = info.application.damage.find(({ kind }) => kind === 'amount');
+  const units = field?.kind === 'amount' ? unitsIn(field, values, info) : 0n;
+  if (typeof units === 'string') return units;
+  const delta = Number(units);
+  return Number.isSafeInteger(delta) ? delta : 'Expected less than 2^53 smallest units; found more.';
 }

@@ -2,7 +2,10 @@
  * Reads the header's fields as the parameters of a restart: a number, or a sentence with what was expected
  * and found. The engine checks the limits that depend on the scenario.
  */
+
 import type { RestartWith, RunInfo } from '../../runtime/api.ts';
+import { clearText } from '../../scenarios/numbers.ts';
+import { readTyped } from './typed.ts';
 
 export interface FieldTexts {
   readonly replicas: string;
@@ -25,10 +28,10 @@ export function textsOf(info: RunInfo): FieldTexts {
     replicas: String(info.replicas),
     faults: info.faults === info.cluster.tolerated ? '' : String(info.faults),
     seed: String(info.seed),
-    delayLeast: String(info.delayMs.min),
-    delayMost: String(info.delayMs.max),
+    delayLeast: clearText(info.delayMs.min),
+    delayMost: clearText(info.delayMs.max),
     count: load === undefined ? '' : String(load.count),
-    everyMs: load === undefined ? '' : String(load.everyMs),
+    everyMs: load === undefined ? '' : clearText(load.everyMs),
   };
 }
 
@@ -40,7 +43,7 @@ export function readFields(
 ): { readonly changes: RestartWith } | { readonly problems: FieldProblems } {
   const problems: Partial<Record<FieldName, string>> = {};
   const number = (name: FieldName, least: number, most: number, whole = true): number | undefined => {
-    const read = readNumber(texts[name], least, most, whole);
+    const read = readTyped(texts[name], { least, most, decimals: whole ? 0 : 3 });
     if (typeof read === 'string') problems[name] = read;
     return typeof read === 'number' ? read : undefined;
   };
@@ -87,20 +90,15 @@ function changesOf(texts: FieldTexts, open: FieldTexts, read: Read): RestartWith
   };
 }
 
-/** A decimal number within the limits, or a sentence about the problem. */
-export function readNumber(text: string, least: number, most: number, whole: boolean): number | string {
-  const trimmed = text.trim();
-  const kind = whole ? 'a whole number' : 'a number';
-  const range = `${kind} from ${least} to ${most}`;
-  if (!(whole ? wholeNumber : decimalNumber).test(trimmed)) {
-    return `Expected ${range}; found ${trimmed === '' ? 'nothing' : `“${trimmed.slice(0, 24)}”`}.`;
-  }
-  const value = Number(trimmed);
-  return value < least || value > most ? `Expected ${range}; found ${trimmed.slice(0, 24)}.` : value;
+/** A delay in milliseconds, or a sentence about the problem. */
+export function readDelay(text: string): number | string {
+  return readTyped(text, {
+    least: bounds.delayLeastMs,
+    most: bounds.delayMostMs,
+    decimals: 3,
+    units: ['ms'],
+  });
 }
-
-const wholeNumber = /^\d+$/;
-const decimalNumber = /^\d+(\.\d{1,3})?$/;
 
 /** Limits of the fields. The engine's own limits may be stricter. */
 export const bounds = {

@@ -1,7 +1,9 @@
 /** Reads the fields of one link as a command: delays in ms, loss and duplication as rates from 0 to 1. */
 import type { Frame } from '../../projection/frame.ts';
 import type { RunInfo } from '../../runtime/api.ts';
-import { bounds, readNumber } from './header-fields.ts';
+import { clearText } from '../../scenarios/numbers.ts';
+import { readDelay } from './header-fields.ts';
+import { readTyped } from './typed.ts';
 
 export interface LinkTexts {
   readonly least: string;
@@ -21,10 +23,10 @@ export function linkTexts(
   const own = links.find((link) => link.from === from && link.to === to);
   const delay = own?.delay ?? null;
   return {
-    least: String(delay === null ? network.delayMs.min : delay.min / 1000),
-    most: String(delay === null ? network.delayMs.max : delay.max / 1000),
-    lossPercent: percent(own?.lossRate ?? network.lossRate),
-    twicePercent: percent(own?.duplicateRate ?? network.duplicateRate),
+    least: clearText(delay === null ? network.delayMs.min : delay.min / 1000),
+    most: clearText(delay === null ? network.delayMs.max : delay.max / 1000),
+    lossPercent: clearText(percent(own?.lossRate ?? network.lossRate)),
+    twicePercent: clearText(percent(own?.duplicateRate ?? network.duplicateRate)),
   };
 }
 
@@ -39,13 +41,15 @@ interface LinkSettings {
   readonly duplicateRate: number;
 }
 
+const share = { least: 0, most: 100, decimals: 3, units: ['%'] };
+
 export function readLink(
   texts: LinkTexts,
 ): { readonly link: LinkSettings } | { readonly problems: LinkProblems } {
-  const min = readNumber(texts.least, bounds.delayLeastMs, bounds.delayMostMs, false);
-  const max = readNumber(texts.most, bounds.delayLeastMs, bounds.delayMostMs, false);
-  const loss = readNumber(texts.lossPercent, 0, 100, false);
-  const twice = readNumber(texts.twicePercent, 0, 100, false);
+  const min = readDelay(texts.least);
+  const max = readDelay(texts.most);
+  const loss = readTyped(texts.lossPercent, share);
+  const twice = readTyped(texts.twicePercent, share);
   if (
     typeof min === 'number' &&
     typeof max === 'number' &&

@@ -5,7 +5,7 @@ import { useActions, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
 import { AlterForm } from '../lies/alter-form.tsx';
 import { type FaultForm, type FaultItem, messageFaults } from './fault-list.ts';
-import { readNumber } from './header-fields.ts';
+import { readDelay } from './header-fields.ts';
 import { NoticeFor } from './notice-for.tsx';
 import { NumberField } from './number-field.tsx';
 import './controls.css';
@@ -82,7 +82,7 @@ function DelayForm({ message, onDone }: { readonly message: string; readonly onD
   const [text, setText] = useState('50');
   const [problem, setProblem] = useState<string | null>(null);
   const onSubmit = useSubmit(async () => {
-    const byMs = readNumber(text, 0.001, 1_000_000, false);
+    const byMs = readDelay(text);
     if (typeof byMs === 'string') setProblem(byMs);
     else if (await intervene({ do: 'delay', message, byMs }, 'message')) onDone();
   });

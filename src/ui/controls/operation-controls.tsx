@@ -1,8 +1,10 @@
 /** One labelled control for each field of an operation, in two columns. An asset stands beside its amount. */
+
 import { useId } from 'react';
 import type { Field, RowValue } from '../../kernel/operation.ts';
 import type { RunInfo } from '../../runtime/api.ts';
 import { OneOf, SomeOf } from '../lies/choices.tsx';
+import { NumberInput } from './number-field.tsx';
 import { assetFieldOf, type Values } from './operation-fields.ts';
 
 interface OperationControlsProps {
@@ -70,19 +72,22 @@ function Control({ field, info, named: { problem, ...named }, value, onChange }:
     return <SomeOf {...{ choices, value }} onChange={(some) => onChange(some.map(Number))} />;
   if (choices.length > 0)
     return <OneOf {...{ ...named, choices, value }} onChange={(one) => onChange(one ?? '')} />;
-  const isText = field.kind === 'name' || field.kind === 'code' || field.kind === 'moment';
-  return (
-    <input
-      id={named.id}
-      className={isText ? 'input' : 'input is-number ctl-amount'}
-      inputMode={isText ? 'text' : 'decimal'}
-      autoComplete="off"
-      value={String(value)}
-      aria-invalid={problem !== undefined}
-      aria-describedby={problem}
-      onChange={(change) => onChange(change.target.value)}
-    />
-  );
+  const input = {
+    id: named.id,
+    value: String(value),
+    'aria-invalid': problem !== undefined,
+    'aria-describedby': problem,
+  };
+  if (field.kind === 'name' || field.kind === 'code' || field.kind === 'moment')
+    return (
+      <input
+        {...input}
+        className="input"
+        autoComplete="off"
+        onChange={({ target }) => onChange(target.value)}
+      />
+    );
+  return <NumberInput {...input} className="input is-number ctl-amount" onChange={onChange} />;
 }
 
 function choicesOf(

@@ -1,7 +1,9 @@
 /** The fields of an operation as a form needs them: what is chosen at first, what is wrong, and the row. */
-import { unitsOf } from '../../kernel/amount.ts';
+
 import { type Field, type Operation, type Row, type RowValue, unitIn } from '../../kernel/operation.ts';
 import type { RunInfo } from '../../runtime/api.ts';
+import { clearText, readDecimal, shortest } from '../../scenarios/numbers.ts';
+import { problemWith, readTyped, readTypedUnits } from './typed.ts';
 
 /** By name of the field. Numbers that people type are text. */
 export type Values = Readonly<Record<string, RowValue>>;
@@ -49,11 +51,24 @@ export function firstValues(fields: readonly Field[], { application, accounts }:
   return Object.fromEntries(fields.map((field) => [field.name, first(field)]));
 }
 
-export function rowOf({ name, fields }: Operation, values: Values): Row {
+/** The values of a row as a form shows them. */
+export function valuesOf(row: Row, fields: readonly Field[]): Values {
+  const amounts = fields.filter(({ kind, name }) => kind === 'amount' && row[name] !== undefined);
+  return { ...row, ...Object.fromEntries(amounts.map(({ name }) => [name, clearText(String(row[name]))])) };
+}
+
+/** The row of values that have no problem. */
+export function rowOf({ name, fields }: Operation, values: Values, offer: Offer): Row {
   const given = askedFields({ fields }).map((field) => {
     const value = values[field.name] ?? '';
     if (typeof value !== 'string') return [field.name, value];
-    return [field.name, field.kind === 'count' ? Number(value) : value.trim()];
+    if (field.kind === 'count') return [field.name, countIn(field, value)];
+    if (field.kind !== 'amount') return [field.name, value.trim()];
+    const wanted = notationOf(field, values, offer);
+    const read = readDecimal(value, wanted);
+    // Zeros beyond the asset's decimals are dropped.
+    const plain = read.ok ? read.value : value;
+    return [field.name, (plain.split('.')[1] ?? '').length > wanted.decimals ? shortest(plain) : plain];
   });
   return { kind: name, ...Object.fromEntries(given) };
 }
@@ -70,23 +85,36 @@ export function problemsIn(
   );
 }
 
-function problemOf(field: Field, values: Values, { application }: Offer): string | null {
+type Amount = Field & { readonly kind: 'amount' };
+
+/** An amount in smallest units, or a sentence about the problem. */
+export function unitsIn(field: Amount, values: Values, offer: Offer): bigint | string {
+  const text = String(values[field.name] ?? '');
+  const wanted = notationOf(field, values, offer);
+  const most = `at most ${wanted.decimals} decimals${wanted.name && ` for ${wanted.name}`}`;
+  const units = readTypedUnits(text, wanted, `an amount such as 25.00, with ${most}`);
+  if (typeof units === 'string' || units > 0n || (field.signed === true && units !== 0n)) return units;
+  return problemWith(text, {
+    expected: field.signed === true ? 'an amount other than zero' : 'more than zero',
+  });
+}
+
+function notationOf(field: Amount, values: Values, { application: { assets } }: Offer) {
+  const { name, decimals } = unitIn(field, values, assets);
+  return { name, decimals, units: [name, ...(assets.find((one) => one.name === name)?.signs ?? [])] };
+}
+
+function countIn({ least, most }: Field & { readonly kind: 'count' }, text: string): number | string {
+  return readTyped(text, { least, most, decimals: 0 });
+}
+
+function problemOf(field: Field, values: Values, offer: Offer): string | null {
   const text = String(values[field.name] ?? '').trim();
-  const found = text === '' ? 'nothing' : `“${text.slice(0, 24)}”`;
   switch (field.kind) {
-    case 'amount': {
-      const { name, decimals } = unitIn(field, values, application.assets);
-      const units = unitsOf(text, decimals);
-      const most = `at most ${decimals} decimals${name && ` for ${name}`}`;
-      if (units === null) return `Expected an amount such as 25.00, with ${most}; found ${found}.`;
-      return units > 0n || (field.signed === true && units !== 0n)
-        ? null
-        : `Expected more than zero; found ${found}.`;
-    }
+    case 'amount':
     case 'count': {
-      const count = /^[0-9]{1,16}$/.test(text) ? Number(text) : -1;
-      if (count >= field.least && count <= field.most) return null;
-      return `Expected a whole number from ${field.least} to ${field.most}; found ${found}.`;
+      const read = field.kind === 'amount' ? unitsIn(field, values, offer) : countIn(field, text);
+      return typeof read === 'string' ? read : null;
     }
     case 'name':
     case 'code':

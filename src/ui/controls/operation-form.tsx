@@ -14,6 +14,7 @@ import {
   problemsIn,
   rowOf,
   type Values,
+  valuesOf,
 } from './operation-fields.ts';
 import './controls.css';
 
@@ -34,7 +35,9 @@ function Form({ info, row, send, onSent }: OperationFormProps & { readonly info:
   const { intervene } = useActions();
   const offered = operationsToSend(info);
   const [operation, setOperation] = useState(offered.find(({ name }) => name === row?.kind) ?? offered[0]);
-  const [changed, setChanged] = useState<Values>(row ?? {});
+  const [changed, setChanged] = useState<Values>(
+    row === undefined ? {} : valuesOf(row, operation?.fields ?? []),
+  );
   const [problems, setProblems] = useState({});
   const fields = operation === undefined ? [] : askedFields(operation);
   const values = { ...firstValues(fields, info), ...changed };
@@ -42,7 +45,7 @@ function Form({ info, row, send, onSent }: OperationFormProps & { readonly info:
     const found = problemsIn(fields, values, info);
     setProblems(found);
     if (operation === undefined || Object.keys(found).length > 0) return;
-    const asked = rowOf(operation, values);
+    const asked = rowOf(operation, values, info);
     const isSent = send === undefined ? intervene({ do: 'submit', row: asked }, 'transfer') : send(asked);
     if (await isSent) onSent?.();
   });

@@ -1,6 +1,8 @@
 /** The form for a prediction: a choice, a replica or a number. */
+
 import { useCallback, useId, useState } from 'react';
 import type { LessonAnswer, LessonQuestion } from '../../projection/lesson.ts';
+import { NumberEntry } from '../controls/number-field.tsx';
 import { useSubmit } from '../hooks/use-submit.ts';
 
 interface QuestionFormProps {
@@ -74,28 +76,21 @@ function Options({ question, answer, locked, onChoose }: FieldProps<'choice' | '
   );
 }
 
-const DIGITS = 6;
+const answers = { least: 0, most: 999_999, decimals: 0 };
 
 function NumberField({ question, answer, locked, onChoose }: FieldProps<'number'>) {
   const id = useId();
-  const type = (typed: string) => {
-    const digits = typed.replace(/\D/g, '').slice(0, DIGITS);
-    onChoose(digits === '' ? null : Number(digits));
-  };
   return (
     <div className="question-number">
       <label htmlFor={id}>{question.text}</label>
       <span>
-        <input
+        <NumberEntry
           id={id}
           className="input"
-          type="text"
-          inputMode="numeric"
-          autoComplete="off"
-          size={DIGITS}
-          value={answer ?? ''}
+          range={answers}
+          value={answer}
           disabled={locked}
-          onChange={(change) => type(change.target.value)}
+          onChange={onChoose}
         />
         {question.unit !== '' && <span className="question-unit">{question.unit}</span>}
       </span>

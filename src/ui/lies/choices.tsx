@@ -1,5 +1,7 @@
 /** Controls for one value of a lie: a number, one of several values, or some of them. */
+
 import type { LieChoice } from '../../kernel/lie.ts';
+import { NumberEntry } from '../controls/number-field.tsx';
 
 /** Either the id for a label, or the label itself where none is visible. */
 interface Named {
@@ -17,18 +19,13 @@ interface NumberChoiceProps extends Named {
 
 export function NumberChoice({ id, label, least, most, isWhole, value, onChange }: NumberChoiceProps) {
   return (
-    <input
+    <NumberEntry
       id={id}
       className="input lie-number"
-      type="number"
       aria-label={label}
-      min={least}
-      max={most}
-      step={isWhole ? 1 : 'any'}
-      value={String(value)}
-      onChange={({ target: { valueAsNumber: typed } }) =>
-        (isWhole ? Number.isInteger(typed) : Number.isFinite(typed)) && onChange(typed)
-      }
+      range={{ least, most, decimals: isWhole ? 0 : 3 }}
+      value={typeof value === 'number' ? value : null}
+      onChange={(typed) => typed !== null && onChange(typed)}
     />
   );
 }

@@ -2,8 +2,10 @@
  * The filter that search and diagram share: the search finds matching events, the diagram draws matching
  * messages. The fields are the texts of the controls; an empty field matches everything.
  */
+
 import type { Endpoint } from '../../kernel/ids.ts';
 import type { EventQuery, RunInfo } from '../../runtime/api.ts';
+import { readTyped } from '../controls/typed.ts';
 import { seatName } from '../panels/words.ts';
 
 export interface Filter {
@@ -57,9 +59,12 @@ export function asksForEvents({ code, words }: Filter): boolean {
   return code !== '' || words.trim() !== '';
 }
 
+export const slots = { least: 1, decimals: 0 } as const;
+
 /** Null for any slot, and while the text is not a slot's number. */
 export function slotOf({ slot }: Filter): number | null {
-  return /^\d+$/.test(slot.trim()) && Number(slot) > 0 ? Number(slot) : null;
+  const read = readTyped(slot, slots);
+  return typeof read === 'number' ? read : null;
 }
 
 export function endpointOf(text: string): Endpoint {

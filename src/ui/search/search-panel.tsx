@@ -1,16 +1,18 @@
 /**
  * The search for events, which must match all fields. The diagram draws the matching messages (filter.ts).
  */
+
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { RunInfo } from '../../runtime/api.ts';
+import { NumberEntry } from '../controls/number-field.tsx';
 import { useAsk } from '../hooks/use-ask.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
 import { runKey } from '../panels/feed-window.ts';
 import { counted } from '../panels/words.ts';
 import type { Search } from '../tools.ts';
-import { endChoices, type Filter, typeChoices } from './filter.ts';
+import { endChoices, type Filter, slotOf, slots, typeChoices } from './filter.ts';
 import { FilterParts } from './filter-parts.tsx';
 import { foundAt } from './found.ts';
 import '../panels/shared.css';
@@ -50,11 +52,11 @@ export function SearchPanel() {
         <Choices info={info} filter={filter} change={(changes) => void setFilter(changes)} />
         <label className="field">
           slot
-          <input
+          <NumberEntry
             className="input search-slot"
-            inputMode="numeric"
-            value={filter.slot}
-            onChange={({ target }) => void setFilter({ slot: target.value }, REST_MS)}
+            range={slots}
+            value={slotOf(filter)}
+            onChange={(slot) => void setFilter({ slot: String(slot ?? '') }, REST_MS)}
           />
         </label>
       </div>

@@ -1,10 +1,12 @@
 /** The tools above the diagram: axis, filters, zoom, and the button that swaps diagram and stage. */
+
 import { ArrowUpDown, Maximize2, Minus, Plus } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { RunInfo } from '../../runtime/api.ts';
+import { NumberEntry } from '../controls/number-field.tsx';
 import { useActions, useUi } from '../hooks/use-store.ts';
-import { endChoices, typeChoices } from '../search/filter.ts';
+import { endChoices, slotOf, slots, typeChoices } from '../search/filter.ts';
 import { FilterParts } from '../search/filter-parts.tsx';
 import type { AxisKind } from './axis.ts';
 import type { DiagramLayer } from './diagram-layer.ts';
@@ -78,18 +80,17 @@ interface ChoiceProps {
 }
 
 function SlotFilter() {
-  const slot = useUi(({ filter }) => filter.slot);
+  const slot = useUi(({ filter }) => slotOf(filter));
   const { setFilter } = useActions();
   return (
     <label className="timeline-slot">
       Slot
-      <input
-        type="number"
-        min={1}
-        step={1}
+      <NumberEntry
+        className=""
         placeholder="all"
+        range={slots}
         value={slot}
-        onChange={({ target }) => void setFilter({ slot: target.value })}
+        onChange={(typed) => void setFilter({ slot: String(typed ?? '') })}
       />
     </label>
   );

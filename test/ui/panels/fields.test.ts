@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kindOf, readUserFile } from '../../../src/ui/controls/file-kind.ts';
-import { type FieldTexts, readFields, readNumber } from '../../../src/ui/controls/header-fields.ts';
+import { type FieldTexts, readFields } from '../../../src/ui/controls/header-fields.ts';
 import { linkTexts, readLink } from '../../../src/ui/controls/link-fields.ts';
+import { readTyped } from '../../../src/ui/controls/typed.ts';
 
 const open: FieldTexts = {
   replicas: '4',
@@ -22,6 +23,9 @@ describe('the fields of the header', () => {
   it('send only what differs from the open run', () => {
     expect(read({})).toEqual({ changes: {} });
     expect(read({ replicas: '7', count: ' 12 ' })).toEqual({ changes: { replicas: 7, count: 12 } });
+    expect(read({ delayLeast: '0,5', count: '1,000' })).toMatchObject({
+      changes: { delayMs: { min: 0.5 }, count: 1000 },
+    });
     expect(read({ delayLeast: '0.5' })).toEqual({ changes: { delayMs: { min: 0.5, max: 20 } } });
   });
 
@@ -32,6 +36,7 @@ describe('the fields of the header', () => {
     [{ seed: '-1' }, 'seed', 'found “-1”'],
     [{ seed: '1e9' }, 'seed', 'a whole number'],
     [{ delayLeast: '30' }, 'delayMost', 'at least the shortest delay, 30'],
+    [{ delayMost: '1.500' }, 'delayMost', '1500 or 1.5'],
     [{ count: '0' }, 'count', 'from 1 to'],
     [{ everyMs: 'often' }, 'everyMs', '“often”'],
   ])('refuse %j beside the field', (changes, field, words) => {
@@ -59,7 +64,7 @@ describe('the fields of the header', () => {
   it('read any text without throwing', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
-        const value = readNumber(text, 1, 100, false);
+        const value = readTyped(text, { least: 1, most: 100 });
         if (typeof value === 'number') expect(value >= 1 && value <= 100).toBe(true);
       }),
     );

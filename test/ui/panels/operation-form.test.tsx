@@ -54,7 +54,7 @@ it('starts with the row that it is given', async () => {
 describe('an operation', () => {
   it('starts as a row that only lacks its texts', () => {
     const rows = operationsToSend(offer).map((operation) =>
-      rowOf(operation, firstValues(askedFields(operation), offer)),
+      rowOf(operation, firstValues(askedFields(operation), offer), offer),
     );
     expect(rows).toEqual([
       { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: '10.00' },
