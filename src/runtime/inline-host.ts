@@ -3,7 +3,7 @@
  * run that the user watches. Its state can be marked and restored.
  */
 import { invariant } from '../kernel/assert.ts';
-import type { ReplicaId } from '../kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { ReplicaEvent, TracedInput } from '../kernel/trace.ts';
 import type { ReplicaState } from '../replica/replica.ts';
 import type { Control, ControlResult, Host, StepRequest, StepResult } from '../sim/host.ts';
@@ -57,6 +57,10 @@ export class InlineHost implements Host {
   /** The state of one replica; null while it is down. */
   memory(replica: ReplicaId): ReplicaState | null {
     return this.at(replica).memory;
+  }
+
+  shown(replica: ReplicaId, at: TimeUs): ReplicaState | null {
+    return this.at(replica).shown(at);
   }
 
   /** The state of one replica, or its last state before it went down. */

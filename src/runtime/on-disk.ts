@@ -1,6 +1,6 @@
 /**
  * Shows what a crashed replica would know after recovery, by running the protocol's recovery on its disk. The
- * disk comes from the last checkpoint before the crash and the records written since.
+ * disk comes from the last checkpoint before the fault and the records written since.
  */
 import type { ReplicaId } from '../kernel/ids.ts';
 import type { ReplicaGlyph } from '../kernel/present.ts';
@@ -18,44 +18,36 @@ interface RecordedRun {
 
 /** @returns null when the replica lost its disk, or did not crash before the cursor */
 export function glyphOnDisk(run: RecordedRun, replica: ReplicaId, cursor: number): ReplicaGlyph | null {
-  const crash = lastCrash(run.recording, replica, cursor);
-  if (crash === undefined || crash.command.do === 'lose-disk') return null;
-  const found = known.get(crash);
+  const last = run.recording.log.commands.slice().findLast((one) => one.index < cursor && hits(one, replica));
+  if (last === undefined || last.command.do === 'lose-disk') return null;
+  const found = known.get(last);
   if (found !== undefined) return found;
-  const glyph = readDisk(run, replica, crash);
-  known.set(crash, glyph);
+  const glyph = readDisk(run, replica, last);
+  known.set(last, glyph);
   return glyph;
 }
 
-/** Cached by crash, because every frame asks for it while the replica is down. */
+/** Cached by the last fault, because every frame asks for it while the replica is down. */
 const known = new WeakMap<CommandEvent, ReplicaGlyph | null>();
 
-function lastCrash({ log }: Recording, replica: ReplicaId, cursor: number): CommandEvent | undefined {
-  return log.commands
-    .slice()
-    .findLast(
-      ({ index, command, refused }) =>
-        index < cursor &&
-        refused === null &&
-        (command.do === 'crash' || command.do === 'lose-disk') &&
-        command.replica === replica,
-    );
+/** True if the command ended the replica's process, or changed its disk. */
+function hits({ command, refused }: CommandEvent, replica: ReplicaId): boolean {
+  const isFault = command.do === 'crash' || command.do === 'lose-disk' || command.do === 'corrupt';
+  return isFault && refused === null && command.replica === replica;
 }
 
 function readDisk(
   { recording, assembly }: RecordedRun,
   replica: ReplicaId,
-  crash: CommandEvent,
+  { index, at }: CommandEvent,
 ): ReplicaGlyph | null {
   const { manifest, plan } = assembly;
   const runner = new SeatRunner(assembly, replica);
-  runner.seat = { state: null, disk: diskAt(recording, replica, crash.index, assembly), behaviour: null };
+  runner.seat = { state: null, disk: diskAt(recording, replica, index + 1, assembly), behaviour: null };
   runner.control({ do: 'recover', replica });
-  runner.step(crash.at, [{ kind: 'recover' }]);
+  const state = runner.shown(at);
   const { replicas, faults, options } = plan;
-  return (
-    runner.memory && manifest.glyph(runner.memory.protocol, { replicas, faults, options, self: replica })
-  );
+  return state && manifest.glyph(state.protocol, { replicas, faults, options, self: replica });
 }
 
 function diskAt(
@@ -67,9 +59,10 @@ function diskAt(
   const checkpoint = recording.checkpointBefore(cursor);
   let disk = new Map(checkpoint.seats[replica]?.disk);
   for (const event of recording.slice(checkpoint.cursor, cursor)) {
-    if (event.kind === 'command' && event.refused === null) {
+    if (event.kind === 'command' && hits(event, replica)) {
       const { command } = event;
-      if (command.do !== 'corrupt' || command.disk !== true || command.replica !== replica) continue;
+      if (command.do === 'lose-disk') disk = new Map();
+      if (command.do !== 'corrupt' || command.disk !== true) continue;
       const damaged = damagedDisk(disk, application, damageOf(command));
       if (damaged !== null) disk = new Map(damaged.disk);
     }

@@ -57,6 +57,8 @@ export class SeatRunner {
   private disk = new Map<string, unknown>();
   private behaviour: Lie | null = null;
   private readonly hashes: boolean;
+  /** True for a new process that has not yet read its disk. */
+  private isNew = false;
 
   constructor(parts: HostParts, self: ReplicaId) {
     const { plan, manifest, authenticator, hashes } = parts;
@@ -88,12 +90,21 @@ export class SeatRunner {
 
   set seat({ state, disk, behaviour }: Seat) {
     this.state = state;
+    this.isNew = false;
     this.disk = new Map(disk);
     this.behaviour = behaviour;
   }
 
   get memory(): ReplicaState | null {
     return this.state;
+  }
+
+  /**
+   * The state to show. A new process reads its disk with its first input, and is shown as it will be then.
+   */
+  shown(at: TimeUs): ReplicaState | null {
+    if (this.state === null || !this.isNew) return this.state;
+    return this.replica.step(this.state, this.asInput({ kind: 'recover' }), at).state;
   }
 
   /** The state in memory, or the last one before the crash. */
@@ -109,6 +120,7 @@ export class SeatRunner {
       if (this.state === null) broken(`expected R${this.self} to be up for an input, found it crashed`);
       const { state, effects, applied, root } = this.replica.step(this.state, this.asInput(input), at);
       this.state = state;
+      this.isNew = false;
       for (const effect of effects) {
         if (effect.kind === 'arm' || effect.kind === 'disarm') {
           moved ??= new Set();
@@ -136,6 +148,7 @@ export class SeatRunner {
         return done;
       case 'recover':
         this.state = this.replica.init(this.behaviour);
+        this.isNew = true;
         return done;
       case 'behave': {
         const { as, parameters } = control;

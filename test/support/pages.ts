@@ -1,9 +1,11 @@
 /** Runs and engines like those of the page, with all replicas in this thread. */
 import type { Engine, Moved, Problem } from '../../src/runtime/api.ts';
+import { known } from '../../src/runtime/known.ts';
 import { PageRun } from '../../src/runtime/page-run.ts';
 import type { PageSession } from '../../src/runtime/page-session.ts';
 import { SeatedEngine } from '../../src/runtime/seated-engine.ts';
-import type { ScenarioCommand } from '../../src/scenarios/types.ts';
+import type { Scenario, ScenarioCommand } from '../../src/scenarios/types.ts';
+import { validateScenario } from '../../src/scenarios/validate.ts';
 import { workloadRows } from '../../src/scenarios/workload.ts';
 import type { Session } from './sessions.ts';
 
@@ -43,4 +45,11 @@ export async function branchTo(
   const branch = await PageRun.begin({ ...run.session, interventions }, null, { run, cursor });
   await branch.extend(() => branch.length >= length);
   return branch;
+}
+
+/** A scenario from what a file would hold. */
+export function scenarioFrom(written: object): Scenario {
+  const checked = validateScenario({ version: 1, id: 'test', ...written }, known);
+  if (!checked.ok) throw new Error(checked.problem);
+  return checked.value;
 }

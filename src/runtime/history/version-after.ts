@@ -18,5 +18,5 @@ export function versionAfter(event: TraceEvent, host: InlineHost): Version | nul
   if (event.kind === 'replica') return { replica: event.replica, state: host.takeVersion(event.replica) };
   if (event.kind !== 'command' || event.refused !== null || !('replica' in event.command)) return null;
   const { replica } = event.command;
-  return { replica, state: host.memory(replica) };
+  return { replica, state: host.shown(replica, event.at) };
 }

@@ -1,7 +1,9 @@
 /** What is drawn of a replica that is down is what it knows after recovering, and nothing without a disk. */
 import { describe, expect, it } from 'vitest';
+import { protocols } from '../../../src/protocols/registry.ts';
 import type { Engine, Moved } from '../../../src/runtime/api.ts';
-import { good, opened } from '../../support/pages.ts';
+import type { ScenarioCommand } from '../../../src/scenarios/types.ts';
+import { good, opened, pageSession, runTo, scenarioFrom } from '../../support/pages.ts';
 
 /** Its glyph after the event in which it read its disk. */
 async function recovered(engine: Engine, crashed: Moved, replica: number) {
@@ -36,5 +38,33 @@ describe('of a replica that is down', () => {
     const lost = good(await engine.intervene(before.frame.cursor, { do: 'lose-disk', replica: 2 }));
     expect(lost.frame.replicas[2]).toMatchObject({ status: 'crashed', glyph: null });
     expect(lost.frame.replicas[2]?.onDisk).toBeUndefined();
+  });
+});
+
+/** What the page shows of R1 after each of these commands, which come when two payments are made. */
+async function shownAfter(id: string, ...faults: readonly ('crash' | 'recover' | 'lose-disk')[]) {
+  const protocol = { id, replicas: 4, options: { checkpointInterval: 2 } };
+  const scenario = scenarioFrom({ protocol, workload: { count: 2 } });
+  const commands = faults.map((fault, i): ScenarioCommand => ({ atMs: atMs(id) + i, do: fault, replica: 1 }));
+  const run = await runTo(pageSession({ scenario, commands }), 0);
+  const { log } = run.recording;
+  await run.extend(() => log.commands.length === faults.length && run.assembly.engine.atRest);
+  const shown = (cursor: number) => run.frame(cursor).replicas[1];
+  return { first: shown(0), after: log.commands.slice().map(({ index }) => shown(index + 1)) };
+}
+
+const atMs = (id: string): number => (protocols[id]?.cluster.timely === true ? 60_000 : 2000);
+
+describe.each(Object.keys(protocols))('a restart under %s', (id) => {
+  it('shows the state of the disk at once', async () => {
+    const { first, after } = await shownAfter(id, 'crash', 'recover');
+    expect(after[1]?.glyph).not.toEqual(first?.glyph);
+    expect(after[1]?.glyph).toEqual(after[0]?.onDisk);
+    expect(after[1]?.glyph?.executedSlot).toBeGreaterThan(0);
+  });
+
+  it('does not bring a lost disk back at the next crash', async () => {
+    const { after } = await shownAfter(id, 'lose-disk', 'recover', 'crash');
+    expect([after[1]?.glyph?.executedSlot, after[2]?.onDisk?.executedSlot]).toEqual([0, 0]);
   });
 });
