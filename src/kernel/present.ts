@@ -21,12 +21,22 @@ export interface MessageStyle {
   readonly small?: boolean;
   /** Only liars send it, so it is no part of the protocol. */
   readonly amongLiars?: true;
+  /** The type under which it travels. Lies and goals know only that one. */
+  readonly variantOf?: string;
   /** One sentence: what this message says. */
   readonly says: string;
   /** The purpose of the message, for a first-time reader; absent when `says` is enough. */
   readonly why?: string;
   /** The question that this message answers, in a few words. */
   readonly asks?: string;
+}
+
+/** The style of every type that a summary can have. */
+export function stylesOf(protocol: {
+  readonly messages: readonly MessageStyle[];
+  readonly variants?: readonly MessageStyle[];
+}): readonly MessageStyle[] {
+  return [...protocol.messages, ...(protocol.variants ?? [])];
 }
 
 /** One message, summarised for the page. */

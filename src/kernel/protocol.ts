@@ -62,6 +62,8 @@ export interface Manifest<S = unknown> {
   readonly bugs: Readonly<Record<string, PlantedBug>>;
   /** Message types in the order of the protocol's phases. */
   readonly messages: readonly MessageStyle[];
+  /** Types that only readers see, such as a pre-vote, which travels as a vote; absent: none. */
+  readonly variants?: readonly MessageStyle[];
   /** Message types and timers that do not count as activity, for `quiet` and Round. */
   readonly idleTypes: readonly string[];
   readonly idleTimers: readonly TimerName[];

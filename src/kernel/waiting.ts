@@ -40,11 +40,16 @@ export interface OneMessage {
   readonly of: ReplicaId;
 }
 
-/** `{ subject: { slot: 3 }, part: 'request', asked: 'FETCH' }`: "slot 3 needs its request: FETCH sent". */
+/**
+ * `{ subject: { slot: 3 }, part: 'request', asked: 'FETCH' }`: "slot 3 needs its request: FETCH sent".
+ * `{ subject: { slot: 3 }, part: 'commit', by: 0 }`: "slot 3 needs its commit by R0".
+ */
 export interface Part {
   readonly part: string;
-  /** The type of the message that asks for it. */
-  readonly asked: string;
+  /** The type of the message that asked for it; absent if none did. */
+  readonly asked?: string;
+  /** The replica that has to achieve it. A verdict then says what that replica waits for. */
+  readonly by?: ReplicaId;
 }
 
 /**

@@ -3,6 +3,7 @@
  * votes and why these are missing, what clients wait for, and which timers are armed.
  */
 import type { Endpoint, ReplicaId, TimeUs } from '../kernel/ids.ts';
+import type { ReplicaGlyph } from '../kernel/present.ts';
 import type { Subject, Waiting } from '../kernel/waiting.ts';
 import type { ClientFrame, Flight, Frame, ReplicaFrame } from './frame.ts';
 import type { Ended } from './stop.ts';
@@ -52,7 +53,7 @@ type Replies = Pick<NonNullable<ClientFrame['request']>, 'equal' | 'threshold' |
 /** Why the message of one replica has not come. */
 export interface Missing {
   readonly from: ReplicaId;
-  readonly why: 'unknown' | 'coming' | 'down' | 'cut-off' | 'lies' | 'behind' | 'not-sent';
+  readonly why: 'unknown' | 'coming' | 'down' | 'cut-off' | 'lies' | 'behind';
   /** The replica's status or its lie. */
   readonly what?: string;
   /** Where a replica that is behind still is: `{ view: 3 }`. */
@@ -136,36 +137,41 @@ function waitOf({ id, status, waiting }: ReplicaFrame, frame: Frame): readonly W
 const LISTED = 31;
 
 function missingOf(waiting: Waiting, self: ReplicaId, frame: Frame): readonly Missing[] {
-  if ('message' in waiting) {
-    const { message, of } = waiting;
-    const { why, ...rest } = missingFrom(of, self, message, frame);
-    // The replica may have sent one before, so this claims nothing without a visible reason.
-    return of === self || why === 'not-sent' ? [] : [{ why, ...rest }];
+  if ('needs' in waiting) {
+    const { from, proposal, weights } = waiting;
+    return (frame.replicas.length > LISTED ? [] : frame.replicas)
+      .filter(({ id }) => id !== self && id !== proposal?.from && !from.includes(id) && weights?.[id] !== 0)
+      .map(({ id }) => missingFrom(id, self, waiting, frame));
   }
-  if (!('needs' in waiting) || frame.replicas.length > LISTED) return [];
-  const { type, from, proposal } = waiting;
-  return frame.replicas
-    .filter(
-      ({ id }) => id !== self && id !== proposal?.from && !from.includes(id) && waiting.weights?.[id] !== 0,
-    )
-    .map(({ id }) => missingFrom(id, self, type, frame));
+  const of = 'message' in waiting ? waiting.of : 'part' in waiting ? waiting.by : undefined;
+  if (of === undefined || of === self) return [];
+  // The wait names the replica already.
+  return [missingFrom(of, self, waiting, frame)].filter(({ why }) => why !== 'unknown');
 }
 
-/** The first reason that applies. */
-function missingFrom(from: ReplicaId, self: ReplicaId, type: string, frame: Frame): Missing {
-  if (frame.seat !== undefined) return { from, why: 'unknown' };
-  const other = frame.replicas[from];
-  const isComing = frame.inFlight.some(
-    (flight) => flight.from === from && flight.to === self && flight.summary.type === type,
-  );
-  if (isComing) return { from, why: 'coming' };
+/** The first reason that applies. A frame does not show whether a vote was lost or never sent. */
+function missingFrom(from: ReplicaId, self: ReplicaId, waiting: Waiting, frame: Frame): Missing {
+  const [other, own] = [frame.replicas[from], frame.replicas[self]?.glyph];
+  if (frame.seat !== undefined || own == null) return { from, why: 'unknown' };
+  if (frame.inFlight.some((one) => one.from === from && one.to === self && isAwaited(one, waiting, own)))
+    return { from, why: 'coming' };
   if (other === undefined || other.status !== 'up')
     return { from, why: 'down', what: other?.status ?? 'gone' };
   if (frame.cuts.some(([a, b]) => a === from && b === self)) return { from, why: 'cut-off' };
   if (other.behaviour !== 'honest') return { from, why: 'lies', what: other.behaviour };
-  const target = frame.replicas[self]?.glyph?.change?.target ?? 0;
-  const { view = target, viewWord = 'view' } = other.glyph ?? {};
-  return view < target ? { from, why: 'behind', place: { [viewWord]: view } } : { from, why: 'not-sent' };
+  const { view = own.view, viewWord = 'view' } = other.glyph ?? {};
+  const isBehind = own.change !== null && view < own.view;
+  return isBehind ? { from, why: 'behind', place: { [viewWord]: view } } : { from, why: 'unknown' };
+}
+
+/** True for a message of the awaited type, view, slot and block. A summary does not name requests. */
+function isAwaited({ summary, atSender }: Flight, waiting: Waiting, own: ReplicaGlyph): boolean {
+  const type = 'needs' in waiting ? waiting.type : 'message' in waiting ? waiting.message : null;
+  if (summary.type !== type || atSender === true || 'request' in waiting.subject) return false;
+  const { [own.viewWord ?? 'view']: view = own.view, slot, block } = waiting.subject;
+  const isRefusal = 'needs' in waiting && summary.hollow && summary.digest === null;
+  const isThere = (summary.view ?? view) === view && summary.slot === (slot ?? summary.slot);
+  return isThere && summary.digest === (block ?? summary.digest) && !isRefusal;
 }
 
 function clientWaits({ clients }: Frame): readonly Wait[] {

@@ -8,10 +8,10 @@ import type { ScenarioCommand } from '../scenarios/types.ts';
 import { Engine } from '../sim/engine.ts';
 import { createMonitor } from '../sim/monitor.ts';
 import type { Invariant } from '../sim/properties/execution-audit.ts';
-import { replicaWaits } from '../words/words.ts';
 import { InlineHost } from './inline-host.ts';
 import { partsOf } from './parts-of.ts';
 import { createPlanner, type Planner, type RunSource, submitted } from './plan.ts';
+import { explainer } from './reasons.ts';
 import type { HostParts } from './seat.ts';
 import { needsOf } from './workload.ts';
 
@@ -81,7 +81,6 @@ export function assembleAgain(
 
 function createEngine(parts: Judged, host: InlineHost, onEvent?: (event: TraceEvent) => void): Engine {
   const { plan, manifest, application, authenticator, hashes, invariants } = parts;
-  const { replicas, faults, options } = plan;
   return new Engine({
     plan,
     clientRule: manifest.client,
@@ -95,12 +94,7 @@ function createEngine(parts: Judged, host: InlineHost, onEvent?: (event: TraceEv
       verify: authenticator.verify,
       conservation: createConservationCheck(),
       invariants,
-      explain: (self, goal) => {
-        const memory = host.memory(self);
-        const config = { replicas, faults, options, self };
-        const waiting = memory && manifest.waitingFor(memory.protocol, config, goal);
-        return waiting && replicaWaits(self, waiting);
-      },
+      explain: explainer(parts, (replica) => host.memory(replica)),
     }),
     readReceipt: (receipt) => application.readReceipt(receipt),
     knowsBehaviour: (as) => Object.hasOwn(manifest.behaviours, as),

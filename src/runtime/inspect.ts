@@ -1,10 +1,12 @@
 /** Computes what the Inspector shows, on request: a replica, a message or a certificate in full. */
+
 import { canonicalText } from '../kernel/canonical.ts';
 import { fingerprint } from '../kernel/hash.ts';
 import type { ReplicaId, TimeUs } from '../kernel/ids.ts';
 import { areEqual, membersAt } from '../kernel/members.ts';
 import type { Message, Vote } from '../kernel/message.ts';
 import type { DescribeContext, ReplicaDetail, RingSegment } from '../kernel/present.ts';
+import { stylesOf } from '../kernel/present.ts';
 import type { Manifest } from '../kernel/protocol.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../kernel/trace.ts';
 import type { MessageFate } from '../projection/message-fate.ts';
@@ -77,7 +79,7 @@ export function inspectMessage(run: PageRun, cursor: number, id: string): Messag
   const { message } = envelope;
   const { digest, bytes } = fingerprint(message);
   const summary = manifest.summary(message);
-  const style = manifest.messages.find(({ type }) => type === message.type);
+  const style = stylesOf(manifest).find(({ type }) => type === summary.type);
   return {
     id,
     from: envelope.from,

@@ -1,4 +1,5 @@
 /** Computes the data of the plots: messages, bytes and time per decision, views, and accepted requests. */
+import { stylesOf } from '../kernel/present.ts';
 import type { Metrics, SlotMetrics } from './findings.ts';
 import type { RunLog } from './history/run-log.ts';
 import type { Execution } from './history/work-log.ts';
@@ -14,7 +15,7 @@ export function metricsUpTo(run: PageRun, cursor: number): Metrics {
   const views = log.marks.flatMap(({ kind, at, number = 0, cursor: place }) =>
     kind === 'view' && place <= cursor ? [{ at, view: number }] : [],
   );
-  const order = assembly.manifest.messages.map(({ type }) => type);
+  const order = stylesOf(assembly.manifest).map(({ type }) => type);
   const byType = [...sentByType(log, cursor)].map(([type, { sent, bytes }]) => ({ type, sent, bytes }));
   byType.sort((a, b) => order.indexOf(a.type) - order.indexOf(b.type));
   const finished = slots.flatMap((slot) =>

@@ -1,6 +1,7 @@
 /** Describes the open run for the page: everything that does not depend on the moment shown. */
 
 import { firstMembers } from '../kernel/members.ts';
+import { stylesOf } from '../kernel/present.ts';
 import type { Manifest } from '../kernel/protocol.ts';
 import { microseconds } from '../scenarios/types.ts';
 import { lastMs } from '../scenarios/workload.ts';
@@ -70,7 +71,8 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
 }
 
 function protocolOf(manifest: Manifest): RunInfo['protocol'] {
-  const { id, title, paper, simplified, messages, idleTypes, behaviours, charts = [] } = manifest;
+  const { id, title, paper, simplified, idleTypes, behaviours, charts = [] } = manifest;
+  const messages = stylesOf(manifest);
   const { viewWord, notPromised } = manifest;
   return {
     id,

@@ -1,5 +1,7 @@
 /** Searches events by message type, endpoints, slot, refusal code and text. */
+
 import type { ReplicaId } from '../kernel/ids.ts';
+import { stylesOf } from '../kernel/present.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { explain } from '../words/words.ts';
 import { mostSlot } from './arrows.ts';
@@ -52,7 +54,7 @@ function withWords({ recording }: PageRun, says: (event: TraceEvent) => boolean)
 /** True when the rows of the diagram can decide all message fields of the query. */
 function isNamed({ assembly }: PageRun, { type, slot }: EventQuery): boolean {
   if (slot !== undefined && (slot <= 0 || slot >= mostSlot)) return false;
-  return type === undefined || assembly.manifest.messages.some((style) => style.type === type);
+  return type === undefined || stylesOf(assembly.manifest).some((style) => style.type === type);
 }
 
 function asksForMessage({ type, sender, receiver, end, slot, routine }: EventQuery): boolean {

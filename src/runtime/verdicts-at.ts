@@ -1,20 +1,14 @@
 /** Computes the verdicts at a moment from the nearest checkpoint and the events since. */
 import type { Verdict } from '../kernel/property.ts';
 import type { Monitor } from '../sim/monitor.ts';
-import { replicaWaits } from '../words/words.ts';
 import type { PageRun } from './page-run.ts';
+import { explainer } from './reasons.ts';
 
 export function verdictsAt(run: PageRun, cursor: number): readonly Verdict[] {
   const { recording, assembly } = run;
-  const { manifest, plan } = assembly;
   const monitor = monitorAt(run, cursor);
   if (cursor === run.length) return monitor.verdicts();
-  const { replicas, faults, options } = plan;
-  return monitor.verdicts((self, goal) => {
-    const state = recording.stateAt(self, cursor);
-    const waiting = state && manifest.waitingFor(state.protocol, { replicas, faults, options, self }, goal);
-    return waiting && replicaWaits(self, waiting);
-  });
+  return monitor.verdicts(explainer(assembly, (replica) => recording.stateAt(replica, cursor)));
 }
 
 /** The monitor as it was at this moment. */

@@ -13,7 +13,9 @@ export function goalsOf(info: RunInfo): readonly Goal[] {
   const plain = (['commit', 'answer', 'view-change', 'verdict', 'replica', 'quiet'] as const).map((kind) => ({
     kind,
   }));
-  const messages = info.protocol.messages.map(({ type }) => ({ kind: 'message' as const, type }));
+  const messages = info.protocol.messages.flatMap(({ type, variantOf }) =>
+    variantOf === undefined ? { kind: 'message' as const, type } : [],
+  );
   return [...plain, ...messages];
 }
 

@@ -133,7 +133,10 @@ export function configOf(options: RunOptions = {}): MonitorConfig {
     },
     ...(evidence && { verify: (_signer, _digest, signature) => signature !== 'forged' }),
     ...(conservation === undefined ? {} : { conservation }),
-    ...(explain === undefined ? {} : { explain }),
+    explain(replica) {
+      const clause = explain?.(replica) ?? null;
+      return clause === null ? null : { replica, clause };
+    },
   };
 }
 

@@ -31,7 +31,7 @@ describe('an election', () => {
   it('is for term 1 or later, which a request waits for', () => {
     const cluster = new Cluster();
     cluster.ask(0, 1);
-    expect(waitingOf(cluster, 0)).toEqual({ subject: { term: 1 }, needs: 2, type: 'VOTE', from: [] });
+    expect(waitingOf(cluster, 0)).toEqual({ subject: { term: 1 }, part: 'leader' });
   });
 
   it('fails while all ask at once, and succeeds when one tries again', () => {

@@ -23,7 +23,7 @@ export type TraceFormat = (
 
 export function happeningOf(event: TraceEvent, { summary }: Manifest): Happening {
   const at = placeOf(event);
-  const input = inputOf(event);
+  const input = inputOf(event, summary);
   const received = typeof input === 'string' ? null : input;
   const text = typeof input === 'string' ? input : textOf(summary(input.message).text);
   // A liar can put line feeds into a message.
@@ -36,7 +36,7 @@ function placeOf(event: TraceEvent): Endpoint | null {
   return event.kind === 'client' ? event.client : event.replica;
 }
 
-function inputOf(event: TraceEvent): Envelope | string {
+function inputOf(event: TraceEvent, summary: Manifest['summary']): Envelope | string {
   switch (event.kind) {
     case 'replica':
       if (event.input.kind === 'message') return event.input.envelope;
@@ -45,7 +45,7 @@ function inputOf(event: TraceEvent): Envelope | string {
       if (event.action.kind === 'received') return event.action.envelope;
       return `${event.action.kind} request ${event.action.timestamp}`;
     case 'lost':
-      return `is down and misses ${event.envelope.message.type} of ${seatName(event.envelope.from)}`;
+      return `is down and misses ${summary(event.envelope.message).type} of ${seatName(event.envelope.from)}`;
     case 'command':
       return event.refused === null
         ? describeCommand(event.command, shortDigest)

@@ -27,7 +27,7 @@ const role = setup({
       on: { heard: { target: 'follower', reenter: true, description: 'Heard a leader, or gave a vote.' } },
     },
     candidate: {
-      description: 'Asks all replicas for their votes.',
+      description: 'Asks all replicas for their votes, or first for their pre-votes.',
       after: { candidacy: { target: 'candidate', reenter: true, actions: 'campaign' } },
       on: { elected: 'leader', heard: 'follower', deposed: 'follower' },
     },

@@ -18,7 +18,7 @@ export function campaign(turn: Turn, trial = turn.ctx.options.own?.preVote === t
   const { slot: lastSlot, term: lastTerm } = lastOf(state);
   turn.state = { ...state, leader: null, votes: [ctx.self], trial };
   if (!trial) enterTerm(turn, term, ctx.self);
-  cite(turn, 'campaign', { self: ctx.self, term, slot: lastSlot, lastTerm });
+  cite(turn, trial ? 'pre-campaign' : 'campaign', { self: ctx.self, term, slot: lastSlot, lastTerm });
   broadcast<Of<'REQUEST-VOTE'>>(turn, { type: 'REQUEST-VOTE', term, lastSlot, lastTerm, trial });
   recheck(turn, 'votes');
 }
@@ -50,7 +50,7 @@ export function onRequestVote(turn: Turn, message: Of<'REQUEST-VOTE'>, from: Rep
     enterTerm(turn, term, from);
     signalRole(turn, 'heard');
   }
-  if (granted) cite(turn, 'vote', { self: turn.ctx.self, from, term });
+  if (granted) cite(turn, trial ? 'pre-vote' : 'vote', { self: turn.ctx.self, from, term });
   send<Of<'VOTE'>>(turn, from, { type: 'VOTE', term: granted ? term : turn.state.term, granted, trial });
 }
 
@@ -68,7 +68,7 @@ function deserves(turn: Turn, message: Of<'REQUEST-VOTE'>, from: ReplicaId): boo
 
 export function onVote(turn: Turn, message: Of<'VOTE'>, from: ReplicaId): Done {
   const { term, granted, trial } = message;
-  // A promise names the next term, which has not begun.
+  // A pre-vote names the next term, which has not begun.
   if (!(trial && granted ? term === turn.state.term + 1 : isCurrent(turn, message))) return;
   const { state } = turn;
   if (!granted || trial !== state.trial || state.votes.includes(from)) return;

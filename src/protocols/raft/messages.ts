@@ -36,6 +36,11 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'change',
     says: 'The sender wants to lead this term, and tells how far its log goes.',
     text: 'REQUEST-VOTE term {term}, log up to slot {lastSlot} of term {lastTerm}',
+    variant: {
+      is: ({ trial }) => trial,
+      type: 'REQUEST-PRE-VOTE',
+      says: 'The sender asks whether it could win this term. Nobody enters the term yet.',
+    },
   }),
   unsigned('VOTE', vote, {
     shape: 'diamond',
@@ -43,6 +48,11 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     says: 'The answer to a candidate. A replica has one vote in each term.',
     text: 'VOTE term {term}, {granted:granted}',
     isEmpty: ({ granted }) => !granted,
+    variant: {
+      is: ({ trial }) => trial,
+      type: 'PRE-VOTE',
+      says: 'Says whether the sender would vote for the receiver. It binds nobody.',
+    },
   }),
   unsigned('APPEND-ENTRIES', content, {
     shape: 'square',

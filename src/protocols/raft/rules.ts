@@ -8,6 +8,8 @@ function rule(title: string, section: string, state?: string) {
   return { title, source: `Ongaro and Ousterhout 2014, §${section}`, ...(state && { state }) };
 }
 
+const thesis = 'Ongaro 2014, Consensus: Bridging Theory and Practice, §9.6';
+
 export const rules = defineRules(
   'raft',
   {
@@ -35,6 +37,22 @@ export const rules = defineRules(
         'vote-kept': ['RM8, second half: old votes still bind', 'Whoever voted once refuses all others.'],
       },
     },
+    'pre-campaign': {
+      title: 'ask for pre-votes',
+      source: thesis,
+      sentence: 'R{self} hears no leader and asks for pre-votes for term {term}, which has not begun.',
+      code: ['election', '  with preVote: broadcast REQUEST-PRE-VOTE(term + 1, last); await a majority'],
+    },
+    'pre-vote': {
+      title: 'pre-vote',
+      source: thesis,
+      sentence: 'R{self} gives R{from} a pre-vote for term {term}. It keeps its own term and its vote.',
+      code: [
+        'REQUEST-VOTE',
+        '  for a pre-vote: if the log is good and I hear no leader, only send PRE-VOTE(t)',
+      ],
+      refusals: { 'leader-heard': 'R{leader} still leads, as far as this replica knows' },
+    },
     campaign: {
       ...rule('candidate', '5.2', 'candidate'),
       sentence: 'R{self} hears no leader and asks for votes in term {term}. Its log ends at slot {slot}.',
@@ -51,7 +69,6 @@ export const rules = defineRules(
           '  if my last entry has a later term, or the same one and my log is longer: refuse',
         ],
         'voted-already': ['R{votedFor} has the vote of term {term}', '  if I voted for another in t: refuse'],
-        'leader-heard': 'R{leader} still leads',
       },
       bugs: {
         'any-candidate': ['RM2: candidates need no good log', 'A leader may lack committed entries.'],

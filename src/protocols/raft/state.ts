@@ -27,7 +27,7 @@ export interface RaftState extends ClientRecords, TermLog<Entry> {
   readonly mode: ChartState<Times>;
   /** The leader of this term; null if unknown. */
   readonly leader: ReplicaId | null;
-  /** A candidate's votes. With `trial`, they are promises for the next term. */
+  /** A candidate's votes. With `trial`, they are pre-votes for the next term. */
   readonly votes: readonly ReplicaId[];
   readonly trial: boolean;
   /** The last snapshot. Entries before it stay for a while, for replicas that are a little late. */

@@ -1,6 +1,7 @@
 /** What the page shows of a Raft replica: the glyph, its variables and log, and what it waits for. */
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { weighed } from '../../kernel/members.ts';
+import type { Request } from '../../kernel/message.ts';
 import type { Describe, DescribeContext, ReplicaGlyph } from '../../kernel/present.ts';
 import type { Goal } from '../../kernel/protocol.ts';
 import { majority } from '../../kernel/quorum.ts';
@@ -11,18 +12,18 @@ import { membersText } from '../shared/members/view.ts';
 import { phaseOf } from '../shared/mode.ts';
 import { askedAbout } from '../shared/requests.ts';
 import { ringFrom } from '../shared/ring.ts';
-import { lastSlot } from '../shared/term-log.ts';
+import { entryAt, lastSlot } from '../shared/term-log.ts';
 import { entryChart } from './charts.ts';
 import { digestOf } from './messages.ts';
 import { type RaftState, roleOf } from './state.ts';
 
 const levels = { stored: 1, committed: 3, executed: 4 } as const;
 
-/** Each entry of the log, with its phase and the replicas that are known to store it. */
-function entriesIn(state: RaftState, self: ReplicaId) {
+/** Each entry of the log after a slot, with its phase and the replicas that are known to store it. */
+function entriesIn(state: RaftState, self: ReplicaId, after = state.base.slot) {
   const isLeader = roleOf(state) === 'leader';
-  return state.log.map(({ term, request }, i) => {
-    const slot = state.base.slot + 1 + i;
+  return state.log.slice(after - state.base.slot).map(({ term, request }, i) => {
+    const slot = after + 1 + i;
     const storing = state.peers.flatMap(({ match }, id) => (id === self || match >= slot ? [id] : []));
     const digest = request && digestOf({ term, request });
     const phase = phaseOf(entryChart, { committed: slot <= state.commit, executed: slot <= state.lastExec });
@@ -35,11 +36,12 @@ export function glyphOf(state: RaftState, config: DescribeContext): ReplicaGlyph
   const role = roleOf(state);
   const members = configurationOf({ state, ctx: config });
   const counted = { threshold: majority(members.total), ...weighed(members) };
-  const votes = ringFrom(state.votes, { label: 'VOTE', hue: 'change', ...counted }, config);
+  const { target, label, mode } = electionOf(state);
+  const votes = ringFrom(state.votes, { label, hue: 'change', ...counted }, config);
   return {
     view: state.term,
     leaders: state.leader === null ? [] : [state.leader],
-    mode: role === 'candidate' ? 'election' : 'normal',
+    mode: role === 'candidate' ? mode : 'normal',
     executedSlot: state.lastExec,
     stableSlot: state.saved?.slot ?? 0,
     armed: [{ follower: 'election', candidate: 'candidacy', leader: 'heartbeat' }[role]],
@@ -48,7 +50,7 @@ export function glyphOf(state: RaftState, config: DescribeContext): ReplicaGlyph
       // Only a leader counts who stores an entry.
       return { ...entry, level: levels[entry.phase], rings: role === 'leader' ? [stored] : [] };
     }),
-    change: role === 'candidate' ? { target: state.term, ring: votes } : null,
+    change: role === 'candidate' ? { target, ring: votes } : null,
     ...weighed(members),
   };
 }
@@ -81,22 +83,47 @@ export const describeReplica: Describe<RaftState> = (state, ctx) => {
 
 /** Null if the replica waits for nothing. What a follower lacks comes with the next heartbeat. */
 export function waitingFor(state: RaftState, config: DescribeContext, goal?: Goal): Waiting | null {
-  const { term, leader, votes, commit, waiting } = state;
+  const { term, leader, commit, waiting } = state;
   if (goal === 'catch-up') return null;
   const asked = askedAbout(waiting, goal)?.request;
+  const open = entriesIn(state, config.self, commit);
+  const wanted = goal ?? asked;
+  const stored = open.find(({ slot }) => wanted && isSame(entryAt(state, slot)?.request, wanted));
   // A leader also waits for open entries that no client asks it for.
-  const isOpen = goal === undefined && leader === config.self && lastSlot(state) > commit;
-  if (asked === undefined && !isOpen) return null;
+  const isOpen = goal === undefined && leader === config.self && open.length > 0;
+  if (asked === undefined && stored === undefined && !isOpen) return null;
   const members = configurationOf({ state, ctx: config });
   const quorum = { needs: majority(members.total), ...weighed(members) };
-  // Nobody asks for votes in term 0.
-  if (leader === null) return { subject: { term: Math.max(1, term) }, ...quorum, type: 'VOTE', from: votes };
-  const subject = asked && { request: asked.timestamp, client: asked.client };
-  if (subject && leader !== config.self) return { subject, message: 'APPEND-ENTRIES', of: leader };
+  if (roleOf(state) === 'candidate') {
+    const { target, label } = electionOf(state);
+    return { subject: { term: target }, ...quorum, type: label, from: state.votes };
+  }
+  // Only a candidate gets votes, and nobody leads term 0.
+  if (leader === null) return { subject: { term: Math.max(1, term) }, part: 'leader' };
+  if (leader !== config.self && stored !== undefined)
+    return { subject: { slot: stored.slot, term: stored.term }, part: 'commit', by: leader };
+  if (leader !== config.self && asked !== undefined)
+    return {
+      subject: { request: asked.timestamp, client: asked.client },
+      message: 'APPEND-ENTRIES',
+      of: leader,
+    };
   // Entries of older terms wait for the first one of this term (§5.4.2), which may not be there yet.
-  const open = entriesIn(state, config.self).filter((one) => one.slot > commit);
   const { slot = lastSlot(state) + 1, by: from = [] } = open.find((one) => one.term === term) ?? {};
   const old = open.find((one) => one.term < term);
   const before = old && { before: { slot: old.slot, term: old.term } };
   return { subject: { slot, term }, ...quorum, type: 'APPENDED', from, ...before };
+}
+
+function isSame(
+  request: Request | null | undefined,
+  { client, timestamp }: Exclude<Goal, 'catch-up'>,
+): boolean {
+  return request?.client === client && request.timestamp === timestamp;
+}
+
+/** Pre-votes are for the next term, which has not begun. */
+function electionOf({ term, trial }: RaftState) {
+  if (trial) return { target: term + 1, label: 'PRE-VOTE', mode: 'pre-vote' };
+  return { target: term, label: 'VOTE', mode: 'election' };
 }

@@ -46,6 +46,7 @@ export function defineProtocol<M extends Message, State, Recheck>(
     lies: lies.edits,
     bugs: rules.bugs,
     messages: messages.styles,
+    variants: messages.variants,
     idleTypes: idle.types,
     idleTimers: idle.timers,
     charts: [

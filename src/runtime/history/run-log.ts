@@ -8,6 +8,7 @@ import { isRecord } from '../../kernel/form.ts';
 import { fingerprint } from '../../kernel/hash.ts';
 import type { Digest, ReplicaId, Slot, View } from '../../kernel/ids.ts';
 import type { Message } from '../../kernel/message.ts';
+import { stylesOf } from '../../kernel/present.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
 import { isRequest, requestDigest } from '../../kernel/signed.ts';
 import type { CommandEvent, Envelope, TraceEvent } from '../../kernel/trace.ts';
@@ -84,7 +85,7 @@ export class RunLog {
     this.manifest = manifest;
     this.replicas = replicas;
     this.clock = new StepClock(replicas);
-    this.arrowLog = new ArrowLog(new Map(manifest.messages.map(({ type }, position) => [type, position])));
+    this.arrowLog = new ArrowLog(new Map(stylesOf(manifest).map(({ type }, position) => [type, position])));
   }
 
   /** `state`: the protocol's state at the event's replica after the event; null for other events. */

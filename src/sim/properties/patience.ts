@@ -6,7 +6,7 @@ import { areEqual, weightOf } from '../../kernel/members.ts';
 import type { Goal, PropertyConfig, WaitConditions, WaitConfig } from '../../kernel/protocol.ts';
 import { membersFrom, trustedBy } from '../membership.ts';
 import type { TraceWorld } from '../trace-world.ts';
-import type { Explain } from './shared.ts';
+import type { Explain, Reason } from './shared.ts';
 
 export interface Patience {
   /** The longest wait in a good network, in µs. */
@@ -65,15 +65,11 @@ export function conditionsNow(world: TraceWorld): WaitConditions {
   return { longestTimer: world.longestTimer(), longestDelay: world.longestDelay(), liars };
 }
 
-/** The first of these replicas that cannot reach the goal yet, and the reason. */
-export function explanation(
-  replicas: readonly ReplicaId[],
-  goal: Goal,
-  explain: Explain,
-): { readonly replica: ReplicaId; readonly clause: string } | null {
+/** The reason of the first of these replicas that cannot reach the goal yet. */
+export function explanation(replicas: readonly ReplicaId[], goal: Goal, explain: Explain): Reason | null {
   for (const replica of replicas) {
-    const clause = explain(replica, goal);
-    if (clause !== null) return { replica, clause };
+    const reason = explain(replica, goal);
+    if (reason !== null) return reason;
   }
   return null;
 }

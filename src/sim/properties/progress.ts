@@ -90,7 +90,9 @@ function overdue(patience: Patience, { waiting }: Memory, event: TraceEvent): Vi
     const because =
       `${requestName(request)} has waited ${waited} although ` +
       `${there}${reason ? `; ${reason.clause}` : ''}.`;
-    return { event: event.index, replicas: request.members, because };
+    // The connected replicas are not to blame if they wait for one that is cut off.
+    const isOutside = reason !== null && !request.members.includes(reason.replica);
+    return { event: event.index, replicas: isOutside ? [reason.replica] : request.members, because };
   }
   return null;
 }

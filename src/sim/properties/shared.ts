@@ -23,8 +23,15 @@ export interface Violation extends Finding {
   readonly event: number;
 }
 
-/** What keeps a replica from a goal: "R1: slot 3 needs 3 COMMITs, has 2: from R1 and R3"; null if unknown. */
-export type Explain = (replica: ReplicaId, goal: Goal) => string | null;
+/** What keeps a replica from a goal; null if unknown. */
+export type Explain = (replica: ReplicaId, goal: Goal) => Reason | null;
+
+/** The replica that is stuck, which may be another one than was asked about, and what it waits for. */
+export interface Reason {
+  readonly replica: ReplicaId;
+  /** "R1: slot 3 needs 3 COMMITs, has 2: from R1 and R3" */
+  readonly clause: string;
+}
 
 export interface SharedProperty extends Property {
   /** Bits of {@link sign}. The property sees only events with at least one of them. */

@@ -12,7 +12,7 @@ export function choicesOf(parameter: LieParameter, liar: ReplicaId, info: RunInf
     case 'replicas':
       return othersThan(liar, info.replicas).map((id) => ({ value: id, text: seatName(id) }));
     case 'types':
-      return info.protocol.messages.map(({ type }) => ({ value: type, text: type }));
+      return typesOf(info).map((type) => ({ value: type, text: type }));
     case 'client':
       return Array.from({ length: info.clients }, (_, id) => ({ value: `c${id}`, text: `c${id}` }));
     case 'choice':
@@ -20,6 +20,10 @@ export function choicesOf(parameter: LieParameter, liar: ReplicaId, info: RunInf
     default:
       return [];
   }
+}
+
+function typesOf({ protocol }: RunInfo): readonly string[] {
+  return protocol.messages.flatMap(({ type, variantOf }) => (variantOf === undefined ? type : []));
 }
 
 /** Divides the replicas into halves between two sides. Other parameters start with their first value. */
@@ -55,7 +59,7 @@ export function chosenValues(values: Values, parameters: Parameters, info: RunIn
     parameters[name]?.kind === 'types' &&
     parameters[name].optional === true &&
     Array.isArray(value) &&
-    value.length === info.protocol.messages.length;
+    value.length === typesOf(info).length;
   return Object.fromEntries(Object.entries(values).filter((entry) => !isAll(entry)));
 }
 

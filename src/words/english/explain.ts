@@ -103,17 +103,19 @@ function plainSentence(event: ReplicaEvent, wording: Wording): string {
     case 'recover':
       return `R${replica} starts again from what its disk holds.`;
     case 'timer':
-      return `R${replica}’s ${input.timer} timer fires${sendsWords(event) ?? ', and nothing is sent'}.`;
+      return `R${replica}’s ${input.timer} timer fires${sendsWords(event, wording) ?? ', and nothing is sent'}.`;
     case 'message':
-      return `R${replica} takes in ${what(event, wording)}${sendsWords(event) ?? '; no rule fires'}.`;
+      return `R${replica} takes in ${what(event, wording)}${sendsWords(event, wording) ?? '; no rule fires'}.`;
   }
 }
 
 /** " and sends STATUS to R1 and R2": what an event without a rule sent; null when it sent nothing. */
-function sendsWords({ sent }: ReplicaEvent): string | null {
+function sendsWords({ sent }: ReplicaEvent, { manifest }: Wording): string | null {
   const receivers = new Map<string, Endpoint[]>();
-  for (const { message, to } of sent)
-    receivers.set(message.type, [...(receivers.get(message.type) ?? []), to]);
+  for (const { message, to } of sent) {
+    const { type } = manifest.summary(message);
+    receivers.set(type, [...(receivers.get(type) ?? []), to]);
+  }
   const parts = [...receivers].map(([type, ends]) => `${type} to ${endsWords(ends)}`);
   return parts.length === 0 ? null : ` and sends ${seatNames(parts)}`;
 }

@@ -33,7 +33,8 @@ export function waitingLines(waiting: Waiting): readonly string[] {
 function needsOf(waiting: Waiting): readonly string[] {
   if ('needs' in waiting) return [`${votesNeeded(waiting)},`, `has ${votesHeld(waiting) || 'none'}`];
   if ('message' in waiting) return [`the ${waiting.message} of R${waiting.of}`];
-  if ('part' in waiting) return [`its ${waiting.part}`];
+  if ('part' in waiting)
+    return [`its ${waiting.part}${waiting.by === undefined ? '' : ` by R${waiting.by}`}`];
   const { blocks, phase, consecutive } = waiting;
   return [`${blocks} ${phase} blocks`, `of consecutive ${consecutive}s`];
 }
@@ -51,10 +52,10 @@ function votesHeld(votes: Votes): number {
 
 /** "from R1 and R3"; "the PRE-PREPARE of R0 and the PREPARE of R3" */
 function detailsOf(waiting: Waiting): readonly string[] {
-  if ('part' in waiting) return [`${waiting.asked} sent`];
+  if ('part' in waiting) return waiting.asked === undefined ? [] : [`${waiting.asked} sent`];
   if (!('needs' in waiting)) return [];
   const { type, proposal, weights } = waiting;
-  const from = waiting.from.filter((replica) => weights?.[replica] !== 0);
+  const from = [...new Set(waiting.from)].filter((replica) => weights?.[replica] !== 0);
   if (proposal === undefined) return from.length === 0 ? [] : [`from ${seatNames(from)}`];
   const votes = `the ${from.length === 1 ? type : pluralOf(type)} of ${seatNames(from)}`;
   const first = `the ${proposal.type} of R${proposal.from}`;

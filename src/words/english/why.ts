@@ -80,7 +80,7 @@ export function missingWords({ from, why, what, place = {} }: Missing): string {
   const who = `R${from}`;
   switch (why) {
     case 'unknown':
-      return `${who}’s has not come here`;
+      return `none that counts has come from ${who}`;
     case 'coming':
       return `${who}’s is on its way`;
     case 'down':
@@ -91,7 +91,5 @@ export function missingWords({ from, why, what, place = {} }: Missing): string {
       return `${who} lies (${what})`;
     case 'behind':
       return `${who} is still in ${subjectWords(place)}`;
-    case 'not-sent':
-      return `${who} has not voted`;
   }
 }

@@ -327,7 +327,7 @@ describe('the reason for waiting', () => {
   it('is asked of whoever knows that place of the trace', () => {
     const trace = new TraceBuilder({ explain: () => 'waits now' }).submit(a);
     const [waiting] = trace.monitor
-      .verdicts(() => 'waited then')
+      .verdicts((replica) => ({ replica, clause: 'waited then' }))
       .filter(({ verdict }) => verdict === 'pending');
     expect(waiting?.because).toMatch(/waited then/);
     expect(trace.verdict('progress').because).toMatch(/waits now/);

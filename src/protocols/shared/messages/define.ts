@@ -46,6 +46,7 @@ export interface MessageWords extends ValueWords {
 export interface MessageTable<M extends Message = Message> {
   readonly title: string;
   readonly styles: readonly MessageStyle[];
+  readonly variants: readonly MessageStyle[];
   /** True if replicas sign any of the messages. */
   readonly signs: boolean;
   /** Only for the type checker: the messages as a type. */
@@ -114,6 +115,11 @@ export function defineMessages<const T extends readonly MessageType[]>(
   return {
     title: words.title,
     styles: types.map(({ type, looks }) => styleOf(type, looks)),
+    variants: types.flatMap(({ type, looks }) =>
+      looks.variant
+        ? { ...styleOf(looks.variant.type, looks), says: looks.variant.says, variantOf: type }
+        : [],
+    ),
     signs: types.some(({ signed }) => signed),
     isWellFormed: (value, size): value is never =>
       typeof value === 'object' && value !== null && definitionOf(value as Message, size) !== null,

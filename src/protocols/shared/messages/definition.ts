@@ -40,7 +40,7 @@ export type ValuesOf<F extends Fields> = {
 };
 
 /** How a message looks and reads. `M` is the message. */
-export interface Looks<M> extends Omit<MessageStyle, 'type'> {
+export interface Looks<M> extends Omit<MessageStyle, 'type' | 'variantOf'> {
   /**
    * The message in one line, with blanks: "VOTE epoch {epoch}, {value}". A blank names a field, or the value
    * that the message speaks for. A list is written as its length; `{payload:request}` reads "2 requests", and
@@ -55,6 +55,8 @@ export interface Looks<M> extends Omit<MessageStyle, 'type'> {
   view?(message: M): View;
   /** True when the message says "nothing", such as an empty block. */
   isEmpty?(message: M): boolean;
+  /** Some messages of the type mean something else, so readers see them under another type: pre-votes. */
+  readonly variant?: Pick<MessageStyle, 'type' | 'says'> & { is(message: M): boolean };
   /** The list whose length the stage draws as pips. */
   readonly pips?: string;
   /** The message is a vote: a replica that signs two different ones for one place is convicted. */

@@ -17,7 +17,7 @@ export interface ValueWords {
 
 /** `inner` writes a message inside this one. */
 export function summaryOf(
-  { type, fields, looks }: MessageType,
+  { type: sentAs, fields, looks }: MessageType,
   message: Message,
   { view, slot, value }: Place,
   words: ValueWords,
@@ -25,7 +25,9 @@ export function summaryOf(
 ): MessageSummary {
   const members = { ...message, value } as unknown as Readonly<Record<string, unknown>>;
   const because: Record<string, Said['because'][string]> = {};
-  const sentence = looks.text.replace(/\{(\w+)(?::(\w+))?\}/g, (blank, name: string, noun?: string) => {
+  const type = looks.variant?.is(message as never) ? looks.variant.type : sentAs;
+  const text = type === sentAs ? looks.text : looks.text.replace(sentAs, type);
+  const sentence = text.replace(/\{(\w+)(?::(\w+))?\}/g, (blank, name: string, noun?: string) => {
     const part = members[name];
     const field = fields[name];
     if (Array.isArray(part)) because[name] = part.length;
