@@ -52,14 +52,18 @@ function delimiterOf(head: readonly string[]): string | undefined {
     cells.slice(1).some((cell) => cell.trim() !== '') && !/[,;]$/.test(cells[0] ?? '');
   const counts = delimiters.map((delimiter) => parse(head, delimiter).data.filter(isSplit).length);
   const most = Math.max(...counts);
-  return 4 * most < head.length ? undefined : delimiters[counts.findIndex((count) => 2 * count > most)];
+  if (most < (isAligned(head) ? head.length : Math.min(2, head.length / 4))) return undefined;
+  return delimiters[counts.findIndex((count) => 2 * count > most)];
 }
 
 /** If columns are aligned with several spaces, a single space belongs to a name. */
 function spacedRows(lines: readonly string[]): TextTable {
-  const trimmed = lines.map((line) => line.trim());
-  const isAligned = trimmed.every((line) => line === '' || line.includes('  '));
-  return trimmed.map((line, at) => rowOf(at + 1, line.split(isAligned ? / {2,}/ : / +/))).filter(isFilled);
+  const gap = isAligned(lines) ? / {2,}/ : / +/;
+  return lines.map((line, at) => rowOf(at + 1, line.trim().split(gap))).filter(isFilled);
+}
+
+function isAligned(lines: readonly string[]): boolean {
+  return lines.every((line) => line.trim() === '' || line.trim().includes('  '));
 }
 
 /** The line of dashes below the header of a Markdown table. */
