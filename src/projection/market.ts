@@ -37,6 +37,8 @@ export interface Market {
 export interface HeldContract {
   /** Such as "C1". */
   readonly code: string;
+  /** The account in each role, such as "holder". */
+  readonly parties: readonly { readonly party: string; readonly account: number }[];
   /** By asset number, in its smallest unit. */
   readonly held: readonly { readonly account: number; readonly asset: number; readonly amount: bigint }[];
   /** What comes next, if it comes in time. */

@@ -30,6 +30,7 @@ export {
   happeningWords,
   heldWords,
   outcomeWords,
+  partyWords,
   savingWords,
 } from './english/contracts.ts';
 export {

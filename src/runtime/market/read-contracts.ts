@@ -11,7 +11,7 @@ export function readContracts(state: Pick<MarketState, 'leaves'>): readonly Held
     const { term, parties, state: own } = contracts.decode(value);
     const accountOf = (name: string) => parties.find(({ party }) => party === name)?.account ?? 0;
     const held = own.accounts.map(({ party, ...money }) => ({ account: accountOf(party), ...money }));
-    const contract = { code: codeText(id), held };
+    const contract = { code: codeText(id), parties, held };
     if (term.kind !== 'when') return { ...contract, awaited: [], until: null };
     const awaited = term.cases.flatMap<HeldContract['awaited'][number]>(({ action }) => {
       if (action.kind === 'notify') return [];

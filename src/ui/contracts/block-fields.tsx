@@ -1,4 +1,5 @@
 /** The fields of one block, in the order of its sentence. */
+import { NumberInput } from '../controls/number-field.tsx';
 import type { Block, Flaw, Payment, What } from './blocks.ts';
 
 interface FieldsProps<B> {
@@ -130,16 +131,12 @@ interface TypedProps {
 
 function Typed({ name, value, width = 72, isWrong, onChange }: TypedProps) {
   return (
-    <input
-      className="input is-number"
-      inputMode="decimal"
-      autoComplete="off"
-      spellCheck={false}
+    <NumberInput
       aria-label={name}
       aria-invalid={isWrong}
       value={value}
       style={{ width }}
-      onChange={(change) => onChange(change.target.value)}
+      onChange={onChange}
     />
   );
 }

@@ -2,7 +2,7 @@
  * The contract as the editor holds it: blocks with numbers as they were typed. `termsOf` turns them into the
  * payoff algebra of the ledger, and a refusal of the ledger back into the block that it is about.
  */
-import { unitsOf } from '../../kernel/amount.ts';
+import { wholeBitcoin, wholeDollar } from '../../kernel/assets.ts';
 import { number } from '../../ledger/contracts/expression.ts';
 import { at, both, call, give, one, price, put, scale } from '../../ledger/contracts/instruments.ts';
 import type { Path } from '../../ledger/contracts/limits.ts';
@@ -10,6 +10,7 @@ import { bitcoin, dollar, type Payoff } from '../../ledger/contracts/payoff.ts';
 import { checkPayoff } from '../../ledger/contracts/payoff-bounds.ts';
 import { larger } from '../../ledger/pricing/fixed-point.ts';
 import type { ContractFlaw } from '../../words/words.ts';
+import { typedUnits, waysToWrite } from './typed-amounts.ts';
 
 /** `above` and `below`: what bitcoin costs above or below the number, and nothing on the other side of it. */
 export type What = 'above' | 'below' | 'dollars' | 'bitcoins';
@@ -46,19 +47,25 @@ export interface Flaw extends ContractFlaw {
 export const start = 1n;
 const day = 86_400n;
 const most = 1_000_000_000n;
+const ones = { dollars: wholeDollar, bitcoins: wholeBitcoin, whole: 1n };
 
 /** The payoff of all blocks together, and the first thing that is wrong with it. */
 export function termsOf(blocks: readonly Block[]): { readonly payoff: Payoff; readonly flaw: Flaw | null } {
   const flaws: Flaw[] = [];
   const places = new Map<Payoff, Place>();
 
-  const read = (text: string, place: Place, rule: 'amount' | 'days' | 'times', decimals: number) => {
-    const units = unitsOf(text.trim().replaceAll(',', ''), decimals);
-    if (units !== null && units >= 0n && units <= most * 10n ** BigInt(decimals)) return units;
-    flaws.push({ place, rule, expected: most, found: text });
+  const read = (
+    text: string,
+    place: Place,
+    rule: 'amount' | 'days' | 'times',
+    measure: keyof typeof ones,
+  ) => {
+    const units = typedUnits(text, measure);
+    if (units !== null && units >= 0n && units <= most * ones[measure]) return units;
+    flaws.push({ place, rule, expected: most, found: text, ways: waysToWrite(text, measure) });
     return 0n;
   };
-  const dayOf = (text: string, place: Place) => larger(start, read(text, place, 'days', 0) * day);
+  const dayOf = (text: string, place: Place) => larger(start, read(text, place, 'days', 'whole') * day);
   const joined = (parts: readonly Block[], place: Place, join: typeof both) =>
     inHalves(
       parts.map((part, index) => payoffOf(part, [...place, index])),
@@ -72,7 +79,12 @@ export function termsOf(blocks: readonly Block[]): { readonly payoff: Payoff; re
   const made = (block: Block, place: Place): Payoff => {
     switch (block.kind) {
       case 'pay': {
-        const amount = read(block.number, place, 'amount', block.what === 'bitcoins' ? 8 : 6);
+        const amount = read(
+          block.number,
+          place,
+          'amount',
+          block.what === 'bitcoins' ? 'bitcoins' : 'dollars',
+        );
         const paid = payment(block.what, amount, dayOf(block.days, place));
         return block.from === 'writer' ? paid : give(paid);
       }
@@ -81,9 +93,9 @@ export function termsOf(blocks: readonly Block[]): { readonly payoff: Payoff; re
       case 'best':
         return joined(block.parts, place, (left, right) => ({ kind: 'best', left, right }));
       case 'times':
-        return scale(number(read(block.number, place, 'times', 0)), joined(block.parts, place, both));
+        return scale(number(read(block.number, place, 'times', 'whole')), joined(block.parts, place, both));
       case 'if': {
-        const right = number(read(block.number, place, 'amount', 6));
+        const right = number(read(block.number, place, 'amount', 'dollars'));
         const test = { kind: 'at-least', left: price, right } as const;
         const [then, no] = [joined(block.parts, place, both), { kind: 'zero' } as const];
         const [yes, otherwise] = block.is === 'at-least' ? [then, no] : [no, then];

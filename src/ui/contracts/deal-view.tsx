@@ -1,4 +1,5 @@
 /** A contract that depends on what people do: its amounts, and a table of everything that can happen. */
+
 import { useState } from 'react';
 import { checkTerm } from '../../ledger/contracts/bounds.ts';
 import { type Ending, endingsOf } from '../../ledger/contracts/endings.ts';
@@ -7,12 +8,17 @@ import { dealStory, flawWords, gainWords, happeningWords } from '../../words/wor
 import { NumberField } from '../controls/number-field.tsx';
 import { amountOf, type Deal, hashOfDeal } from './deals.ts';
 import { happeningOf } from './happenings.ts';
+import { waysToWrite } from './typed-amounts.ts';
 import { useSend } from './use-send.ts';
 
 interface DealViewProps {
   readonly deal: Deal;
   /** The amounts in the address. */
   readonly typed: readonly string[];
+}
+
+function problemWith(found: string): string {
+  return flawWords({ rule: 'amount', expected: 0n, found, ways: waysToWrite(found, 'dollars') });
 }
 
 export function DealView({ deal, ...given }: DealViewProps) {
@@ -36,11 +42,7 @@ export function DealView({ deal, ...given }: DealViewProps) {
               label={before}
               unit={after}
               value={typed[index] ?? ''}
-              problem={
-                amounts[index] === null
-                  ? flawWords({ rule: 'amount', expected: 0n, found: typed[index] ?? '' })
-                  : null
-              }
+              problem={amounts[index] === null ? problemWith(typed[index] ?? '') : null}
               onChange={(text) => change(index, text)}
             />
           ))}

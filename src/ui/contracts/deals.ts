@@ -2,10 +2,13 @@
  * Contracts to start from that no payoff can express, because what they pay depends on what people do. Their
  * amounts can be changed, and the page shows everything that can happen.
  */
-import { cent, usdUnits, wholeBitcoin } from '../../kernel/assets.ts';
+
+import { cent, usdText, wholeBitcoin } from '../../kernel/assets.ts';
 import type { Term } from '../../ledger/contracts/escrow.ts';
 import { dollar } from '../../ledger/contracts/payoff.ts';
 import { purchase, securedLoan } from '../../ledger/contracts/processes.ts';
+import { clearText, shortest } from '../../scenarios/numbers.ts';
+import { typedUnits } from './typed-amounts.ts';
 
 interface DealField {
   readonly before: string;
@@ -72,13 +75,17 @@ export function dealIn(hash: string): { readonly deal: Deal; readonly typed: rea
 
 export function hashOfDeal({ id, fields }: Deal, typed: readonly string[]): string {
   const isChanged = fields.some(({ usual }, index) => typed[index] !== usual);
-  // Whatever stands in an amount, the address stays readable.
-  const amounts = typed.map((text) => text.replace(/[^0-9.,]/g, ''));
+  // The address stays readable, and a text that is no amount does not become one.
+  const amounts = typed.map((text) => {
+    if (/^[0-9.,]*$/.test(text)) return text;
+    const units = amountOf(text);
+    return units === null ? '' : clearText(shortest(usdText(units)));
+  });
   return path + [id, ...(isChanged ? amounts : [])].join('/');
 }
 
 /** In the smallest units of USD; null for anything but an amount from 0.01 to a thousand million dollars. */
 export function amountOf(typed: string): bigint | null {
-  const units = usdUnits(typed.trim().replaceAll(',', ''));
+  const units = typedUnits(typed, 'dollars');
   return units !== null && units >= cent && units <= 10n ** 15n ? units : null;
 }

@@ -1,5 +1,7 @@
 /** What a visitor has set on the page of contracts, and the link that holds it. */
+
 import { fold, unfold } from '../../scenarios/link-fold.ts';
+import { clearText } from '../../scenarios/numbers.ts';
 import type { Block, Group, Payment } from './blocks.ts';
 import { readyMade } from './ready-made.ts';
 
@@ -41,7 +43,7 @@ export function nameIn(draft: Draft): string | null {
 
 export function hashOfDraft(draft: Draft): string {
   const same = readyMade.find(({ id }) => JSON.stringify(startFrom(id)) === JSON.stringify(draft));
-  return `${path}/${same?.id ?? fold(draft) ?? ''}`;
+  return `${path}/${same?.id ?? fold({ ...draft, asTyped: true }) ?? ''}`;
 }
 
 /** The draft in a link, or null if the link names none that can be read. */
@@ -52,11 +54,17 @@ export function draftIn(hash: string): Draft | null {
   if (kind === undefined || data === undefined) return startFrom(name);
   const found = unfold(Number(kind), data);
   try {
-    return 'session' in found ? checked(found.session) : null;
+    return 'session' in found ? checked(clear(found.session)) : null;
   } catch {
     // Blocks that are nested too deeply to be walked.
     return null;
   }
+}
+
+/** In a link without `asTyped`, a point is always the decimal mark, so its 1.125 opens as 1.1250. */
+function clear(link: unknown): unknown {
+  if ((link as { readonly asTyped?: true }).asTyped) return link;
+  return JSON.parse(JSON.stringify(link), (_key, value) => (isText(value) ? clearText(value) : value));
 }
 
 function checked(value: unknown): Draft | null {

@@ -1,7 +1,6 @@
 /** Everything that the page shows about a contract, computed by the ledger's own functions. */
 
 import { nice } from 'd3';
-import { unitsOf } from '../../kernel/amount.ts';
 import { cent, usd } from '../../kernel/assets.ts';
 import type { Range } from '../../ledger/contracts/expression.ts';
 import { bought } from '../../ledger/contracts/instruments.ts';
@@ -18,9 +17,11 @@ import {
 } from '../../ledger/contracts/security.ts';
 import { createPricer } from '../../ledger/margin/pricer.ts';
 import { outOfDomain } from '../../ledger/pricing/black-scholes.ts';
+import { flawWords } from '../../words/words.ts';
 import { type Flaw, start, termsOf } from './blocks.ts';
 import { dollars, unitsOfDollars } from './dollars.ts';
 import type { Draft } from './draft.ts';
+import { type Measure, typedUnits, waysToWrite } from './typed-amounts.ts';
 
 export interface Secured extends Security {
   readonly gaps: readonly Range[];
@@ -49,21 +50,19 @@ const pricer = createPricer();
 
 export function problemsOf(draft: Draft): Problems | null {
   const { flaw } = termsOf(draft.parts);
-  const [spot, volatility, highest] = [
-    wad(draft.spot, 18),
-    wad(draft.volatility, 16),
-    wad(draft.highest, 18),
-  ];
+  const [spot, highest] = [wadOf(draft.spot), wadOf(draft.highest)];
+  const volatility = typedUnits(draft.volatility, 'percent');
+  const price = 'Expected a price up to 1,000,000 dollars.';
   const problems = {
     flaw,
     ...((spot === null || outOfDomain({ spot }) !== null) && {
-      spot: 'Expected a price up to 1,000,000 dollars.',
+      spot: unclear(draft.spot, 'dollars') ?? price,
     }),
     ...((volatility === null || outOfDomain({ volatility }) !== null) && {
-      volatility: 'Expected 1 to 1,000 percent.',
+      volatility: unclear(draft.volatility, 'percent') ?? 'Expected 1 to 1,000 percent.',
     }),
     ...((highest === null || outOfDomain({ spot: highest }) !== null) && {
-      highest: 'Expected a price up to 1,000,000 dollars.',
+      highest: unclear(draft.highest, 'dollars') ?? price,
     }),
   };
   return flaw === null && Object.keys(problems).length === 1 ? null : problems;
@@ -73,12 +72,12 @@ export function problemsOf(draft: Draft): Problems | null {
 export function reckon(draft: Omit<Draft, 'lookedAt'>): Reckoning {
   const { payoff } = termsOf(draft.parts);
   const quote = {
-    spot: wad(draft.spot, 18) ?? 0n,
-    volatility: wad(draft.volatility, 16) ?? 0n,
+    spot: wadOf(draft.spot) ?? 0n,
+    volatility: typedUnits(draft.volatility, 'percent') ?? 0n,
     rate: 0n,
     time: start,
   };
-  const spot = wad(draft.spot, usd.decimals) ?? 0n;
+  const spot = typedUnits(draft.spot, 'dollars') ?? 0n;
   const exact = worthToday(payoff, quote, pricer);
   // People pay whole cents.
   const worth = exact && (exact / cent) * cent;
@@ -94,7 +93,7 @@ export function reckon(draft: Omit<Draft, 'lookedAt'>): Reckoning {
     line: payoffLine(whole, prices),
     gainAt: (price) => payoffAt(whole, price),
     debtAt: (price) => debtAt(payoff, start, price),
-    escrow: secured(escrowed(payoff, wad(draft.highest, usd.decimals) ?? 0n, quote)),
+    escrow: secured(escrowed(payoff, typedUnits(draft.highest, 'dollars') ?? 0n, quote)),
     clearing: secured(cleared(payoff, quote, pricer)),
   };
 }
@@ -109,6 +108,13 @@ function pricesToShow(payoff: Payoff, spot: bigint): Range {
   return { low: 0n, high: unitsOfDollars(high) };
 }
 
-function wad(text: string, decimals: number): bigint | null {
-  return unitsOf(text.trim().replaceAll(',', ''), decimals);
+/** Dollars with the 18 decimals of the pricer. */
+function wadOf(text: string): bigint | null {
+  const units = typedUnits(text, 'dollars');
+  return units === null ? null : units * 10n ** BigInt(18 - usd.decimals);
+}
+
+function unclear(found: string, measure: Measure): string | null {
+  const ways = waysToWrite(found, measure);
+  return ways === undefined ? null : flawWords({ rule: 'amount', expected: 0n, found, ways });
 }

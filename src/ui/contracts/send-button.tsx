@@ -1,12 +1,12 @@
 /** Opens a run in which the contract is on the ledger of four replicas. */
 
 import { useState } from 'react';
-import { usdUnits } from '../../kernel/assets.ts';
 import type { Payoff } from '../../ledger/contracts/payoff.ts';
 import { contractStory } from '../../words/words.ts';
 import { unitsOfDollars } from './dollars.ts';
 import type { Reckoning } from './reckoning.ts';
 import { playOf } from './sending.ts';
+import { typedUnits } from './typed-amounts.ts';
 import type { DraftEditor } from './use-draft.ts';
 import { useSend } from './use-send.ts';
 
@@ -26,7 +26,7 @@ export function SendButton({ editor: { draft, problems }, reckoning }: SendButto
   const [refused, setRefused] = useState<{ readonly of: Payoff; readonly why: string } | null>(null);
   const refuse = (why: keyof typeof refusals) => setRefused({ of: whole, why: refusals[why] });
   const send = async () => {
-    const highest = usdUnits(draft.highest.replaceAll(',', '')) ?? 0n;
+    const highest = typedUnits(draft.highest, 'dollars') ?? 0n;
     const play = playOf(whole, highest, unitsOfDollars(draft.lookedAt));
     if (typeof play === 'string') return refuse(play);
     await open(play, contractStory(play.price, reckoning.gainAt(play.price)));

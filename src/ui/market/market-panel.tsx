@@ -79,7 +79,7 @@ function MarketBody({ market, view, onView, onChoose }: MarketBodyProps) {
     <div className="market-body">
       <div className="market-side">
         <AccountsTable accounts={accounts} now={now} chosen={trader?.account ?? null} onChoose={onChoose} />
-        {trader !== undefined && <Promises trader={trader} now={now} />}
+        {trader !== undefined && <Promises trader={trader} contracts={market.contracts} now={now} />}
         <ContractsHeld contracts={market.contracts} />
       </div>
       <MarketTabs market={market} view={view} onView={onView} />

@@ -1,19 +1,31 @@
 /** What one account promised and was promised, in plain words. */
-import type { Trader } from '../../projection/market.ts';
-import { promiseWords, sentenceCase, traderName } from '../../words/words.ts';
+import type { HeldContract, Trader } from '../../projection/market.ts';
+import { partyWords, promiseWords, sentenceCase, traderName } from '../../words/words.ts';
 
-export function Promises({ trader, now }: { readonly trader: Trader; readonly now: number }) {
+interface PromisesProps {
+  readonly trader: Trader;
+  readonly contracts: readonly HeldContract[];
+  readonly now: number;
+}
+
+export function Promises({ trader, contracts, now }: PromisesProps) {
   const { account, positions } = trader;
+  const own = contracts.filter(({ parties }) => parties.some((one) => one.account === account));
   return (
     <section className="market-promises">
       <h3>{sentenceCase(traderName(account))} in plain words</h3>
-      {positions.length === 0 && <p>It has promised nothing, and nobody has promised it anything.</p>}
+      {positions.length + own.length === 0 && (
+        <p>It has promised nothing, and nobody has promised it anything.</p>
+      )}
       <ul>
         {positions.map((position) => (
           <li key={position.option.code}>
             {sentenceCase(promiseWords(account, position, now))}{' '}
             <span className="hint">{position.option.code}</span>
           </li>
+        ))}
+        {own.map((contract) => (
+          <li key={contract.code}>{partyWords(account, contract)}</li>
         ))}
       </ul>
     </section>

@@ -22,12 +22,15 @@ export interface ContractFlaw {
     | 'choice';
   readonly expected: bigint;
   readonly found: bigint | string;
+  /** For a typed number with two readings, a way to write each. */
+  readonly ways?: string | undefined;
 }
 
 const secondsPerDay = 86_400n;
 
-export function flawWords({ rule, expected, found }: ContractFlaw): string {
+export function flawWords({ rule, expected, found, ways }: ContractFlaw): string {
   const typed = found === '' ? 'nothing' : `“${found}”`;
+  if (ways !== undefined) return `Expected ${ways}, found ${typed}, which can mean both.`;
   switch (rule) {
     case 'amount':
       return `Expected an amount such as 66,000, found ${typed}.`;
@@ -136,7 +139,7 @@ function moneyWords({ asset, amount }: Money): string {
 }
 
 /** "C1 holds 24,000 dollars of account 2. It waits for account 1 to pay in, until 1d." */
-export function heldWords({ code, held, awaited, until }: HeldContract): string {
+export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'parties'>): string {
   const money = held.map((one) => `${moneyWords(one)} of account ${one.account}`).join(' and ');
   if (until === null) return `${code} has paid everything and is closed.`;
   const next = awaited.map((one) =>
@@ -144,6 +147,17 @@ export function heldWords({ code, held, awaited, until }: HeldContract): string 
   );
   const wait = next.length === 0 ? 'It waits' : `It waits for ${[...new Set(next)].join(' or ')},`;
   return `${code} holds ${money || 'nothing yet'}. ${wait} until ${momentText(BigInt(until))}.`;
+}
+
+/** "It is the holder in contract C1. Account 2 is the writer." */
+export function partyWords(account: number, { code, parties, until }: HeldContract): string {
+  const is = until === null ? 'was' : 'is';
+  const own = parties.filter((one) => one.account === account).map(({ party }) => `the ${party}`);
+  const others = parties.filter((one) => one.account !== account);
+  return [
+    `It ${is} ${own.join(' and ')} in contract ${code}${until === null ? ', which is closed' : ''}.`,
+    ...others.map((one) => `Account ${one.account} ${is} the ${one.party}.`),
+  ].join(' ');
 }
 
 /** The story of a run with one of the endings of such a contract. */

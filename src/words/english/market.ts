@@ -72,10 +72,10 @@ export function changeWords(price: bigint, before: bigint | null): string | null
 export function marginWords({ account, positions, equity, maintenance, initial }: Trader): string {
   const name = traderName(account);
   const purpose = `Margin is money that ${name} must own, so that it can keep its promises after a bad day.`;
-  if (maintenance === 0n || equity === null) return `${purpose} It has promised nothing, so it needs none.`;
+  if (maintenance === 0n || equity === null) return `${purpose} It has sold no options, so it needs none.`;
   if (positions.length > 0 && positions.every(({ quantity }) => quantity > 0n))
     return (
-      `${name} has only bought options, and has promised nothing. Why does it need a margin? Its options ` +
+      `${name} has only bought options, and has sold none. Why does it need a margin? Its options ` +
       `count as part of what it owns, and they can lose ${inUsd(maintenance)} in one bad day. They cover ` +
       'that margin themselves, so it needs no cash for it.'
     );

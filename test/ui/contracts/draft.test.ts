@@ -1,4 +1,5 @@
 /** The editor's blocks become the ledger's payoffs, a mistake is found in its block, and a link holds all. */
+
 import { describe, expect, it } from 'vitest';
 import {
   call,
@@ -9,10 +10,13 @@ import {
   straddle,
 } from '../../../src/ledger/contracts/instruments.ts';
 import { payoffAt } from '../../../src/ledger/contracts/payoff.ts';
+import { fold } from '../../../src/scenarios/link-fold.ts';
 import { type Block, type Payment, termsOf } from '../../../src/ui/contracts/blocks.ts';
+import { amountOf, type Deal, dealIn, deals, hashOfDeal } from '../../../src/ui/contracts/deals.ts';
+import type { Draft } from '../../../src/ui/contracts/draft.ts';
 import { draftIn, hashOfDraft, startFrom } from '../../../src/ui/contracts/draft.ts';
 import { readyMade } from '../../../src/ui/contracts/ready-made.ts';
-import { problemsOf } from '../../../src/ui/contracts/reckoning.ts';
+import { problemsOf, reckon } from '../../../src/ui/contracts/reckoning.ts';
 import { flawWords } from '../../../src/words/words.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
@@ -88,7 +92,40 @@ describe('a mistake is found in its block', () => {
   });
 });
 
+describe('a typed number', () => {
+  const gain = (what: Payment['what'], number: string) => {
+    const { payoff, flaw } = termsOf([{ ...paid, what, number }]);
+    return flaw === null ? payoffAt(payoff, 1000n * usd) : flaw.ways;
+  };
+
+  it('may have a decimal comma, groups and a sign of its asset', () => {
+    expect(gain('above', '650,50')).toBe(349_500_000n);
+    expect(gain('bitcoins', '1,5')).toBe(1500n * usd);
+    for (const text of ['66,000', '66 000', '$66,000.00', '66.000,00'])
+      expect(gain('dollars', text)).toBe(66_000n * usd);
+  });
+
+  it('is refused if it has two readings', () => {
+    expect([gain('dollars', '66.000'), gain('bitcoins', '1,125')]).toEqual(['66000 or 66', '1125 or 1.1250']);
+  });
+
+  it('is read in the same way in the price, the volatility and a deal', () => {
+    const draft = startFrom('call') as Draft;
+    expect(reckon({ ...draft, spot: '60.000,00', volatility: '60,0' }).worth).toBe(reckon(draft).worth);
+    expect(problemsOf({ ...draft, highest: '90.000' })?.highest).toContain('90000 or 90');
+    expect(amountOf('499,99')).toBe(499_990_000n);
+    const inAddress = (text: string) => dealIn(hashOfDeal(deals[1] as Deal, [text]))?.typed.map(amountOf);
+    expect(['$1 250,5', '-5'].map(inAddress)).toEqual([[1_250_500_000n], [null]]);
+  });
+});
+
 describe('links', () => {
+  it('of earlier releases have decimal points, and new ones keep what was typed', () => {
+    const draft = { ...(startFrom('call') as Draft), parts: [{ ...paid, number: '1.125' }] };
+    expect(draftIn(`#/contracts/${fold(draft)}`)?.parts).toEqual([{ ...paid, number: '1.1250' }]);
+    expect(draftIn(hashOfDraft(draft))).toEqual(draft);
+  });
+
   it('name a ready-made contract, and hold a changed one', () => {
     const put = startFrom('put');
     if (put === null) throw new Error('expected a ready-made contract named put');

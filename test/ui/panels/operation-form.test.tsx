@@ -1,5 +1,7 @@
 /** The form for one more operation asks for the fields that the application declares, whatever they are. */
+
 import { describe, expect, it } from 'vitest';
+import type { Operation } from '../../../src/kernel/operation.ts';
 import { declaration } from '../../../src/ledger/operations.ts';
 import { payments } from '../../../src/ledger/payments.ts';
 import {
@@ -63,8 +65,17 @@ describe('an operation', () => {
     ]);
   });
 
+  it('becomes a row with plain numbers, however they were typed', () => {
+    const trade = operationsToSend(offer).find(({ name }) => name === 'trade') as Operation;
+    const values = { ...firstValues(askedFields(trade), offer), quantity: '1,000', premium: '$1.250,50' };
+    expect(problemsIn(askedFields(trade), values, offer)).toEqual({});
+    expect(rowOf(trade, values, offer)).toMatchObject({ quantity: 1000, premium: '1250.50' });
+  });
+
   it.each([
     ['amount', ' 25.00 ', true],
+    ['amount', '1.250', false],
+    ['amount', '5 BTC', false],
     ['amount', '', false],
     ['amount', '-5', false],
     ['amount', '0.00', false],

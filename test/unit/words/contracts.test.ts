@@ -82,7 +82,7 @@ describe('a contract that depends on people', () => {
   });
 });
 
-it.each<[string, Omit<HeldContract, 'code'>]>([
+it.each<[string, Omit<HeldContract, 'code' | 'parties'>]>([
   ['at first', { held: [], awaited: [{ account: 2, does: 'pay' }], until: 86_400 }],
   [
     'for a decision or a price',
