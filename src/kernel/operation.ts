@@ -61,13 +61,20 @@ interface FieldText {
   readonly columns?: readonly string[];
 }
 
+/** An amount is written in whole units. */
+interface Counted {
+  /** Names the field with the asset, or an asset, or is the number of decimals. */
+  readonly of: string | number;
+  /** With a number of decimals: the asset whose sign a file may write beside the amount, or `%`. */
+  readonly unit?: string;
+}
+
 type FieldKind =
   | { readonly kind: 'account' | 'accounts' | 'asset' }
-  /** In whole units. `of` names the field with the asset, or an asset, or is the number of decimals. */
-  | { readonly kind: 'amount'; readonly of: string | number; readonly signed?: true }
+  | ({ readonly kind: 'amount'; readonly signed?: true } & Counted)
   | { readonly kind: 'count'; readonly least: number; readonly most: number }
   /** Several amounts of one asset, with spaces between them: "60000 60010". */
-  | { readonly kind: 'amounts'; readonly of: string | number }
+  | ({ readonly kind: 'amounts' } & Counted)
   /** Each choice has the number that stands for it in a transaction. */
   | { readonly kind: 'choice'; readonly choices: Readonly<Record<string, number>> }
   /** Up to six capital letters and digits, "C66". Read in base 36, they are the number in a transaction. */
@@ -118,7 +125,7 @@ export function accountsIn({ fields }: Operation, row: Row): readonly number[] {
 }
 
 /** The row with its number for each name that it leaves out. */
-export function withNames({ fields }: Operation, row: Row, number: number): Row {
+export function withNames({ fields }: Operation, row: Row, number: number | string): Row {
   const missing = fields.filter(({ kind, name }) => kind === 'name' && row[name] === undefined);
   return missing.length === 0
     ? row

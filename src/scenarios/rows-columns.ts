@@ -4,6 +4,7 @@
  */
 import type { Declaration, Field, Operation } from '../kernel/operation.ts';
 import { show } from './problem.ts';
+import type { Table } from './rows-table.ts';
 
 /**
  * The name of the column for each field, or a value for all rows. A bank statement has `in` and `out` instead
@@ -65,9 +66,13 @@ export function isStatement({ sources }: Pick<Matched, 'sources'>): boolean {
   return sources.in !== undefined || sources.out !== undefined;
 }
 
-/** Names of the columns that are not used. */
-export function unusedOf(names: readonly string[], { used }: Matched): readonly string[] {
-  return names.filter((name, column) => name.trim() !== '' && !used.has(column));
+/** Names of the columns that are not used. One without a name counts if it holds something. */
+export function unusedOf({ names, records }: Table, { used }: Matched): readonly string[] {
+  const isFilled = (column: number) => records.some(({ cells }) => String(cells[column] ?? '').trim() !== '');
+  return names.flatMap((name, column) => {
+    if (used.has(column)) return [];
+    return name.trim() !== '' ? name : isFilled(column) ? `column ${column + 1}` : [];
+  });
 }
 
 /** Which columns are used. There is a fault unless the columns are enough for one of the operations. */

@@ -22,7 +22,7 @@ export function csvTable(text: string, application: Declaration, columns: Column
   const { delimiter, header } = findHeader(lines, isHeader);
   // Up to every second line may be empty.
   const preview = headRecords + 2 * limits.rows;
-  const { data, errors } = papa.parse(lines, { delimiter, newline: '\n', quoteChar: '"', preview });
+  const { data, errors } = parse(lines, delimiter, preview);
   const broken = errors.find(({ code }) => code === 'MissingQuotes' || code === 'InvalidQuotes')?.row;
   const names = data[header] ?? [''];
   const place = (at: number, column?: number): string =>
@@ -46,7 +46,17 @@ export function csvTable(text: string, application: Declaration, columns: Column
     return refuse(`line ${preview}: expected fewer than ${preview} lines, found more`);
   const row = exampleRow(application);
   const example = `${Object.keys(row).join()}\n${Object.values(row).join()}`;
-  return accept({ names, header, records, place, pointIsDecimal: false, example });
+  const above = data.slice(0, header).map((cells, at) => ({ at, cells }));
+  const splitsAtCommas = delimiter === ',';
+  return accept({ names, header, records, above, place, splitsAtCommas, pointIsDecimal: false, example });
+}
+
+/** Takes spaces around quoted cells away first: after a space, the parser would take a quote for text. */
+function parse(lines: string, delimiter: string, preview: number): ReturnType<typeof papa.parse> {
+  const spaces = `[^\\S\\n${delimiter}]*`;
+  const edge = `[^\\n${delimiter}]`;
+  const quoted = new RegExp(`(?<!${edge})${spaces}("[^"]*(?:""[^"]*)*")${spaces}(?!${edge})`, 'g');
+  return papa.parse(lines.replace(quoted, '$1'), { delimiter, newline: '\n', quoteChar: '"', preview });
 }
 
 const brokenQuotes = 'expected quotes that close and end their cell, found other text';
@@ -62,7 +72,7 @@ function findHeader(
   const head = lines.slice(0, headCharacters);
   let best = { delimiter: ',', header: 0, words: 0 };
   for (const delimiter of delimiters) {
-    const { data } = papa.parse(head, { delimiter, newline: '\n', quoteChar: '"', preview: headRecords });
+    const { data } = parse(head, delimiter, headRecords);
     const understood = data.findIndex(isHeader);
     if (understood !== -1) return { delimiter, header: understood };
     for (const [header, cells] of data.entries()) {

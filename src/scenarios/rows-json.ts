@@ -3,7 +3,7 @@ import type { Declaration } from '../kernel/operation.ts';
 import { readJson } from './json.ts';
 import { limits } from './limits.ts';
 import { accept, type Checked, refuse, show } from './problem.ts';
-import { exampleRow, type Table, type TableRecord } from './rows-table.ts';
+import { exampleRow, type Table, type TableCell, type TableRecord } from './rows-table.ts';
 
 export function jsonTable(text: string, application: Declaration): Checked<Table> {
   const json = readJson(text, limits.rowsCharacters);
@@ -19,28 +19,41 @@ export function jsonTable(text: string, application: Declaration): Checked<Table
   const records = value.map((row: unknown, at): TableRecord => {
     if (typeof row !== 'object' || row === null || Array.isArray(row))
       return { at, cells: [], fault: `expected an object, found ${show(row)}` };
-    const cells: string[] = [];
+    const cells: TableCell[] = [];
     for (const [key, given] of Object.entries(row)) {
       const column = columns.get(key) ?? columns.size;
       columns.set(key, column);
-      if (isRounded(given))
+      const rounded = [given].flat().find(isRounded);
+      if (rounded !== undefined)
         return {
           at,
           cells,
-          fault: `expected a number of at most 15 digits, or one in quotes, found ${given}`,
+          fault: `expected a number of at most 15 digits, or one in quotes, found ${rounded}`,
         };
       cells[column] = cellOf(given);
     }
     return { at, cells };
   });
   const example = JSON.stringify([exampleRow(application)]);
-  return accept({ names: [...columns.keys()], header: -1, records, place, pointIsDecimal: true, example });
+  return accept({
+    names: [...columns.keys()],
+    header: -1,
+    records,
+    above: [],
+    place,
+    splitsAtCommas: false,
+    pointIsDecimal: true,
+    example,
+  });
 }
 
-function cellOf(value: unknown): string {
+function cellOf(value: unknown): TableCell {
   if (value === null) return '';
-  if (Array.isArray(value)) return JSON.stringify(value);
-  return typeof value === 'object' ? show(value) : String(value);
+  return Array.isArray(value) ? value.map(itemOf) : itemOf(value);
+}
+
+function itemOf(value: unknown): string | number {
+  return typeof value === 'number' || typeof value === 'string' ? value : show(value);
 }
 
 /** Whether the number may have lost digits when JSON was parsed. */

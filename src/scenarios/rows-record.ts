@@ -1,70 +1,83 @@
-/** Turns a record of a table into a row, and undoes changes that spreadsheets make to the form of cells. */
+/** Turns a record of a table into a row. */
 import type { Declaration, Field, Operation, Row } from '../kernel/operation.ts';
+import { decimalMarkOf } from './numbers.ts';
 import { type Fault, show } from './problem.ts';
 import { checkRow, rowSchemaOf } from './row-schema.ts';
-import { amountReader, type DecimalMark, decimalMarkOf, isNothing, type ReadAmount } from './rows-amounts.ts';
+import {
+  accountsOf,
+  amountOf,
+  isBlank,
+  isWrong,
+  itemsOf,
+  type MarkOf,
+  measureOf,
+  momentOf,
+  nameOf,
+  textOf,
+  type WrongValue,
+  wholeOf,
+  wordOf,
+  writtenOf,
+} from './rows-cells.ts';
 import { fieldsOf, isStatement, type Matched, namesFor } from './rows-columns.ts';
-import type { Table, TableRecord } from './rows-table.ts';
+import { type CellOf, directionReader, type Paid } from './rows-statement.ts';
+import type { Table, TableCell, TableRecord } from './rows-table.ts';
 
 /** A row, or the field that is wrong and the reason. */
 export type ReadRecord = { readonly value: Row } | WrongCell;
 
-interface WrongCell {
+interface WrongCell extends WrongValue {
   readonly field: string;
-  readonly problem: string;
-  /** The cell has two possible meanings. */
-  readonly isUnclear?: true;
 }
 
-/** The text of a field, without spaces and quotes around it. */
-type Cell = (field: string) => string;
-
-/** What an amount needs besides its cell. */
-interface Marks {
-  readonly readAmount: ReadAmount;
-  /** The decimal mark of all amounts, if one of them shows it. */
-  readonly mark: DecimalMark | null;
-}
-
-/** Reads the records of a table. Looks at all amounts first, because one can show the decimal mark of all. */
+/** Reads the records of a table. Looks at all numbers first, because one can show the decimal mark of all. */
 export function recordReader(
-  { records, pointIsDecimal }: Table,
+  table: Table,
   matched: Matched,
   application: Declaration,
 ): (record: TableRecord) => ReadRecord {
-  const { sources } = matched;
-  const fields = fieldsOf(application);
-  const names = new Set(fields.filter(({ kind }) => kind === 'name').map(({ name }) => name));
   const cellsOf =
-    ({ cells }: TableRecord): Cell =>
+    ({ cells }: TableRecord): CellOf =>
     (field) => {
-      const source = sources[field] ?? '';
-      const cell = typeof source === 'string' ? source : (cells[source] ?? '');
-      return names.has(field) ? cell.normalize('NFC').trim() : clean(cell);
+      const source = matched.sources[field] ?? '';
+      return typeof source === 'string' ? source : (cells[source] ?? '');
     };
-  const amounts = [...fields.filter(({ kind }) => kind === 'amount').map(({ name }) => name), 'in', 'out'];
-  const paid = amounts.filter((field) => sources[field] !== undefined);
-  const written = records.flatMap((record) => paid.map(cellsOf(record)));
-  // In JSON a point is the decimal mark, unless an amount of the table contains a comma.
-  const isPoint = pointIsDecimal && !written.some((cell) => cell.includes(','));
-  const readAmount = amountReader(application.assets);
-  const marks = { readAmount, mark: decimalMarkOf(written, readAmount) ?? (isPoint ? '.' : null) } as const;
-  const readRow = rowReader(matched, application, marks);
+  const all = table.records.map(cellsOf);
+  const readRow = rowReader(matched, application, marksOf(table, all, matched, application));
   if (!isStatement(matched)) return (record) => readRow(cellsOf(record), null);
+  const directionOf = directionReader(all, matched, application.assets);
   return (record) => {
-    const cell = cellsOf(record);
-    const isEmpty = (field: string): boolean => isNothing(cell(field), application.assets);
-    const isOut = sources.in === sources.out ? readAmount(cell('in'))?.negative === true : !isEmpty('out');
-    if (isOut && sources.in !== sources.out && !isEmpty('in'))
-      return { field: 'out', problem: 'expected money in or money out, found both' };
-    return readRow(cell, isOut ? 'out' : 'in');
+    const paid = directionOf(cellsOf(record));
+    return isWrong(paid) ? { field: 'out', ...paid } : readRow(cellsOf(record), paid);
   };
 }
 
-type Paid = 'in' | 'out' | null;
+function marksOf(
+  table: Table,
+  all: readonly CellOf[],
+  { sources }: Matched,
+  application: Declaration,
+): MarkOf {
+  const namesOf = (...kinds: readonly Field['kind'][]): readonly string[] =>
+    fieldsOf(application)
+      .filter(({ kind }) => kinds.includes(kind))
+      .map(({ name }) => name);
+  const isGiven = (field: string): boolean => sources[field] !== undefined;
+  const single = [...namesOf('amount', 'count'), 'in', 'out'].filter(isGiven);
+  const [lists, owners] = [namesOf('amounts').filter(isGiven), namesOf('accounts')];
+  const numbers = all.flatMap((cell) => [
+    ...single.map((field) => writtenOf(cell(field))),
+    ...lists.flatMap((field) => itemsOf(cell(field), owners.flatMap((one) => accountsOf(cell(one))).length)),
+  ]);
+  const mark = decimalMarkOf(numbers);
+  if (!table.pointIsDecimal) return () => mark;
+  // JSON has decimal points. If its texts have commas too, "1.125" can follow either.
+  const usual = mark ?? (numbers.some((one) => String(one).includes(',')) ? null : '.');
+  return (written) => (usual === ',' && String(written).includes('.') ? null : usual);
+}
 
 /** The column of a field. In a statement, it depends on whether money was received or paid. */
-function columnOf({ kind, name }: Field, paid: Paid): string {
+function columnOf({ kind, name }: Field, paid: Paid | null): string {
   return kind === 'amount' ? (paid ?? name) : name;
 }
 
@@ -72,16 +85,16 @@ function columnOf({ kind, name }: Field, paid: Paid): string {
 function rowReader(
   matched: Matched,
   application: Declaration,
-  marks: Marks,
-): (cell: Cell, paid: Paid) => ReadRecord {
+  markOf: MarkOf,
+): (cell: CellOf, paid: Paid | null) => ReadRecord {
   const schema = rowSchemaOf(application);
   const kinds = application.operations.map((operation) => ({
     ...operation,
     foreign: foreignColumns(operation, matched, application),
   }));
-  const names = new Map(fieldsOf(application).map(({ name }) => [name, namesFor(name, application)]));
+  const valueIn = valueReader(application, markOf);
   return (cell, paid) => {
-    const kind = cell('kind').toLowerCase();
+    const kind = wordOf(cell('kind')).toLowerCase();
     const operation = kinds.find(({ name, statement }) =>
       paid === null ? name === kind : statement === paid,
     );
@@ -90,16 +103,13 @@ function rowReader(
     for (const field of fields) {
       const column = columnOf(field, paid);
       const written = cell(column);
-      if (written === '') continue;
-      const value =
-        field.kind === 'amount'
-          ? amountOf(written, String(given[field.of] ?? field.of), marks)
-          : valueIn(field, written, names.get(field.name) ?? null);
+      if (field.optional === true ? isBlank(written) : textOf(written) === '') continue;
+      const value = valueIn(field, written, given);
       if (isWrong(value)) return { field: column, ...value };
       // Some banks write money out with a minus sign.
       given[field.name] = column === 'out' ? String(value).replace('-', '') : value;
     }
-    for (const column of foreign) if (cell(column) !== '') given[column] = cell(column);
+    for (const column of foreign) if (!isBlank(cell(column))) given[column] = textOf(cell(column));
     const checked = checkRow(schema, given, application);
     if (!('fault' in checked)) return checked;
     const [wrong] = checked.fault.path;
@@ -109,8 +119,8 @@ function rowReader(
 }
 
 /**
- * Columns that only other kinds of rows use. Their cells must be empty. A statement has its kinds in one
- * form, so there only columns that can be left out count.
+ * Columns that only other kinds of rows use. Their cells must be empty, except for ids, which many programs
+ * give to every row. A statement has its kinds in one form, so there only columns that can be left out count.
  */
 function foreignColumns(
   { fields, statement }: Operation,
@@ -121,74 +131,59 @@ function foreignColumns(
   const isBank = isStatement(matched);
   const own = new Set(fields.map((field) => sources[columnOf(field, (isBank && statement) || null)]));
   return fieldsOf(application)
+    .filter(({ kind }) => kind !== 'name')
     .filter(({ name, optional }) => typeof sources[name] === 'number' && (!isBank || optional === true))
     .map(({ name }) => name)
     .filter((name) => used.has(sources[name] ?? -1) && !own.has(sources[name]));
 }
 
-function wrongCell(fault: Fault, field: string, cell: Cell): WrongCell {
-  const found = cell(field) === '' ? 'nothing' : show(cell(field));
-  return { field, problem: `expected ${wanted(fault)}, found ${found}` };
+function wrongCell(fault: Fault, field: string, cell: CellOf): WrongCell {
+  const text = textOf(cell(field));
+  return { field, problem: `expected ${wanted(fault)}, found ${text === '' ? 'nothing' : show(text)}` };
 }
 
-function isWrong(value: unknown): value is Omit<WrongCell, 'field'> {
-  return typeof value === 'object' && value !== null && 'problem' in value;
-}
-
-/**
- * The value of a cell. One that cannot be read stays as it is, and fails the check of the row.
- * @param names the names that the field can have; null if it holds something else
- */
-function valueIn({ kind }: Field, cell: string, names: readonly string[] | null): unknown {
-  if (kind === 'name' || kind === 'bytes') return cell;
-  if (kind === 'accounts') return itemsOf(cell)?.map(wholeOf);
-  if (kind === 'amounts') return itemsOf(cell)?.join(' ');
-  if (kind === 'moment') return cell.toLowerCase();
-  if (kind === 'code') return cell.toUpperCase();
-  if (names === null) return wholeOf(cell);
-  return names.find((name) => name === cell || name.toLowerCase() === cell.toLowerCase()) ?? cell;
-}
-
-function itemsOf(cell: string): readonly string[] | undefined {
-  return cell.match(/[^\s,;[\]"]+/g) ?? undefined;
-}
-
-/** A plain decimal number. An unreadable cell is returned as it is, and fails the check of the row. */
-function amountOf(
-  cell: string,
-  asset: string,
-  { readAmount, mark }: Marks,
-): string | Omit<WrongCell, 'field'> {
-  const amount = readAmount(cell);
-  if (amount === null) return cell;
-  if (amount.asset !== null && amount.asset !== asset)
-    return { problem: `expected an amount in ${asset}, found ${show(cell)}` };
-  const { '.': point, ',': comma } = amount.read;
-  const whole = point?.includes('.') ? comma : point;
-  if (point !== null && comma !== null && point !== comma && mark === null)
-    return { problem: `expected ${whole} or ${longer(cell)}, found ${show(cell)}`, isUnclear: true };
-  const read = (mark === null ? null : amount.read[mark]) ?? point ?? comma;
-  return read === null ? cell : `${amount.negative ? '-' : ''}${read}`;
-}
-
-/** Adds a 0 at the end: 1.2500 can only be a number with decimals. */
-function longer(cell: string): string {
-  return cell.replace(/[0-9](?=[^0-9]*$)/, '$&0');
-}
-
-/** Some programs write 12 as 12.0 if the column has empty cells. */
-function wholeOf(cell: string): number | string {
-  const [, digits] = /^(-?[0-9]{1,16})(?:[.,]0{1,2})?$/.exec(cell) ?? [];
-  return digits === undefined ? cell : Number(digits);
-}
-
-/** Removes spaces and quotes around the text, and turns full-width letters and digits into normal ones. */
-function clean(cell: string): string {
-  if (/^[\w.]*$/.test(cell)) return cell;
-  return cell
-    .normalize('NFKC')
-    .trim()
-    .replace(/^["“”„'‘’]+|["“”„'‘’]+$/g, '');
+/** The value of a cell, or a {@link WrongValue}. `given` holds the fields before it. */
+function valueReader(
+  application: Declaration,
+  markOf: MarkOf,
+): (field: Field, cell: TableCell, given: Readonly<Record<string, unknown>>) => unknown {
+  const { assets } = application;
+  const names = new Map(fieldsOf(application).map(({ name }) => [name, namesFor(name, application)]));
+  return (field, cell, given) => {
+    switch (field.kind) {
+      case 'amount':
+        return amountOf(writtenOf(cell), measureOf(field, given, assets), assets, markOf);
+      case 'amounts': {
+        // The list before it names the account of each amount.
+        const count = Object.values(given).find(Array.isArray)?.length ?? 0;
+        const items = itemsOf(cell, count);
+        if (count > 0 && items.length > count)
+          return { problem: `expected ${count} numbers without spaces inside, found ${show(textOf(cell))}` };
+        const amounts = items.map((item) => amountOf(item, measureOf(field, given, assets), assets, markOf));
+        return (
+          amounts.find(isWrong) ?? (amounts.some((one) => / /.test(String(one))) ? null : amounts.join(' '))
+        );
+      }
+      case 'accounts': {
+        const accounts = accountsOf(cell).map((account) => wholeOf(account, markOf));
+        return accounts.find(isWrong) ?? accounts;
+      }
+      case 'account':
+      case 'count':
+      case 'nonce':
+        return wholeOf(writtenOf(cell), markOf);
+      case 'name':
+        return nameOf(cell);
+      case 'moment':
+        return momentOf(cell);
+      case 'code':
+        return wordOf(cell).toUpperCase();
+      default: {
+        const word = wordOf(cell);
+        return names.get(field.name)?.find((name) => name.toLowerCase() === word.toLowerCase()) ?? word;
+      }
+    }
+  };
 }
 
 /** Words the fault of a row for a table, where a surplus key is a cell that should be empty. */

@@ -1,5 +1,6 @@
 /** The common form of CSV and JSON rows: column names, and records of cells with their places in the file. */
 import type { Declaration, Field, Row, RowValue } from '../kernel/operation.ts';
+import type { Written } from './numbers.ts';
 
 export interface Table {
   /** Column names as the file writes them. A column without a name has an empty one. */
@@ -8,6 +9,10 @@ export interface Table {
   readonly header: number;
   /** All records that are not empty. */
   readonly records: readonly TableRecord[];
+  /** The records above the names, such as titles. */
+  readonly above: readonly TableRecord[];
+  /** Whether commas separate the cells, so that a comma in a number can split it. */
+  readonly splitsAtCommas: boolean;
   /** Returns `line 3, column 5`, or only the line if there is no such column. */
   place(at: number, column?: number): string;
   /** Whether "1.250" means 1.25 if no other amount shows the decimal mark. */
@@ -16,10 +21,13 @@ export interface Table {
   readonly example: string;
 }
 
+/** JSON also has numbers and lists. */
+export type TableCell = Written | readonly Written[];
+
 export interface TableRecord {
   /** The position of the record, for {@link Table.place}. */
   readonly at: number;
-  readonly cells: readonly string[];
+  readonly cells: readonly TableCell[];
   /** Why the record cannot be read: `expected …, found …`. */
   readonly fault?: string;
 }

@@ -7,10 +7,11 @@ import { badRows } from './bad-rows.ts';
 import { isJson, withoutMark } from './json.ts';
 import { limits } from './limits.ts';
 import { accept, type Checked, refuse, show } from './problem.ts';
-import { type Columns, matchColumns, unusedOf } from './rows-columns.ts';
+import { type Columns, fieldsOf, matchColumns, unusedOf } from './rows-columns.ts';
 import { csvTable } from './rows-csv.ts';
 import { jsonTable } from './rows-json.ts';
 import { recordReader } from './rows-record.ts';
+import { isRow, shapeChecker } from './rows-shape.ts';
 import { EXAMPLE, type Table } from './rows-table.ts';
 
 /**
@@ -25,7 +26,7 @@ export function parseRows(
   const table = tableOf(text, application, columns);
   if (!table.ok) return table;
   const rows = readTable(table.value, application, columns);
-  return rows.ok ? accept(fillNames(rows.value, application)) : rows;
+  return rows.ok ? accept(withOwnNames(rows.value, application)) : rows;
 }
 
 /** The table of a file, with cells as they are written. */
@@ -54,12 +55,26 @@ export function unusedColumns(
   columns: Columns = {},
 ): readonly string[] {
   const table = tableOf(text, application, columns);
-  return table.ok ? unusedOf(table.value.names, matchColumns(table.value.names, application, columns)) : [];
+  return table.ok ? unusedOf(table.value, matchColumns(table.value.names, application, columns)) : [];
 }
 
 /** Gives each row that leaves out a name its number, from 1. */
 export function fillNames(rows: readonly Row[], { operations }: Declaration): readonly Row[] {
   return rows.map((row, index) => withNames(operationOf(operations, row.kind), row, index + 1));
+}
+
+/** The same, but a number that another row has as its name becomes `row 2`: the ledger takes a name once. */
+function withOwnNames(rows: readonly Row[], application: Declaration): readonly Row[] {
+  const names = fieldsOf(application).filter(({ kind }) => kind === 'name');
+  const taken = new Set(rows.flatMap((row) => names.map(({ name }) => row[name])));
+  return rows.map((row, index) => {
+    const number = String(index + 1);
+    return withNames(
+      operationOf(application.operations, row.kind),
+      row,
+      taken.has(number) ? `row ${number}` : number,
+    );
+  });
 }
 
 function readTable(table: Table, application: Declaration, columns: Columns): Checked<readonly Row[]> {
@@ -77,9 +92,13 @@ function readTable(table: Table, application: Declaration, columns: Columns): Ch
   const rows: Row[] = [];
   const bad = badRows();
   let isUnclear = false;
+  for (const { at } of table.above.filter((record) => isRow(record, read, application)))
+    bad.add(() => `${place(at)}: expected the header before all rows, found it at ${place(table.header)}`);
+  const faultOf = shapeChecker(table, matched, application);
   for (const record of records) {
-    if (record.fault !== undefined) {
-      bad.add(() => `${place(record.at)}: ${record.fault}`);
+    const fault = record.fault ?? faultOf(record);
+    if (fault !== null) {
+      bad.add(() => `${place(record.at)}: ${fault}`);
       continue;
     }
     const row = read(record);

@@ -3,8 +3,9 @@
  * remembers the answer for files with the same header.
  */
 import type { Declaration } from '../../kernel/operation.ts';
+import { readDecimal } from '../../scenarios/numbers.ts';
 import { parseRows, tableOf } from '../../scenarios/rows.ts';
-import { amountReader } from '../../scenarios/rows-amounts.ts';
+import { unitsOfAll } from '../../scenarios/rows-cells.ts';
 import { type Columns, matchColumns, unusedOf } from '../../scenarios/rows-columns.ts';
 import { exampleRow, type Table, withoutExample } from '../../scenarios/rows-table.ts';
 
@@ -40,7 +41,7 @@ export async function columnsOf(
   if (!table.ok || table.value.names.length < 2 || table.value.records.length === 0) return { unused: [] };
   const { names, records } = table.value;
   const known = matchColumns(names, application);
-  if (known.fault === null) return { unused: unusedOf(names, known) };
+  if (known.fault === null) return { unused: unusedOf(table.value, known) };
   let answer: Columns = {};
   const take = (columns: Columns): string | null => {
     const rows = parseRows(file.text, application, columns);
@@ -49,12 +50,12 @@ export async function columnsOf(
   };
   const remembered = recall(names.join('\t'));
   if (remembered === undefined || take(remembered) !== null) {
-    const preview = records.slice(0, 3).map(({ cells }) => cells);
+    const preview = records.slice(0, 3).map(({ cells }) => cells.map(String));
     const first = remembered ?? guess(table.value, application);
     if (!(await ask({ application, file: file.name, names, preview, first, take }))) return null;
     remember(names.join('\t'), answer);
   }
-  return { columns: answer, unused: unusedOf(names, matchColumns(names, application, answer)) };
+  return { columns: answer, unused: unusedOf(table.value, matchColumns(names, application, answer)) };
 }
 
 /** A first answer from the names and the first rows: a bank statement, unless an account is named. */
@@ -64,12 +65,10 @@ function guess({ names, records }: Table, application: Declaration): Columns {
   const named = (field: string): string | undefined => names[Number(sources[field] ?? -1)];
   const like = (pattern: RegExp): string | undefined => names.find((name) => pattern.test(name));
   const choices = names.filter((name) => name.trim() !== '');
-  const isPaid = (name: string) => records.some(({ cells }) => isAmount(cells[names.indexOf(name)]));
-  const read = amountReader(application.assets);
-  const isAmount = (cell = ''): boolean => {
-    const marks = read(cell.trim())?.read;
-    return /[.,][0-9]{2}$/.test(cell.trim()) && (marks?.['.'] ?? marks?.[',']) != null;
-  };
+  const isPaid = (name: string) => records.some(({ cells }) => isAmount(String(cells[names.indexOf(name)])));
+  const units = unitsOfAll(application.assets);
+  const isAmount = (cell: string): boolean =>
+    /[.,][0-9]{2}$/.test(cell.trim()) && readDecimal(cell, { units }).ok;
   const amount = named('amount') ?? choices.find(isPaid) ?? choices[0] ?? '';
   const given = Object.entries(parties).map(([field, value]) => [field, named(field) ?? String(value)]);
   const columns = Object.fromEntries(given);

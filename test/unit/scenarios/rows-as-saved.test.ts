@@ -111,7 +111,7 @@ describe('an amount', () => {
     (...cells) => {
       const read = column(...cells);
       const [problem, example = ''] = (read.ok ? '' : read.problem).split(EXAMPLE);
-      expect(problem).toMatch(/^line [23], column 4 \(amount\): expected \d+ or \d+[.,]\d+0, found /);
+      expect(problem).toMatch(/^line [23], column 4 \(amount\): expected \d+ or \d+\.\d+, found /);
       expect(parseRows(example).ok).toBe(true);
     },
   );
@@ -120,7 +120,7 @@ describe('an amount', () => {
     const json = (amount: string) =>
       parseRows(JSON.stringify([{ kind: 'deposit', account: 1, asset: 'USD', amount }]));
     expect(json('1.250')).toMatchObject({ value: [{ amount: '1.250' }] });
-    expect(json('1,250 USD')).toMatchObject({ problem: expect.stringContaining('1250 or 1,2500') });
+    expect(json('1,250 USD')).toMatchObject({ problem: expect.stringContaining('1250 or 1.25') });
   });
 
   it.each([

@@ -67,7 +67,6 @@ describe('CSV', () => {
     [`${header}\ndeposit,,,USD,1,,`, 'line 2, column 2 (account)'],
     [`${header}\ndeposit,1,2,USD,1,,`, 'line 2, column 3 (to)'],
     [`${header}\ndeposit,1,,USD,1,3,`, 'line 2, column 6 (nonce)'],
-    [`${header}\ntransfer,1,2,USD,1,,x`, 'line 2, column 7 (id)'],
     [`${header}\ntransfer,1,,USD,1,,`, 'line 2, column 3 (to)'],
     ['kind,account,asset,amount\ntransfer,1,USD,1', 'line 2 (to)'],
     [`${header}\ntransfer,1,2,EUR,1,,`, 'line 2, column 4 (asset)'],
