@@ -10,8 +10,9 @@ import { executeFinal, finalise, onApplied } from '../shared/chain/execution.ts'
 import { connect, keepOrphan } from '../shared/chain/orphans.ts';
 import { atPlace, blockAt, chainAbove, placeOf, withBlock } from '../shared/chain/tree.ts';
 import { at, listOf, membersOf, withMember } from '../shared/chunked.ts';
-import { keepReply, keepWaiting, sendReply } from '../shared/requests.ts';
+import { keepReply, sendReply } from '../shared/requests.ts';
 import { type Done, persist, recheck } from '../shared/turn.ts';
+import { dropExecuted, keepEarlier } from './mempool.ts';
 import { type Block, blockDigest } from './messages.ts';
 import { mine } from './mining.ts';
 import { cite, refuse, rules } from './rules.ts';
@@ -57,8 +58,8 @@ function judgeLength(turn: Turn, { view, digest }: Pick<BlockState, 'view' | 'di
   if (length <= tip.length) return cite(turn, 'beside', { self, digest, height: view, length: tip.length });
   turn.state = { ...turn.state, tip: placeOf(block) };
   cite(turn, 'longest', { self, digest, length });
-  confirm(turn);
-  mine(turn);
+  // Several blocks can find their place in one step. Only the chain that is longest after all of them counts.
+  recheck(turn, 'confirm');
 }
 
 /** Makes all blocks of the longest chain final that have enough blocks after them. */
@@ -89,7 +90,7 @@ function commonHeight({ tree, chain: own, final }: NakamotoState, head: BlockSta
 /** Goes back to an earlier state. Payments of the blocks that no longer count wait for another block. */
 function undo(turn: Turn, slot: number): Done {
   const { state } = turn;
-  const { tree, chain: own, final } = state;
+  const { tree, chain: own } = state;
   const saved = at(state.saved, slot);
   invariant(saved !== undefined, `expected the state after slot ${slot}`);
   const gone = membersOf(own).slice(slot);
@@ -100,15 +101,16 @@ function undo(turn: Turn, slot: number): Done {
     ...state,
     final: last,
     chain: listOf(membersOf(own).slice(0, slot)),
-    lastExec: Math.min(slot, state.lastExec),
+    lastExec: slot,
     replayTo: Math.min(slot, state.replayTo),
     pending: { slot, execute: [] },
     replies: saved.replies,
   };
   persist(turn, 'final', { height: last.view, digest: last.digest, length: last.length });
-  for (const place of gone.slice(0, final.length - slot)) {
-    for (const request of atPlace(tree, place).proposal?.payload ?? []) keepWaiting(turn, request, slot);
-  }
+  keepEarlier(
+    turn,
+    gone.flatMap((place) => atPlace(tree, place).proposal?.payload ?? []),
+  );
 }
 
 /** Also the answer to a `restore`, and to the empty execution that shows the state before the first block. */
@@ -118,11 +120,14 @@ export function onAnswer(turn: Turn, answer: Applied): Done {
   else turn.state = { ...turn.state, pending: null };
   const { replies, saved } = turn.state;
   turn.state = { ...turn.state, saved: withMember(saved, slot, { snapshot, replies }) };
+  dropExecuted(turn);
   recheck(turn, 'execute');
   mine(turn);
 }
 
 export function look(turn: Turn, what: Recheck): Done {
-  if (what === 'execute') executeFinal(chain, turn);
-  else judgeLength(turn, what);
+  if (what === 'execute') return executeFinal(chain, turn);
+  if (what !== 'confirm') return judgeLength(turn, what);
+  confirm(turn);
+  mine(turn);
 }

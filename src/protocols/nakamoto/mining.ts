@@ -3,11 +3,11 @@
  * past does not count. At that moment the miner searches for the number that proves its work.
  */
 import type { StepContext } from '../../kernel/context.ts';
-import { payloadFor } from '../shared/chain/payload.ts';
 import { driverOf } from '../shared/mode.ts';
 import type { Done } from '../shared/turn.ts';
 import { type MinerSignal, minerChart, type Times } from './charts.ts';
-import { type Block, digestsOf, hasWork, payloadMost } from './messages.ts';
+import { nextPayload } from './mempool.ts';
+import { type Block, digestsOf, hasWork } from './messages.ts';
 import { blockTime, type Turn } from './state.ts';
 
 export const clock = driverOf<Turn, Times, MinerSignal>(minerChart, ({ state, ctx }) => ({
@@ -15,9 +15,11 @@ export const clock = driverOf<Turn, Times, MinerSignal>(minerChart, ({ state, ct
   status: blockTime(ctx),
 }));
 
-/** Mines while a payment waits, or always. */
+/** Mines while a payment waits, until a tie is decided, or always. */
 export function mine(turn: Turn): Done {
-  const wants = turn.state.waiting.length > 0 || turn.ctx.options.own?.always === true;
+  const { waiting, earlier, tiedAt, tip } = turn.state;
+  const wants =
+    waiting.length + earlier.length > 0 || tiedAt === tip.length || turn.ctx.options.own?.always === true;
   if (isMining(turn.state) === wants) return;
   if (wants) turn.state = { ...turn.state, luck: drawLuck(turn.ctx) };
   clock.signal(turn, wants ? 'waited' : 'drained');
@@ -53,7 +55,7 @@ function exponential(ctx: StepContext): number {
 /** The next block of the longest chain, with its proof of work. */
 export function nextBlock({ state, ctx }: Turn): Block {
   const { digest: parent, length } = state.tip;
-  const payload = payloadFor(state, payloadMost);
+  const payload = nextPayload(state);
   const template = { height: length + 1, parent, payload, replica: ctx.self };
   const digestAt = digestsOf(template);
   let nonce = 0;

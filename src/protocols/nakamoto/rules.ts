@@ -40,8 +40,8 @@ export const rules = defineRules(
       refusals: {
         'no-work': ['its digest ends in {found}, not in 00', '  if its digest does not end in 00: drop it'],
         'payload-repeats-client': [
-          'the block at height {height} holds two requests of one client',
-          '  if it holds a client twice: drop it',
+          'the block at height {height} holds a request twice, or after a later one of its client',
+          '  if the requests of a client are not in their order: drop it',
         ],
         'wrong-height': [
           'it names height {height}, and its chain has {length:block}',
@@ -86,6 +86,12 @@ export const rules = defineRules(
         'A longer chain leaves out {blocks:block} that R{self} had confirmed. It goes back to slot {slot} ' +
         'and executes the other chain. Payments that are not in it wait again.',
       code: ['BLOCK', '  if my confirmed blocks are not in it: undo them'],
+    },
+    'pass-on': {
+      title: 'pass payments on',
+      source: source(5),
+      sentence: 'R{self} passes on {requests:request} that its chain lacks, and that no client repeats.',
+      code: ['STATUS', '  pass on the payments that were answered on a chain that is not mine'],
     },
     hides: {
       title: 'a secret chain',

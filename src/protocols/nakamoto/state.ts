@@ -7,7 +7,7 @@ import type { ChartState } from '../../replica/chart-runner.ts';
 import type { ChainState } from '../shared/chain/chain.ts';
 import { type ChainBlock, emptyTree, placeOf } from '../shared/chain/tree.ts';
 import { type Chunked, emptyList } from '../shared/chunked.ts';
-import type { ClientRecords } from '../shared/requests.ts';
+import type { ClientRecords, Waiting } from '../shared/requests.ts';
 import type { TurnOf } from '../shared/turn.ts';
 import { minerChart, type Times } from './charts.ts';
 import { type Block, genesisDigest } from './messages.ts';
@@ -50,10 +50,14 @@ export interface NakamotoState extends ChainState<BlockState> {
   readonly luck: TimeUs;
   /** By slot: index 0 is the state before the first block. */
   readonly saved: Chunked<Saved>;
+  /** Payments that are not executed here, and that their clients no longer repeat. Oldest first. */
+  readonly earlier: readonly Waiting[];
+  /** The length at which another miner last reported a different chain as long as this one's. */
+  readonly tiedAt: number | null;
 }
 
-/** A block that has its place in the tree, or the execution of what is confirmed. */
-export type Recheck = Pick<BlockState, 'view' | 'digest'> | 'execute';
+/** A block that has its place in the tree, what the longest chain confirms, or its execution. */
+export type Recheck = Pick<BlockState, 'view' | 'digest'> | 'confirm' | 'execute';
 export type Turn = TurnOf<NakamotoState, Recheck>;
 
 const genesis: BlockState = { digest: genesisDigest, view: 0, proposal: null, parentView: -1, length: 0 };
@@ -62,6 +66,8 @@ export const initialState: NakamotoState = {
   mode: minerChart.start({ mining: 1, status: 1 }).state,
   luck: 1,
   saved: emptyList,
+  earlier: [],
+  tiedAt: null,
   tree: emptyTree(genesis),
   orphans: [],
   tip: placeOf(genesis),

@@ -1,17 +1,18 @@
 /** Nakamoto's steps: which handler takes which input, and what is checked before. */
 import type { StepContext } from '../../kernel/context.ts';
-import type { TimerName } from '../../kernel/ids.ts';
+import type { ClientId, ReplicaId, TimerName } from '../../kernel/ids.ts';
 import type { Stable } from '../../kernel/input.ts';
-import type { Request } from '../../kernel/message.ts';
-import { answerFetch, answerStatus } from '../shared/chain/catch-up.ts';
+import { answerFetch, answerStatus, type Report } from '../shared/chain/catch-up.ts';
+import { askAgain } from '../shared/chain/orphans.ts';
+import { atPlace, chainAbove, type Place } from '../shared/chain/tree.ts';
 import { type Refusal, refusal } from '../shared/judged.ts';
-import { keepWaiting, receiveRequest } from '../shared/requests.ts';
 import type { Steps } from '../shared/steps.ts';
-import { broadcast, type Done } from '../shared/turn.ts';
+import { broadcast, type Done, settle } from '../shared/turn.ts';
 import { chain, look, onAnswer, takeBlock } from './chain.ts';
+import { keepEarlier, passOn, takeRequest } from './mempool.ts';
 import { type Block, blockDigest, hasWork, messages, type NakamotoMessage } from './messages.ts';
 import { clock, mine, nextBlock, overtime } from './mining.ts';
-import { cite, isPlanted, rules } from './rules.ts';
+import { cite, isPlanted } from './rules.ts';
 import { initialState, type NakamotoState, type Recheck, type Turn } from './state.ts';
 
 /** Blocks sent in answer to one STATUS. */
@@ -21,11 +22,10 @@ export const steps: Steps<NakamotoMessage, NakamotoState, Recheck> = {
   init: () => initialState,
   start,
   receive: {
-    REQUEST: onRequest,
+    REQUEST: (turn, request) => takeRequest(turn, request, mine),
     BLOCK: takeBlock,
     'FETCH-BLOCK': (turn, { digest }, from) => answerFetch(chain, turn, digest, from),
-    STATUS: (turn, status, from) =>
-      answerStatus(chain, turn, status, from, { most: answersMost, isProved: ({ length }) => length > 0 }),
+    STATUS: onStatus,
   },
   fire,
   applied: onAnswer,
@@ -42,12 +42,13 @@ function start(turn: Turn): Done {
   mine(turn);
 }
 
-function onRequest(turn: Turn, request: Request): Done {
-  const add = (): Done => {
-    keepWaiting(turn, request, turn.state.tip.length);
-    mine(turn);
-  };
-  receiveRequest(turn, request, { rules, view: turn.state.lastExec, add });
+function onStatus(turn: Turn, status: Report, from: ReplicaId): Done {
+  answerStatus(chain, turn, status, from, { most: answersMost, isProved: ({ length }) => length > 0 });
+  const { tip } = turn.state;
+  // Only another block decides a tie. If all miners rested, both chains would stay.
+  if (status.length !== tip.length || status.tip === tip.digest) return;
+  turn.state = { ...turn.state, tiedAt: tip.length };
+  mine(turn);
 }
 
 function fire(turn: Turn, timer: TimerName): Done {
@@ -67,19 +68,33 @@ function find(turn: Turn): Done {
   mine(turn);
 }
 
+/** Any message can be lost, so a miner repeats what it has and what it lacks. */
 function tell(turn: Turn): Done {
   const { final, tip } = turn.state;
   broadcast(turn, { type: 'STATUS', final: final.length, tip: tip.digest, length: tip.length });
+  askAgain(turn, Number.POSITIVE_INFINITY, answersMost);
+  passOn(turn);
 }
 
 /** A new process finds its blocks on disk, parents first, and executes the confirmed ones again. */
 function recover(turn: Turn, stable: Stable): Done {
-  const { length = 0 } = (stable.final ?? {}) as { readonly length?: number };
-  turn.state = { ...initialState, replayTo: length };
+  const final = (stable.final ?? initialState.final) as Pick<Place, 'digest' | 'length'>;
+  turn.state = { ...initialState, replayTo: final.length };
   start(turn);
-  const blocks = Object.keys(stable).filter((key) => key.startsWith('block/'));
-  const found = blocks.map((key) => stable[key] as Block).sort((a, b) => a.height - b.height);
-  for (const block of found) takeBlock(turn, block, turn.ctx.self);
+  const keys = Object.keys(stable).filter((key) => key.startsWith('block/'));
+  const blocks = keys.map((key) => stable[key] as Block).sort((a, b) => a.height - b.height);
+  // At a tie the first chain stays. That must be the one whose blocks this replica had confirmed.
+  const afterFinal = new Set([final.digest]);
+  for (const block of blocks) if (afterFinal.has(block.parent)) afterFinal.add(blockDigest(block));
+  const rank = (block: Block): number => 2 * block.height + (afterFinal.has(blockDigest(block)) ? 0 : 1);
+  for (const block of blocks.sort((a, b) => rank(a) - rank(b))) takeBlock(turn, block, turn.ctx.self);
+  settle(turn, look);
+  const { tree, tip } = turn.state;
+  const longest = new Set(chainAbove(tree, atPlace(tree, tip), 0).map(({ proposal }) => proposal));
+  keepEarlier(
+    turn,
+    blocks.flatMap((block) => (longest.has(block) ? [] : block.payload)),
+  );
   tell(turn);
 }
 
@@ -89,8 +104,11 @@ function judge(message: NakamotoMessage, ctx: StepContext): Refusal | null {
     const digest = blockDigest(message);
     if (!hasWork(digest) && !isPlanted(ctx, 'work-unchecked'))
       return refusal('no-work', { found: digest.slice(-2) });
-    const clients = new Set(payload.map(({ client }) => client));
-    if (clients.size < payload.length) return refusal('payload-repeats-client', { height });
+    const last = new Map<ClientId, number>();
+    for (const { client, timestamp } of payload) {
+      if (timestamp <= (last.get(client) ?? -1)) return refusal('payload-repeats-client', { height });
+      last.set(client, timestamp);
+    }
   }
   return messages.judgeSignatures(message, ctx);
 }

@@ -6,7 +6,6 @@ import type { Request } from '../../kernel/message.ts';
 import { answerFetch, answerStatus } from '../shared/chain/catch-up.ts';
 import { onApplied } from '../shared/chain/execution.ts';
 import { askAgain } from '../shared/chain/orphans.ts';
-import { payloadFor } from '../shared/chain/payload.ts';
 import { blockAt } from '../shared/chain/tree.ts';
 import { judgeRequest, type Refusal, refusal } from '../shared/judged.ts';
 import { sign } from '../shared/messages/signing.ts';
@@ -24,6 +23,7 @@ import {
   type StreamletMessage,
   type Vote,
 } from './messages.ts';
+import { payloadFor } from './payload.ts';
 import { onRecover, watchStatus } from './recovery.ts';
 import { cite, rules } from './rules.ts';
 import {

@@ -29,8 +29,12 @@ export function answerStatus<B extends ChainBlock, S extends ChainState<B>, R>(
   from: ReplicaId,
   { most, isProved }: { readonly most: number; isProved(block: B): boolean },
 ): Done {
-  const blocks = lackedBy(turn.state, report, isProved).slice(0, most);
   const { final, length } = report;
+  const lacked = lackedBy(turn.state, report, isProved);
+  // On another fork, the lowest blocks alone never make a longer chain, and the same ones would be sent for
+  // ever. So the first block that does is always among them. The receiver asks for those in between.
+  const longer = lacked.findIndex((block) => block.length > length);
+  const blocks = lacked.filter((_, i) => i < most || i === longer);
   chain.rules.cite(turn, 'status', { from, final, length, answers: blocks.length });
   for (const block of blocks) {
     send(turn, from, chain.messageOf(block), true);
