@@ -124,6 +124,8 @@ function readEdit<M>(field: Editable<M>, edit: LieEdit, value: unknown): { value
       return read === undefined ? undefined : { value: read };
     }
     case 'subset': {
+      const read = field.reads?.(value);
+      if (read !== undefined) return { value: read };
       if (!Array.isArray(value) || value.length > edit.members.length) return undefined;
       const isMember = (one: unknown) => edit.members.some((member) => member.value === one);
       return new Set(value).size === value.length && value.every(isMember) ? { value } : undefined;

@@ -35,6 +35,8 @@ export function houseLies({
   lies: own,
   idleTypes,
   idleTimers,
+  summary,
+  viewWord = 'view',
 }: Manifest): Readonly<Record<string, Behaviour>> {
   const lies = completed(own);
   const idle = { types: new Set(idleTypes), timers: new Set(idleTimers) };
@@ -44,9 +46,9 @@ export function houseLies({
     withhold,
     'drop-client': dropClient,
     delay,
-    tell: tellOf(lies),
+    tell: tellOf(lies, summary),
     replay: replayOf(idle),
-    spam: spamOf(lies, idle),
+    spam: spamOf(lies, idle, viewWord),
     garbage,
     'garbage-replies': garbageReplies,
     twin,

@@ -5,7 +5,7 @@
 import type { StepContext } from '../../kernel/context.ts';
 import type { Effect } from '../../kernel/effect.ts';
 import type { TimeUs } from '../../kernel/ids.ts';
-import type { Behaviour, LieKit, LieTurn } from '../../kernel/lie.ts';
+import type { Behaviour, LieEdits, LieKit, LieTurn } from '../../kernel/lie.ts';
 import type { Message } from '../../kernel/message.ts';
 import { limits } from './limits.ts';
 import { countIn, typesIn } from './parameters.ts';
@@ -40,14 +40,24 @@ export function replayOf(idle: Idle): Behaviour {
   };
 }
 
-export function spamOf(kit: LieKit, idle: Idle): Behaviour {
+export function spamOf(kit: LieKit, idle: Idle, viewWord: string): Behaviour {
+  const fields = ['view', 'slot', viewWord];
   return {
     title: 'floods the others with messages, numbers raised',
     parameters: { perInput, types },
     outbound: (turn) =>
       sayMore(turn, idle, (said, { state, ctx }, count) => {
         const last = said.at(-1 - (count % said.length));
-        return last && raised(kit, last, count, state, ctx);
+        return (
+          last &&
+          raised(
+            kit,
+            last,
+            fields.map((field) => ({ [field]: `+${count}` })),
+            state,
+            ctx,
+          )
+        );
       }),
   };
 }
@@ -88,9 +98,15 @@ function sayMore(turn: LieTurn, idle: Idle, choose: Choice) {
 }
 
 /** The same statement for a later view or slot; the unchanged message when it has neither field. */
-function raised(kit: LieKit, message: Message, by: number, state: unknown, ctx: StepContext): Message {
-  for (const field of ['view', 'slot']) {
-    const lie = kit.alter(message, { [field]: `+${by}` }, state, ctx);
+function raised(
+  kit: LieKit,
+  message: Message,
+  tries: readonly LieEdits[],
+  state: unknown,
+  ctx: StepContext,
+): Message {
+  for (const edits of tries) {
+    const lie = kit.alter(message, edits, state, ctx);
     if (!('refused' in lie)) return lie;
   }
   return message;

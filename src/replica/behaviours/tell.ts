@@ -7,12 +7,13 @@ import type { StepContext } from '../../kernel/context.ts';
 import type { Effect } from '../../kernel/effect.ts';
 import type { Behaviour, ComposedLie, LieKit, LieTurn, LieVersion } from '../../kernel/lie.ts';
 import type { Message } from '../../kernel/message.ts';
+import type { Manifest } from '../../kernel/protocol.ts';
 import { isRecord } from '../../kernel/signed.ts';
 import { limits } from './limits.ts';
 import { countIn, replicasIn } from './parameters.ts';
 import { copiesOf } from './speech.ts';
 
-export function tellOf(kit: LieKit): Behaviour {
+export function tellOf(kit: LieKit, summary: Manifest['summary']): Behaviour {
   return {
     title: 'tells composed lies',
     parameters: { lies: { kind: 'lies', says: 'Which message is changed, and what each replica is told.' } },
@@ -20,7 +21,9 @@ export function tellOf(kit: LieKit): Behaviour {
       const lies = liesIn(turn.parameters.lies);
       const told = [...((turn.memory as readonly number[] | null) ?? lies.map(() => 0))];
       const effects = turn.effects.flatMap((effect) => {
-        const number = lies.findIndex((lie, i) => isMeant(lie, effect) && (told[i] ?? 0) < timesOf(lie));
+        const number = lies.findIndex(
+          (lie, i) => isMeant(lie, effect, summary) && (told[i] ?? 0) < timesOf(lie),
+        );
         const lie = lies[number];
         if (lie === undefined) return [effect];
         told[number] = (told[number] ?? 0) + 1;
@@ -42,11 +45,14 @@ function timesOf({ times }: Lie): number {
   return countIn(times, [1, limits.times], 1);
 }
 
-function isMeant({ type, view, slot }: Lie, effect: Effect): boolean {
+/** The summary knows the view and slot of a message that has other names for them, such as a round. */
+function isMeant({ type, view, slot }: Lie, effect: Effect, summary: Manifest['summary']): boolean {
   if (effect.kind !== 'send' && effect.kind !== 'broadcast' && effect.kind !== 'reply') return false;
   const message = effect.message as Message & { readonly view?: unknown; readonly slot?: unknown };
   if (message.type !== type) return false;
-  return (view === undefined || message.view === view) && (slot === undefined || message.slot === slot);
+  const isAt = (name: 'view' | 'slot', wanted: unknown) =>
+    wanted === undefined || (message[name] ?? summary(message)[name]) === wanted;
+  return isAt('view', view) && isAt('slot', slot);
 }
 
 function telling(lie: Lie, effect: Effect, turn: LieTurn, kit: LieKit): readonly Effect[] {

@@ -22,6 +22,7 @@ import { emptyMask, hasReplica, maskFromHex, maskToHex, withReplica } from '../m
 import type { ClientRecords } from '../requests.ts';
 import type { MessageTable } from './define.ts';
 import type { Field, Fields, MessageType, SignedBy } from './definition.ts';
+import { requestEdit, requestsEdit } from './request-edits.ts';
 import { sign } from './signing.ts';
 
 /** What a liar knows: the values that it can write into a message. */
@@ -135,7 +136,7 @@ function editsOf(name: string, field: Field, message: Draft, own: Own): Edits {
     case 'digest':
       return [digestEdit(name, field.of, message, own)];
     case 'request':
-      return [requestEdit(name, value as Request | null, field.optional, own)];
+      return [requestEdit(name, value as Request | null, field.optional, own.knowledge.requests(own.state))];
     case 'list':
       return listEdits(name, field, value as readonly unknown[], own);
     case 'replicas':
@@ -169,7 +170,7 @@ function digestEdit(
   return digestField(name, { value: digest, text: `${of} ${digest.slice(0, 4)}` }, known, set);
 }
 
-/** A digest: one that the liar knows, "other" for any real one but the current one, or 64 digits. */
+/** A digest: one that the liar knows, "other" for another real one, "null" for zeros, or 64 digits. */
 export function digestField<M>(
   name: string,
   current: LieChoice & { readonly value: Digest },
@@ -178,6 +179,7 @@ export function digestField<M>(
 ): Editable<M> {
   const digest = current.value;
   const read = (value: unknown): Digest | undefined => {
+    if (value === 'null') return '0'.repeat(64);
     if (value === 'other') return known.find((one) => !one.unreal && one.digest !== digest)?.digest;
     return known.find((one) => one.value === value)?.digest ?? (isDigest(value) ? value : undefined);
   };
@@ -190,33 +192,14 @@ function bare({ value, text }: LieChoice): LieChoice {
   return { value, text };
 }
 
-/** A liar cannot invent a request, because it has no client's key. */
-function requestEdit(
-  name: string,
-  request: Request | null,
-  optional: boolean,
-  { state, knowledge }: Own,
-): Editable<Draft> {
-  const known = knowledge.requests(state);
-  const choices = known.map((one) => named(requestName(one)));
-  const none = { value: null, text: 'none' };
-  const now = request === null ? none : named(requestName(request));
-  const read = (value: unknown): string | undefined =>
-    value === 'other' ? choices.find((one) => one.value !== now.value)?.value : undefined;
-  const write = (draft: Draft, value: unknown): Draft => ({
-    ...draft,
-    [name]: value === null ? null : (known.find((one) => requestName(one) === value) ?? request),
-  });
-  return choiceField(name, now, optional ? [...choices, none] : choices, write, read);
-}
-
 function listEdits(
   name: string,
   { of, most }: Extract<Field, { kind: 'list' }>,
   members: readonly unknown[],
   own: Own,
 ): Edits {
-  if (of.kind === 'request') return [requestsEdit(name, members as readonly Request[], own)];
+  if (of.kind === 'request')
+    return [requestsEdit(name, members as readonly Request[], own.knowledge.requests(own.state))];
   const nameOf = most === 'window' ? slotName : memberName;
   const choices = members.map(nameOf);
   const field = subsetField<Draft>(name, choices, (draft, kept) => {
@@ -248,21 +231,6 @@ function slotName(member: unknown, index: number): LieChoice {
   const parts = [member, ...Object.values(member as object)] as readonly ({ slot?: number } | null)[];
   const slot = parts.find((part) => part?.slot !== undefined)?.slot;
   return slot === undefined ? memberName(member, index) : { value: slot, text: `slot ${slot}` };
-}
-
-/** Any selection of the requests in the message and the known ones. */
-function requestsEdit(
-  name: string,
-  requests: readonly Request[],
-  { state, knowledge }: Own,
-): Editable<Draft> {
-  const known = new Map([...requests, ...knowledge.requests(state)].map((one) => [requestName(one), one]));
-  const field = subsetField<Draft>(name, [...known.keys()].map(named), (draft, kept) => ({
-    ...draft,
-    [name]: [...known].filter(([key]) => kept.has(key)).map(([, request]) => request),
-  }));
-  const value = requests.map(requestName);
-  return { ...field, value, text: value.join(', ') || 'none' };
 }
 
 function replicasEdit(name: string, hex: string, { ctx }: Own): Editable<Draft> {

@@ -1,0 +1,92 @@
+/** What docs/lies.md offers can be told in every protocol, and changes what the liar sends. */
+import { describe, expect, it } from 'vitest';
+import type { Envelope } from '../../src/kernel/trace.ts';
+import { known } from '../../src/runtime/known.ts';
+import {
+  type Act,
+  behave,
+  type LieRun,
+  lieRun,
+  member,
+  refusalsAt,
+  saidBy,
+  violated,
+} from '../support/lie-runs.ts';
+
+/** By protocol: the message that proposes, its word for a view, and its fields that name a request. */
+const proposals: Readonly<Record<string, readonly string[]>> = {
+  pbft: ['PRE-PREPARE', 'view', 'digest', 'request'],
+  tendermint: ['PROPOSAL', 'round', 'request'],
+  streamlet: ['PROPOSE', 'epoch', 'payload'],
+  raft: ['APPEND-ENTRIES', 'term'],
+  nakamoto: ['BLOCK', 'height', 'payload'],
+};
+
+const textOf = (envelope: Envelope) => JSON.stringify(envelope);
+
+describe.each(Object.keys(known.protocols))('%s', async (protocol) => {
+  const [type = '', viewField = '', ...fields] = proposals[protocol] ?? [];
+  const run = (...acts: Act[]) => lieRun(acts, { protocol, clients: 3, count: 9, everyMs: 0, ms: 5000 });
+  const honest = await run();
+  const first = honest.sent.find(({ message }) => message.type === type) as Envelope;
+  const liar = first.from as number;
+  const [a, b] = [(liar + 2) % 4, (liar + 3) % 4];
+  const said = (one: LieRun) => saidBy(one, liar).map(textOf);
+  const tell = (lie: object) => behave(liar, 'tell', { lies: [{ type, ...lie }] });
+
+  it.each([
+    ['silent', {}],
+    ['silent-to', { to: [b] }],
+    ['withhold', { types: [type] }],
+    ['drop-client', { client: 'c1' }],
+    ['delay', { byMs: 30, types: [type], to: [b] }],
+    ['replay', { perInput: 2, types: [type] }],
+    ['garbage', { share: 50 }],
+    ['garbage-replies', {}],
+    ['twin', { a: [a], b: [b] }],
+    ['collude', { with: [], a: [a], b: [b] }],
+    ['puppet', { types: [type] }],
+  ])('%s changes what the liar sends', async (as, parameters) => {
+    const lied = await run(behave(liar, as, parameters));
+    expect(lied.report.refusals).toEqual([]);
+    expect(said(lied)).not.toEqual(said(honest));
+  });
+
+  it('spam raises a view or a slot', async () => {
+    const sent = saidBy(await run(behave(liar, 'spam', { types: [type] })), liar, type);
+    const texts = (again: boolean) =>
+      sent.flatMap(({ resend, message }) => (!!resend === again ? JSON.stringify(message) : []));
+    expect(texts(true).filter((text) => !texts(false).includes(text))).not.toEqual([]);
+  });
+
+  it('a view narrows a composed lie down, whatever the protocol calls it', async () => {
+    const view = member(first.message, viewField) as number;
+    expect(said(await run(tell({ view, nothing: [b] })))).not.toEqual(said(honest));
+    expect(said(await run(tell({ view: view + 999, nothing: [b] })))).toEqual(said(honest));
+  });
+
+  for (const field of fields)
+    it.each(['null', 'invented'])(`${field} can be %s`, async (value) => {
+      const lied = await run(tell({ versions: [{ to: [b], edits: { [field]: value } }] }));
+      const heard = (id: number) =>
+        saidBy(lied, liar, type).flatMap(({ to, message }) => (to === id ? message : []));
+      expect([lied.report.refusals, violated(lied)]).toEqual([[], []]);
+      expect(heard(b)[0]).not.toEqual(heard(a)[0]);
+    });
+});
+
+it.each(['invented', 'null'])('Tendermint gives up the round of a request that is %s', async (request) => {
+  const lies = [{ type: 'PROPOSAL', versions: [{ to: [1, 2, 3], edits: { request } }] }];
+  const lied = await lieRun([behave(0, 'tell', { lies })], { protocol: 'tendermint', count: 1 });
+  const votes = saidBy(lied, 2, 'PRECOMMIT').filter(({ to }) => to === 1);
+  expect(votes.map(({ message }) => /^0+$/.test(String(member(message, 'digest'))))).toEqual([true, false]);
+  expect(refusalsAt(lied, 2)).toHaveProperty('bad-request-signature', 1);
+  expect([lied.report.clients.accepted, violated(lied)]).toEqual([1, []]);
+});
+
+it.each(['other', 'null', 'invented'])('a vote of Tendermint can name the value %s', async (digest) => {
+  const lies = [{ type: 'PREVOTE', versions: [{ to: [3], edits: { digest } }] }];
+  const lied = await lieRun([behave(1, 'tell', { lies })], { protocol: 'tendermint', count: 2, everyMs: 0 });
+  const [two, three] = [2, 3].map((id) => saidBy(lied, 1, 'PREVOTE').find(({ to }) => to === id)?.message);
+  expect(three).not.toEqual(two);
+});
