@@ -54,7 +54,7 @@ export const tendermint = defineProtocol({
   ],
   simplified: [
     'A slot, which the paper calls a height, orders one request. Replicas propose only while one waits.',
-    'Clients send requests to all replicas, and replicas do not pass them on.',
+    'Clients send requests to all replicas, and replicas pass one on only when others seem to lack it.',
     'Instead of gossip, replicas send votes to all others, and repeat them only when a slot takes long.',
     'Any client may change the voting weights. The turns of the proposers then begin again.',
     'A client learns of new weights only from the replies that it accepts.',

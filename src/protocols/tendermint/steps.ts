@@ -1,13 +1,13 @@
 /**
  * Tendermint's steps: which handler takes which input, what is checked before, and how a new process begins.
  */
-import type { Slot } from '../../kernel/ids.ts';
+import { isClient, type Slot } from '../../kernel/ids.ts';
 import type { Stable } from '../../kernel/input.ts';
 import { listOf } from '../shared/chunked.ts';
 import { recordsFrom } from '../shared/records.ts';
 import { receiveRequest } from '../shared/requests.ts';
 import { type Decision, onExecuted } from '../shared/rounds/decisions.ts';
-import { judgeRelay, onStatus, statusOf } from '../shared/rounds/gossip.ts';
+import { judgeRelay, onStatus, passOn, statusOf } from '../shared/rounds/gossip.ts';
 import type { Steps } from '../shared/steps.ts';
 import { hasVoted } from '../shared/tally.ts';
 import { broadcast, type Done, recheck } from '../shared/turn.ts';
@@ -22,8 +22,10 @@ export const steps: Steps<TendermintMessage, tm.TendermintState, 'rules'> = {
   init: tm.initialState,
   start: (turn) => void tm.start(turn),
   receive: {
-    REQUEST: (turn, request) =>
-      receiveRequest(turn, request, { rules, view: turn.state.round, add: addWaiting }),
+    REQUEST(turn, request, from) {
+      const repeat = () => isClient(from) && passOn(tm.kit, turn, request);
+      receiveRequest(turn, request, { rules, view: turn.state.round, add: addWaiting, repeat });
+    },
     PROPOSAL: take,
     PREVOTE: take,
     PRECOMMIT: take,

@@ -1,19 +1,24 @@
 /**
  * What replicas pass on in place of the papers' gossip. A replica whose slot takes long tells the others how
  * far it is (STATUS). They answer with what it may lack (RELAY): decisions, or values with their votes. The
- * receiver counts each part as if it had come by itself.
+ * receiver counts each part as if it had come by itself. Requests are passed on to those who seem to lack
+ * them, so a client need reach only one replica.
  */
 import type { StepContext } from '../../../kernel/context.ts';
 import type { Digest, ReplicaId, Slot, View } from '../../../kernel/ids.ts';
-import type { Message } from '../../../kernel/message.ts';
+import { isMember } from '../../../kernel/members.ts';
+import type { Message, Request } from '../../../kernel/message.ts';
 import { membersOf } from '../chunked.ts';
 import { type Refusal, refusal } from '../judged.ts';
+import { hasReplica } from '../mask.ts';
+import { validatorsOf } from '../members/validators.ts';
 import { unsigned } from '../messages/define.ts';
 import type { MessageOf, MessageType } from '../messages/definition.ts';
 import { list, message, slot, view } from '../messages/fields.ts';
+import { waitingOf } from '../requests.ts';
 import type { Inspect } from '../steps.ts';
 import { emptyTally, type Tally, votesFor } from '../tally.ts';
-import { type Done, type Said, send } from '../turn.ts';
+import { broadcast, type Done, type Said, send } from '../turn.ts';
 import type { DecidedState, Proposed } from './decisions.ts';
 import type { RoundKit, RoundMessage, RoundsState } from './log.ts';
 
@@ -105,19 +110,59 @@ export function relayOf<M extends RoundMessage>(
 /** The most answers to one STATUS. */
 export const answersMost = 32;
 
-/** Sends what the other replica may lack. One that is behind itself asks in return. */
+type Gossiping<M extends RoundMessage> = Said & {
+  readonly state: RoundsState<M> & DecidedState;
+  readonly ctx: StepContext;
+};
+
+/**
+ * Sends what the other replica may lack. A replica asks in return if it is behind itself, or if the other one
+ * has voted in a round for which this one has no request.
+ */
 export function onStatus<M extends RoundMessage>(
   { rules }: Pick<RoundKit<M>, 'rules'>,
-  turn: Said & { readonly state: RoundsState<M> & DecidedState },
+  turn: Gossiping<M>,
   { slot, round }: Pick<RoundMessage, 'slot' | 'round'>,
   from: ReplicaId,
 ): Done {
-  const { state } = turn;
-  const answers =
+  const { state, ctx } = turn;
+  const relays =
     slot < state.slot ? decisionsFrom(state, slot) : slot === state.slot ? votesSince(state, round) : [];
+  const isLevel = slot === state.slot && round === state.round;
+  const hasNoValue = isLevel && relays.every(({ proposals }) => proposals.length === 0);
+  const isIdle = hasNoValue && isMember(validatorsOf(state), from) && !hasSpoken(state, from);
+  const answers = [
+    ...relays,
+    ...(isIdle ? state.waiting.slice(0, answersMost) : []).map((one) => one.request),
+  ];
   rules.cite(turn, 'status', { from, slot, round, answers: answers.length });
   for (const message of answers) send(turn, from, message, true);
-  if (slot > state.slot || answers.length === answersMost) send(turn, from, statusOf(state));
+  const lacksRequest =
+    isLevel && state.waiting.length === 0 && hasSpoken(state, from) && !hasSpoken(state, ctx.self);
+  if (slot > state.slot || relays.length === answersMost || lacksRequest) send(turn, from, statusOf(state));
+}
+
+/** True if the replica has proposed or voted in the current round. Who waits for a request does so soon. */
+function hasSpoken<M extends RoundMessage>({ rounds, round }: RoundsState<M>, replica: ReplicaId): boolean {
+  return Object.values<Tally<M>>(rounds[round] ?? {}).some(({ heard }) => hasReplica(heard, replica));
+}
+
+/**
+ * Passes on a request that its client sends again, if the proposers seem to lack it. They take the oldest
+ * request, and a client has one at a time. So a request that they know waits about one slot for each client.
+ */
+export function passOn<M extends RoundMessage>(
+  { rules }: Pick<RoundKit<M>, 'rules'>,
+  turn: Gossiping<M>,
+  request: Request,
+): boolean {
+  const { slot, waiting, replies } = turn.state;
+  const { client, timestamp } = request;
+  const slots = slot - (waitingOf(waiting, client)?.since ?? slot);
+  if (slots <= waiting.length + Object.keys(replies).length) return false;
+  rules.cite(turn, 'passed-on', { self: turn.ctx.self, client, timestamp, slots });
+  broadcast(turn, request);
+  return true;
 }
 
 export function statusOf({ slot, round }: Pick<RoundMessage, 'slot' | 'round'>): MessageOf<typeof status> {

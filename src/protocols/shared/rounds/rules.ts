@@ -25,8 +25,19 @@ export function roundRules(listing: string) {
       title: 'status',
       source,
       sentence: 'R{from} is in round {round} of slot {slot}. It gets {answers:message} that it may lack.',
-      code: ['STATUS', '  whoever is as far or farther: RELAY the decisions, or the latest votes'],
+      code: [
+        'STATUS',
+        '  whoever is as far or farther: RELAY the decisions, or the latest votes',
+        '  if the round has no value and the sender has not voted: send it the waiting requests',
+      ],
       refusals: { 'relay-mixed': 'it carries a message of another slot or round' },
+    },
+    'passed-on': {
+      title: 'request passed on',
+      source,
+      sentence:
+        'Request {timestamp} of {client} has waited {slots:slot}. R{self} passes it on to the others.',
+      code: ['REQUEST', '  if c sends it again, and later requests have overtaken it: broadcast it'],
     },
   } as const satisfies Readonly<Record<string, RuleRow>>;
 }
