@@ -15,12 +15,13 @@ export function reportAsJson(report: RunReport, wallMs: number): string {
 export function publicReport(report: RunReport, wallMs: number): Report {
   const { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs } = report;
   const { messages, commits, replicas, clients, notPromised, accused, bugs, refusals = [], faulty } = report;
+  const { members, warnings } = report;
   const verdicts = underBothNames(report);
   const head = { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs, wallMs };
   const judged = { verdicts, ...(notPromised && { notPromised }), accused };
   const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty };
   // The public type of a message has any fields. Inside, each type of message has its own.
-  return { ...head, ...body, ...(report.members && { members: report.members }) } as Report;
+  return { ...head, ...body, ...(members && { members }), ...(warnings && { warnings }) } as Report;
 }
 
 /** Repeats renamed verdicts under their first names, which other programs may look for. */
@@ -151,9 +152,12 @@ function accusedLines({ accused }: RunReport): readonly string[] {
   });
 }
 
-/** Refused commands and lies, each with its reason. */
-function refusalLines({ refusals = [] }: RunReport): readonly string[] {
-  return refusals.map(({ atMs, text }) => `refused at ${grouped(atMs)} ms: ${text}`);
+/** Refused commands and lies, each with its reason, and warnings. */
+function refusalLines({ refusals = [], warnings = [] }: RunReport): readonly string[] {
+  return [
+    ...refusals.map(({ atMs, text }) => `refused at ${grouped(atMs)} ms: ${text}`),
+    ...warnings.map(({ atMs, text }) => `warning at ${grouped(atMs)} ms: ${text}`),
+  ];
 }
 
 /** 1,234,567.5 */

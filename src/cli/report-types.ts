@@ -87,6 +87,8 @@ export interface Report {
   readonly bugs: readonly string[];
   /** Commands that were not possible when their time came, and lies that could not be told. */
   readonly refusals: readonly { readonly event: number; readonly atMs: number; readonly text: string }[];
+  /** Changes of members that were sent although they can halt the run. Absent: none. */
+  readonly warnings?: Report['refusals'];
   readonly faulty: readonly number[];
 }
 

@@ -10,6 +10,8 @@ export interface ClusterRules {
   readonly model: 'crash' | 'byzantine';
   /** The fewest replicas that tolerate a fault. */
   readonly least: number;
+  /** The fewest replicas that run at all. Absent: `least`, and three if a scenario sets f. */
+  readonly smallest?: number;
   /** f, the most faults that n replicas tolerate. */
   faultsOf(replicas: number): number;
   /** The number of votes that decide. */
@@ -46,6 +48,14 @@ export interface Electorate extends Members {
 export function electorateOf(cluster: ClusterRules, members: Members, first?: number): Electorate {
   const faults = members.from === 0 && first !== undefined ? first : cluster.faultsOf(members.total);
   return { ...members, faults, quorum: cluster.quorum(members.total, faults) };
+}
+
+/** The fewest replicas of a run. Who sets f wants to see a cluster that is too small for it. */
+export function fewestReplicas(
+  { least, smallest }: Pick<ClusterRules, 'least' | 'smallest'>,
+  setsFaults: boolean,
+): number {
+  return smallest ?? (setsFaults ? 3 : least);
 }
 
 /** The number of replicas that may lie, or have a damaged state, while the protocol keeps its promises. */

@@ -83,11 +83,16 @@ export function changed({ weights }: Members, change: Change, from?: Slot): Memb
   return membersWith(next, from);
 }
 
-/** The history after an ordered operation. A change that would leave no member has no effect. */
+/** True if somebody votes, and every sum of these weights is exact. */
+export function canVote({ total }: Members): boolean {
+  return total > 0 && Number.isSafeInteger(total);
+}
+
+/** The history after an ordered operation. A change has no effect if its members could not vote. */
 export function historyAfter(history: MemberHistory, operation: Hex, from: Slot): MemberHistory {
   if (!isChange(operation)) return history;
   const next = changed(newest(history), changeIn(operation), from);
-  return next.total === 0 ? history : [...history, next];
+  return canVote(next) ? [...history, next] : history;
 }
 
 /** The members once these operations are ordered too. */
@@ -102,15 +107,21 @@ export function isChange(operation: Hex): boolean {
   return operation.startsWith(changeTag);
 }
 
-/** After the tag, each replica takes one byte and its weight three. */
+/** In the byte of a replica, this bit says that its weight takes seven bytes. */
+const wide = 0x80;
+
+/** After the tag, each replica takes one byte and its weight three, or seven if it needs more. */
 export function changeOperation(change: Change): Hex {
   const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');
-  return changeTag + change.map(({ replica, weight }) => hex(replica, 2) + hex(weight, 6)).join('');
+  const entries = change.map(({ replica, weight }) =>
+    weight <= 0xff_ffff ? hex(replica, 2) + hex(weight, 6) : hex(wide + replica, 2) + hex(weight, 14),
+  );
+  return changeTag + entries.join('');
 }
 
 export function changeIn(operation: Hex): Change {
-  return (operation.slice(changeTag.length).match(/.{8}/g) ?? []).map((entry) => ({
-    replica: Number.parseInt(entry.slice(0, 2), 16),
+  return (operation.slice(changeTag.length).match(/[0-7].{7}|.{16}/g) ?? []).map((entry) => ({
+    replica: Number.parseInt(entry.slice(0, 2), 16) % wide,
     weight: Number.parseInt(entry.slice(2), 16),
   }));
 }
@@ -122,5 +133,5 @@ export function hasOnlyWithMembers(reply: Readonly<Record<string, unknown>>, fie
   if (!hasOnly(reply, fields + 1) || !isRecord(members) || !hasOnly(members, 3)) return false;
   const { from, weights, total } = members;
   const isList = Array.isArray(weights) && weights.length <= limits.replicasMost && weights.every(isCount);
-  return isList && isCount(from) && total !== 0 && total === membersWith(weights).total;
+  return isList && isCount(from) && total === membersWith(weights).total && canVote(membersWith(weights));
 }

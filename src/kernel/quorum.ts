@@ -1,6 +1,7 @@
 /**
  * Quorum arithmetic for any n, not only n = 3f + 1. All thresholds of the project are computed here: a
- * hand-written 2f + 1 is unsafe for n = 5, 6, 8 and 9.
+ * hand-written 2f + 1 is unsafe for n = 5, 6, 8 and 9. n may be a sum of weights up to 2^53 − 1, so no step
+ * of a formula exceeds it.
  */
 import { invariant } from './assert.ts';
 
@@ -12,7 +13,7 @@ export function maxFaults(replicas: number): number {
 
 /** The smallest q such that any two sets of q replicas share an honest one: floor((n + f) / 2) + 1. */
 export function quorum(replicas: number, faults: number): number {
-  return Math.floor((replicas + faults) / 2) + 1;
+  return faults + Math.floor((replicas - faults) / 2) + 1;
 }
 
 /** The size of the smallest set that must contain an honest replica: f + 1. */
@@ -30,12 +31,12 @@ export function surelyCorrect(count: number, faults: number): number {
  * threshold (Chan and Shi 2020, §2). With f = {@link maxFaults} of n it equals {@link quorum}.
  */
 export function twoThirds(replicas: number): number {
-  return Math.ceil((2 * replicas) / 3);
+  return replicas - Math.floor(replicas / 3);
 }
 
 /** More than two thirds of n: Tendermint's quorum, and the signatures that a checkpoint needs. */
 export function moreThanTwoThirds(replicas: number): number {
-  return Math.floor((2 * replicas) / 3) + 1;
+  return replicas - Math.ceil(replicas / 3) + 1;
 }
 
 /** More than a third of n. Such a set contains an honest replica. */

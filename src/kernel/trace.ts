@@ -113,7 +113,7 @@ export interface CommandEvent extends EventBase {
   readonly kind: 'command';
   readonly command: SimCommand;
   readonly refused: string | null;
-  /** What the command changed, in words, such as an account and its balance; null for nothing. */
+  /** What the command changed, in words, such as a balance. For `submit` a warning. Null for nothing. */
   readonly note: string | null;
   /** The target's state root after the command, if it changed. */
   readonly root: Digest | null;

@@ -1,4 +1,4 @@
-/** Collects refused commands, and lies that could not be told, each with its reason. */
+/** Collects refused commands, and lies that could not be told, each with its reason, and warnings. */
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Refusal } from '../sim/report-types.ts';
 import { describeCommand, sentenceCase } from '../words/words.ts';
@@ -9,8 +9,11 @@ import { limits } from './limits.ts';
 export class Refusals {
   private readonly events: TraceEvent[] = [];
   private more = 0;
+  readonly warnings: Refusal[] = [];
 
   observe(event: TraceEvent): void {
+    const warning = event.kind === 'command' && event.command.do === 'submit' ? event.note : null;
+    if (warning !== null) this.warnings.push({ event: event.index, atMs: event.at / 1000, text: warning });
     if (!isRefusal(event)) return;
     if (this.events.length < limits.refusals) this.events.push(event);
     else this.more++;

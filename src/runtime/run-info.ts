@@ -101,6 +101,7 @@ function clusterOf({ assembly: { manifest, plan } }: PageRun): RunInfo['cluster'
   return {
     model: cluster.model,
     least: cluster.least,
+    ...(cluster.smallest !== undefined && { smallest: cluster.smallest }),
     tolerated: cluster.faultsOf(total),
     quorum: cluster.quorum(total, plan.faults),
     replies: cluster.replies(plan.faults),

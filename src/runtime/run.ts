@@ -92,6 +92,7 @@ export async function beginRun(
         ...reportOf(engine, replicasOf(assembly)),
         ...(notPromised && { notPromised }),
         refusals: refusals.told(assembly),
+        ...(refusals.warnings.length > 0 && { warnings: refusals.warnings }),
       };
       return hashes ? report : { ...report, traceHash: '' };
     },

@@ -1,4 +1,6 @@
 /** Checks the fields of a scenario against each other and against the known protocols. */
+
+import { fewestReplicas } from '../kernel/cluster.ts';
 import { ownFault } from '../kernel/options.ts';
 import { sharedProperties } from '../kernel/property.ts';
 import { commandFault } from './command-check.ts';
@@ -70,9 +72,10 @@ function protocolFault({ protocol }: Scenario, known: Known): Fault | null {
       found: show(protocol.id),
     };
   }
-  const { least } = found.cluster;
-  if (protocol.faults === undefined && protocol.replicas < least) {
-    const expected = `at least ${least} replicas, as ${protocol.id} needs for one fault`;
+  const least = fewestReplicas(found.cluster, protocol.faults !== undefined);
+  if (protocol.replicas < least) {
+    const why = least === found.cluster.least ? `, as ${protocol.id} needs for one fault` : '';
+    const expected = `at least ${least} replicas${why}`;
     return { path: ['protocol', 'replicas'], expected, found: show(protocol.replicas) };
   }
   if (protocol.faults !== undefined && protocol.faults >= protocol.replicas) {

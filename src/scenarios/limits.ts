@@ -31,11 +31,11 @@ export const limits = {
   shownCharacters: 60,
   /** Names that a refusal lists. */
   shownNames: 24,
-  /** A protocol may need more replicas. */
-  replicasLeast: 3,
+  /** Most protocols need more replicas. */
+  replicasLeast: 1,
   replicasMost: 128,
-  /** Voting weight of one replica. */
-  weight: 10_000_000,
+  /** Voting weight of one replica, and of all together. Larger sums would not be exact. */
+  weight: Number.MAX_SAFE_INTEGER,
   /** Longest delay of one message, timeout, or time between requests, in ms. */
   delayMs: 1_000_000,
   /** Latest simulated time, in ms. */

@@ -1,6 +1,7 @@
 /** Checks the weights and operators of a scenario, and the commands that change members. */
 import type { MemberRules } from '../kernel/cluster.ts';
-import { type Change, changed, firstMembers } from '../kernel/members.ts';
+import { type Change, canVote, changed, firstMembers, type Members, membersWith } from '../kernel/members.ts';
+import { limits } from './limits.ts';
 import { type Fault, firstFault, type Path, show } from './problem.ts';
 import type { Scenario, ScenarioCommand } from './types.ts';
 
@@ -13,8 +14,7 @@ export function weightsFault({ id, replicas, faults, weights }: Protocol, rules?
     return { path, expected: `no weights, as each replica of ${id} has one vote`, found: show(weights) };
   if (weights.length !== replicas)
     return { path, expected: `one weight for each of the ${replicas} replicas`, found: `${weights.length}` };
-  if (weights.every((weight) => weight === 0))
-    return { path, expected: 'weights that sum to at least 1', found: 'a sum of 0' };
+  if (!canVote(membersWith(weights))) return sumFault(membersWith(weights), 'weights that sum to', path);
   if (faults !== undefined)
     return { path: ['protocol', 'faults'], expected: 'no f, as the weights decide it', found: show(faults) };
   return firstFault(weights, path, (weight) => weightFault(weight, id, rules, []));
@@ -63,13 +63,21 @@ export function successionFault(
   let members = firstMembers({ replicas: protocol.replicas, options: protocol });
   for (const command of all.filter((one) => one.do === 'members').sort((a, b) => a.atMs - b.atMs)) {
     const next = changed(members, command.set);
-    if (next.total > 0) members = next;
-    else if (commands.includes(command)) {
-      const path = [...base, commands.indexOf(command), 'set'];
-      return { path, expected: 'a change that leaves at least 1 vote for a quorum', found: 'a sum of 0' };
-    }
+    if (canVote(next)) members = next;
+    else if (commands.includes(command))
+      return sumFault(next, 'a change after which the weights sum to', [
+        ...base,
+        commands.indexOf(command),
+        'set',
+      ]);
   }
   return null;
+}
+
+function sumFault({ weights, total }: Members, what: string, path: Path): Fault {
+  const sum = weights.reduce((all, weight) => all + BigInt(weight), 0n);
+  const bound = total === 0 ? 'at least 1' : `at most ${limits.weight}`;
+  return { path, expected: `${what} ${bound}`, found: `a sum of ${sum}` };
 }
 
 function weightFault(weight: number, id: string, { weighted }: MemberRules, path: Path): Fault | null {

@@ -9,7 +9,7 @@ import type { Digest, Hex, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { Envelope, SimCommand, TraceEvent } from '../kernel/trace.ts';
 import { runClient } from './client-turns.ts';
 import { applyCommand } from './commands.ts';
-import { controlOf, refuseChange, refuseCommand } from './faults.ts';
+import { controlOf, refuseChange, refuseCommand, warnOfChange } from './faults.ts';
 import type { Control, ControlResult, Outcome, StepRequest, StepResult } from './host.ts';
 import { bare, Instant, isEnvelope, type Pending, toInput } from './instant.ts';
 import { limits } from './limits.ts';
@@ -202,7 +202,8 @@ export class Engine implements Core {
       senseless ?? refuseChange(command, monitor.world) ?? refuseMessage(this, instant, command);
     const control = refused === null ? (controlOf(command) ?? alterControl(this, instant, command)) : null;
     if (control !== null) return { kind: 'control', control };
-    this.finishCommand(instant, { refused, note: null, root: null });
+    const note = refused === null ? warnOfChange(command, monitor.world) : null;
+    this.finishCommand(instant, { refused, note, root: null });
     return null;
   }
 

@@ -6,7 +6,7 @@ import type { Damage } from '../kernel/application.ts';
 import { unreachable } from '../kernel/assert.ts';
 import { electorateOf } from '../kernel/cluster.ts';
 import type { ReplicaId } from '../kernel/ids.ts';
-import { changed, changeIn, isChange, isMember, membersAfter, weightOf } from '../kernel/members.ts';
+import { canVote, changed, changeIn, isChange, isMember, membersAfter, weightOf } from '../kernel/members.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import type { Control } from './host.ts';
 import type { TraceWorld } from './trace-world.ts';
@@ -51,19 +51,27 @@ export function refuseCommand(
   }
 }
 
-/** Refuses a change after which the members that are up could decide nothing, not even to take it back. */
-export function refuseChange(command: SimCommand, world: TraceWorld): string | null {
+/** Refuses a change that makes no sense after those that were asked for before. */
+export function refuseChange(command: SimCommand, { membership }: TraceWorld): string | null {
   if (command.do !== 'submit' || !isChange(command.operation)) return null;
-  const { history, asked } = world.membership;
-  const [before, change] = [membersAfter(history, asked), changeIn(command.operation)];
+  const [before, change] = [membersAfter(membership.history, membership.asked), changeIn(command.operation)];
   const stranger = change.find(({ replica, weight }) => weight === 0 && !isMember(before, replica));
   if (stranger !== undefined) return `R${stranger.replica} is no member, so it cannot be removed`;
   const members = changed(before, change);
   if (members.total === 0) return 'the change would leave no member';
+  return canVote(members) ? null : `the weights would sum to more than ${Number.MAX_SAFE_INTEGER}`;
+}
+
+/** Warns of a change after which the members that are up can decide nothing, not even to take it back. */
+export function warnOfChange(command: SimCommand, world: TraceWorld): string | null {
+  if (command.do !== 'submit' || !isChange(command.operation)) return null;
+  const { history, asked } = world.membership;
+  const members = membersAfter(history, [...asked, command.operation]);
   const { quorum, total, weights } = electorateOf(world.cluster, members);
   const up = weightOf(members, [...weights.keys()].filter(world.isUp));
   if (up >= quorum) return null;
-  return `the change would leave no quorum: ${quorum} of ${total} votes are needed, and ${up} would be up`;
+  const votes = `${quorum} of ${total} votes are needed, and members with ${up} are up`;
+  return `once this change counts, nothing is decided until more members run: ${votes}`;
 }
 
 /** The task of the host for this command; null if the engine carries it out alone. */

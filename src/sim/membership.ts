@@ -6,6 +6,7 @@ import { type ClusterRules, type Electorate, electorateOf } from '../kernel/clus
 import type { Commit } from '../kernel/effect.ts';
 import type { ClientId, Hex, Slot } from '../kernel/ids.ts';
 import {
+  canVote,
   changed,
   changeIn,
   historyAfter,
@@ -78,6 +79,6 @@ export function membersFrom(
   const undecided = early.map((operation) => changed(newest(history), changeIn(operation)));
   return [
     ...history.slice(history.indexOf(membersAt(history, slot))),
-    ...undecided.filter(({ total }) => total > 0).map((members) => electorateOf(cluster, members)),
+    ...undecided.filter(canVote).map((members) => electorateOf(cluster, members)),
   ];
 }

@@ -37,6 +37,8 @@ export interface RunReport {
   readonly accused: readonly Accusation[];
   /** Commands that were impossible in the run, and lies that could not be told. Absent: none. */
   readonly refusals?: readonly Refusal[];
+  /** Changes of members that were sent although they can halt the run. Absent: none. */
+  readonly warnings?: readonly Refusal[];
 }
 
 /** A refused command or lie: its event, and the refusal with its reason. */

@@ -15,6 +15,7 @@ import { goldenWords } from '../support/golden-words.ts';
 import { good, opened } from '../support/pages.ts';
 
 const golden = goldenWords('members');
+const most = Number.MAX_SAFE_INTEGER;
 
 function file(protocol: object, commands: readonly object[] = [], more: object = {}) {
   const rest = { network: { delayMs: 20 }, workload: payments(3, 3), until: { ms: 3000 }, commands, ...more };
@@ -78,6 +79,52 @@ it('a client follows the members by its replies, and one that slept through the 
   golden(report.verdicts.find(({ property }) => property === 'progress')?.because);
 });
 
+it('weights count to the last vote up to the largest exact sum, also after a change', async () => {
+  const third = (most - 1) / 3;
+  const accepted = async (weights: readonly number[]) => {
+    const commands = [change(0, { ...weights }), crash(1000, 0), { ...change(1100, { 3: 0 }), client: 1 }];
+    const report = await run(file({ weights: [2 ** 40, 2 ** 40, 2 ** 40, 1] }, commands));
+    expect(report.members?.[1]).toMatchObject({ weights, f: third, quorum: 2 * third + 1 });
+    return report.commits.length;
+  };
+  expect(await accepted([third, third, third, 1])).toBe(5);
+  expect(await accepted([third + 1, third - 1, third, 1])).toBe(4);
+});
+
+it.each([
+  { id: 'tendermint', weights: [1, 1, 1, 0], weight: 5 },
+  { id: 'raft', weights: [1, 0, 0, 0], weight: 1 },
+])(
+  '$id takes a member that is down, with a warning, and halts until it is up',
+  async ({ weight, ...protocol }) => {
+    const commands = [crash(0, 3), change(600, { 3: weight })];
+    const more = { workload: payments(6, 1, 300), until: { ms: 4000 } };
+    const halted = await run(file(protocol, commands, more));
+    expect([verdictsOf(halted), halted.refusals, halted.warnings?.length]).toEqual([
+      { progress: 'pending' },
+      [],
+      1,
+    ]);
+    golden(halted.warnings?.[0]?.text);
+    const healed = await run(file(protocol, [...commands, { atMs: 2000, do: 'recover', replica: 3 }], more));
+    expect([verdictsOf(healed), healed.clients.accepted]).toEqual([{}, 7]);
+  },
+);
+
+describe('Raft with fewer than three servers', () => {
+  const more = { workload: payments(2, 1, 1000) };
+  it.each([
+    ['one pays alone', file({ id: 'raft', replicas: 1 }, [], more), 2],
+    ['two pay', file({ id: 'raft', replicas: 2 }, [], more), 2],
+    ['two wait after a crash', file({ id: 'raft', replicas: 2 }, [crash(900, 1)], more), 1],
+    ['three shrink to two', file({ id: 'raft', replicas: 3 }, [change(0, { 0: 0 }), crash(900, 0)], more), 3],
+  ])('%s', async (_, source, accepted) => {
+    const report = await run(source);
+    expect(report.clients.accepted).toBe(accepted);
+    expect(Object.values(verdictsOf(report))).not.toContain('violated');
+  });
+});
+
 it('a market goes on while its members change', async () => {
   const workload = { source: 'builtin:trading-day', count: 4 };
   const report = await run(file({}, [change(50, { 0: 2 })], { workload }));
@@ -100,6 +147,9 @@ describe('bad input', () => {
   it.each([
     ['/protocol/weights', file({ weights: [0, 0, 0, 0] })],
     ['/protocol/weights', file({ weights: [1, 1, 1] })],
+    ['/protocol/weights', file({ weights: [most, 1, 1, 0] })],
+    ['/commands/0/set', file({}, [change(0, { 0: most })])],
+    ['/protocol/replicas', file({ replicas: 2, faults: 0 })],
     ['/protocol/weights', file({ id: 'pbft', weights: [1, 1, 1, 1] })],
     ['/protocol/weights/1', file({ weights: [1, -1, 1, 1] })],
     ['/protocol/weights/2', file({ id: 'raft', weights: [1, 1, 2, 1] })],
@@ -121,11 +171,9 @@ describe('bad input', () => {
     golden(problem);
   });
 
-  it('a run refuses a change that leaves no quorum or removes a stranger, and goes on', async () => {
-    const report = await run(
-      file({ weights: [1, 1, 1, 0] }, [crash(0, 3), change(10, { 3: 2 }), change(20, { 3: 0 })]),
-    );
-    expect([verdictsOf(report), report.members?.length, report.refusals?.length]).toEqual([{}, 1, 2]);
+  it('a run refuses a change that removes a stranger, and goes on', async () => {
+    const report = await run(file({ weights: [1, 1, 1, 0] }, [change(20, { 3: 0 })]));
+    expect([verdictsOf(report), report.members?.length, report.refusals?.length]).toEqual([{}, 1, 1]);
     for (const { text } of report.refusals ?? []) golden(text);
   });
 });

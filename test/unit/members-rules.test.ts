@@ -8,6 +8,7 @@ import {
   membersWith,
 } from '../../src/kernel/members.ts';
 import type { Reply } from '../../src/kernel/message.ts';
+import { maxFaults, moreThanAThird, moreThanTwoThirds, quorum, twoThirds } from '../../src/kernel/quorum.ts';
 import { isReply, replyDigest, requestDigest } from '../../src/kernel/signed.ts';
 import { roleOf } from '../../src/protocols/raft/state.ts';
 import { proposerAmong } from '../../src/protocols/shared/members/rotation.ts';
@@ -21,10 +22,16 @@ import * as raft from '../support/raft-cluster.ts';
 
 const set = (replica: number, weight: number) => changeOperation([{ replica, weight }]);
 
-it('a change keeps its numbers, and one that leaves no member has no effect', () => {
-  expect(changeIn(set(127, 10_000_000))).toEqual([{ replica: 127, weight: 10_000_000 }]);
+it('a change keeps its numbers, and has no effect if it leaves no vote or too many', () => {
+  const change = [0xff_ffff, 0x100_0000, 0, Number.MAX_SAFE_INTEGER].map((weight, id) => ({
+    replica: 124 + id,
+    weight,
+  }));
+  expect(changeIn(changeOperation(change))).toEqual(change);
+  expect(set(127, 10_000_000)).toBe('6d656d626572737f989680');
   const history = [membersWith([0, 2, 0])];
   expect(historyAfter(history, set(1, 0), 5)).toBe(history);
+  expect(historyAfter(history, set(0, Number.MAX_SAFE_INTEGER), 5)).toBe(history);
 });
 
 it('members propose as often as their weights say, and not all in a row', () => {
@@ -32,10 +39,25 @@ it('members propose as often as their weights say, and not all in a row', () => 
   expect([0, 1, 2, 3, 4, 5].map((round) => proposerAmong(members, 1, round))).toEqual([1, 0, 1, 1, 1, 0]);
 });
 
+it('thresholds are exact up to the largest sum of weights', () => {
+  for (let total = Number.MAX_SAFE_INTEGER; total > Number.MAX_SAFE_INTEGER - 12; total--) {
+    const [n, f] = [BigInt(total), maxFaults(total)];
+    const found = [f, quorum(total, f), twoThirds(total), moreThanTwoThirds(total), moreThanAThird(total)];
+    const exact = [
+      (n - 1n) / 3n,
+      (n + BigInt(f)) / 2n + 1n,
+      (2n * n + 2n) / 3n,
+      (2n * n) / 3n + 1n,
+      n / 3n + 1n,
+    ];
+    expect(found.map(BigInt)).toEqual(exact);
+  }
+});
+
 describe('Tendermint', () => {
   /** R3 hears a proposal for round 0 and PRECOMMITs for it. */
-  function following(weights: readonly number[]) {
-    const lone = new LoneReplica(tendermint, { weights });
+  function following(weights?: readonly number[]) {
+    const lone = new LoneReplica(tendermint, weights && { weights });
     const hear = (slot: number, proposer: number, voters: readonly number[], operation?: string) => {
       const request = requestOf(0, slot, operation);
       const vote = { slot, round: 0, digest: requestDigest(request) };
@@ -64,6 +86,14 @@ describe('Tendermint', () => {
     const { members } = lone.state;
     lone.take({ kind: 'recover', stable: lone.disk });
     expect(lone.state.members).toEqual(members);
+  });
+
+  it('keeps an early proposal in a run without weights, because a change may make it the right one', () => {
+    const { lone, hear } = following();
+    expect(refusalIn(hear(3, 1, [0, 1]))).toBeNull();
+    hear(1, 0, [0, 1, 2], set(1, 9));
+    hear(2, 1, [0, 1, 2]);
+    expect(lone.state.slot).toBe(4);
   });
 
   it('refuses an early proposal of the wrong member when its slot begins', () => {

@@ -3,6 +3,7 @@
  * and found. The engine checks the limits that depend on the scenario.
  */
 
+import { fewestReplicas } from '../../kernel/cluster.ts';
 import type { RestartWith, RunInfo } from '../../runtime/api.ts';
 import { clearText } from '../../scenarios/numbers.ts';
 import { readTyped } from './typed.ts';
@@ -39,7 +40,7 @@ export function textsOf(info: RunInfo): FieldTexts {
 export function readFields(
   texts: FieldTexts,
   open: FieldTexts,
-  leastReplicas: number,
+  cluster: Pick<RunInfo['cluster'], 'least' | 'smallest'>,
 ): { readonly changes: RestartWith } | { readonly problems: FieldProblems } {
   const problems: Partial<Record<FieldName, string>> = {};
   const number = (name: FieldName, least: number, most: number, whole = true): number | undefined => {
@@ -48,10 +49,9 @@ export function readFields(
     return typeof read === 'number' ? read : undefined;
   };
   const faults = texts.faults.trim() === '' ? undefined : number('faults', 0, bounds.replicasMost - 1);
-  // A cluster may be too small on purpose.
-  const least = faults === undefined ? leastReplicas : bounds.replicasLeast;
+  const least = fewestReplicas(cluster, faults !== undefined);
   const replicas = number('replicas', least, bounds.replicasMost);
-  if (problems.replicas !== undefined) problems.replicas += ` One fault takes ${leastReplicas} replicas.`;
+  if (problems.replicas !== undefined) problems.replicas += ` One fault takes ${cluster.least} replicas.`;
   const seed = number('seed', 0, Number.MAX_SAFE_INTEGER);
   const min = number('delayLeast', bounds.delayLeastMs, bounds.delayMostMs, false);
   const max = number('delayMost', bounds.delayLeastMs, bounds.delayMostMs, false);
@@ -102,7 +102,6 @@ export function readDelay(text: string): number | string {
 
 /** Limits of the fields. The engine's own limits may be stricter. */
 export const bounds = {
-  replicasLeast: 3,
   replicasMost: 128,
   delayLeastMs: 0.001,
   delayMostMs: 1_000_000,

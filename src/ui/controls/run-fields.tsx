@@ -60,7 +60,7 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   // Only the protocol knows the usual f for another n, so it appears after the restart.
   const isOpen = texts.replicas.trim() === open.replicas;
   const onSubmit = useSubmit(async () => {
-    const read = readFields(texts, open, info.cluster.least);
+    const read = readFields(texts, open, info.cluster);
     setProblems('problems' in read ? read.problems : {});
     if ('changes' in read && (await restart(read.changes))) onRestarted?.();
   });

@@ -57,7 +57,7 @@ export function overlay(
   const members = two.members ?? { total: replicas, faults: usualFaults };
   const { total, faults } = members;
   const [first = 0, second = 0] = [a, b].map((signers) => weightOf(two.members ?? {}, signers));
-  const least = first + second - total;
+  const least = first - (total - second);
   const sign = least > faults ? '≥' : '<';
   const sum = `${first} + ${second} − ${total} = ${least} ${sign} f + 1 = ${weakQuorum(faults)}`;
   const relation = relationOf(one, two);

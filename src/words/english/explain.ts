@@ -43,10 +43,9 @@ export function explain(event: TraceEvent, wording: Wording): FeedLine {
       const { command, refused, note } = event;
       const about = wording.messageOf?.(event) ?? null;
       const words = describeCommand(command, wording.describeOperation, about);
-      const sentence =
-        refused === null
-          ? `${sentenceCase(words)}${note === null ? '' : ` (${withSeparators(note)})`}.`
-          : `Refused: ${words}; ${refused}.`;
+      const noted = withSeparators(note ?? '');
+      const more = note === null ? '' : command.do === 'submit' ? `. Warning: ${noted}` : ` (${noted})`;
+      const sentence = refused === null ? `${sentenceCase(words)}${more}.` : `Refused: ${words}; ${refused}.`;
       const told = command.do === 'submit' ? { client: command.client } : {};
       const none = { rule: null, message: null, slot: null };
       return { ...head, where: 'session', ...told, weight: 'fault', sentence, ...none };

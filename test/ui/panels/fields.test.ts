@@ -16,7 +16,7 @@ const open: FieldTexts = {
 };
 
 function read(changes: Partial<FieldTexts>) {
-  return readFields({ ...open, ...changes }, open, 4);
+  return readFields({ ...open, ...changes }, open, { least: 4 });
 }
 
 describe('the fields of the header', () => {
@@ -47,18 +47,21 @@ describe('the fields of the header', () => {
   it('set f for a cluster that is too small, and give it back to the protocol', () => {
     expect(read({ replicas: '3', faults: '1' })).toEqual({ changes: { replicas: 3, faults: 1 } });
     const small = { ...open, replicas: '3', faults: '1' };
-    expect(readFields({ ...small, replicas: '4', faults: '' }, small, 4)).toEqual({
+    expect(readFields({ ...small, replicas: '4', faults: '' }, small, { least: 4 })).toEqual({
       changes: { replicas: 4, faults: null },
     });
   });
 
   it('allow three replicas to a protocol that needs no more', () => {
-    expect(readFields({ ...open, replicas: '3' }, open, 3)).toEqual({ changes: { replicas: 3 } });
+    expect(readFields({ ...open, replicas: '3' }, open, { least: 3 })).toEqual({ changes: { replicas: 3 } });
+    expect(readFields({ ...open, replicas: '2' }, open, { least: 3, smallest: 1 })).toEqual({
+      changes: { replicas: 2 },
+    });
   });
 
   it('leave the load alone when it is unknown', () => {
     const unknown = { ...open, count: '', everyMs: '' };
-    expect(readFields(unknown, unknown, 4)).toEqual({ changes: {} });
+    expect(readFields(unknown, unknown, { least: 4 })).toEqual({ changes: {} });
   });
 
   it('read any text without throwing', () => {

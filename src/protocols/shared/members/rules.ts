@@ -16,8 +16,8 @@ function changeRules(source: string, listing: string, line: string) {
     'members-kept': {
       title: 'members stay',
       source,
-      sentence: 'The change would leave no member, so R{self} goes on with {members}.',
-      code: [listing, '  a change that would leave no member has no effect'],
+      sentence: 'The change would leave no vote, or too many, so R{self} goes on with {members}.',
+      code: [listing, '  a change that would leave no vote, or 2^53 and more, has no effect'],
     },
   } as const;
 }

@@ -50,15 +50,19 @@ export function hasVote(state: Validated, { self }: Pick<StepContext, 'self'>): 
 }
 
 /**
- * Refuses the proposal of a replica whose turn it is not. In a run with weights or changes, that is left open
- * until the round begins, because the members may change before.
+ * Refuses the proposal of a replica whose turn it is not. That is left open until the round begins if a slot
+ * that this replica has not executed may change the members before. The same holds in a run with weights or
+ * changes, where the turn of a distant round would take long to compute.
  */
 export function judgeProposer(
   { state, ctx }: { readonly state: Validated & Place; readonly ctx: StepContext },
   { slot, round, replica: found }: Place & { readonly replica: ReplicaId },
 ): Refusal | null {
   const areFixed = ctx.options.weights === undefined && state.members.length === 1;
-  if (!areFixed && (slot !== state.slot || round > state.round)) return null;
+  const isKnown = areFixed
+    ? slot < state.slot + validators.delay
+    : slot === state.slot && round <= state.round;
+  if (!isKnown) return null;
   const proposer = proposerOf(state, { slot, round });
   return found === proposer ? null : refusal('not-the-proposer', { slot, round, proposer, found });
 }
