@@ -108,7 +108,7 @@ export interface RunInfo {
     readonly model: ClusterRules['model'];
     /** The fewest replicas that tolerate a fault. */
     readonly least: number;
-    readonly smallest?: ClusterRules['smallest'];
+    readonly smallest?: number;
     /** The most faults that this many replicas tolerate. A scenario may set a larger f. */
     readonly tolerated: number;
     readonly quorum: number;

@@ -22,7 +22,7 @@ const proposals: Readonly<Record<string, readonly string[]>> = {
   nakamoto: ['BLOCK', 'height', 'payload'],
 };
 
-const textOf = (envelope: Envelope) => JSON.stringify(envelope);
+const textOf = ({ to, dueAt, message }: Envelope) => JSON.stringify([to, dueAt, message]);
 
 describe.each(Object.keys(known.protocols))('%s', async (protocol) => {
   const [type = '', viewField = '', ...fields] = proposals[protocol] ?? [];
