@@ -27,9 +27,10 @@ const textOf = ({ to, dueAt, message }: Envelope) => JSON.stringify([to, dueAt, 
 describe.each(Object.keys(known.protocols))('%s', async (protocol) => {
   const [type = '', viewField = '', ...fields] = proposals[protocol] ?? [];
   const run = (...acts: Act[]) => lieRun(acts, { protocol, clients: 3, count: 9, everyMs: 0, ms: 5000 });
-  const honest = await run();
-  const first = honest.sent.find(({ message }) => message.type === type) as Envelope;
+  const first = (await run()).sent.find(({ message }) => message.type === type) as Envelope;
   const liar = first.from as number;
+  // A run need not wait for a liar, so it may end sooner even if the liar tells the truth.
+  const honest = await run(behave(liar, 'bribed'));
   const [a, b] = [(liar + 2) % 4, (liar + 3) % 4];
   const said = (one: LieRun) => saidBy(one, liar).map(textOf);
   const tell = (lie: object) => behave(liar, 'tell', { lies: [{ type, ...lie }] });
