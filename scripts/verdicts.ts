@@ -61,12 +61,14 @@ async function protocolPart(manifest: Manifest): Promise<string> {
           table('lie of R0', one),
           'f + 1 liars.',
         ]
-      : ['One liar, although only crashes are tolerated.']),
+      : [manifest.cluster.work ? byWork : 'One liar, although only crashes are tolerated.']),
     table(most > 0 ? `lie of R0 … R${most}` : 'lie of R0', many),
     'One rule removed.',
     table('missing rule', bugs),
   ].join('\n\n');
 }
+
+const byWork = 'One liar with less than half of the work. It can be lucky, and a client believes its reply.';
 
 /** The most liars that the protocol tolerates. */
 function liarsMost({ cluster }: Manifest): number {

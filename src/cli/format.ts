@@ -1,6 +1,5 @@
 /** Formats the report of a run, as JSON or as text. */
 
-import { weightOf } from '../kernel/members.ts';
 import type { RunReport } from '../scenarios/expect.ts';
 import { firstName } from '../scenarios/renamed-verdicts.ts';
 import { columns } from './columns.ts';
@@ -15,13 +14,13 @@ export function reportAsJson(report: RunReport, wallMs: number): string {
 export function publicReport(report: RunReport, wallMs: number): Report {
   const { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs } = report;
   const { messages, commits, replicas, clients, notPromised, accused, bugs, refusals = [], faulty } = report;
-  const { members, warnings } = report;
+  const { members, warnings, tolerance, viewWord } = report;
   const verdicts = underBothNames(report);
   const head = { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs, wallMs };
   const judged = { verdicts, ...(notPromised && { notPromised }), accused };
-  const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty };
+  const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty, tolerance };
   // The public type of a message has any fields. Inside, each type of message has its own.
-  return { ...head, ...body, ...(members && { members }), ...(warnings && { warnings }) } as Report;
+  return { ...head, ...body, viewWord, ...(members && { members }), ...(warnings && { warnings }) } as Report;
 }
 
 /** Repeats renamed verdicts under their first names, which other programs may look for. */
@@ -86,16 +85,22 @@ function clientLines({ clients }: RunReport): readonly string[] {
   ];
 }
 
-function replicaRows({ replicas }: RunReport): readonly (readonly string[])[] {
-  const rows = replicas.map(({ id, status, behaviour, view, executedSlot, stateRoot }) => [
+/** A protocol without leaders gets no column for them. */
+function replicaRows({ replicas, viewWord = 'view' }: RunReport): readonly (readonly string[])[] {
+  const isLed = replicas.some(({ leader }) => typeof leader === 'number');
+  const rows = replicas.map(({ id, status, behaviour, view, leader, executedSlot, stateRoot }) => [
     `R${id}`,
     status,
     behaviour,
-    `view ${view}`,
+    `${viewWord} ${view}`,
+    ...(isLed ? [typeof leader === 'number' ? `R${leader}` : 'none'] : []),
     `slot ${executedSlot}`,
     stateRoot.slice(0, 16),
   ]);
-  return [['replica', 'status', 'behaviour', 'view', 'executed', 'state root'], ...rows];
+  return [
+    ['replica', 'status', 'behaviour', viewWord, ...(isLed ? ['leader'] : []), 'executed', 'state root'],
+    ...rows,
+  ];
 }
 
 function memberLines({ members }: RunReport): readonly string[] {
@@ -131,15 +136,9 @@ function verdictRows({ verdicts, notPromised = {}, protocol }: RunReport): reado
   ];
 }
 
-/** If a verdict is violated: the faulty replicas, and whether the protocol tolerates so many. */
-function faultyLines({ verdicts, faulty, f: first, members, commits }: RunReport): readonly string[] {
-  if (!verdicts.some(({ verdict }) => verdict === 'violated')) return [];
-  const names = faulty.map((id) => `R${id}`).join(', ');
-  const last = members?.findLast(({ fromSlot }) => fromSlot <= (commits.at(-1)?.slot ?? 1));
-  const [votes, f] = [weightOf(last ?? {}, faulty), last?.f ?? first];
-  const weight = last && faulty.length > 0 ? ` of weight ${votes}` : '';
-  const who = `${faulty.length} faulty${names === '' ? '' : ` (${names})`}${weight}, f = ${f}`;
-  return [votes > f ? `${who}: more than the protocol tolerates` : who];
+/** If a verdict is violated: the faulty replicas, and whether the protocol tolerates them. */
+function faultyLines({ verdicts, tolerance }: RunReport): readonly string[] {
+  return tolerance && verdicts.some(({ verdict }) => verdict === 'violated') ? [tolerance.because] : [];
 }
 
 /** The first proof against each convicted replica. */

@@ -47,6 +47,8 @@ export interface Report {
     /** `honest` or the name of a lie. */
     readonly behaviour: string;
     readonly view: number;
+    /** Who leads that view, as far as this replica knows. Null if nobody does. */
+    readonly leader: number | null;
     readonly executedSlot: number;
     readonly stateRoot: string;
   }[];
@@ -90,6 +92,20 @@ export interface Report {
   /** Changes of members that were sent although they can halt the run. Absent: none. */
   readonly warnings?: Report['refusals'];
   readonly faulty: readonly number[];
+  /** Whether the protocol tolerates the faults at the last violation, or at the end if there was none. */
+  readonly tolerance: {
+    readonly tolerated: boolean;
+    /** Each way in which the run has left the protocol's assumptions. */
+    readonly beyond: readonly {
+      readonly kind: 'liar' | 'lost-disk' | 'damage' | 'count' | 'size' | 'work' | 'cut' | 'delay';
+      readonly replicas: readonly number[];
+    }[];
+    /** The percentage of the work that liars and miners without their chain do. Absent: replicas vote. */
+    readonly work?: number;
+    readonly because: string;
+  };
+  /** The protocol's word for `view`, such as "term". */
+  readonly viewWord: string;
 }
 
 /** Null if there was nothing to measure. */

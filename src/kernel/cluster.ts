@@ -1,6 +1,8 @@
 /** The cluster that a protocol is made for: its fault model, and the numbers that follow from its size. */
 
+import type { TimeUs } from './ids.ts';
 import type { Members } from './members.ts';
+import type { ProtocolOptions } from './options.ts';
 import { majority, maxFaults, moreThanTwoThirds, quorum, surelyCorrect, weakQuorum } from './quorum.ts';
 
 export { moreThanTwoThirds, surelyCorrect, weakQuorum };
@@ -25,10 +27,19 @@ export interface ClusterRules {
    * and cut no link. Absent: they hold whatever the network does.
    */
   readonly timely?: true;
+  /** Present if replicas count by their work. Their number and f then say nothing. */
+  readonly work?: WorkRules;
   /** True if replicas read a common clock. Their timers then cannot fire in any order. */
   readonly clocked?: true;
   /** How its members change. Absent: every replica has one vote for the whole run. */
   readonly members?: MemberRules;
+}
+
+export interface WorkRules {
+  /** How many times as much work as an honest miner a liar does, by its lie and the lie's parameters. */
+  speedOf(lie: Readonly<Record<string, unknown>>, replicas: number): number;
+  /** The longest delay of a message that the protocol assumes. */
+  longestDelay(options: ProtocolOptions): TimeUs;
 }
 
 export interface MemberRules {

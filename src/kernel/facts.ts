@@ -7,7 +7,7 @@ import type { Commit } from './effect.ts';
 import type { ReplicaId, Slot } from './ids.ts';
 import type { Message } from './message.ts';
 import type { Property } from './property.ts';
-import type { ReplicaEvent } from './trace.ts';
+import type { CommandEvent, ReplicaEvent } from './trace.ts';
 
 /** A name that begins with a number is a fact of that slot. It is forgotten when the slot is old. */
 export type Facts = Map<string, string | number>;
@@ -20,14 +20,27 @@ export type FactJudge = (facts: Facts, event: ReplicaEvent) => Violation | strin
 /** By name: what the verdict promises while nothing is violated, and the rule that judges an event. */
 export type FactRules = Readonly<Record<string, readonly [promise: string, judge: FactJudge]>>;
 
-export function factProperties(protocol: string, rules: FactRules): readonly Property[] {
+/** The number of disks that the replica has lost. Facts about what it stores belong to one disk. */
+export function disksLost(facts: Facts, replica: ReplicaId): number {
+  return Number(facts.get(`disks lost by ${replica}`) ?? 0);
+}
+
+/** @param honest the rules that also judge a replica after it lost its disk; the others judge correct ones */
+export function factProperties(
+  protocol: string,
+  rules: FactRules,
+  honest: readonly string[] = [],
+): readonly Property[] {
   return Object.entries(rules).map(([name, [promise, judge]]) =>
     alwaysProperty<{ readonly facts: Facts }>(
       {
         id: `${protocol}/${name}`,
         promise,
         judge({ facts }, event, world) {
-          if (event.kind !== 'replica' || !world.isCorrect(event.replica)) return null;
+          if (event.kind === 'command') countDisk(facts, event);
+          if (event.kind !== 'replica') return null;
+          if (honest.includes(name) ? world.hasLied(event.replica) : !world.isCorrect(event.replica))
+            return null;
           const found = judge(facts, event);
           for (const { slot } of commitsIn(event)) if (slot % slotsKept === 0) forgetBefore(facts, slot);
           return typeof found === 'string' ? { replicas: [event.replica], because: found } : found;
@@ -36,6 +49,11 @@ export function factProperties(protocol: string, rules: FactRules): readonly Pro
       { facts: new Map() },
     ),
   );
+}
+
+function countDisk(facts: Facts, { command, refused }: CommandEvent): void {
+  if (command.do !== 'lose-disk' || refused !== null) return;
+  facts.set(`disks lost by ${command.replica}`, disksLost(facts, command.replica) + 1);
 }
 
 /** Called by each replica for the same slots, and done once for each. */

@@ -72,6 +72,8 @@ export interface World {
   isUp(replica: ReplicaId): boolean;
   /** The replica never lied. If it lost its disk, its new votes can no longer contradict forgotten ones. */
   isCorrect(replica: ReplicaId): boolean;
+  /** The replica was ever told to lie. */
+  hasLied(replica: ReplicaId): boolean;
   /** The replica never lied, and its state is not damaged: verdicts judge its roots, receipts and replies. */
   isStateCorrect(replica: ReplicaId): boolean;
   /** The link from → to is neither cut nor lossy. */

@@ -6,6 +6,7 @@ import { firstMembers, weighed } from '../kernel/members.ts';
 import type { Message } from '../kernel/message.ts';
 import type { MessageSummary, ReplicaGlyph, Ring } from '../kernel/present.ts';
 import type { Manifest, PropertyConfig } from '../kernel/protocol.ts';
+import { type Faults, faultyOf } from '../kernel/tolerance.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../kernel/trace.ts';
 import { explain, outcomeOf, type Wording } from '../words/words.ts';
 import { cutsOf, isAway, isCutOff } from './cut-links.ts';
@@ -32,10 +33,8 @@ export interface FrameSource {
   stateOf(replica: ReplicaId): { readonly protocol: unknown; readonly application: Snapshot } | null;
   /** What a crashed replica would know after recovery; null when its disk holds nothing. */
   onDisk?(replica: ReplicaId): ReplicaGlyph | null;
-  /** The replicas that count as faulty at the cursor, those with a damaged state, and those that lied. */
-  readonly faulty: readonly ReplicaId[];
-  readonly corrupted: readonly ReplicaId[];
-  readonly lied: readonly ReplicaId[];
+  /** What has gone wrong up to the cursor. */
+  readonly faults: Faults;
   readonly members: MembersFrame;
   /** The letters of contested values at the cursor. */
   readonly contested: readonly ContestedValue[];
@@ -75,16 +74,11 @@ export function frameOf(picture: Picture, source: FrameSource): Frame {
     contested: source.contested,
     payments: paymentsOf(replicas, source),
     ...(source.manifest.cluster.members && { members: source.members }),
-    faulty: faultyIn(source),
+    faulty: faultyOf(source.manifest, source.members.now, source.faults),
     line: last === null ? null : explain(last, source.wording),
     blocked: blockedOf(replicas, clients, inFlight),
     ...(source.broken && { broken: source.broken }),
   };
-}
-
-function faultyIn({ manifest, members, faulty, corrupted, lied }: FrameSource): Frame['faulty'] {
-  const counted = { now: faulty, limit: members.now.faults, ...weighed(members.now) };
-  return manifest.cluster.model === 'crash' ? { ...counted, untolerated: [...lied, ...corrupted] } : counted;
 }
 
 function paymentsOf(replicas: readonly ReplicaFrame[], source: FrameSource): Frame['payments'] {
@@ -197,7 +191,7 @@ function replicaOf(picture: Picture, seat: SeatPicture, id: ReplicaId, source: F
     id,
     status: seat.status,
     behaviour: seat.behaviour,
-    corrupted: source.corrupted.includes(id),
+    corrupted: source.faults.damaged.includes(id) && !source.faults.lied.includes(id),
     cutOff: isCutOff(picture, id, config.replicas),
     ...(isAway(picture, id, config.replicas) && { away: true }),
     glyph: state && withViewWord(manifest.glyph(state.protocol, here), source),

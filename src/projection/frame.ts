@@ -6,10 +6,10 @@
 import type { OperationReading } from '../kernel/application.ts';
 import type { Electorate } from '../kernel/cluster.ts';
 import type { ClientId, Digest, Endpoint, Hex, ReplicaId, Slot, TimeUs, View } from '../kernel/ids.ts';
-import type { Weighed } from '../kernel/members.ts';
 import type { MessageSummary, ReplicaGlyph } from '../kernel/present.ts';
 import type { Verdict } from '../kernel/property.ts';
 import type { Said } from '../kernel/said.ts';
+import type { Faulty } from '../kernel/tolerance.ts';
 import type { DelayUs, Relay } from '../kernel/trace.ts';
 import type { Waiting } from '../kernel/waiting.ts';
 
@@ -41,16 +41,8 @@ export interface Frame {
   readonly payments: Readonly<Record<Digest, string>>;
   /** Absent if the protocol's members are fixed, and from a seat. */
   readonly members?: MembersFrame;
-  /** The replicas that count towards f at this moment, and f. Both count by weight. */
-  readonly faulty: Weighed & {
-    readonly now: readonly ReplicaId[];
-    readonly limit: number;
-    /**
-     * Those that lied or have a damaged state, if the protocol tolerates only crashes; absent: it tolerates
-     * f.
-     */
-    readonly untolerated?: readonly ReplicaId[];
-  };
+  /** The faulty replicas at this moment, and whether the protocol tolerates them. */
+  readonly faulty: Faulty;
   /** The last event in one sentence; null at the start. */
   readonly line: FeedLine | null;
   /** The replicas that wait for something, when requests wait and nothing is in flight. */
@@ -85,14 +77,12 @@ export interface Broken {
   readonly event: number;
   /** The slot of that event. */
   readonly slot: Slot | null;
-  /** The replicas that counted towards f at that event, and whether all of them had lied. */
-  readonly faulty: {
-    readonly who: readonly ReplicaId[];
+  /** The faulty replicas at that event, and whether the protocol tolerates them. */
+  readonly faulty: Faulty & {
+    /** True if all of them had lied. */
     readonly lied: boolean;
-    /** The members whose f they exceed, or else those of the slot. Absent: every replica has one vote. */
-    readonly among?: Electorate;
-    /** The cluster does not tolerate them, although they are no more than f. */
-    readonly beyond?: true;
+    /** The first slot of the members whose weights count. Absent: every replica always had one vote. */
+    readonly from?: Slot;
     /** Mistakes in the ledgers of some replicas. Absent: none. */
     readonly mistaken?: readonly { readonly title: string; readonly replicas: readonly ReplicaId[] }[];
     /** The titles of the rules that were removed from this run. Absent: none. */

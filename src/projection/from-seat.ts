@@ -1,9 +1,10 @@
 /** Reduces a frame to what one replica knows. A crashed, a slow and a cut-off replica look alike. */
 
-import { clusters } from '../kernel/cluster.ts';
+import { clusters, electorateOf } from '../kernel/cluster.ts';
 import type { ReplicaId } from '../kernel/ids.ts';
-import { areEqual, membersWith, weighed } from '../kernel/members.ts';
+import { areEqual, membersWith } from '../kernel/members.ts';
 import type { RingSegment, SlotGlyph } from '../kernel/present.ts';
+import { type Faulty, faultyOf, noFaults } from '../kernel/tolerance.ts';
 import type { ClientFrame, ContestedValue, Flight, Frame, Heard, ReplicaFrame } from './frame.ts';
 
 /** What the seat knows about each replica. Its own entry is not used. */
@@ -19,7 +20,7 @@ export interface SeatKnowledge {
 export function fromSeat(frame: Frame, { seat, heard, sent, convicted }: SeatKnowledge): Frame {
   const own = frame.replicas[seat];
   // A single replica cannot know whether a property of the whole cluster is violated.
-  const { broken: _, members, ...seen } = frame;
+  const { broken: _, members: _members, ...seen } = frame;
   return {
     ...seen,
     seat,
@@ -38,24 +39,21 @@ export function fromSeat(frame: Frame, { seat, heard, sent, convicted }: SeatKno
     groups: [],
     contested: contestedHere(frame.contested, own?.glyph?.slots ?? []),
     payments: paymentsHere(frame.payments, own?.glyph?.slots ?? []),
-    faulty: {
-      ...(members ? limitAt(own, frame) : frame.faulty),
-      now: convicted,
-      ...(frame.faulty.untolerated && { untolerated: convicted }),
-    },
+    faulty: faultyFrom(own, frame, convicted),
     line: frame.line?.where === seat ? frame.line : null,
     blocked: [],
   };
 }
 
-/** f by the members that the replica itself knows. */
-function limitAt(own: ReplicaFrame | undefined, { faulty, replicas }: Frame): Omit<Frame['faulty'], 'now'> {
-  const known = membersWith((own?.glyph ?? own?.onDisk)?.weights ?? replicas.map(() => 1));
-  if (faulty.weights === undefined && areEqual(known)) return faulty;
-  return {
-    limit: clusters[faulty.untolerated ? 'crash' : 'byzantine'].faultsOf(known.total),
-    ...weighed(known),
-  };
+/** A replica knows only of the liars that it has convicted, and counts by the members that it knows. */
+function faultyFrom(own: ReplicaFrame | undefined, frame: Frame, lied: readonly ReplicaId[]): Faulty {
+  const { weights, limit, protocol, work } = frame.faulty;
+  // Miners sign nothing, so nobody is convicted.
+  if (protocol !== undefined && work !== undefined) return { now: [], limit, protocol, work: 0 };
+  const cluster = clusters[protocol === undefined ? 'byzantine' : 'crash'];
+  const known = membersWith((own?.glyph ?? own?.onDisk)?.weights ?? frame.replicas.map(() => 1));
+  const members = electorateOf(cluster, known, weights === undefined && areEqual(known) ? limit : undefined);
+  return faultyOf({ title: protocol ?? '', cluster }, members, { ...noFaults, lied });
 }
 
 /**

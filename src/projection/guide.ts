@@ -37,7 +37,7 @@ export type GuideSaid =
       readonly kind: 'first-request';
       readonly replicas: number;
       readonly faults: number;
-      readonly model: ClusterRules['model'];
+      readonly model: ClusterRules['model'] | 'work';
       readonly asked: string | null;
     }
   /** `timer` is the next to fire; null if none is armed. */

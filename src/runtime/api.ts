@@ -106,6 +106,8 @@ export interface RunInfo {
   /** The protocol's fault model, and the numbers that follow from the size of this run. */
   readonly cluster: {
     readonly model: ClusterRules['model'];
+    /** Replicas count by their work, so `tolerated` says nothing. Absent: they vote. */
+    readonly byWork?: true;
     /** The fewest replicas that tolerate a fault. */
     readonly least: number;
     readonly smallest?: number;

@@ -1,12 +1,12 @@
 /** Selects the events that get a mark on the scrubber. */
 import type { Slot } from '../kernel/ids.ts';
-import { areEqual, weightOf } from '../kernel/members.ts';
+import { areEqual } from '../kernel/members.ts';
 import type { Verdict } from '../kernel/property.ts';
 import type { Manifest } from '../kernel/protocol.ts';
+import { faultyOf } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { bugs as ledgerBugs } from '../ledger/bugs/list.ts';
 import type { Broken } from '../projection/frame.ts';
-import { membersNow } from '../sim/membership.ts';
 import { describeCommand, headlineOf, markWords } from '../words/words.ts';
 import type { TimelineMark } from './api.ts';
 import type { Assembly } from './assemble.ts';
@@ -111,27 +111,15 @@ function brokenBy(
   const promise = own?.verdict().because ?? invariant?.promise ?? null;
   const place = slot ?? slotOf(event, manifest);
   const headline = headlineOf(verdict, place);
-  const { world } = engine.state.monitor;
-  const who = world.faultyNow();
-  const lied = who.filter((id) => world.hasLied(id) || !world.isStateCorrect(id));
-  const { cluster } = manifest;
-  const here = place === null ? membersNow(world.membership) : world.membersAt(place);
-  // Former members can still deceive whoever has not learnt of the change.
-  const among =
-    [here, ...world.membership.history].find(
-      (one) => weightOf(one, one === here ? who : lied) > one.faults,
-    ) ?? here;
-  const votes = weightOf(among, who);
-  const isBeyond =
-    votes <= among.faults &&
-    (votes > cluster.faultsOf(among.total) || (cluster.model === 'crash' && lied.length > 0));
+  const { monitor } = engine.state;
+  const { members, faults } = monitor.blame();
+  const judged = faultyOf(manifest, members, faults);
   const faulty = {
-    who,
-    lied: who.every((id) => world.hasLied(id)),
-    ...(!world.membership.history.every(areEqual) && { among }),
-    ...(isBeyond && { beyond: true as const }),
+    ...judged,
+    lied: faults.lied.length === judged.now.length,
+    ...(!monitor.world.membership.history.every(areEqual) && { from: Math.max(1, members.from) }),
     ...(plan.bugs.length > 0 && { missing: removedRules(plan.bugs, manifest).map(({ title }) => title) }),
-    ...(cluster.timely && { timely: true as const }),
+    ...(manifest.cluster.timely && { timely: true as const }),
     ...(plan.applicationBugs.length > 0 && { mistaken: mistakenIn(plan) }),
   };
   return {

@@ -5,6 +5,7 @@
 
 import type { EffectKind } from '../kernel/effect.ts';
 import type { Digest } from '../kernel/ids.ts';
+import { noFaults } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Broken, Frame } from '../projection/frame.ts';
 import { type FrameSource, frameOf } from '../projection/frame-of.ts';
@@ -195,27 +196,23 @@ export class PageRun {
     this.assembly.host.restore(checkpoint.seats);
   }
 
-  /** Only commands, decisions and stable checkpoints change which replicas count as faulty. */
+  /** After the start, only commands, decisions and stable checkpoints change the faults. */
   private noteStanding(event: TraceEvent): void {
     const had = (kind: EffectKind) =>
       event.kind === 'replica' && event.effects.some((effect) => effect.kind === kind);
     const isStable = had('stable');
-    if (event.kind !== 'command' && !isStable && !had('commit')) return;
+    if (event.index > 0 && event.kind !== 'command' && !isStable && !had('commit')) return;
     const { world } = this.assembly.engine.state.monitor;
-    const faulty = world.faultyNow();
-    const corrupted = faulty.filter((id) => world.isCorrect(id) && !world.isStateCorrect(id));
     if (isStable) this.recording.noteStable();
-    const lied = faulty.filter((id) => world.hasLied(id));
     const { history, asked } = world.membership;
     const members = { now: membersNow(world.membership), history, asked };
-    this.recording.log.addStanding({ cursor: this.length, faulty, corrupted, lied, members });
+    this.recording.log.addStanding({ cursor: this.length, faults: world.faultsNow(), members });
   }
 
   private frameSource(cursor: number): FrameSource {
     const { assembly, recording, wording } = this;
     const { manifest, application, plan } = assembly;
     const { replicas, faults, options } = plan;
-    const standing = recording.log.standingAt(cursor);
     return {
       manifest,
       application,
@@ -223,9 +220,7 @@ export class PageRun {
       wording,
       stateOf: (replica) => recording.stateAt(replica, cursor),
       onDisk: (replica) => glyphOnDisk(this, replica, cursor),
-      faulty: standing?.faulty ?? [],
-      corrupted: standing?.corrupted ?? [],
-      lied: standing?.lied ?? [],
+      faults: recording.log.standingAt(cursor)?.faults ?? noFaults,
       members: membersAtCursor(this, cursor),
       contested: recording.log.values.contestedAt(cursor, application.readOperation),
       stepOf: (event) => recording.log.index.stepOf(event),

@@ -100,6 +100,7 @@ function clusterOf({ assembly: { manifest, plan } }: PageRun): RunInfo['cluster'
   const { total } = firstMembers(plan);
   return {
     model: cluster.model,
+    ...(cluster.work && { byWork: true }),
     least: cluster.least,
     ...(cluster.smallest !== undefined && { smallest: cluster.smallest }),
     tolerated: cluster.faultsOf(total),

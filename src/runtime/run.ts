@@ -1,9 +1,12 @@
 /** Runs a scenario inline to its end and returns the report. The command line and the tests use it. */
+
+import { faultyOf } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Row, Scenario } from '../scenarios/types.ts';
 import type { Host } from '../sim/host.ts';
 import { reportOf } from '../sim/report.ts';
-import type { ReplicaEntry, RunReport } from '../sim/report-types.ts';
+import type { ReplicaEntry, RunReport, Tolerance } from '../sim/report-types.ts';
+import { faultySummary } from '../words/words.ts';
 import { type Assembly, assemble } from './assemble.ts';
 import { drive } from './drive.ts';
 import { Refusals } from './refusals.ts';
@@ -87,16 +90,26 @@ export async function beginRun(
       if (goes) tableMaker?.end();
     },
     report() {
-      const { notPromised } = assembly.manifest;
+      const { notPromised, viewWord = 'view' } = assembly.manifest;
       const report = {
         ...reportOf(engine, replicasOf(assembly)),
         ...(notPromised && { notPromised }),
         refusals: refusals.told(assembly),
         ...(refusals.warnings.length > 0 && { warnings: refusals.warnings }),
+        tolerance: toleranceOf(assembly),
+        viewWord,
       };
       return hashes ? report : { ...report, traceHash: '' };
     },
   };
+}
+
+function toleranceOf({ engine, manifest }: Assembly): Tolerance {
+  const { members, faults } = engine.state.monitor.blame();
+  const faulty = faultyOf(manifest, members, faults);
+  const { beyond = [], work } = faulty;
+  const because = faultySummary(faulty);
+  return { tolerated: beyond.length === 0, beyond, ...(work !== undefined && { work }), because };
 }
 
 /** The final state of every replica. For a crashed one, its state at the crash. */
@@ -104,7 +117,7 @@ function replicasOf({ engine, host, manifest, application, plan }: Assembly): re
   const { replicas, faults, options } = plan;
   return engine.state.replicas.map(({ status, behaviour }, id): ReplicaEntry => {
     const state = host.lastMemory(id);
-    const { mode, view, executedSlot } = manifest.glyph(state.protocol, {
+    const { mode, view, leaders, executedSlot } = manifest.glyph(state.protocol, {
       replicas,
       faults,
       options,
@@ -115,6 +128,7 @@ function replicasOf({ engine, host, manifest, application, plan }: Assembly): re
       status: status === 'up' && mode === 'state transfer' ? 'transferring' : status,
       behaviour,
       view,
+      leader: leaders[0] ?? null,
       executedSlot,
       stateRoot: application.root(state.application),
     };

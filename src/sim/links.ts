@@ -54,6 +54,16 @@ export function linksAfter(links: Links, command: SimCommand): Links {
   }
 }
 
+/** True if this command, or this link of a scenario, makes replicas miss messages of each other. */
+export function isLoss(change: SimCommand | (LinkConfig & { readonly do?: undefined })): boolean {
+  if (change.do === 'partition') return true;
+  // The id of a message names its link, and only that of a client has a c.
+  if (change.do === 'drop') return !change.message.includes('c');
+  if (change.do !== undefined && change.do !== 'cut' && change.do !== 'link') return false;
+  const { from, to, cut = change.do === 'cut', lossRate = 0 }: LinkConfig = change;
+  return typeof from === 'number' && typeof to === 'number' && (cut || lossRate > 0);
+}
+
 /** True if this link now loses no message. */
 export function isGood(links: Links, from: number | string, to: number | string): boolean {
   if (isParted(links, from, to)) return false;

@@ -7,11 +7,12 @@
 import type { Snapshot } from '../kernel/application.ts';
 import { electorateOf } from '../kernel/cluster.ts';
 import type { Accusation } from '../kernel/evidence.ts';
-import type { Digest, Endpoint, ReplicaId, TimeUs } from '../kernel/ids.ts';
+import type { Digest, Endpoint, TimeUs } from '../kernel/ids.ts';
 import { firstMembers } from '../kernel/members.ts';
 import type { Property, Verdict } from '../kernel/property.ts';
 import type { Manifest, PropertyConfig } from '../kernel/protocol.ts';
 import type { ReplicaEvent, TraceEvent } from '../kernel/trace.ts';
+import { type Blame, blameOf } from './blame.ts';
 import type { NetworkConfig } from './network-config.ts';
 import type { Until } from './plan.ts';
 import { agreement } from './properties/agreement.ts';
@@ -75,8 +76,8 @@ export interface Monitor {
   firstViolation(): Verdict | null;
   /** True while the passing of time can violate a verdict. */
   isWaiting(): boolean;
-  /** The replicas that counted as faulty at the last violation. Without a violation, those that count now. */
-  faulty(): readonly ReplicaId[];
+  /** The faults at the last violation. Without a violation, those of now. */
+  blame(): Blame;
   /** All accusations by signed statements that correct replicas hold, in order of conviction. */
   accusations(): readonly Accusation[];
   /** What the trace so far says about the replicas and the network. */
@@ -99,7 +100,7 @@ export function createMonitor(config: MonitorConfig): Monitor {
     timed: shared.filter(isTimed),
     explain: explain ?? (() => null),
     first: null,
-    faulty: null,
+    blame: null,
     shownVersion: 0,
     wakesAfter: Number.POSITIVE_INFINITY,
   });
@@ -124,8 +125,8 @@ interface MonitorState {
   readonly timed: readonly SharedProperty[];
   readonly explain: Explain;
   first: Verdict | null;
-  /** The replicas that counted as faulty at the last violation. */
-  faulty: readonly ReplicaId[] | null;
+  /** The faults at the last violation. */
+  blame: Blame | null;
   /** The version of the world that the timed properties have seen. */
   shownVersion: number;
   /** No timed property needs an event up to this time. */
@@ -149,7 +150,7 @@ function monitorOf(state: MonitorState): Monitor {
     ],
     firstViolation: () => state.first,
     isWaiting: () => Number.isFinite(state.wakesAfter),
-    faulty: () => state.faulty ?? world.faultyNow(),
+    blame: () => state.blame ?? blameOf(world),
     accusations: () => evidenceIn(shared)?.accusations() ?? [],
     clone: () => monitorOf(copyOf(state)),
   };
@@ -172,12 +173,13 @@ function judge(state: MonitorState, event: TraceEvent): void {
   const signs = world.begin(event) | (event.at > state.wakesAfter ? sign.due : 0);
   let violated: Property | null = null;
   for (const property of shared) if (show(property, signs, event, world)) violated ??= property;
-  for (const property of own) if (showOwn(property, event, state)) violated ??= property;
+  for (const property of own) if (showOwn(property, event, world)) violated ??= property;
   for (const property of audits) if (show(property, signs, event, world)) violated ??= property;
   if (signs !== 0) state.shownVersion = world.version;
   if (violated !== null) {
-    state.first ??= violated.verdict();
-    state.faulty = world.faultyNow();
+    const verdict = violated.verdict();
+    state.first ??= verdict;
+    state.blame = blameOf(world, verdict.slot);
   }
   world.finish(event);
   state.wakesAfter = wakeTime(state);
@@ -203,10 +205,11 @@ function show(property: SharedProperty, signs: number, event: TraceEvent, world:
   return property.violation !== null;
 }
 
-/** A protocol's own property reports violations in its verdict, which is read until the first violation. */
-function showOwn(property: Property, event: TraceEvent, { world, first }: MonitorState): boolean {
+/** A protocol's own property reports violations only in its verdict. */
+function showOwn(property: Property, event: TraceEvent, world: TraceWorld): boolean {
   property.observe(event, world);
-  return first === null && property.verdict().verdict === 'violated';
+  const { verdict, event: decided } = property.verdict();
+  return verdict === 'violated' && decided === event.index;
 }
 
 /**
@@ -269,6 +272,7 @@ function worldConfig({ plan, manifest }: MonitorConfig): WorldConfig {
     faults,
     windowSlots: options.windowSlots,
     network,
+    safeDelay: manifest.cluster.work?.longestDelay(options) ?? Number.POSITIVE_INFINITY,
     cluster: manifest.cluster,
     members: electorateOf(manifest.cluster, firstMembers(plan), faults),
     checkpointPhase: manifest.checkpoint?.phase ?? null,

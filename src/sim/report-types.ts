@@ -5,6 +5,7 @@
 import type { Accusation } from '../kernel/evidence.ts';
 import type { Digest, ReplicaId, Slot, View } from '../kernel/ids.ts';
 import type { NotPromised, Verdict } from '../kernel/property.ts';
+import type { Beyond } from '../kernel/tolerance.ts';
 
 export interface RunReport {
   /** The scenario's id. */
@@ -31,6 +32,10 @@ export interface RunReport {
   readonly notPromised?: NotPromised;
   /** The replicas that counted as faulty at the last violation. Without a violation, those at the end. */
   readonly faulty: readonly ReplicaId[];
+  /** Whether the protocol tolerates the faults of that moment. The runtime adds it, like `viewWord`. */
+  readonly tolerance?: Tolerance;
+  /** The protocol's word for a view: "term". */
+  readonly viewWord?: string;
   /** The planted bugs, by name. */
   readonly bugs: readonly string[];
   /** Replicas convicted by signed statements that correct replicas hold, with these statements. */
@@ -39,6 +44,15 @@ export interface RunReport {
   readonly refusals?: readonly Refusal[];
   /** Changes of members that were sent although they can halt the run. Absent: none. */
   readonly warnings?: readonly Refusal[];
+}
+
+export interface Tolerance {
+  readonly tolerated: boolean;
+  readonly beyond: readonly Beyond[];
+  /** As in {@link Faulty}. */
+  readonly work?: number;
+  /** The same in words. */
+  readonly because: string;
 }
 
 /** A refused command or lie: its event, and the refusal with its reason. */
@@ -84,6 +98,8 @@ export interface ReplicaEntry {
   /** `honest` or the name of a lie. */
   readonly behaviour: string;
   readonly view: View;
+  /** Who leads that view, as far as this replica knows. Null if nobody does. */
+  readonly leader?: ReplicaId | null;
   readonly executedSlot: Slot;
   readonly stateRoot: Digest;
 }

@@ -2,6 +2,7 @@
 import type { Application } from '../kernel/application.ts';
 import type { TimeUs } from '../kernel/ids.ts';
 import { areEqual } from '../kernel/members.ts';
+import { faultyIn } from '../kernel/tolerance.ts';
 import type { AcceptedRequest, CommitCount, Counts } from './counts.ts';
 import type { Engine } from './engine.ts';
 import type {
@@ -35,7 +36,7 @@ export function reportOf(engine: Engine, replicas: readonly ReplicaEntry[]): Run
     replicas,
     clients: clientsOf(engine),
     verdicts: state.monitor.verdicts().map(({ said: _, ...verdict }) => verdict),
-    faulty: state.monitor.faulty(),
+    faulty: faultyIn(state.monitor.blame().faults),
     bugs: [...plan.bugs, ...plan.applicationBugs.map(({ bug, replicas }) => `${bug}@${replicas.join('+')}`)],
     accused: state.monitor.accusations(),
   };

@@ -10,6 +10,7 @@ import type { Applied } from '../kernel/input.ts';
 import type { LostDiskRule } from '../kernel/lost-disk.ts';
 import type { Message, Vote } from '../kernel/message.ts';
 import type { World } from '../kernel/property.ts';
+import type { Faults } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Membership } from './membership.ts';
 import type { NetworkConfig } from './network-config.ts';
@@ -21,6 +22,8 @@ export interface WorldConfig {
   readonly faults: number;
   readonly windowSlots: number;
   readonly network: NetworkConfig;
+  /** The longest delay under which the protocol is safe. Infinite for protocols with votes. */
+  readonly safeDelay: TimeUs;
   readonly cluster: ClusterRules;
   /** The members with which the run begins. */
   readonly members: Electorate;
@@ -89,12 +92,10 @@ export interface TraceWorld extends World {
    * itself in good faith.
    */
   wasFaulty(replica: ReplicaId): boolean;
-  /** True if the replica was ever told to lie. */
-  hasLied(replica: ReplicaId): boolean;
   /** The different results of one request, this event included. */
   resultsOf(client: ClientId, timestamp: number): readonly Result[];
-  /** The replicas that count towards f now: liars, and those damaged, without their old disk, or down. */
-  faultyNow(): readonly ReplicaId[];
+  /** What has gone wrong so far, by kind. */
+  faultsNow(): Faults;
 }
 
 export interface FoldedWorld extends TraceWorld {

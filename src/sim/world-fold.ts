@@ -63,7 +63,7 @@ export function begin(config: WorldConfig, state: WorldState, judged: Judged, ev
       return beginReplica(config, state, judged, event);
     case 'command':
       if (event.refused !== null) return 0;
-      applyCommand(state, event.command, config.windowSlots);
+      applyCommand(state, event.command, config);
       return sign.command;
     case 'client': {
       const { action } = event;

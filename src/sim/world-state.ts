@@ -4,7 +4,7 @@ import type { Snapshot } from '../kernel/application.ts';
 import type { ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import { afterDamage, afterLie, afterLostDisk, honest, isCorrect, type Standing } from './correct.ts';
-import { type Links, linksAfter, linksOf } from './links.ts';
+import { isLoss, type Links, linksAfter, linksOf } from './links.ts';
 import { afterAsking, type Membership } from './membership.ts';
 import { isRouted } from './network-config.ts';
 import type { Results } from './results.ts';
@@ -25,10 +25,16 @@ export interface WorldState {
   readonly standings: Standing[];
   /** By replica: true if it ever lied, was corrupted or lost its disk. */
   readonly everFaulty: boolean[];
+  /** By replica: the most work that it did, compared with an honest miner. Immutable. */
+  speeds: readonly number[];
   readonly timeline: Timeline;
   /** By replica: the application's state after the last slot; null before, undefined after a recovery. */
   readonly snapshots: (Snapshot | null | undefined)[];
   links: Links;
+  /** True if replicas could ever miss messages of each other. */
+  wasCut: boolean;
+  /** The longest delay that a link ever had, or that a person gave to a message. */
+  slowest: TimeUs;
   /** Null in a network without topology and bandwidth. */
   promises: Promises | null;
   membership: Membership;
@@ -48,9 +54,12 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     paused: new Array<boolean>(replicas).fill(false),
     standings: new Array<Standing>(replicas).fill(honest),
     everFaulty: new Array<boolean>(replicas).fill(false),
+    speeds: new Array<number>(replicas).fill(1),
     timeline: newTimeline(replicas),
     snapshots: new Array<Snapshot | null | undefined>(replicas).fill(null),
     links: linksOf(network),
+    wasCut: network.lossRate > 0 || network.links.some(isLoss),
+    slowest: 0,
     promises: isRouted(network) ? firstPromises(network.neighbours) : null,
     membership: { history: [members], decided: 0, asked: [], trusted: {} },
     settledAt: 0,
@@ -78,12 +87,9 @@ export function copyWorldState(state: WorldState): WorldState {
 }
 
 /** Applies a command that was not refused. A new process is never paused, even if the old one was. */
-export function applyCommand(state: WorldState, command: SimCommand, windowSlots: number): void {
+export function applyCommand(state: WorldState, command: SimCommand, config: WorldConfig): void {
   state.version++;
-  const slowest = state.links.longestDelay;
-  state.links = linksAfter(state.links, command);
-  if (command.do === 'link') settle(state, command.at + Math.max(slowest, state.links.longestDelay));
-  if (command.do === 'delay') settle(state, command.at + command.by);
+  applyToNetwork(state, command);
   switch (command.do) {
     case 'crash':
       stop(state, command.replica);
@@ -96,7 +102,7 @@ export function applyCommand(state: WorldState, command: SimCommand, windowSlots
       forget(state.votes, command.replica);
       onLostDisk(state.timeline, command.replica);
       state.everFaulty[command.replica] = true;
-      restand(state, command.replica, (standing) => afterLostDisk(standing, windowSlots));
+      restand(state, command.replica, (standing) => afterLostDisk(standing, config.windowSlots));
       return;
     case 'pause':
     case 'resume':
@@ -111,6 +117,7 @@ export function applyCommand(state: WorldState, command: SimCommand, windowSlots
     case 'behave':
       if (command.as === 'honest') return;
       state.everFaulty[command.replica] = true;
+      speedUp(state, command.replica, config.cluster.work?.speedOf(command, config.replicas) ?? 1);
       restand(state, command.replica, afterLie);
       return;
     case 'submit':
@@ -134,8 +141,22 @@ export function restand(
   if (isCorrect(after) !== isCorrect(before)) state.version++;
 }
 
-function settle(state: WorldState, at: TimeUs): void {
-  state.settledAt = Math.max(state.settledAt, at);
+function applyToNetwork(state: WorldState, command: SimCommand): void {
+  const before = state.links.longestDelay;
+  state.links = linksAfter(state.links, command);
+  state.wasCut ||= isLoss(command);
+  if (command.do !== 'link' && command.do !== 'delay') return;
+  const delay = command.do === 'delay' ? command.by : Math.max(before, state.links.longestDelay);
+  state.settledAt = Math.max(state.settledAt, command.at + delay);
+  state.slowest = Math.max(state.slowest, delay);
+}
+
+/**
+ * Call it before the replica counts as a liar. Its first lie sets its speed, and later ones only raise it.
+ */
+function speedUp(state: WorldState, replica: ReplicaId, speed: number): void {
+  const before = state.standings[replica]?.lied === true ? (state.speeds[replica] ?? 0) : 0;
+  state.speeds = state.speeds.with(replica, Math.max(before, speed));
 }
 
 function stop(state: WorldState, replica: ReplicaId): void {

@@ -6,6 +6,7 @@
 
 import type { Endpoint, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import { membersAt } from '../kernel/members.ts';
+import type { Faults } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { isCorrect, isStateCorrect } from './correct.ts';
 import { isGood } from './links.ts';
@@ -26,7 +27,6 @@ export function createWorld(config: WorldConfig): FoldedWorld {
 
 function worldOf(config: WorldConfig, state: WorldState): FoldedWorld {
   const judged = nothingJudged();
-  const ids = Array.from({ length: config.replicas }, (_, id) => id);
   const standingOf = (replica: ReplicaId) => state.standings[replica];
   const world: FoldedWorld = {
     replicas: config.replicas,
@@ -70,7 +70,7 @@ function worldOf(config: WorldConfig, state: WorldState): FoldedWorld {
     hasLied: (replica) => standingOf(replica)?.lied === true,
     resultsOf: (client, timestamp) => resultsOf(state.results, client, timestamp),
     rootAt: (slot) => lookUp(state.roots, slot),
-    faultyNow: () => ids.filter((id) => !world.isCorrect(id) || !world.isStateCorrect(id) || !world.isUp(id)),
+    faultsNow: () => faultsOf(config, state, world),
     begin: (event) => begin(config, state, judged, event),
     finish: (event) => finish(config, state, judged, event),
     clone: () => worldOf(config, copyWorldState(state)),
@@ -89,6 +89,7 @@ function withRoutes(world: FoldedWorld, state: RoutedState): FoldedWorld {
     longestDelay: () => Math.max(state.links.longestDelay, state.promises.longestDelay),
     begin(event: TraceEvent): number {
       const signs = plain.begin(event);
+      state.wasCut ||= event.kind === 'lost' && event.why === 'relay';
       state.promises = promisesAfter(state.promises, event, state.links, world);
       if (state.promises.disturbed.length === 0) return signs;
       state.version++;
@@ -101,6 +102,20 @@ function withRoutes(world: FoldedWorld, state: RoutedState): FoldedWorld {
       state.version++;
     },
   });
+}
+
+function faultsOf({ safeDelay }: WorldConfig, state: WorldState, world: FoldedWorld): Faults {
+  const { standings, speeds, wasCut, slowest } = state;
+  const ids = [...standings.keys()];
+  return {
+    down: ids.filter((id) => !world.isUp(id)),
+    lied: ids.filter(world.hasLied),
+    damaged: ids.filter((id) => standings[id]?.damaged !== null),
+    diskless: ids.filter((id) => standings[id]?.forgotten !== null),
+    speeds,
+    wasCut,
+    wasSlow: Math.max(slowest, world.longestDelay()) > safeDelay,
+  };
 }
 
 function longestTimer(state: WorldState, world: FoldedWorld): TimeUs {

@@ -44,7 +44,14 @@ export {
 } from './english/cut.ts';
 export { divergenceWords } from './english/differences.ts';
 export { explain, outcomeOf, sentWords, type Wording } from './english/explain.ts';
-export { faultBudget, faultyCount, tooFewReplicas, tooManyFaulty } from './english/faults.ts';
+export {
+  faultBudget,
+  faultyCount,
+  faultyNow,
+  faultySummary,
+  tooFewReplicas,
+  tooManyFaulty,
+} from './english/faults.ts';
 export { fill, type NameOf, textOf } from './english/fill.ts';
 export {
   countText,

@@ -27,6 +27,7 @@ export function worldOf(liars: readonly ReplicaId[] = []): World {
     replicas: 4,
     faults: 1,
     membersAt: fourMembers,
+    hasLied: () => false,
     isUp: () => true,
     isCorrect,
     isStateCorrect: isCorrect,

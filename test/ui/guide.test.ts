@@ -116,7 +116,7 @@ it('steps aside where something else was broken', async () => {
     replicas: [],
     event: 1,
     slot: 1,
-    faulty: { who: [], lied: true },
+    faulty: { now: [], limit: 1, lied: true },
   } as const;
   expect(guideAt({ ...landed, broken }, info)).toBeNull();
 });

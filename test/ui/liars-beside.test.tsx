@@ -1,5 +1,6 @@
 /** One liar in a protocol that tolerates only crashes: the page says that f does not cover it. */
 import { expect, it } from 'vitest';
+import type { Frame } from '../../src/projection/frame.ts';
 import { OutcomeList } from '../../src/ui/branches/outcomes.tsx';
 import { Faulty } from '../../src/ui/stage/stage-foot.tsx';
 import { scriptedFrame } from './fake-script.ts';
@@ -7,17 +8,19 @@ import { markup, textOf } from './panels/support.ts';
 
 it('counts a liar against zero, not against the crashes that are tolerated', async () => {
   const faulty = { now: [2], limit: 1 };
-  const words = async (untolerated?: readonly number[]) =>
-    textOf(await markup(<Faulty frame={{ faulty: { ...faulty, ...(untolerated && { untolerated }) } }} />));
-  expect(await words()).toContain('f = 1');
-  expect(await words([])).toContain('f = 1');
-  expect(await words([2])).toMatch(/1.*0$/);
+  const words = async (more: Partial<Frame['faulty']>) =>
+    textOf(await markup(<Faulty frame={{ faulty: { ...faulty, ...more } }} />));
+  expect(await words({})).toContain('f = 1');
+  expect(await words({ protocol: 'Raft' })).toContain('f = 1');
+  for (const kind of ['liar', 'lost-disk', 'damage'] as const)
+    expect(await words({ protocol: 'Raft', beyond: [{ kind, replicas: [2] }] })).toMatch(/1.*0$/);
+  expect(await words({ protocol: 'Nakamoto', work: 30 })).toMatch(/^[^=]*30 %/);
 });
 
 it('says above two stages what came of each run', async () => {
   const frame = scriptedFrame(1);
   const headline = 'Two honest replicas disagree about slot 2';
-  const faulty = { who: [2], lied: true, beyond: true };
+  const faulty = { now: [2], limit: 1, lied: true, beyond: [{ kind: 'liar', replicas: [2] }] };
   const broken = { property: 'agreement', headline, because: '', faulty, slot: 2 } as never;
   const paid = frame.clients.map((client) => ({ ...client, accepted: 2 }));
   const runs = [

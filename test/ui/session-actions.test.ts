@@ -206,7 +206,7 @@ describe('a violation', () => {
       replicas: [0, 1],
       because: 'two values',
       slot: 1,
-      faulty: { who: [2, 3], lied: false },
+      faulty: { now: [2, 3], limit: 1, beyond: [{ kind: 'count', replicas: [2, 3] }], lied: false },
     } as const;
     const engine = {
       ...plain,

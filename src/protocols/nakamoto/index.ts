@@ -1,12 +1,14 @@
 /** Nakamoto's longest chain: everything that other modules know about it. */
 import { crashCluster } from '../../kernel/cluster.ts';
 import type { TimeUs } from '../../kernel/ids.ts';
+import type { ProtocolOptions } from '../../kernel/options.ts';
 import type { WaitConfig } from '../../kernel/protocol.ts';
 import { askAll, firstReply } from '../shared/clients.ts';
 import { defineProtocol } from '../shared/define.ts';
 import { blockChart, minerChart } from './charts.ts';
 import { doubleSpend } from './lies/double-spend.ts';
 import { edits } from './lies/edits.ts';
+import { speedOf } from './lies/hiding.ts';
 import { selfish } from './lies/selfish.ts';
 import { messages, payloadMost } from './messages.ts';
 import { rules } from './rules.ts';
@@ -15,12 +17,16 @@ import { answersMost, steps } from './steps.ts';
 import { nakamotoProperties } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
 
+/** With longer delays, miners often do not know the last block, and the chain forks all the time. */
+function safeDelay(options: ProtocolOptions): TimeUs {
+  return blockTime({ options }) / 4;
+}
+
 /** Generous: bad luck lasts longer less than once in a billion runs. */
 function bound(config: WaitConfig): TimeUs {
   const { longestDelay, options, ahead, missed } = config;
   const interval = blockTime(config);
-  // Otherwise miners often do not know the last block, and the chain forks all the time.
-  if (4 * longestDelay > interval) return Number.POSITIVE_INFINITY;
+  if (longestDelay > safeDelay(options)) return Number.POSITIVE_INFINITY;
   const blocks = confirmationsOf(config) + Math.ceil(ahead / payloadMost) + Math.ceil(missed / answersMost);
   // With half of the miners, a block takes twice as long.
   return 2 * options.clientRetry + 2 * interval * (60 + 4 * blocks);
@@ -49,10 +55,10 @@ export const nakamoto = defineProtocol({
     'Miners send their blocks to all others. They pass on those of others only when asked.',
     'Verdicts demand that nothing is undone. The protocol promises that only with a probability, and only ' +
       'while blocks arrive much faster than they are found.',
-    'No liar counts as tolerated here, because one with any part of all work can be lucky.',
+    'A liar with any part of all work can be lucky. A client believes the first reply, also a liar’s.',
   ],
   options: ownOptions,
-  cluster: { ...crashCluster, quorum: () => 1, timely: true },
+  cluster: { ...crashCluster, quorum: () => 1, timely: true, work: { speedOf, longestDelay: safeDelay } },
   messages,
   idle: { types: ['STATUS', 'FETCH-BLOCK'], timers: ['status'] },
   rules,
@@ -61,6 +67,7 @@ export const nakamoto = defineProtocol({
   client: { targets: askAll.targets, accept: firstReply.accept, acceptRule: () => 'nakamoto/accept' },
   view: { view: ({ tip }) => tip.length, glyph: glyphOf, describe: describeReplica, waitingFor },
   lies: { edits, behaviours: { 'double-spend': doubleSpend, selfish } },
-  verdicts: { properties: nakamotoProperties },
+  // A miner has signed nothing that it could contradict. It only needs the chain again.
+  verdicts: { properties: nakamotoProperties, lostDisk: { viewOf: () => 0, isOver: () => true } },
   bound,
 });

@@ -1,9 +1,10 @@
 /**
  * Raft's own verdicts (Ongaro and Ousterhout 2014, figure 3). They read only the trace. The log of a replica
- * is what it wrote to disk.
+ * is what it wrote to its present disk. A replica that lost a disk may vote twice in good faith, so its votes
+ * are not judged. What follows from them is.
  */
 import type { Violation } from '../../kernel/always.ts';
-import { commitsIn, type Facts, factProperties, otherFact, sentIn } from '../../kernel/facts.ts';
+import { commitsIn, disksLost, type Facts, factProperties, otherFact, sentIn } from '../../kernel/facts.ts';
 import type { Digest, ReplicaId, Slot, View } from '../../kernel/ids.ts';
 import { stated } from '../../kernel/said.ts';
 import { requestDigest } from '../../kernel/signed.ts';
@@ -11,13 +12,17 @@ import type { ReplicaEvent } from '../../kernel/trace.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
 export const raftProperties = () =>
-  factProperties('raft', {
-    'election-safety': ['Every term had at most one leader.', electionSafety],
-    'vote-once': ['No replica voted for two candidates in one term.', voteOnce],
-    'log-matching': ['Logs that share an entry are equal before it.', logMatching],
-    'leader-completeness': ['Every leader had what was committed in earlier terms.', completeness],
-    'committed-kept': ['No replica deleted what it had executed.', committedKept],
-  });
+  factProperties(
+    'raft',
+    {
+      'election-safety': ['Every term had at most one leader.', electionSafety],
+      'vote-once': ['No replica that kept its disk voted for two candidates in one term.', voteOnce],
+      'log-matching': ['Logs that share an entry are equal before it.', logMatching],
+      'leader-completeness': ['Every leader had what was committed in earlier terms.', completeness],
+      'committed-kept': ['No replica deleted what it had executed.', committedKept],
+    },
+    ['election-safety', 'log-matching', 'leader-completeness', 'committed-kept'],
+  );
 
 /** The term that the replica leads, if it sent what only a leader sends; 0 if not. */
 function ledIn(event: ReplicaEvent): View {
@@ -44,7 +49,8 @@ function voteOnce(facts: Facts, event: ReplicaEvent): string | null {
   return null;
 }
 
-const place = (replica: ReplicaId, slot: Slot): string => `${slot} at ${replica}`;
+const disk = (facts: Facts, replica: ReplicaId): string => `${replica}.${disksLost(facts, replica)}`;
+const place = (facts: Facts, replica: ReplicaId, slot: Slot): string => `${slot} at ${disk(facts, replica)}`;
 const lacking = 'R{replica} leads term {term}, but lacks what was committed at slot {slot}: {value}.';
 const named = (digest: Digest | null, term: View): string =>
   `${digest === null ? 'no request' : `value ${digest.slice(0, 8)}`} of term ${term}`;
@@ -53,11 +59,14 @@ const named = (digest: Digest | null, term: View): string =>
 function writtenIn(facts: Facts, { replica, effects }: ReplicaEvent): ReadonlyMap<Slot, View> {
   const written = new Map<Slot, View>();
   for (const effect of effects) {
-    if (effect.kind === 'stable') facts.set(`snapshot of ${replica}`, effect.slot);
+    if (effect.kind === 'stable') facts.set(`snapshot of ${disk(facts, replica)}`, effect.slot);
     if (effect.kind !== 'persist' || !effect.key.startsWith('log/')) continue;
     const slot = Number(effect.key.slice(4));
     const { term, request } = (effect.value ?? { term: 0, request: null }) as Entry;
-    facts.set(place(replica, slot), term === 0 ? 'nothing' : named(request && requestDigest(request), term));
+    facts.set(
+      place(facts, replica, slot),
+      term === 0 ? 'nothing' : named(request && requestDigest(request), term),
+    );
     written.set(slot, term);
   }
   return written;
@@ -65,15 +74,15 @@ function writtenIn(facts: Facts, { replica, effects }: ReplicaEvent): ReadonlyMa
 
 /** True if the replica has this entry. Its last snapshot contains all earlier ones, whatever they are. */
 function holds(facts: Facts, replica: ReplicaId, slot: Slot, entry: string | number): boolean {
-  const saved = Number(facts.get(`snapshot of ${replica}`) ?? 0);
-  return slot <= saved || facts.get(place(replica, slot)) === entry;
+  const saved = Number(facts.get(`snapshot of ${disk(facts, replica)}`) ?? 0);
+  return slot <= saved || facts.get(place(facts, replica, slot)) === entry;
 }
 
 function logMatching(facts: Facts, event: ReplicaEvent): string | null {
   const { replica } = event;
   for (const [slot, term] of writtenIn(facts, event)) {
     for (const at of term === 0 ? [] : [slot, slot - 1]) {
-      const own = facts.get(place(replica, at)) ?? 'nothing';
+      const own = facts.get(place(facts, replica, at)) ?? 'nothing';
       const other = own !== 'nothing' && otherFact(facts, `${at} below ${slot} of term ${term}`, own);
       if (other) return `Slot ${at} holds ${own} at R${replica}, elsewhere ${other}.`;
     }
@@ -109,9 +118,9 @@ function completeness(facts: Facts, event: ReplicaEvent): Violation | null {
 function committedKept(facts: Facts, event: ReplicaEvent): string | null {
   const { replica } = event;
   for (const { slot, digest, view } of commitsIn(event))
-    otherFact(facts, `${place(replica, slot)} executed`, named(digest, view));
+    otherFact(facts, `${place(facts, replica, slot)} executed`, named(digest, view));
   for (const slot of writtenIn(facts, event).keys()) {
-    const before = facts.get(`${place(replica, slot)} executed`);
+    const before = facts.get(`${place(facts, replica, slot)} executed`);
     if (before === undefined || holds(facts, replica, slot, before)) continue;
     return `R${replica} deleted slot ${slot}, which it had executed.`;
   }

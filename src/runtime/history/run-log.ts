@@ -11,6 +11,7 @@ import type { Message } from '../../kernel/message.ts';
 import { stylesOf } from '../../kernel/present.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
 import { isRequest, requestDigest } from '../../kernel/signed.ts';
+import type { Faults } from '../../kernel/tolerance.ts';
 import type { CommandEvent, Envelope, TraceEvent } from '../../kernel/trace.ts';
 import type { MembersFrame } from '../../projection/frame.ts';
 import type { TimelineMark } from '../api.ts';
@@ -25,13 +26,10 @@ import { TraceIndex } from './trace-index.ts';
 import { VerdictLog } from './verdict-log.ts';
 import { WorkLog } from './work-log.ts';
 
-/** The replicas that count as faulty, and those with a damaged state, from this cursor on. */
+/** The faults and the members from this cursor on. */
 export interface Standing {
   readonly cursor: number;
-  readonly faulty: readonly ReplicaId[];
-  readonly corrupted: readonly ReplicaId[];
-  /** Those that have lied. */
-  readonly lied: readonly ReplicaId[];
+  readonly faults: Faults;
   readonly members: MembersFrame;
 }
 
@@ -124,9 +122,7 @@ export class RunLog {
     const last = this.standings.last;
     if (
       last !== undefined &&
-      isSame(last.faulty, standing.faulty) &&
-      isSame(last.corrupted, standing.corrupted) &&
-      isSame(last.lied, standing.lied) &&
+      JSON.stringify(last.faults) === JSON.stringify(standing.faults) &&
       (['now', 'history', 'asked'] as const).every((part) => last.members[part] === standing.members[part])
     )
       return;
@@ -256,8 +252,4 @@ function marksUpTo(marks: readonly TimelineMark[], limit: number): number {
 function between<T extends { readonly cursor: number }>(list: SharedList<T>, from: number, to: number): T[] {
   const key = ({ cursor }: T): number => cursor;
   return list.slice(list.countUpTo(key, from), list.countUpTo(key, to));
-}
-
-function isSame(a: readonly ReplicaId[], b: readonly ReplicaId[]): boolean {
-  return a.length === b.length && a.every((id, at) => id === b[at]);
 }

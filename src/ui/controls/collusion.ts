@@ -32,7 +32,7 @@ export function enoughToFork(candidates: readonly ReplicaId[], frame: Frame): re
   const { replicas, faulty, members } = frame;
   if (faulty.weights === undefined || members === undefined) {
     // One more than the protocol tolerates, and another one if the rest has no equal halves.
-    const few = weakQuorum(faulty.untolerated === undefined ? faulty.limit : 0);
+    const few = weakQuorum(faulty.protocol === undefined ? faulty.limit : 0);
     return candidates.slice(0, few + ((replicas.length - few) % 2));
   }
   const forks = (liars: readonly ReplicaId[]) =>

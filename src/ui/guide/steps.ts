@@ -89,7 +89,13 @@ function underWay(frame: Frame, info: RunInfo, client: ClientFrame, down: Down):
   if (frame.at === 0 && down.length === 0) {
     const { replicas, faults, cluster } = info;
     const asked = client.request && askedFor(client.request);
-    const said = { kind: 'first-request', replicas, faults, model: cluster.model, asked } as const;
+    const said = {
+      kind: 'first-request',
+      replicas,
+      faults,
+      model: cluster.byWork ? 'work' : cluster.model,
+      asked,
+    } as const;
     return { said, act, lessons: true };
   }
   if (frame.inFlight.length === 0) {

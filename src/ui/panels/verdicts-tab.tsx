@@ -5,7 +5,7 @@
 import { Suspense, useState } from 'react';
 import type { Verdict } from '../../kernel/property.ts';
 import type { Frame } from '../../projection/frame.ts';
-import { factsWords, faultyCount, nameOfProperty, tooFewReplicas, tooManyFaulty } from '../../words/words.ts';
+import { factsWords, faultyNow, nameOfProperty, tooFewReplicas } from '../../words/words.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { lazyPart } from '../lazy-part.tsx';
 import { LedgerBugs } from './ledger-bugs.tsx';
@@ -13,7 +13,7 @@ import { VerdictMark } from './marks.tsx';
 import { ReplayCheck } from './replay-check.tsx';
 import { RuleCards } from './rule-cards.tsx';
 import { groupVerdicts, verdictCounts } from './verdict-order.ts';
-import { counted, seatNames } from './words.ts';
+import { counted } from './words.ts';
 
 const MetricsPanel = lazyPart(
   () => import('../metrics/metrics-panel.tsx'),
@@ -53,8 +53,6 @@ function Properties() {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   if (frame === null || info === null) return null;
-  const { now, limit } = frame.faulty;
-  const tooMany = tooManyFaulty(frame.faulty);
   const tooFew = tooFewReplicas(info);
   // If rules were removed, they are shown before the verdicts that depend on them.
   const removed = (info.bugs ?? []).map(({ id }) => id).join();
@@ -71,14 +69,11 @@ function Properties() {
     <>
       <section className="insp-section">
         <p className="insp-verdict">{verdictCounts(verdicts)}</p>
-        <p>
-          Faulty now: {faultyCount(frame.faulty)}, and f = {limit}
-          {now.length > 0 && ` (${seatNames(now)})`}.{tooMany !== null && ` ${tooMany}`}
-        </p>
+        <p>{faultyNow(frame.faulty)}</p>
         {tooFew !== null && <p>{tooFew}</p>}
         <p className="hint">
-          Each verdict is computed from the trace: from what correct replicas did. Replicas that are down, lie
-          or have a damaged state count as faulty.
+          Each verdict is computed from the trace: from what correct replicas did. Replicas that are down,
+          lie, have a damaged state or lost their disk count as faulty.
         </p>
         <p>
           <a className="button" href={`#/attack?protocol=${info.protocol.id}&bug=${removed || 'none'}`}>

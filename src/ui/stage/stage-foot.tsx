@@ -145,21 +145,32 @@ function ChangeTold() {
   );
 }
 
-/** Of a liar, f says nothing if the protocol tolerates only crashes. */
+const untolerated: Readonly<Record<string, string>> = {
+  liar: 'liars',
+  'lost-disk': 'lost disks',
+  damage: 'damaged',
+};
+
+/** Shows f only where it applies: not to miners, and not to a kind of fault that is not tolerated at all. */
 export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
-  const { now, limit, untolerated = [] } = frame.faulty;
+  const { now, limit, beyond: [first] = [], work } = frame.faulty;
   if (now.length === 0) return null;
   const over = tooManyFaulty(frame.faulty);
   return (
     <span className={over === null ? 'chip' : 'chip is-over'} title={over ?? undefined}>
-      {untolerated.length > 0 ? (
+      {first !== undefined && first.kind in untolerated ? (
         <span>
-          lying<span className="short-hidden"> or damaged</span>: {untolerated.length}, tolerated: 0
+          {untolerated[first.kind]}: {first.replicas.length}, tolerated: 0
         </span>
       ) : (
         <span>
-          faulty<span className="short-hidden"> now</span>: {faultyCount(frame.faulty)},{' '}
-          <Told text={`f = ${limit}`} />
+          faulty<span className="short-hidden"> now</span>: {faultyCount(frame.faulty)}
+          {work === undefined && (
+            <>
+              , <Told text={`f = ${limit}`} />
+            </>
+          )}
+          {work !== undefined && work > 0 && `, ${work} % of the work`}
         </span>
       )}
     </span>

@@ -1,38 +1,83 @@
-/** When more replicas are faulty than the protocol tolerates, or the cluster is too small for its faults. */
+/** The faults of a run and whether the protocol tolerates them, and a cluster that is too small for its f. */
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
+import type { Beyond, Faulty } from '../../kernel/tolerance.ts';
 import type { Frame } from '../../projection/frame.ts';
 import { counted, seatName, seatNames } from './names.ts';
 
 /** "2", or with weights "5 votes". */
-export function faultyCount(faulty: Frame['faulty']): string {
+export function faultyCount(faulty: Faulty): string {
   const count = weightOf(faulty, faulty.now);
   return faulty.weights === undefined ? `${count}` : counted(count, 'vote');
 }
 
-/** Null while the protocol tolerates the faulty replicas. */
-export function tooManyFaulty(faulty: Frame['faulty']): string | null {
-  const { now, limit, untolerated = [] } = faulty;
-  if (untolerated.length > 0) {
-    const does = `${untolerated.length === 1 ? 'has' : 'have'} lied or been damaged`;
-    return `${seatNames(untolerated)} ${does}. The protocol tolerates only crashes.`;
-  }
-  return weightOf(faulty, now) > limit ? 'The protocol does not tolerate that many.' : null;
+/** Null while the protocol tolerates the faults. */
+export function tooManyFaulty(faulty: Faulty): string | null {
+  return faulty.beyond?.map((beyond) => beyondWords(beyond, faulty)).join(' ') ?? null;
 }
 
-/** The number of faults, and what it would mean if this replica failed too. */
+function beyondWords({ kind, replicas }: Beyond, { protocol = 'The protocol' }: Faulty): string {
+  const have = `${seatNames(replicas)} ${replicas.length === 1 ? 'has' : 'have'}`;
+  const timely = `${protocol} assumes that every block arrives soon.`;
+  return {
+    liar: `${have} lied. ${protocol} tolerates no liar.`,
+    'lost-disk': `${have} lost a disk. ${protocol} tolerates no lost disk.`,
+    damage: `${have} a damaged state. ${protocol} tolerates no damaged state.`,
+    count: `${protocol} does not tolerate that many.`,
+    size: `${protocol} does not tolerate that many in so small a cluster.`,
+    work: `${protocol} needs honest miners to do more than half of the work.`,
+    cut: `The network was cut or lost messages. ${timely}`,
+    delay: `Messages were slow compared with the time for a block. ${timely}`,
+  }[kind];
+}
+
+/** The work of liars, and what the protocol promises with it. */
+export function workWords(faulty: Faulty): string {
+  const { work = 0, protocol } = faulty;
+  const share =
+    work === 0
+      ? 'Honest miners do all the work.'
+      : `Miners that lie or have lost their chain do ${work} % of the work.`;
+  const reply = work > 0 ? ' A client believes the first reply, also that of a liar.' : '';
+  return `${share} ${tooManyFaulty(faulty) ?? `${protocol} is then safe only with a probability.${reply}`}`;
+}
+
+/** "Faulty now: 1 (R2), and f = 1.", and what of that the protocol does not tolerate. */
+export function faultyNow(faulty: Faulty): string {
+  const { now, limit, work } = faulty;
+  const count = `Faulty now: ${faultyCount(faulty)}${now.length === 0 ? '' : ` (${seatNames(now)})`}`;
+  if (work !== undefined) return `${count}. ${workWords(faulty)}`;
+  return `${count}, and f = ${limit}. ${tooManyFaulty(faulty) ?? ''}`.trimEnd();
+}
+
+/** The last line of a report: "2 faulty (R0, R1), f = 1: more than the protocol tolerates". */
+export function faultySummary(faulty: Faulty): string {
+  const { now, limit, weights, beyond = [], work } = faulty;
+  const weight = weights === undefined ? '' : ` of weight ${weightOf(faulty, now)}`;
+  const who = `${now.length} faulty${now.length === 0 ? '' : ` (${now.map(seatName).join(', ')})${weight}`}`;
+  if (work !== undefined) return `${who}. ${workWords(faulty)}`;
+  if (beyond.length === 0) return `${who}, f = ${limit}`;
+  if (beyond[0]?.kind === 'count') return `${who}, f = ${limit}: more than the protocol tolerates`;
+  return `${who}, f = ${limit}. ${tooManyFaulty(faulty)}`;
+}
+
+/** The faults so far, and what it would mean if this replica failed too. */
 export function faultBudget({ faulty, replicas }: Pick<Frame, 'faulty' | 'replicas'>, id: ReplicaId): string {
-  const { now, limit, untolerated } = faulty;
-  const so = `Faulty now: ${faultyCount(faulty)}, and f = ${limit}.`;
-  const tooMany = tooManyFaulty(faulty);
-  if (tooMany !== null) return `${so} ${tooMany}`;
-  if (now.includes(id)) return `${so} ${seatName(id)} counts already.`;
-  if (faulty.weights !== undefined)
-    return `${so} ${seatName(id)} would add ${counted(weightOf(faulty, [id]), 'vote')}.`;
-  if (now.length >= limit) return `${so} One more is beyond what n = ${replicas.length} tolerates.`;
-  return untolerated === undefined
-    ? `${so} A replica that is down, lies or has a damaged state counts; a cut link does not.`
-    : `${so} A replica that is down counts. The protocol tolerates no liar and no damaged state.`;
+  const { protocol, beyond, work } = faulty;
+  const so = faultyNow(faulty);
+  if (beyond !== undefined) return so;
+  if (work !== undefined) return `${so} Any number of miners may be down.`;
+  const kinds = protocol && `${protocol} tolerates no liar, no lost disk and no damaged state.`;
+  return `${so} ${nextFault(faulty, id, replicas.length)} ${kinds ?? ''}`.trimEnd();
+}
+
+function nextFault(faulty: Faulty, id: ReplicaId, replicas: number): string {
+  const { now, limit, weights, protocol } = faulty;
+  if (now.includes(id)) return `${seatName(id)} counts already.`;
+  if (weights !== undefined) return `${seatName(id)} would add ${counted(weightOf(faulty, [id]), 'vote')}.`;
+  if (now.length >= limit) return `One more is beyond what n = ${replicas} tolerates.`;
+  const fails = protocol === undefined ? 'is down, lies or has a damaged state' : 'is down';
+  return `A replica that ${fails} counts; a cut link does not.`;
 }
 
 interface Size {

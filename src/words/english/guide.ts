@@ -25,9 +25,8 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
   }),
   'first-request': ({ replicas, faults, model, asked }) => ({
     sentence:
-      `${numberWord(replicas)} replicas keep one ledger; ${faults === 1 ? 'one' : faults} may ` +
-      `${model === 'crash' ? 'crash' : 'lie'}. A client asks for ${asked ?? 'a transfer'}. Press Round: ` +
-      `its request arrives.`,
+      `${numberWord(replicas)} replicas keep one ledger; ${mayFail(model, faults)}. ` +
+      `A client asks for ${asked ?? 'a transfer'}. Press Round: its request arrives.`,
   }),
   'nothing-sent': ({ timer, down }) => ({
     sentence: `Nothing is on its way.${areDown(down)} ${nextWords(timer)}`,
@@ -170,4 +169,9 @@ export function guideLabel(act: GuideAct, said: GuideSaid): string {
     case 'leave':
       return 'Explore freely';
   }
+}
+
+function mayFail(model: 'crash' | 'byzantine' | 'work', faults: number): string {
+  if (model === 'work') return 'most of the work must be honest';
+  return `${faults === 1 ? 'one' : faults} may ${model === 'crash' ? 'crash' : 'lie'}`;
 }

@@ -11,15 +11,21 @@ export interface Cluster {
   readonly replicas: number;
   readonly cluster: {
     readonly model: ClusterRules['model'];
+    readonly byWork?: true;
     readonly tolerated: number;
     readonly quorum: number;
     readonly replies: number;
   };
 }
 
+export const byWorkWords =
+  'Miners count by their work, not by their number. Honest ones must do more than half of it, and blocks ' +
+  'must arrive soon.';
+
 /** "4 replicas tolerate 1 faulty one. …" */
 export function clusterWords({ replicas, cluster, members }: Cluster): string {
   const { model, tolerated, quorum, replies } = cluster;
+  if (cluster.byWork) return `${byWorkWords} Nobody votes, and a client accepts the first reply.`;
   const fault = model === 'crash' ? 'may crash, but never lie' : 'may do anything, also lie';
   if (members !== undefined) return `${electorateWords(members)} Faulty replicas ${fault}.`;
   const reply = replies === 1 ? 'the first reply' : repliesWords(replies, replies);

@@ -1,5 +1,5 @@
 /** Short explanations of technical terms, shown where a text first uses them (term.tsx). */
-import type { Cluster } from './quorums.ts';
+import { byWorkWords, type Cluster } from './quorums.ts';
 
 /** Terms as they appear in texts, singular or plural. The last two depend on the cluster. */
 const MEANINGS: readonly (readonly [RegExp, string | ((cluster: Cluster) => string)])[] = [
@@ -17,7 +17,8 @@ function quorumMeaning({ replicas, members, cluster: { model, quorum } }: Cluste
   return `Enough equal votes to go on: here ${here}. Two such groups always share ${both}.`;
 }
 
-function faultsMeaning({ replicas, members, cluster: { model, tolerated } }: Cluster): string {
+function faultsMeaning({ replicas, members, cluster: { model, tolerated, byWork } }: Cluster): string {
+  if (byWork) return byWorkWords;
   const fail = model === 'crash' ? 'crash' : 'fail or lie';
   if (members)
     return `How many votes the members may have that ${fail}: here ${members.faults} of ${members.total}.`;

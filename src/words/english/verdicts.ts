@@ -8,6 +8,7 @@ import type { Slot } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
 import type { Verdict } from '../../kernel/property.ts';
 import type { Broken, ContestedValue, Frame } from '../../projection/frame.ts';
+import { tooManyFaulty, workWords } from './faults.ts';
 import { fill } from './fill.ts';
 import { counted, seatNames, shortDigest } from './names.ts';
 import { nameOfProperty } from './properties.ts';
@@ -66,16 +67,14 @@ function valueWords({ letter, digest, asks }: ContestedValue): string {
   return asks === undefined ? `${letter}\u00a0${shortDigest(digest)}` : `${letter} (${asks})`;
 }
 
-function faultWords(
-  { kind, faulty: { who, lied, among, beyond, mistaken, missing, timely } }: Broken,
-  { faulty, replicas }: Frame,
-): string | null {
+function faultWords({ kind, faulty }: Broken, { replicas }: Frame): string | null {
+  const { now: who, limit, beyond, work, lied, from, mistaken, missing, timely } = faulty;
   const [one, are] = who.length === 1 ? ['', 'is'] : ['s', 'are'];
-  const [votes, limit] = [weightOf(among ?? {}, who), among?.faults ?? faulty.limit];
-  const weight = among ? ` with ${counted(votes, 'vote')} from slot ${Math.max(1, among.from)} on` : '';
+  const weight = from ? ` with ${counted(weightOf(faulty, who), 'vote')} from slot ${from} on` : '';
   const many = `${who.length} ${lied ? 'liar' : 'faulty replica'}${one} (${seatNames(who)})${weight} ${are}`;
-  if (votes > limit) return `${many} more than f = ${limit}.`;
-  if (beyond === true) return `${many} more than this cluster tolerates.`;
+  if (beyond?.[0]?.kind === 'count') return `${many} more than f = ${limit}.`;
+  if (beyond?.[0]?.kind === 'size') return `${many} more than this cluster tolerates.`;
+  if (beyond !== undefined) return beyond[0]?.kind === 'work' ? workWords(faulty) : tooManyFaulty(faulty);
   if (mistaken !== undefined) {
     const each = mistaken.map(({ title, replicas: who }) => {
       const names = who.length === replicas.length ? 'all replicas' : seatNames(who);
@@ -84,6 +83,10 @@ function faultWords(
     return `No protocol can prevent a mistake in the ledger of ${each.join(' and of ')}.`;
   }
   if (kind === 'eventually' && missing === undefined) return null;
+  if (work !== undefined)
+    return missing === undefined
+      ? workWords(faulty)
+      : `A rule of the protocol is missing (${missing.join('; ')}).`;
   const promised =
     timely === true ? 'prevents this only while every message arrives soon' : 'had to prevent this';
   const why =

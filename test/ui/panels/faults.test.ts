@@ -85,7 +85,7 @@ describe('faults of a replica', () => {
     const frame = scriptedFrame(16);
     expect(liars(frame)).toContain('together with R0:');
     const three = { ...frame, replicas: frame.replicas.slice(0, 3) };
-    expect(liars({ ...three, faulty: { now: [], limit: 1, untolerated: [] } })).toContain('alone');
+    expect(liars({ ...three, faulty: { now: [], limit: 1, protocol: 'Raft' } })).toContain('alone');
   });
 
   it('say how many are left before f', () => {

@@ -37,7 +37,7 @@ describe('where two honest replicas contradict each other', () => {
     const other = new SeatedEngine(null);
     good(await other.open({ kind: 'catalogue', id: 'bug-no-lock' }, 'inline'));
     const { frame } = good(await other.move(0, { kind: 'time', target: 1_000_000 }));
-    expect(frame.broken?.faulty).toMatchObject({ who: [], missing: [expect.stringContaining('TM1')] });
+    expect(frame.broken?.faulty).toMatchObject({ now: [], missing: [expect.stringContaining('TM1')] });
     expect(end.frame.broken?.faulty).not.toHaveProperty('missing');
   });
 

@@ -13,8 +13,9 @@ it('one liar is too much for it, though f is 1', async () => {
   const { info, frame } = await opened('raft-double-vote', 60);
   expect(info.cluster).toMatchObject({ model: 'crash', least: 3, tolerated: 1, quorum: 2, replies: 1 });
   expect(info.protocol.tellsChanges).toBeUndefined();
-  expect(frame.faulty).toEqual({ now: [2], limit: 1, untolerated: [2] });
-  expect(frame.broken?.faulty).toMatchObject({ who: [2], beyond: true });
+  const faulty = { now: [2], limit: 1, protocol: 'Raft', beyond: [{ kind: 'liar', replicas: [2] }] };
+  expect(frame.faulty).toEqual(faulty);
+  expect(frame.broken?.faulty).toMatchObject(faulty);
   expect(tooManyFaulty(frame.faulty)).toContain('R2');
 });
 

@@ -2,7 +2,9 @@
  * Who is correct, and until when: damaged states that heal, disks that are lost and made
  * up for.
  */
+
 import { describe, expect, it } from 'vitest';
+import { faultyIn } from '../../../src/kernel/tolerance.ts';
 import {
   appliedAt,
   ballot,
@@ -40,7 +42,7 @@ describe('a damaged state', () => {
     expect(violated(trace)).toEqual([]);
     expect(trace.monitor.world.isCorrect(3)).toBe(true);
     expect(trace.monitor.world.isStateCorrect(3)).toBe(false);
-    expect(trace.monitor.world.faultyNow()).toEqual([3]);
+    expect(faultyIn(trace.monitor.world.faultsNow())).toEqual([3]);
     trace.decide(0, 4, requestOf('c0', 4)).decide(3, 4, requestOf('c0', 5), { view: 1 });
     expect(violated(trace)).toContain('agreement');
   });
@@ -51,7 +53,7 @@ describe('a damaged state', () => {
     expect(trace.monitor.world.isStateCorrect(3)).toBe(false);
     trace.stable(3, 3);
     expect(trace.monitor.world.isStateCorrect(3)).toBe(true);
-    expect(trace.monitor.world.faultyNow()).toEqual([]);
+    expect(faultyIn(trace.monitor.world.faultsNow())).toEqual([]);
     trace.decide(0, 4, requestOf('c0', 4)).decide(3, 4, requestOf('c0', 4), { root: wrong });
     expect(violated(trace)).toEqual(['state-root']);
   });
@@ -141,7 +143,7 @@ describe('a lost disk', () => {
     trace.broadcast(3, ballot(3, 'COMMIT', 0, 1, digestOf('other')));
     expect(violated(trace)).toEqual([]);
     expect(trace.monitor.world.isCorrect(3)).toBe(false);
-    expect(trace.monitor.world.faultyNow()).toEqual([3]);
+    expect(faultyIn(trace.monitor.world.faultsNow())).toEqual([3]);
   });
 
   it('does not excuse another decision: no certificate forgets', () => {

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { byzantineCluster, electorateOf } from '../../../src/kernel/cluster.ts';
+import { membersWith } from '../../../src/kernel/members.ts';
 import { stated } from '../../../src/kernel/said.ts';
+import { faultyOf, noFaults } from '../../../src/kernel/tolerance.ts';
 import { brokenHere } from '../../../src/projection/broken-here.ts';
 import type { Broken } from '../../../src/projection/frame.ts';
 import { brokenWords, factsWords } from '../../../src/words/words.ts';
@@ -24,12 +27,16 @@ const broken: Broken = {
   replicas: [1, 2],
   event: 4,
   slot: 2,
-  faulty: { who: [], lied: true },
+  faulty: { now: [], limit: 1, lied: true },
 };
 const frame = { ...scriptedFrame(5), contested: [A, B], broken };
+const pbft = { title: 'PBFT', cluster: byzantineCluster };
+const four = electorateOf(byzantineCluster, membersWith([1, 1, 1, 1]));
 const faults = (who: readonly number[], kind: Broken['kind'] = 'always', lied = false) =>
-  brokenWords({ ...broken, kind, faulty: { who, lied } }, { ...frame, faulty: { now: [2], limit: 1 } })
-    .faults;
+  brokenWords(
+    { ...broken, kind, faulty: { ...faultyOf(pbft, four, { ...noFaults, down: who }), lied } },
+    frame,
+  ).faults;
 
 describe('a broken promise in words', () => {
   it('has a title, what was promised, and the facts with the letters of the stage', () => {
@@ -58,13 +65,13 @@ describe('a broken promise in words', () => {
     const mistaken = (...replicas: readonly number[]) => {
       const title = `M${replicas.length}: nobody counts`;
       return brokenWords(
-        { ...broken, faulty: { who: [], lied: true, mistaken: [{ title, replicas }] } },
+        { ...broken, faulty: { now: [], limit: 1, lied: true, mistaken: [{ title, replicas }] } },
         frame,
       );
     };
     says(mistaken(3).faults);
     says(mistaken(1, 2, 3).faults);
-    const faulty = { who: [], lied: true, missing: ['X1: nobody votes'] };
+    const faulty = { now: [], limit: 1, lied: true, missing: ['X1: nobody votes'] };
     says(brokenWords({ ...broken, faulty }, frame).faults);
     says(brokenWords({ ...broken, kind: 'eventually', faulty }, frame).faults);
   });

@@ -19,11 +19,17 @@ export const percent = {
   says: 'Its part of all work, in percent. Default: as much as each other miner.',
 } satisfies LieParameter;
 
+/** How many times as much work as an honest miner a liar does. Each of two copies has a clock of its own. */
+export function speedOf(lie: MinerTurn['parameters'], replicas: number): number {
+  if (lie.as === 'twin' || lie.as === 'collude') return 2;
+  const own = countIn(lie.percent, [percent.least, percent.most], 0);
+  return own === 0 ? 1 : (own * (replicas - 1)) / (100 - own);
+}
+
 /** The same effects of a miner whose clock is as fast as its part of all work asks for. */
 export function atItsSpeed({ parameters, ctx }: MinerTurn, effects: readonly Effect[]): readonly Effect[] {
-  const own = countIn(parameters.percent, [percent.least, percent.most], 0);
-  if (own === 0) return effects;
-  const speed = (own * (ctx.replicas - 1)) / (100 - own);
+  const speed = speedOf(parameters, ctx.replicas);
+  if (speed === 1) return effects;
   return effects.map((effect) =>
     effect.kind === 'arm' && ['mining', overtime].includes(effect.timer)
       ? { ...effect, after: Math.ceil(effect.after / speed) }
