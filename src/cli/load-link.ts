@@ -1,5 +1,6 @@
 /** Loads the scenario of a link. What only the page needs, such as `?at=…`, is ignored. */
 import { catalogueIds, findScenario, findSource } from '../scenarios/catalog.ts';
+import { correctedSince } from '../scenarios/editions.ts';
 import { readLink } from '../scenarios/link.ts';
 import { unfold } from '../scenarios/link-fold.ts';
 import { type LinkBase, withTexts } from '../scenarios/link-texts.ts';
@@ -8,10 +9,12 @@ import { type FindScenario, sessionScenario } from '../scenarios/session.ts';
 import type { Known, Scenario, SessionFile } from '../scenarios/types.ts';
 import { isSession, isSessionFile, validateScenario, validateSession } from '../scenarios/validate.ts';
 
-/** `hasActs` says whether a session added commands to the scenario. */
 export interface Loaded {
   readonly scenario: Scenario;
+  /** Whether a session added commands to the scenario. */
   readonly hasActs: boolean;
+  /** The corrections since a session was made that can change its run. */
+  readonly corrected?: readonly string[];
 }
 
 /** The problem is one sentence that does not name the link. */
@@ -54,5 +57,7 @@ export function loadedFrom(file: Scenario | SessionFile, known: Known): Checked<
   const find: FindScenario = (id, edition) => findScenario(id, known, edition);
   const scenario = sessionScenario(file, known, find, catalogueIds);
   if (!scenario.ok) return scenario;
-  return accept({ scenario: scenario.value, hasActs: file.session.commands.length > 0 });
+  const { commands, edition = 1 } = file.session;
+  const corrected = correctedSince(edition, scenario.value);
+  return accept({ scenario: scenario.value, hasActs: commands.length > 0, corrected });
 }

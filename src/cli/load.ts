@@ -9,6 +9,7 @@ import type { Columns } from '../scenarios/rows-columns.ts';
 import type { Row, Scenario } from '../scenarios/types.ts';
 import { parseFile } from '../scenarios/validate.ts';
 import { workloadFile, workloadRows } from '../scenarios/workload.ts';
+import { correctedWords } from '../words/words.ts';
 import type { Cli } from './cli.ts';
 import { type Loaded, loadedFrom, loadLink } from './load-link.ts';
 
@@ -36,7 +37,8 @@ export function load(
 ): Checked<Runnable> {
   const found = find(cli, file);
   if (!found.ok) return found;
-  const { scenario, folder, name } = found.value;
+  const { scenario, folder, name, corrected = [] } = found.value;
+  if (corrected.length > 0) cli.err(`${correctedWords(corrected)}\n`);
   if (commands === null) {
     const where = `${workloadFile(scenario)}, which /workload/source of ${name} names`;
     return withRows(cli, found.value, { folder, name, where, columns });

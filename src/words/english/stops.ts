@@ -30,7 +30,7 @@ export function stopWords(stop: Stop): string {
 /** The warning at a session that is older than corrected rules. */
 export function correctedWords(corrected: readonly string[]): string {
   return (
-    'This session was made with an older version of the page and may run differently now. ' +
+    'This session was made with an older version of Quorumscope and may run differently now. ' +
     `Corrected since then: ${corrected.join('; ')}.`
   );
 }
