@@ -1,8 +1,9 @@
 /**
- * Runs a batch of a swarm: one random scenario for each seed. In each, safety must hold and every request
- * must be answered.
+ * Runs a batch of a swarm: one random scenario for each seed. In each, the safety that the protocol
+ * promises must hold, and every request must be answered.
  */
 import { invariant } from '../kernel/assert.ts';
+import type { Verdict } from '../kernel/property.ts';
 import { type DrawOptions, drawScenario } from '../scenarios/draw.ts';
 import { drawMembersScenario } from '../scenarios/draw-members.ts';
 import type { RunReport } from '../scenarios/expect.ts';
@@ -27,6 +28,8 @@ export interface Outcome {
   readonly broken: string | null;
   /** The changes after which other members or weights decided a slot. */
   readonly changes: number;
+  /** Why the protocol does not tolerate the faults of the run. Absent: it does. */
+  readonly beyond?: string;
 }
 
 interface Engine {
@@ -40,8 +43,7 @@ export async function runBatch(batch: Batch, engine: Engine = { known, runScenar
     const scenario = scenarioOf(batch, seed, engine.known);
     const rows = workloadRows(scenario, null);
     if (!rows.ok) throw new Error(`a drawn scenario must be valid: ${rows.problem}`);
-    const report = await engine.runScenario(scenario, rows.value, { hashes: false });
-    outcomes.push(outcomeOf(batch, seed, report, isBeyond(scenario, engine.known)));
+    outcomes.push(outcomeOf(batch, seed, await engine.runScenario(scenario, rows.value, { hashes: false })));
   }
   return outcomes;
 }
@@ -52,42 +54,39 @@ export function scenarioOf(batch: Batch, seed: number, { protocols }: Known): Sc
   return (batch.members ? drawMembersScenario : drawScenario)(seed, batch, rules);
 }
 
-function isBeyond({ id, commands, network, protocol }: Scenario, { protocols }: Known): boolean {
-  const cluster = protocols[protocol.id]?.cluster;
-  if (!id.endsWith('every-fault') || cluster?.model !== 'crash') return false;
-  const verbs = [
-    'behave',
-    'lose-disk',
-    'corrupt',
-    ...(cluster.timely ? ['cut', 'partition', 'link', 'pause'] : []),
-  ];
-  return (
-    commands.some((command) => verbs.includes(command.do)) ||
-    (cluster.timely === true && network.lossRate > 0)
-  );
-}
-
-function outcomeOf(
-  { liars, colluders, everyFault }: Batch,
-  seed: number,
-  report: RunReport,
-  beyond: boolean,
-): Outcome {
+function outcomeOf(batch: Batch, seed: number, report: RunReport): Outcome {
   const all = report.verdicts.filter(({ verdict }) => verdict === 'violated');
-  // With more than f liars only `evidence` must hold: it convicts liars only, and f + 1 after a fork.
-  // A run without progress counts as stalled.
   const violated = all
-    .filter(({ property }) => (colluders ? property === 'evidence' : property !== 'progress'))
-    .filter(({ kind }) => !beyond || kind === 'eventually')
+    .filter((verdict) => isFailure(batch, report, verdict))
     .map(({ property, event }) => ({ property, event }));
+  const { tolerance } = report;
   return {
     seed,
     violated,
-    isStalled: !colluders && violated.length === 0 && isStalled(report, liars || everyFault === true),
+    isStalled: !batch.colluders && violated.length === 0 && isStalled(batch, report),
     isFork: all.some(({ property }) => property === 'agreement'),
     broken: (violated[0] ?? all[0])?.property ?? null,
     changes: effectiveChanges(report),
+    ...(tolerance?.tolerated === false && { beyond: tolerance.because }),
   };
+}
+
+function isFailure(
+  { colluders, everyFault }: Batch,
+  report: RunReport,
+  { property, kind }: Verdict,
+): boolean {
+  // With more than f liars only `evidence` must hold: it convicts liars only, and f + 1 after a fork.
+  if (colluders) return property === 'evidence';
+  // A run without progress counts as stalled.
+  if (property === 'progress') return false;
+  return !everyFault || kind === 'eventually' || promisesSafety(report);
+}
+
+/** No number of crashes excuses a fork. A miner that lies can be lucky with any part of the work. */
+function promisesSafety({ tolerance }: RunReport): boolean {
+  const { beyond = [], work = 0 } = tolerance ?? {};
+  return work === 0 && beyond.every(({ kind }) => kind === 'count');
 }
 
 function effectiveChanges({ members = [], commits }: RunReport): number {
@@ -96,11 +95,11 @@ function effectiveChanges({ members = [], commits }: RunReport): number {
   return inForce.filter((weights, i) => i > 0 && weights !== inForce[i - 1]).length;
 }
 
-function isStalled({ verdicts, endedBecause }: RunReport, liars: boolean): boolean {
+function isStalled({ liars }: Batch, { verdicts, endedBecause, replicas }: RunReport): boolean {
   const progress = verdicts.find(({ property }) => property === 'progress');
   // The protocol does not promise progress.
   if (progress === undefined) return false;
   if (progress.verdict !== 'holds' || endedBecause === 'limit') return true;
   // A liar can keep the network busy for ever, long after the last request was answered.
-  return endedBecause === 'time' && !liars;
+  return endedBecause === 'time' && !liars && replicas.every(({ behaviour }) => behaviour === 'honest');
 }

@@ -32,8 +32,8 @@ export function drawEveryFault(dice: Dice, setting: FaultSetting): readonly Scen
 
 function byzantineFault(dice: Dice, setting: LieSetting): readonly ScenarioCommand[] {
   const { replica, known, calmMs } = setting;
-  const kind = dice.one('fault', ['lie', 'lie', 'lose-disk', 'corrupt'] as const);
-  if (kind === 'corrupt') return damage(dice, replica, calmMs);
+  const kind = dice.one('fault', ['lie', 'memory', 'lose-disk', 'disk', 'lie'] as const);
+  if (kind === 'memory' || kind === 'disk') return damage(dice, replica, kind, calmMs);
   const lie = kind === 'lie' ? drawLie(dice, setting) : null;
   if (lie === null) return stop(dice, replica, 'lose-disk', calmMs);
   // A protocol that tolerates no liar can recover only when the lie ends.
@@ -43,9 +43,14 @@ function byzantineFault(dice: Dice, setting: LieSetting): readonly ScenarioComma
 }
 
 /** A wrong balance in memory, or on a disk that a restart then reads. */
-function damage(dice: Dice, replica: number, endMs: number): readonly ScenarioCommand[] {
+function damage(
+  dice: Dice,
+  replica: number,
+  place: 'memory' | 'disk',
+  endMs: number,
+): readonly ScenarioCommand[] {
   const corrupt = { do: 'corrupt', replica, account: dice.whole('account', 1, 10), delta: 7 } as const;
-  if (dice.chance('in-memory', 0.6)) return [{ atMs: dice.whole('damage', 0, endMs), ...corrupt }];
+  if (place === 'memory') return [{ atMs: dice.whole('damage', 0, endMs), ...corrupt }];
   return stop(dice, replica, 'crash', endMs).flatMap((command) =>
     command.do === 'crash' ? [command, { atMs: command.atMs, ...corrupt, disk: true }] : [command],
   );

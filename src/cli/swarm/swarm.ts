@@ -81,9 +81,10 @@ async function* outcomesOf(cli: Cli, { whole, cores, queue }: Plan): AsyncIterab
 }
 
 /** Saves a failing run if `--save` asks for it, and prints how to repeat and to minimise it. */
-function keep(cli: Cli, { whole, save }: Plan, { seed, violated, broken }: Outcome): void {
+function keep(cli: Cli, { whole, save }: Plan, { seed, violated, broken, beyond }: Outcome): void {
   const properties = violated.map(({ property }) => property).join(', ');
-  const what = `seed ${seed} ${properties === '' ? 'stalled' : `violated ${properties}`}`;
+  const why = beyond === undefined ? '' : ` (${beyond.replace(/\.$/, '')})`;
+  const what = `seed ${seed} ${properties === '' ? 'stalled' : `violated ${properties}`}${why}`;
   if (save === null) {
     const lies = whole.colluders ? ' --colluders' : whole.liars ? ' --liars' : '';
     const more = whole.members ? ' --members' : whole.everyFault ? ' --every-fault' : '';

@@ -53,6 +53,7 @@ export const nakamoto = defineProtocol({
     'All honest miners are equally fast, and the difficulty does not change.',
     'Miners rest while no payment waits. They get no reward.',
     'Miners send their blocks to all others. They pass on those of others only when asked.',
+    'A client tells the miners itself. They pass on only payments that their client no longer repeats.',
     'Verdicts demand that nothing is undone. The protocol promises that only with a probability, and only ' +
       'while blocks arrive much faster than they are found.',
     'A liar with any part of all work can be lucky. A client believes the first reply, also a liar’s.',
