@@ -9,7 +9,7 @@ import { partsOf } from '../../src/runtime/parts-of.ts';
 import { SeatRunner } from '../../src/runtime/seat.ts';
 import { WorkerHost } from '../../src/runtime/worker-host.ts';
 import type { Host } from '../../src/sim/host.ts';
-import { seedsOf } from '../support/budget.ts';
+import { casesOf } from '../support/budget.ts';
 import { deepFreeze } from '../support/deep-freeze.ts';
 import { scrambled, threads } from '../support/hosts.ts';
 import { catalogueSessions, drawSession, runSession, type Session } from '../support/sessions.ts';
@@ -58,8 +58,8 @@ describe('one session, one trace hash on every host', () => {
     120_000,
   );
 
-  it.each(seedsOf('hosts'))('drawn session %i', async (seed) => {
-    await expectOneHash(await drawSession(seed));
+  it.each(casesOf('hosts'))('drawn session of %s, seed %i', async (protocol, seed) => {
+    await expectOneHash(await drawSession(seed, protocol));
   });
 
   it.each(Array.from({ length: 6 }, (_, seed) => seed))(
@@ -84,10 +84,10 @@ describe('one session, one trace hash on every host', () => {
 });
 
 describe('inputs and states', () => {
-  it.each([0, 3, 4])(
-    'are never changed, by nobody: everything frozen, session %i runs the same',
-    async (seed) => {
-      const session = await drawSession(seed);
+  it.each(casesOf('hosts'))(
+    'are never changed, by nobody: everything frozen, %s with seed %i runs the same',
+    async (protocol, seed) => {
+      const session = await drawSession(seed, protocol);
       const expected = (await runSession(session)).traceHash;
       const frozen = await runSession(session, ({ host }) => ({
         step(requests) {

@@ -53,7 +53,11 @@ const hostile: readonly unknown[] = [
 describe.each(Object.entries(protocols))('%s', async (id, manifest) => {
   const runs: Run[] = [];
   for (const seed of seeds) {
-    const scenario = drawScenario(seed, { protocol: id, liars: false }, known.protocols[id] as KnownProtocol);
+    const scenario = drawScenario(
+      seed,
+      { protocol: id, liars: false, everyFault: seed % 2 === 1 },
+      { ...(known.protocols[id] as KnownProtocol), behaviours: [] },
+    );
     runs.push(await runSession({ scenario, commands: [] }));
   }
   const effects = runs.flatMap(({ events }) =>

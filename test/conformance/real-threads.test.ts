@@ -1,7 +1,7 @@
 /**
  * The replica worker itself (replica.worker.ts), in threads of Node: the same file that a page loads,
  * bundled, with the three globals of a Web Worker that it uses. Slow to start, so one session with crashes
- * stands for all.
+ * stands for each protocol.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,8 @@ import { PairedHost } from '../../src/runtime/paired-host.ts';
 import type { ReplicaAnswer } from '../../src/runtime/wire.ts';
 import { type StartWorker, WorkerHost } from '../../src/runtime/worker-host.ts';
 import type { ScenarioCommand } from '../../src/scenarios/types.ts';
-import { catalogueSessions, runSession, type Session } from '../support/sessions.ts';
+import { protocolIds } from '../support/budget.ts';
+import { catalogueSessions, drawShort, runSession, type Session } from '../support/sessions.ts';
 
 const cache = join(process.cwd(), 'node_modules/.cache/test');
 let bundle = '';
@@ -76,10 +77,17 @@ describe('replicas in threads of their own', () => {
   ];
   const [, faultFree] = catalogueSessions as [Session, Session];
 
-  it('do what they do inline, through crashes, a lost disk, a damaged state and a lie', async () => {
-    const session = { ...faultFree, commands: crashes };
-    expect(await onRealThreads(session)).toBe((await runSession(session)).traceHash);
-  }, 60_000);
+  it.each(protocolIds)(
+    'do what they do inline, through crashes, a lost disk, a damaged state and a lie: %s',
+    async (id) => {
+      const drawn = drawShort(1, id);
+      const protocol = { ...drawn.protocol, replicas: 4 };
+      const until = { ...drawn.until, ms: 1_500, violated: 'progress' };
+      const session = { scenario: { ...drawn, protocol, commands: [], until }, commands: crashes };
+      expect(await onRealThreads(session)).toBe((await runSession(session)).traceHash);
+    },
+    60_000,
+  );
 
   it('sign with real keys', async () => {
     const { protocol } = faultFree.scenario;

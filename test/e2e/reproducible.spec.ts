@@ -23,7 +23,7 @@ const catalogue = catalogueIds.filter((_, i) => i % 3 === 0).flatMap((id) => fin
 const protocols = Object.entries(known.protocols);
 const drawnScenarios = protocols.flatMap(([protocol, manifest]) =>
   Array.from({ length: Math.ceil(drawn / protocols.length) }, (_, i) =>
-    drawScenario(1_000 + i, { protocol, liars: false }, manifest),
+    drawScenario(1_000 + i, { protocol, liars: false, everyFault: i % 2 === 1 }, manifest),
   ),
 );
 const all = [...catalogue, ...drawnScenarios];

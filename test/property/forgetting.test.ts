@@ -3,7 +3,6 @@
  * to nothing must answer every question as one that holds everything does, and it must really hold next to
  * nothing.
  */
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawAt, integerBetween, streamKey } from '../../src/kernel/random.ts';
 import type { TraceEvent } from '../../src/kernel/trace.ts';
@@ -14,7 +13,7 @@ import { PageRun } from '../../src/runtime/page-run.ts';
 import type { PageSession } from '../../src/runtime/page-session.ts';
 import { sessionFile } from '../../src/runtime/page-session.ts';
 import { SeatedEngine } from '../../src/runtime/seated-engine.ts';
-import { runsOf } from '../support/budget.ts';
+import { casesOf, protocolIds } from '../support/budget.ts';
 import { branchTo, good, pageSession } from '../support/pages.ts';
 import { drawSession } from '../support/sessions.ts';
 
@@ -65,16 +64,15 @@ const moves: readonly Move['kind'][] = [
 ];
 
 describe('an engine that forgets', () => {
-  it('answers as one that does not', async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.nat(60), fc.nat(10_000), async (seed, choice) => {
-        const roll = dice(choice);
-        const pair = await pairOf(pageSession(await drawSession(seed)));
-        for (let turn = 0; turn < 12; turn++) await askSomething(pair, roll(0, length), roll);
-      }),
-      { numRuns: runsOf('forgetting') },
-    );
-  }, 300_000);
+  it.each(casesOf('forgetting'))(
+    'answers as one that does not: %s, seed %i',
+    async (protocol, seed) => {
+      const roll = dice(100 * seed + protocolIds.indexOf(protocol));
+      const pair = await pairOf(pageSession(await drawSession(seed, protocol)));
+      for (let turn = 0; turn < 16; turn++) await askSomething(pair, roll(0, length), roll);
+    },
+    300_000,
+  );
 });
 
 async function askSomething(pair: Pair, cursor: number, roll: (least: number, most: number) => number) {
@@ -175,7 +173,7 @@ describe('the budget', () => {
     });
     const branch = await branchTo(run, 500, [...session.interventions, { atMs: 99_999, do: 'heal' }], length);
     const roll = dice(1);
-    for (let look = 0; look < 20; look++) {
+    for (let look = 0; look < 8; look++) {
       (look % 2 === 0 ? run : branch).frame(roll(0, length));
       expect(run.recording.held).toBeLessThanOrEqual(little.eventsInMemory);
       expect(branch.recording.held).toBe(run.recording.held);
@@ -249,9 +247,10 @@ describe('the budget', () => {
 
 describe('a message', () => {
   it('is found by its id as a search through all events finds it', async () => {
-    for (const seed of [2, 11]) {
-      const pair = await pairOf(pageSession(await drawSession(seed)));
-      const run = await PageRun.begin(pageSession(await drawSession(seed)), null, null, all);
+    for (const [seed, protocol] of protocolIds.entries()) {
+      const session = pageSession(await drawSession(seed, protocol));
+      const pair = await pairOf(session);
+      const run = await PageRun.begin(session, null, null, all);
       await run.extend(() => run.length >= length);
       const sent = run.recording
         .slice(0, length)

@@ -3,7 +3,6 @@
  * other commands. Shown moments are held against a run that has come just so far, and against the live
  * engine itself.
  */
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawAt, integerBetween, streamKey } from '../../src/kernel/random.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../../src/kernel/trace.ts';
@@ -14,7 +13,7 @@ import { PageRun } from '../../src/runtime/page-run.ts';
 import { verdictsAt } from '../../src/runtime/verdicts-at.ts';
 import type { ScenarioCommand } from '../../src/scenarios/types.ts';
 import { isEnvelope } from '../../src/sim/instant.ts';
-import { runsOf } from '../support/budget.ts';
+import { casesOf, protocolIds } from '../support/budget.ts';
 import { branchTo, pageSession, runTo } from '../support/pages.ts';
 import { catalogueSessions, drawSession, type Session } from '../support/sessions.ts';
 
@@ -22,6 +21,11 @@ function sessionOf(id: string): Session {
   const found = catalogueSessions.find(({ scenario }) => scenario.id === id);
   if (found === undefined) throw new Error(`no scenario ${id}`);
   return found;
+}
+
+/** A scenario of the catalogue, or a drawn session of a protocol. */
+async function sessionFor(name: string, seed = 0): Promise<Session> {
+  return protocolIds.includes(name) ? drawSession(seed, name) : sessionOf(name);
 }
 
 function pick(seed: number, purpose: string, most: number): number {
@@ -42,10 +46,10 @@ function short(event: TraceEvent): string {
 }
 
 describe('a moment that is shown', () => {
-  it.each(['primary-crash', 'corrupted-state', 'partition-2-2', 'lossy-network', 'lost-disk'])(
+  it.each(['primary-crash', 'corrupted-state', 'lost-disk', ...protocolIds])(
     'of %s is what a run that has come just so far shows',
     async (id) => {
-      const session = pageSession(sessionOf(id));
+      const session = pageSession(await sessionFor(id));
       const run = await runTo(session, 1_500);
       const cursors = Array.from({ length: 11 }, (_, step) => pick(step + 1, `${id}/cursor`, 1_500));
       // A second run grows from one of these moments to the next.
@@ -59,10 +63,10 @@ describe('a moment that is shown', () => {
     },
   );
 
-  it.each(['primary-crash', 'lost-disk', 0, 1, 2, 3, 4, 5])(
+  it.each(['primary-crash', 'lost-disk', ...protocolIds])(
     'of session %s is what the engine was then',
     async (which) => {
-      const session = pageSession(typeof which === 'string' ? sessionOf(which) : await drawSession(which));
+      const session = pageSession(await sessionFor(which, 2));
       const run = await PageRun.begin(session, null, null);
       const seen: { readonly cursor: number; readonly facts: unknown }[] = [];
       await run.extend(() => {
@@ -103,28 +107,28 @@ describe('a run that begins again in the past', () => {
     }
   });
 
-  it('with a change equals the same session from scratch, wherever inside an instant the change is', async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.nat(40), fc.nat(10_000), async (seed, choice) => {
-        const session = pageSession(await drawSession(seed));
-        const run = await runTo(session, 900);
-        const cursor = pick(choice, 'cursor', Math.min(900, run.length));
-        const kept = session.interventions;
-        const command = placed(run.recording, cursor, actAt(run, cursor, choice));
-        const branch = await branchTo(run, cursor, [...kept, command], cursor + 300);
-        const scratch = await runTo({ ...session, interventions: [...kept, command] }, cursor + 300);
-        const length = Math.min(branch.length, scratch.length);
-        expect(hashes(branch, length)).toEqual(hashes(scratch, length));
-        expect(branch.traceHashAt(cursor)).toBe(run.traceHashAt(cursor));
-        expect(diagramOf(branch, length)).toEqual(diagramOf(scratch, length));
-        const done = branch.recording.event(cursor);
-        expect(done).toMatchObject({ kind: 'command', index: cursor });
-        for (const at of [cursor, cursor + 1, length])
-          expect(withoutNext(branch.frame(at))).toEqual(withoutNext(scratch.frame(at)));
-      }),
-      { numRuns: runsOf('branches') },
-    );
-  }, 120_000);
+  it.each(casesOf('branches'))(
+    'with a change inside an instant equals the same session from scratch: %s, seed %i',
+    async (protocol, seed) => {
+      const choice = 100 * seed + protocolIds.indexOf(protocol);
+      const session = pageSession(await drawSession(seed, protocol));
+      const run = await runTo(session, 900);
+      const cursor = pick(choice, 'cursor', Math.min(900, run.length));
+      const kept = session.interventions;
+      const command = placed(run.recording, cursor, actAt(run, cursor, choice));
+      const branch = await branchTo(run, cursor, [...kept, command], cursor + 300);
+      const scratch = await runTo({ ...session, interventions: [...kept, command] }, cursor + 300);
+      const length = Math.min(branch.length, scratch.length);
+      expect(hashes(branch, length)).toEqual(hashes(scratch, length));
+      expect(branch.traceHashAt(cursor)).toBe(run.traceHashAt(cursor));
+      expect(diagramOf(branch, length)).toEqual(diagramOf(scratch, length));
+      const done = branch.recording.event(cursor);
+      expect(done).toMatchObject({ kind: 'command', index: cursor });
+      for (const at of [cursor, cursor + 1, length])
+        expect(withoutNext(branch.frame(at))).toEqual(withoutNext(scratch.frame(at)));
+    },
+    120_000,
+  );
 
   it('at a checkpoint, and once more right behind it, equals the same session from scratch', async () => {
     const session = pageSession(sessionOf('fault-free'));

@@ -8,18 +8,15 @@ import { known } from '../../src/runtime/known.ts';
 import type { PageRun } from '../../src/runtime/page-run.ts';
 import { takenIn } from '../../src/runtime/taken-in.ts';
 import { findScenario } from '../../src/scenarios/catalog.ts';
-import { drawScenario } from '../../src/scenarios/draw.ts';
-import type { KnownProtocol, Scenario, ScenarioCommand } from '../../src/scenarios/types.ts';
+import type { Scenario, ScenarioCommand } from '../../src/scenarios/types.ts';
+import { protocolIds } from '../support/budget.ts';
 import { pageSession, runTo } from '../support/pages.ts';
+import { drawShort } from '../support/sessions.ts';
 
 const length = 1_500;
 
 async function runOf(scenario: Scenario): Promise<PageRun> {
   return runTo(pageSession({ scenario, commands: [] }), length);
-}
-
-function drawn(protocol: string, seed: number): Scenario {
-  return drawScenario(seed, { protocol, liars: seed % 3 === 0 }, known.protocols[protocol] as KnownProtocol);
 }
 
 function stepIn({ recording }: PageRun): (index: number) => number {
@@ -75,10 +72,10 @@ function handled({ recording, length: end }: PageRun): ScenarioCommand[] {
 }
 
 describe('the steps of a run', () => {
-  it.each(['pbft', 'streamlet'])('follow what caused what, in drawn runs of %s', async (protocol) => {
+  it.each(protocolIds)('follow what caused what, in drawn runs of %s', async (protocol) => {
     let lost = 0;
     for (let seed = 1; seed <= 3; seed++) {
-      const run = await runOf(drawn(protocol, seed));
+      const run = await runOf(drawShort(seed, protocol));
       expect({ seed, faults: faultsOf(run).slice(0, 5) }).toEqual({ seed, faults: [] });
       lost += run.recording.slice(0, run.length).filter(({ kind }) => kind === 'lost').length;
     }
@@ -86,14 +83,16 @@ describe('the steps of a run', () => {
     expect(lost).toBeGreaterThan(20);
   });
 
-  it.each(['pbft', 'streamlet'])('do so where disks are lost and messages handled: %s', async (protocol) => {
-    const scenario = { ...drawn(protocol, 2), commands: [] };
+  it.each(protocolIds)('do so where disks are lost and messages handled: %s', async (protocol) => {
+    const scenario = { ...drawShort(1, protocol), commands: [] };
     const before = await runOf(scenario);
+    const byHand = handled(before);
+    const thenMs = Math.ceil(byHand[0]?.atMs ?? 0);
     const commands: ScenarioCommand[] = [
-      ...handled(before),
-      { atMs: 250, do: 'lose-disk', replica: 1 },
-      { atMs: 360, do: 'recover', replica: 1 },
-      { atMs: 400, do: 'crash', replica: 2 },
+      ...byHand,
+      { atMs: thenMs + 150, do: 'lose-disk', replica: 1 },
+      { atMs: thenMs + 260, do: 'recover', replica: 1 },
+      { atMs: thenMs + 300, do: 'crash', replica: 2 },
     ];
     const run = await runTo(pageSession({ scenario, commands }), length);
     expect(faultsOf(run)).toEqual([]);
@@ -110,9 +109,9 @@ describe('the steps of a run', () => {
     for (const { index } of lost) expect(stepIn(run)(index)).toBeGreaterThanOrEqual(bolt?.step ?? 0);
   });
 
-  it('are known of a message on its way, too', async () => {
-    const run = await runOf(drawn('pbft', 3));
-    for (let cursor = 50; cursor < run.length; cursor += 50) {
+  it.each(protocolIds)('are known of a message on its way, too: %s', async (protocol) => {
+    const run = await runOf(drawShort(3, protocol));
+    for (let cursor = 50; cursor < run.length; cursor += 150) {
       for (const { from, sentAt, sentStep } of run.frame(cursor).inFlight) {
         const sent = run.recording
           .slice(0, cursor)

@@ -2,34 +2,27 @@
  * A session is the same run wherever it was carried: in a link, in a file, in the browser's database. Random
  * sessions, each with random interventions, opened again from each form: same trace hash.
  */
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { drawAt, integerBetween, streamKey } from '../../src/kernel/random.ts';
 import type { Moved, Problem, SessionSource } from '../../src/runtime/api.ts';
 import { SeatedEngine } from '../../src/runtime/seated-engine.ts';
-import { catalogueIds } from '../../src/scenarios/catalog.ts';
 import { hashOf, readHash } from '../../src/ui/address.ts';
 import { readUserFile } from '../../src/ui/controls/file-kind.ts';
 import { NOWHERE } from '../../src/ui/share/place.ts';
 import { readRecord, recordOf, sourceOf } from '../../src/ui/storage/record.ts';
-import { runsOf } from '../support/budget.ts';
-import { drawSession } from '../support/sessions.ts';
+import { casesOf, protocolIds } from '../support/budget.ts';
+import { catalogueSessions, drawSession } from '../support/sessions.ts';
 
 /** Events after which a run is compared. */
 const LONGEST = 1_200;
-const BATCH = 10;
 
-const count = runsOf('carried');
-
-describe(`${count} random sessions`, () => {
-  for (let from = 0; from < count; from += BATCH) {
-    const seeds = Array.from({ length: Math.min(BATCH, count - from) }, (_, index) => from + index);
-    it(`${from} to ${from + seeds.length - 1} have one trace hash in every form`, {
-      timeout: 300_000,
-    }, async () => {
-      for (const seed of seeds) await expectOneHash(seed);
-    });
-  }
-});
+it.each(casesOf('carried'))(
+  'a random session of %s has one trace hash in every form: seed %i',
+  async (protocol, seed) => {
+    await expectOneHash(10 * protocolIds.indexOf(protocol) + seed, protocol);
+  },
+  300_000,
+);
 
 it('a link opens at its moment, also after minutes of simulated time', async () => {
   const commands = [1, 2, 3].map((replica) => ({ atMs: 0, do: 'pause', replica }));
@@ -39,8 +32,8 @@ it('a link opens at its moment, also after minutes of simulated time', async () 
   expect(frame.at).toBeGreaterThan(150_000_000);
 });
 
-async function expectOneHash(seed: number): Promise<void> {
-  const { engine, session, cursor, undoes } = await playedSession(seed);
+async function expectOneHash(seed: number, protocol: string): Promise<void> {
+  const { engine, session, cursor, undoes } = await playedSession(seed, protocol);
   const expected = await engine.traceHash(cursor);
   const forms = { link: throughLink, file: throughFile, database: throughDatabase };
   for (const [form, carry] of Object.entries(forms)) {
@@ -54,11 +47,11 @@ async function expectOneHash(seed: number): Promise<void> {
 }
 
 /** A session that somebody played with: opened, moved in, acted in where the run stood, perhaps undone. */
-async function playedSession(seed: number) {
+async function playedSession(seed: number, protocol: string) {
   const whole = (purpose: string, most: number) =>
     integerBetween(drawAt(streamKey(seed, `carried/${purpose}`), 0), 0, most);
   const engine = new SeatedEngine(null);
-  let moved = ok(await engine.open(await sourceFor(seed, whole), 'inline'));
+  let moved = ok(await engine.open(await sourceFor(seed, protocol, whole), 'inline'));
   const acts = 1 + whole('acts', 9);
   for (let act = 0; act < acts; act += 1) {
     const target = moved.frame.cursor + whole(`way/${act}`, 100);
@@ -81,17 +74,19 @@ async function playedSession(seed: number) {
 
 async function sourceFor(
   seed: number,
+  protocol: string,
   whole: (purpose: string, most: number) => number,
 ): Promise<SessionSource> {
-  const id = catalogueIds[whole('id', catalogueIds.length - 1)] ?? 'first-light';
-  if (seed % 4 === 0) return { kind: 'catalogue', id };
-  if (seed % 4 === 1) {
+  const own = catalogueSessions.filter(({ scenario }) => scenario.protocol.id === protocol);
+  const id = own[whole('id', own.length - 1)]?.scenario.id ?? '';
+  if (seed % 4 === 1) return { kind: 'catalogue', id };
+  if (seed % 4 === 3) {
     return {
       kind: 'json',
       value: { version: 1, session: { scenario: id, seed: whole('seed', 1e6), commands: [] } },
     };
   }
-  const { scenario, commands } = await drawSession(seed);
+  const { scenario, commands } = await drawSession(seed, protocol);
   return { kind: 'json', value: { version: 1, session: { scenario, seed: scenario.seed, commands } } };
 }
 

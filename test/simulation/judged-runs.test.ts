@@ -1,5 +1,6 @@
 /** Whole runs that are judged for what they are: a queue is no stall, and liars alone prove no result. */
 import { describe, expect, it } from 'vitest';
+import { protocolIds } from '../support/budget.ts';
 import { behave, lieRun, runSource, violated } from '../support/lie-runs.ts';
 
 it('a queue that is served all the time, one request in a block, breaks no promise', async () => {
@@ -20,14 +21,11 @@ it('a queue that is served all the time, one request in a block, breaks no promi
   expect(violated(run)).toEqual([]);
 });
 
-describe('a result that two liars made up', () => {
-  it.each(['pbft', 'streamlet'])(
-    'breaks a promise of %s and is no refusal of the ledger',
-    async (protocol) => {
-      const liars = [behave(0, 'garbage-replies'), behave(1, 'garbage-replies')];
-      const run = await lieRun(liars, { protocol, violated: 'client-sound' });
-      expect(violated(run).join()).toContain('client-sound: ');
-      expect(run.report).toMatchObject({ faulty: [0, 1], clients: { rejected: 0 } });
-    },
-  );
+describe('a result that liars made up', () => {
+  it.each(protocolIds)('breaks a promise of %s and is no refusal of the ledger', async (protocol) => {
+    const liars = [0, 1, 2].map((replica) => behave(replica, 'garbage-replies'));
+    const run = await lieRun(liars, { protocol, violated: 'client-sound' });
+    expect(violated(run).join()).toContain('client-sound: ');
+    expect(run.report).toMatchObject({ faulty: [0, 1, 2], clients: { rejected: 0 } });
+  });
 });

@@ -3,6 +3,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { reportAsText } from '../../src/cli/format.ts';
+import { protocols } from '../../src/protocols/registry.ts';
+import { protocolIds } from '../support/budget.ts';
 import { behave, runSource, violated } from '../support/lie-runs.ts';
 
 const delayMs = { min: 10, max: 10 };
@@ -84,14 +86,18 @@ describe('a fork', () => {
 });
 
 describe('a replica that lost its disk', () => {
-  it.each(['pbft', 'streamlet'])('counts as correct again in a run of %s that goes on', async (id) => {
-    const commands = ['lose-disk', 'recover'].map((what) => ({ atMs: 100, do: what, replica: 2 }));
-    const workload = { source: 'builtin:transfers', clients: 2, everyMs: 50, count: 40 };
-    const protocol = { id, replicas: 4 };
-    const run = await runSource({ version: 1, id, protocol, network: { delayMs }, workload, commands });
-    expect(violated(run)).toEqual([]);
-    expect(run.report.faulty).toEqual([]);
-  });
+  // A protocol for crashes needs every disk.
+  it.each(protocolIds.filter((id) => protocols[id]?.cluster.model === 'byzantine'))(
+    'counts as correct again in a run of %s that goes on',
+    async (id) => {
+      const commands = ['lose-disk', 'recover'].map((what) => ({ atMs: 100, do: what, replica: 2 }));
+      const workload = { source: 'builtin:transfers', clients: 2, everyMs: 50, count: 40 };
+      const protocol = { id, replicas: 4 };
+      const run = await runSource({ version: 1, id, protocol, network: { delayMs }, workload, commands });
+      expect(violated(run)).toEqual([]);
+      expect(run.report.faulty).toEqual([]);
+    },
+  );
 });
 
 describe('a damaged state', () => {

@@ -10,12 +10,10 @@ import { drawScenario } from '../../src/scenarios/draw.ts';
 import type { KnownProtocol } from '../../src/scenarios/types.ts';
 import { workloadRows } from '../../src/scenarios/workload.ts';
 import type { RunReport } from '../../src/sim/report-types.ts';
-import { protocolOf, runsOf, seedsOf } from '../support/budget.ts';
+import { casesOf, runsOf } from '../support/budget.ts';
 
 type Own = Readonly<Record<string, OwnValue>>;
 
-/** A test per seed costs more in reporting than in running. */
-const bunch = 25;
 const PATIENCE = 600_000;
 
 /** What is wrong with a run; null when nothing is. */
@@ -49,19 +47,11 @@ async function faultOf(seed: number, protocol: string, own?: Own): Promise<strin
   return `${protocol}, seed ${seed}: ${wrong}\n  ${own ? `with ${JSON.stringify(own)}` : `to see it again: ${again}`}`;
 }
 
-const seeds = seedsOf('swarm');
-
-it.each(Array.from({ length: Math.ceil(seeds.length / bunch) }, (_, i) => i * bunch))(
-  'from seed %i on, runs are safe, and make progress when the network is good',
-  async (first) => {
-    const faults: string[] = [];
-    for (const seed of seeds.slice(first, first + bunch)) {
-      const wrong = await faultOf(seed, protocolOf(seed));
-      if (wrong !== null) faults.push(wrong);
-    }
-    expect(faults.join('\n')).toBe('');
+it.each(casesOf('swarm'))(
+  '%s is safe, and makes progress when the network is good: seed %i',
+  async (protocol, seed) => {
+    expect(await faultOf(seed, protocol)).toBeNull();
   },
-  PATIENCE,
 );
 
 /** Values other than the default of options that one protocol alone knows. */
@@ -87,12 +77,6 @@ it.each(OWN)(
   PATIENCE,
 );
 
-it('every protocol has its turn, with liars and without, if it tolerates them', () => {
-  const turns = new Set(seeds.map((seed) => `${protocolOf(seed)} ${hasLiars(seed, protocolOf(seed))}`));
-  const byzantine = Object.values(known.protocols).filter(({ cluster }) => cluster.model === 'byzantine');
-  expect(turns.size).toBe(Object.keys(known.protocols).length + byzantine.length);
-});
-
 describe('the swarm itself', () => {
   it('tells a run that broke or stalled from one that did not', () => {
     const verdict = { kind: 'always', event: 3, replicas: [1], because: 'why' } as const;
@@ -113,7 +97,9 @@ describe('the swarm itself', () => {
 
   it('draws what it speaks of: sizes, losses, duplicates, crashes, lost disks, partitions, lies', () => {
     const pbft = known.protocols['pbft'] as KnownProtocol;
-    const drawn = seeds.map((seed) => drawScenario(seed, { protocol: 'pbft', liars: seed % 3 === 0 }, pbft));
+    const drawn = Array.from({ length: 100 }, (_, seed) =>
+      drawScenario(seed, { protocol: 'pbft', liars: seed % 3 === 0 }, pbft),
+    );
     expect(new Set(drawn.map(({ protocol }) => protocol.replicas)).size).toBe(7);
     const share = (is: (scenario: (typeof drawn)[number]) => boolean): number =>
       drawn.filter(is).length / drawn.length;

@@ -12,7 +12,6 @@ import { drawScenario } from '../../src/scenarios/draw.ts';
 import type { KnownProtocol, Scenario, ScenarioCommand } from '../../src/scenarios/types.ts';
 import { workloadRows } from '../../src/scenarios/workload.ts';
 import type { Host } from '../../src/sim/host.ts';
-import { protocolOf } from './budget.ts';
 
 export interface Session {
   readonly scenario: Scenario;
@@ -25,15 +24,33 @@ export const catalogueSessions: readonly Session[] = catalogueIds.map((id) => {
   return { scenario, commands: [] };
 });
 
-/** A random scenario, short enough for tests, with up to four commands inside instants of its own trace. */
-export async function drawSession(seed: number, protocol = protocolOf(seed)): Promise<Session> {
-  const drawn = drawScenario(
-    seed,
-    { protocol, liars: seed % 3 === 0 },
-    known.protocols[protocol] as KnownProtocol,
-  );
-  const count = Math.min(drawn.workload.count ?? 12, 12);
-  const scenario = { ...drawn, workload: { ...drawn.workload, count }, until: { quiet: true, ms: 6_000 } };
+/** With its defaults, a longest chain decides nothing within a short run. */
+export const quickOptions: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  nakamoto: { blockMs: 250, confirmations: 2 },
+};
+
+/**
+ * A random scenario of at most six seconds. An even seed has faults of every kind, all in its first second.
+ */
+export function drawShort(seed: number, protocol: string): Scenario {
+  const everyFault = seed % 2 === 0;
+  const options = { protocol, liars: seed % 3 === 0, everyFault };
+  const drawn = drawScenario(seed, options, known.protocols[protocol] as KnownProtocol);
+  const scale = everyFault ? 1_000 / (drawn.commands.at(-1)?.atMs ?? 1_000) : 1;
+  const { count = 12, everyMs } = drawn.workload;
+  const own = quickOptions[protocol];
+  return {
+    ...drawn,
+    protocol: { ...drawn.protocol, options: { ...drawn.protocol.options, ...(own && { own }) } },
+    workload: { ...drawn.workload, count: Math.min(count, 12), everyMs: Math.round(scale * everyMs) },
+    commands: drawn.commands.map((command) => ({ ...command, atMs: Math.round(scale * command.atMs) })),
+    until: { ...drawn.until, ms: 6_000 },
+  };
+}
+
+/** A short random scenario with up to four commands inside instants of its own trace. */
+export async function drawSession(seed: number, protocol: string): Promise<Session> {
+  const scenario = drawShort(seed, protocol);
   const { events } = await runSession({ scenario, commands: [] });
   const commands = Array.from({ length: whole(seed, 'count', 0, 4) }, (_, i) =>
     commandAt(events, scenario.protocol.replicas, (purpose, most) => whole(seed, `${purpose}/${i}`, 0, most)),

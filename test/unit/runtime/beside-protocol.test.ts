@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Engine, Moved, Problem, RunInfo } from '../../../src/runtime/api.ts';
 import { SeatedEngine } from '../../../src/runtime/seated-engine.ts';
+import { protocolIds } from '../../support/budget.ts';
 
 function good<T extends object>(answer: T | Problem): T {
   if ('problem' in answer) throw new Error(answer.problem);
@@ -71,7 +72,7 @@ it('plays scripts with lies, acts on messages and removed rules under every othe
     'tendermint-amnesia',
   ]) {
     const engine = await opened(id);
-    for (const protocol of ['pbft', 'streamlet', 'raft', 'tendermint'])
+    for (const protocol of protocolIds)
       expect(await engine.keepProtocol(10, protocol), `${id} under ${protocol}`).toHaveProperty('info');
   }
 });

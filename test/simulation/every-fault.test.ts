@@ -1,0 +1,53 @@
+/**
+ * Every protocol meets every kind of fault. What it does not promise is not judged, but it throws nothing,
+ * and it recovers when the faults are over.
+ */
+import { describe, expect, it } from 'vitest';
+import { known } from '../../src/runtime/known.ts';
+import { runBatch, scenarioOf } from '../../src/runtime/swarm.ts';
+import type { Scenario, ScenarioCommand } from '../../src/scenarios/types.ts';
+import { validateScenario } from '../../src/scenarios/validate.ts';
+import { casesOf, protocolIds } from '../support/budget.ts';
+
+const batchOf = (protocol: string, seed: number) => {
+  return { protocol, liars: false, members: false, everyFault: true, first: seed, last: seed };
+};
+
+const has =
+  (is: (command: ScenarioCommand) => boolean) =>
+  ({ commands }: Scenario) =>
+    commands.some(is);
+const does = (verb: string) => has((command) => command.do === verb);
+
+const faults: Readonly<Record<string, (scenario: Scenario) => boolean>> = {
+  crash: does('crash'),
+  pause: does('pause'),
+  'lost disk': does('lose-disk'),
+  'damaged memory': has((command) => command.do === 'corrupt' && command.disk !== true),
+  'damaged disk': has((command) => command.do === 'corrupt' && command.disk === true),
+  lie: does('behave'),
+  partition: does('partition'),
+  'cut in one direction': does('cut'),
+  'slow link': has((command) => command.do === 'link' && command.delayMs !== undefined),
+  loss: ({ network }) => network.lossRate > 0,
+  duplicate: ({ network }) => network.duplicateRate > 0,
+};
+
+describe.each(protocolIds)('%s', (protocol) => {
+  const seeds = casesOf('everyFault').flatMap(([id, seed]) => (id === protocol ? seed : []));
+  const drawn = seeds.map((seed) => scenarioOf(batchOf(protocol, seed), seed, known));
+
+  it('meets each kind of fault in these runs', () => {
+    expect(Object.keys(faults).filter((kind) => !drawn.some((one) => faults[kind]?.(one)))).toEqual([]);
+  });
+
+  it('has only runs that a file can hold', () => {
+    for (const scenario of drawn)
+      expect(validateScenario(scenario, known)).toEqual({ ok: true, value: scenario });
+  });
+
+  // To see a run again: `npm run sim -- swarm --protocol P --seeds S..S --every-fault --save .`
+  it.each(seeds)('keeps its promises and recovers: seed %i', async (seed) => {
+    expect(await runBatch(batchOf(protocol, seed))).toMatchObject([{ violated: [], isStalled: false }]);
+  });
+});
