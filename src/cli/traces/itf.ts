@@ -2,14 +2,25 @@
 import { seatName } from '../../words/words.ts';
 import type { TraceFormat } from './happening.ts';
 
-const vars = ['time_us', 'event', 'decided', 'state_root'];
+/**
+ * Apalache demands a type for each variable (its ADR-015), in the grammar of its ADR-002. Its reader of
+ * traces knows records in square brackets only.
+ */
+const varTypes = {
+  time_us: 'Int',
+  event: '[kind: Str, at: Str, sender: Str, text: Str]',
+  decided: 'Str -> [slot: Int, digest: Str]',
+  state_root: 'Str -> Str',
+};
+
+const meta = JSON.stringify({ format: 'ITF', source: 'Quorumscope', varTypes });
 
 const integer = (value: number) => ({ '#bigint': String(value) });
 
 export const itf: TraceFormat = (write, { replicas }) => {
   const decided = new Map(replicas.map((name) => [name, { slot: integer(0), digest: '' }]));
   const roots = new Map(replicas.map((name) => [name, '']));
-  write(`{"#meta":{"format":"ITF","source":"Quorumscope"},"vars":${JSON.stringify(vars)},"states":[`);
+  write(`{"#meta":${meta},"vars":${JSON.stringify(Object.keys(varTypes))},"states":[`);
   return {
     add({ event, at, received, text }) {
       const name = seatName(at ?? '');
