@@ -4,12 +4,15 @@
  */
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { licences } from './scripts/licences.mjs';
 import { offline } from './scripts/offline.mjs';
+
+const { inBuild, inWorker } = licences();
 
 export default defineConfig({
   base: './',
-  plugins: [react(), plainWhileDeveloping(), offline()],
-  worker: { format: 'es' },
+  plugins: [react(), plainWhileDeveloping(), inBuild, offline()],
+  worker: { format: 'es', plugins: inWorker },
   build: {
     target: 'es2023',
     // The Content-Security-Policy allows no script or style from a data: address, and small files compress
@@ -19,7 +22,6 @@ export default defineConfig({
     // modules.
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    license: { fileName: 'licenses.md' },
   },
   server: { host: '127.0.0.1' },
 });

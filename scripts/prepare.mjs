@@ -7,6 +7,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { sep } from 'node:path';
 import { ensure } from './ensure.mjs';
 import { readFlags } from './flags.mjs';
+import { licences } from './licences.mjs';
 import { fromRoot, ROOT, run } from './run.mjs';
 import { version } from './version.mjs';
 
@@ -51,12 +52,12 @@ async function buildLibrary(folder) {
     root: ROOT,
     publicDir: false,
     logLevel: 'warn',
+    plugins: [licences().inBuild],
     ssr: { noExternal: true },
     build: {
       ssr: true,
       outDir: folder,
       target: 'node20',
-      license: { fileName: 'licenses.md' },
       rolldownOptions: {
         input: {
           protocol: fromRoot(`src/${KIT}.ts`),

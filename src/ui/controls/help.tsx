@@ -1,4 +1,4 @@
-/** The list of keys, the switch that turns single letters off, and the switch that brings the guide back. */
+/** The list of keys, the switches for single letters and for the guide, and the link to the licences. */
 import { CircleQuestionMark } from 'lucide-react';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { DropDown } from './drop-down.tsx';
@@ -68,6 +68,9 @@ export function HelpButton() {
         <input type="checkbox" checked={guide} onChange={(change) => setGuide(change.target.checked)} />
         the guide stands above the stage
       </label>
+      <a href="licenses.md" target="_blank" rel="noopener">
+        Licences of the libraries in this page
+      </a>
     </DropDown>
   );
 }
