@@ -1,4 +1,5 @@
 /** The command line of the project: `npm run --silent sim -- …`. */
+import { readFileSync } from 'node:fs';
 import { inProject } from '../src/cli/cli.ts';
 import { runProgram } from '../src/cli/program.ts';
 import { builtPage } from './built-page.mjs';
@@ -9,6 +10,10 @@ import { version } from './version.mjs';
 await runProgram({
   ...inProject,
   version,
+  about: () => ({
+    release: JSON.parse(readFileSync(fromRoot('package.json'), 'utf8')).version,
+    licences: [`${fromRoot('dist/licenses.md')} (after npm run build)`],
+  }),
   own: {
     template: fromRoot('scripts/template/protocol.ts'),
     show: async (site) => show({ root: await builtPage(), ...site }),

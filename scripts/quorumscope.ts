@@ -1,5 +1,6 @@
 /** The command of the installed package: serves the page, or runs the command line. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runProgram } from '../src/cli/program.ts';
 import { readFlags, readPort } from './flags.mjs';
@@ -10,12 +11,17 @@ const HELP = `quorumscope [serve] [--port N] [--no-open]
 ${SHOW_HELP}`;
 
 // The package has dist beside the folder of this program.
-const root = fileURLToPath(new URL('../dist', import.meta.url));
-const template = fileURLToPath(new URL('../lib/template.ts', import.meta.url));
+const inPackage = (path: string): string => join(fileURLToPath(import.meta.url), '../..', path);
+const root = inPackage('dist');
+const template = inPackage('lib/template.ts');
 
 await runProgram({
   program: 'quorumscope',
-  version: () => readFileSync(new URL('../lib/version.txt', import.meta.url), 'utf8'),
+  version: () => readFileSync(inPackage('lib/version.txt'), 'utf8'),
+  about: () => ({
+    release: JSON.parse(readFileSync(inPackage('package.json'), 'utf8')).version,
+    licences: ['lib/licenses.md', 'dist/licenses.md'].map(inPackage),
+  }),
   page: { help: HELP, serve },
   own: { template, show: (site) => show({ root, ...site }) },
 });

@@ -7,10 +7,11 @@ import { fold } from '../scenarios/link-fold.ts';
 import { printFile } from '../scenarios/validate.ts';
 import { attackWords } from '../words/words.ts';
 import { type Arguments, readArguments } from './arguments.ts';
-import { badInput, type Cli, exit } from './cli.ts';
+import { badInput, type Cli, exit, notWritten } from './cli.ts';
 import { createProgress } from './progress.ts';
 import { searchOnAllCores } from './search-threads.ts';
 import { readCores, usualMemory } from './threads.ts';
+import { isMemoryProblem } from './trouble.ts';
 
 export const searchFlags = {
   '--replicas': 'value',
@@ -46,24 +47,35 @@ export async function check(cli: Cli, args: readonly string[]): Promise<number> 
   if (!question.ok) return badInput(cli, question.problem);
   const cores = readCores(cli, given.value);
   if (!cores.ok) return badInput(cli, cores.problem);
-  const address = given.value.value('--queue');
-  if (address !== null && question.value.method === 'exhaustive')
+  const hasQueue = given.value.has('--queue');
+  if (hasQueue && question.value.method === 'exhaustive')
     return badInput(
       cli,
       'expected a method that workers can share (both or guided), found "exhaustive", at --method',
     );
   const progress = createProgress(cli);
+  let soFar: Answer | null = null;
   const answer = await searchOnAllCores(question.value, {
     cores: cores.value,
-    ...(address !== null && { queue: await (await import('./queue/queue.ts')).openQueue(cli, address) }),
-    onProgress: (now) => progress(() => attackWords.progress(question.value, now)),
+    ...(hasQueue && { queue: await (await import('./queue/queue.ts')).openQueue(cli) }),
+    onQueueProblem: ({ message }) => cli.err(`${message}; the search goes on\n`),
+    onProgress(now) {
+      soFar = { ...now, attack: null };
+      progress(() => attackWords.progress(question.value, now));
+    },
+  }).catch((error: unknown) => {
+    if (isMemoryProblem(error) && soFar !== null) print(cli, given.value, question.value, soFar);
+    throw error;
   });
-  const { attack } = answer;
-  const folded = attack && fold(attack.session);
+  print(cli, given.value, question.value, answer);
+  return saveAttack(cli, given.value, answer.attack);
+}
+
+function print(cli: Cli, given: Arguments, question: Question, answer: Answer): void {
+  const folded = answer.attack && fold(answer.attack.session);
   const link = folded && `#${folded}`;
-  const json = { question: question.value, ...answer, link };
-  cli.out(given.value.has('--json') ? `${JSON.stringify(json)}\n` : asText(question.value, answer, link));
-  return saveAttack(cli, given.value, attack);
+  const json = { question, ...answer, link };
+  cli.out(given.has('--json') ? `${JSON.stringify(json)}\n` : asText(question, answer, link));
 }
 
 export function questionOf(given: Arguments, defaults: Readonly<Record<string, string>> = {}) {
@@ -80,7 +92,7 @@ export function saveAttack(cli: Cli, given: Arguments, attack: Pick<Attack, 'ses
   const out = given.value('--out');
   const written = out === null ? null : cli.writeText(out, printFile(attack.session));
   if (written?.ok !== false) return exit.notAsExpected;
-  return badInput(cli, `expected a file that can be written, ${written.problem}, at --out ${out}`);
+  return badInput(cli, notWritten(written.problem, `--out ${out}`));
 }
 
 export function actLines(attack: Pick<Attack, 'acts'>): readonly string[] {

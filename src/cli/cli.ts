@@ -4,9 +4,10 @@ import type { FailingRun, MinimiseOptions } from '../runtime/minimise.ts';
 import type { Minimised } from '../runtime/minimise-types.ts';
 import type { TableName, WriteRow } from '../runtime/tables.ts';
 import type { RunReport } from '../scenarios/expect.ts';
-import type { Checked } from '../scenarios/problem.ts';
+import { accept, type Checked } from '../scenarios/problem.ts';
 import { EXAMPLE } from '../scenarios/rows-table.ts';
 import type { Known, Row, Scenario } from '../scenarios/types.ts';
+import type { QueueAddress } from './queue/address.ts';
 
 export interface Cli extends Program {
   readonly known: Known;
@@ -16,13 +17,17 @@ export interface Cli extends Program {
   readonly cores: number;
   /** The text of the protocol file that the arguments name. */
   readonly ownSource?: string;
+  /** From the arguments or the environment. No message may repeat it. */
+  readonly queue?: QueueAddress;
+  /** Whether this program serves tasks when it is started as a thread. */
+  readonly hasThreads?: boolean;
   /** Writes to standard output, as is. */
   out(text: string): void;
   /** Writes to standard error, as is. */
   err(text: string): void;
   /** The text of a file with at most `mostBytes`. The problem does not name the file. */
   readText(path: string, mostBytes: number): Checked<string>;
-  /** Writes a file, and creates its folder if necessary. */
+  /** Writes a whole file or nothing, and creates its folder if necessary. */
   writeText(path: string, text: string): Checked<null>;
   /** Opens a file for writing line by line. */
   openLines(path: string): Checked<Lines>;
@@ -36,6 +41,8 @@ export interface Program {
   readonly program: string;
   /** A digest of the program's source code. */
   readonly version?: () => string;
+  /** The version in package.json, and the files with the licences of what is bundled. */
+  readonly about?: () => { readonly release: string; readonly licences: readonly string[] };
   /** Only in the installed package, which serves the page if the arguments name no other command. */
   readonly page?: Page;
   /** For `new` and `try`: the path of the template, and a server that resolves to its address. */
@@ -63,7 +70,8 @@ export interface Page {
 export interface Lines {
   /** `line` without its line feed. */
   write(line: string): void;
-  close(): void;
+  /** Says whether all lines were written. */
+  close(): Checked<null>;
 }
 
 /** Characters that are collected before they are written. */
@@ -77,9 +85,10 @@ export function linesOut(cli: Pick<Cli, 'out'>): Lines {
 /** Collects lines and writes them in large pieces. */
 export function gathered(write: (piece: string) => void): Lines {
   let piece = '';
-  const flush = (): void => {
+  const flush = (): Checked<null> => {
     write(piece);
     piece = '';
+    return accept(null);
   };
   return {
     write(line) {
@@ -110,6 +119,10 @@ export type Minimise = (
 
 /** Exit codes: a stable contract. */
 export const exit = { asExpected: 0, notAsExpected: 1, badInput: 2 } as const;
+
+export function notWritten(problem: string, place: string): string {
+  return `expected a file that can be written, ${problem}, at ${place}`;
+}
 
 /** Prints the problem on one line of standard error, and an example below it if there is one. */
 export function badInput(cli: Cli, problem: string): number {

@@ -3,7 +3,7 @@ import { listed, show } from '../scenarios/problem.ts';
 import { check } from './check.ts';
 import { badInput, type Cli, exit } from './cli.ts';
 import { grade } from './grade.ts';
-import { helpOf } from './help.ts';
+import { helpOf, versionOf } from './help.ts';
 import { list } from './list.ts';
 import { minimise } from './minimise.ts';
 import { newProtocol } from './own/new.ts';
@@ -34,6 +34,10 @@ export async function dispatch(cli: Cli, args: readonly string[]): Promise<numbe
   const [name, ...rest] = args;
   if (name === 'help' || args.includes('--help') || args.includes('-h')) {
     cli.out(helpOf(cli));
+    return exit.asExpected;
+  }
+  if (name === 'version' || name === '-v' || args.includes('--version')) {
+    cli.out(versionOf(cli));
     return exit.asExpected;
   }
   if (cli.page !== undefined && (name === undefined || name === 'serve' || name.startsWith('-'))) {

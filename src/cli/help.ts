@@ -1,4 +1,6 @@
-/** What `--help` says. */
+/** What `--help` and `--version` say. */
+import { invariant } from '../kernel/assert.ts';
+import { EDITION } from '../scenarios/editions.ts';
 import type { Program } from './cli.ts';
 
 export function helpOf({ program, page }: Program): string {
@@ -7,6 +9,14 @@ export function helpOf({ program, page }: Program): string {
   return `Runs protocols on simulated networks without a browser.
 
 ${serving}${all}`;
+}
+
+export function versionOf({ version, about }: Program): string {
+  invariant(version !== undefined && about !== undefined, 'expected a program that knows its version');
+  const { release, licences } = about();
+  return `quorumscope ${release} (edition ${EDITION}, source ${version().slice(0, 12)})
+MIT licence. The licences of the bundled libraries are in:
+${licences.map((path) => `  ${path}\n`).join('')}`;
 }
 
 const commands = `PROGRAM run FILE [--seed N] [--until-ms T] [--commands ROWS] [--columns LIST]
@@ -28,7 +38,7 @@ const commands = `PROGRAM run FILE [--seed N] [--until-ms T] [--commands ROWS] [
     --out FILE        writes the table to a file and prints the report too
 
 PROGRAM swarm --protocol P --seeds A..B [--liars | --colluders] [--members] [--every-fault] [--save DIR]
-        [--json] [--cores N | --queue URL]
+        [--json] [--cores N | --queue [URL]]
     Runs one random scenario per seed, A and B included: sizes, delays, losses, crashes and partitions differ.
     --liars           some of the faulty replicas lie in random ways; in a protocol for crashes, one does
     --colluders       f + 1 replicas lie together; forks are counted, and only wrong evidence is a failure
@@ -37,12 +47,12 @@ PROGRAM swarm --protocol P --seeds A..B [--liars | --colluders] [--members] [--e
     --save DIR        writes each failing run as a session file for \`run\`
     --json            prints { protocol, seeds, runs, violated, stalled, wallMs }
     --cores N         the cores to use; all without it
-    --queue URL       gives the runs to the workers of this Redis or Valkey server; the same command goes on
-                      where an earlier one stopped
+    --queue           gives the runs to the workers of a queue (see work); the same command goes on where an
+                      earlier one stopped
 
 PROGRAM check --protocol P [--bug LIST] [--replicas N] [--requests N] [--liars N] [--seconds N]
         [--memory MB] [--goal G] [--method M] [--timeouts N] [--crashes N] [--seed N] [--out FILE] [--json]
-        [--cores N] [--queue URL]
+        [--cores N] [--queue [URL]]
     Searches for an attack, on all cores. Exit code 1 means that it found one.
     --bug LIST        rules to remove, separated by commas
     --replicas N      without it, the fewest that tolerate a fault
@@ -58,10 +68,12 @@ PROGRAM check --protocol P [--bug LIST] [--replicas N] [--requests N] [--liars N
     --out FILE        writes the attack as a session file for run
     --json            prints { question, exhaustive, guided, elapsedMs, attack, link }
     --cores N         the cores to use; all without it
-    --queue URL       the workers of this Redis or Valkey server search too
+    --queue           the workers of a queue search too (see work)
 
-PROGRAM work --queue URL [--cores N]
-    Does the jobs of swarm and check, until it is stopped. URL is like redis://:PASSWORD@HOST:6379.
+PROGRAM work [--queue URL] [--cores N]
+    Does the jobs of swarm and check, until it is stopped. The queue is on a Redis or Valkey server. Put its
+    address, such as redis://:PASSWORD@HOST:6379, into the environment variable QUORUMSCOPE_QUEUE. All three
+    commands also take it after --queue, but there other users of the machine can read the password.
 
 PROGRAM new NAME
     Writes NAME.ts: a small protocol of your own to start from.
@@ -98,10 +110,14 @@ PROGRAM schema
 PROGRAM --help
     Prints this help.
 
+PROGRAM --version
+    Prints the version, and where the licences of the bundled libraries are.
+
 Exit code 0: the run ended as its scenario expects, or a swarm had no failing run. If a scenario expects
 nothing, no verdict may be violated.
 Exit code 1: a run did not end as expected; standard error says why.
-Exit code 2: bad input; one line on standard error says what was expected, what was found and where.
+Exit code 2: bad input, or a disk, the memory or the queue failed; one line on standard error says what was
+expected, what was found and where.
 Exit code 3: a defect of this program; standard error says where.
 Long runs show their progress on standard error.
 `;

@@ -17,8 +17,10 @@ export const limits = {
   attempts: 5,
   /** Workers drop the jobs of a command that is silent for so long. */
   wantedMs: 15_000,
-  /** The server must answer within this time. */
+  /** A connection on which no answer arrives for so long is replaced. */
   answerMs: 5_000,
+  /** A worker's wait for a job is answered after so many seconds, long before it would count as silence. */
+  blockSeconds: 2,
   /** A command gives up after so long without its server, or without a worker. */
   patienceMs: 300_000,
   /** The server keeps a result for so many seconds, so that a swarm can go on. */

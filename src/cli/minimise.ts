@@ -3,7 +3,7 @@ import type { Minimised } from '../runtime/minimise-types.ts';
 import { fold } from '../scenarios/link-fold.ts';
 import { printFile } from '../scenarios/validate.ts';
 import { type Arguments, readArguments } from './arguments.ts';
-import { badInput, type Cli, exit } from './cli.ts';
+import { badInput, type Cli, exit, notWritten } from './cli.ts';
 import { load } from './load.ts';
 import { createProgress } from './progress.ts';
 
@@ -37,12 +37,10 @@ export async function minimise(cli: Cli, args: readonly string[]): Promise<numbe
 function report(cli: Cli, args: Arguments, result: Minimised, wallMs: number): number {
   const out = args.value('--out');
   const written = out === null ? null : cli.writeText(out, printFile(result.session));
-  if (written?.ok === false)
-    return badInput(cli, `expected a file that can be written, ${written.problem}, at --out ${out}`);
   const folded = fold(result.session);
   const link = folded === null ? null : `#${folded}`;
   cli.out(args.has('--json') ? asJson(result, link, wallMs) : asText(result, link, wallMs));
-  return exit.asExpected;
+  return written?.ok === false ? badInput(cli, notWritten(written.problem, `--out ${out}`)) : exit.asExpected;
 }
 
 /** A stable contract: keys may be added, but not renamed or removed. */

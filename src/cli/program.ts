@@ -4,13 +4,15 @@ import { known } from '../runtime/known.ts';
 import { minimise } from '../runtime/minimise.ts';
 import { isMistake } from '../runtime/own/watch.ts';
 import { runScenario } from '../runtime/run.ts';
-import { badInput, type Program } from './cli.ts';
+import { badInput, type Cli, exit, notWritten, type Program } from './cli.ts';
 import { dispatch } from './dispatch.ts';
+import { fileProblem } from './files.ts';
 import { createNodeCli } from './node-cli.ts';
 import { loadInThread } from './own/load.ts';
 import { withFile } from './own/with-file.ts';
-import { isQueueProblem } from './queue/problem.ts';
+import { takeAddress } from './queue/address.ts';
 import { serveTasks } from './threads.ts';
+import { isMemoryProblem, isQueueProblem } from './trouble.ts';
 
 /** The exit code for a defect of the program. */
 const defect = 3;
@@ -20,21 +22,33 @@ export async function runProgram(program: Program): Promise<void> {
     loadInThread();
     return serveTasks();
   }
-  // A reader such as "head" closes the pipe when it has seen enough.
-  for (const stream of [process.stdout, process.stderr])
-    stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error;
-      process.exit();
-    });
-  const cli = createNodeCli(known, runScenario, minimise, program);
+  const cli = { ...createNodeCli(known, runScenario, minimise, program), hasThreads: true };
+  watchStreams(cli);
+  const taken = takeAddress(process.argv.slice(2), process.env);
   try {
-    process.exitCode = await withFile(cli, process.argv.slice(2), dispatch);
+    process.exitCode = taken.ok
+      ? await withFile({ ...cli, queue: taken.value.queue }, taken.value.args, dispatch)
+      : badInput(cli, taken.problem);
   } catch (error) {
-    if (isMistake(error) || isQueueProblem(error)) {
+    if (isMistake(error) || isQueueProblem(error) || isMemoryProblem(error)) {
       process.exitCode = badInput(cli, error.message);
       return;
     }
     process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);
     process.exitCode = defect;
   }
+}
+
+/** A command goes on without a stream that fails, so that it still writes the other one and its files. */
+function watchStreams(cli: Cli): void {
+  const { stdout, stderr } = process;
+  // A reader such as "head" closes the pipe when it has seen enough.
+  for (const stream of [stdout, stderr])
+    stream.on('error', (error: NodeJS.ErrnoException) => error.code === 'EPIPE' && process.exit());
+  stdout.once('error', (error) => {
+    badInput(cli, notWritten(fileProblem(error), 'standard output'));
+    process.on('exit', () => {
+      process.exitCode = exit.badInput;
+    });
+  });
 }

@@ -6,7 +6,7 @@ import { limits } from '../scenarios/limits.ts';
 import { accept, type Checked, listed, refuse, show } from '../scenarios/problem.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { type Arguments, readArguments, wholeNumber } from './arguments.ts';
-import { badInput, type Cli, exit, type Lines, linesOut } from './cli.ts';
+import { badInput, type Cli, exit, type Lines, linesOut, notWritten } from './cli.ts';
 import { reportAsJson, reportAsText } from './format.ts';
 import { load, type Runnable } from './load.ts';
 import { withBugs } from './planted.ts';
@@ -78,9 +78,11 @@ function openTrace(cli: Cli, args: Arguments, scenario: Scenario): Checked<Trace
 function openFile(cli: Cli, args: Arguments, flag: string): Checked<Lines | null> {
   const path = args.value(flag);
   const lines = path === null ? accept(null) : cli.openLines(path);
-  return lines.ok
-    ? lines
-    : refuse(`expected a file that can be written, ${lines.problem}, at ${flag} ${path}`);
+  const placed = <T>(result: Checked<T>): Checked<T> =>
+    result.ok ? result : refuse(notWritten(result.problem, `${flag} ${path}`));
+  if (!lines.ok || lines.value === null) return placed(lines);
+  const { write, close } = lines.value;
+  return accept({ write, close: () => placed(close()) });
 }
 
 function prepare(cli: Cli, args: Arguments): Checked<Runnable> {
@@ -122,7 +124,7 @@ async function execute(
   const started = cli.now();
   const progress = createProgress(cli);
   table?.lines.write(csvLine(tables[table.name]));
-  const report = await cli.runScenario(scenario, rows, {
+  const running = cli.runScenario(scenario, rows, {
     onProgress: (events, simulatedMs) =>
       progress(() => `${events} events, ${Math.round(simulatedMs)} ms simulated`),
     ...(trace !== null && { onEvent: trace.add }),
@@ -130,8 +132,9 @@ async function execute(
       table: { name: table.name, write: (cells) => table.lines.write(csvLine(cells)) },
     }),
   });
-  trace?.close();
-  table?.lines.close();
+  // A run that throws leaves the events before it.
+  const closed: (Checked<null> | undefined)[] = [];
+  const report = await running.finally(() => closed.push(trace?.close(), table?.lines.close()));
   const wallMs = Math.round(cli.now() - started);
   if (print !== null) cli.out(print(report, wallMs));
   if (report.endedBecause === 'limit')
@@ -139,5 +142,7 @@ async function execute(
   const { unmet, excused } = heldAgainst(scenario.expect, report, hasActs);
   for (const sentence of excused) cli.err(`${sentence}: does not count, as commands were added\n`);
   for (const sentence of unmet) cli.err(`${sentence}\n`);
+  const unwritten = closed.flatMap((file) => (file?.ok === false ? file.problem : []));
+  if (unwritten.length > 0) return badInput(cli, unwritten.join('; '));
   return unmet.length === 0 ? exit.asExpected : exit.notAsExpected;
 }

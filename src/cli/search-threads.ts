@@ -9,14 +9,16 @@ import { limits as searchLimits } from '../runtime/attack/limits.ts';
 import { type Found, headStartOf } from '../runtime/attack/search.ts';
 import type { Answer } from '../runtime/attack/types.ts';
 import { limits } from './limits.ts';
-import { isQueueProblem } from './queue/problem.ts';
 import type { Pool } from './tasks.ts';
 import { openThreads } from './threads.ts';
+import { isMemoryProblem, isQueueProblem } from './trouble.ts';
 
 interface Resources {
   readonly cores: number;
   /** The search goes on without a queue that fails. It closes the queue at its end. */
   readonly queue?: Pool;
+  /** Is called once. */
+  onQueueProblem?(problem: Error): void;
   onProgress?(progress: SearchProgress): void;
 }
 
@@ -45,11 +47,14 @@ export async function searchOnAllCores(question: Question, resources: Resources)
   const threads = openThreads(count, memory);
   const timeUp = until(1000 * question.seconds);
   const remote = resources.queue === undefined ? [] : start(resources.queue, count, limits.threads, memory);
+  void Promise.all(remote).catch((error) => isQueueProblem(error) && resources.onQueueProblem?.(error));
   const progress = await Promise.race([
     ...start(threads, 0, count, memory),
     ...remote.map((end) => end.catch((error) => (isQueueProblem(error) ? timeUp : Promise.reject(error)))),
     timeUp,
   ])
+    // The attack that another thread has found is worth more than the problem.
+    .catch((error) => (isMemoryProblem(error) && findings.length > 0 ? null : Promise.reject(error)))
     .then(() => together(reports, elapsed()))
     .finally(() => Promise.all([threads.close(), resources.queue?.close()]));
   const found = findings.find(({ method }) => method === 'exhaustive') ?? findings[0];

@@ -7,7 +7,8 @@ import { accept, type Checked, refuse, show } from '../scenarios/problem.ts';
 import { type Arguments, wholeNumber } from './arguments.ts';
 import type { Cli } from './cli.ts';
 import { limits } from './limits.ts';
-import { type Pool, type TaskName, tasks } from './tasks.ts';
+import { type Input, type Pool, type TaskName, tasks } from './tasks.ts';
+import { memoryProblem } from './trouble.ts';
 
 /** @param memoryMb what each thread may use */
 export function openThreads(threads: number, memoryMb: number): Pool {
@@ -21,7 +22,11 @@ export function openThreads(threads: number, memoryMb: number): Pool {
     start: (name, inputs, onProgress) =>
       inputs.map((input, job) => {
         const on = (progress: SearchProgress) => onProgress?.(progress, job);
-        const result = Promise.resolve(pool.exec('run', [name, input], { on }));
+        const result = Promise.resolve(pool.exec('run', [name, input], { on })).catch((error) => {
+          throw error?.cause?.code === 'ERR_WORKER_OUT_OF_MEMORY'
+            ? memoryProblem(memoryMb, placeOf(input))
+            : error;
+        });
         result.catch(() => {});
         return result;
       }),
@@ -29,8 +34,15 @@ export function openThreads(threads: number, memoryMb: number): Pool {
   };
 }
 
+function placeOf(input: Input<TaskName>): string {
+  return 'memory' in input ? '--memory' : `seeds ${input.first}..${input.last}`;
+}
+
 export function serveTasks(): void {
-  workerpool.worker({ run: (name: TaskName, input: never) => tasks[name](input, workerpool.workerEmit) });
+  // What a protocol file logs must arrive before the thread is ended.
+  const logged = () => new Promise((resolve) => process.stderr.write('', resolve));
+  const run = (name: TaskName, input: never) => tasks[name](input, workerpool.workerEmit).finally(logged);
+  workerpool.worker({ run });
 }
 
 /** A quarter of the machine's memory, in MB. */

@@ -144,7 +144,7 @@ function createMemoryFiles(store: Map<string, string>): Pick<Cli, 'readText' | '
       const write = (line: string): void => {
         store.set(path, `${store.get(path)}${line}\n`);
       };
-      return { ok: true, value: { write, close: () => undefined } };
+      return { ok: true, value: { write, close: () => ({ ok: true, value: null }) } };
     },
   };
 }

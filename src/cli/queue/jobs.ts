@@ -6,7 +6,7 @@ import type { Queue } from 'bullmq';
 import type { SearchProgress } from '../../projection/search.ts';
 import { limits } from '../limits.ts';
 import type { TaskName } from '../tasks.ts';
-import { queueProblem } from './problem.ts';
+import { queueProblem } from '../trouble.ts';
 import type { JobData, JobResult } from './server.ts';
 
 export interface OpenJob {
@@ -26,11 +26,11 @@ const opts = {
 export class Jobs {
   readonly open = new Map<string, OpenJob>();
   private readonly queue: Queue<JobData, JobResult>;
-  private readonly server: string;
+  private readonly place: string;
 
-  constructor(queue: Jobs['queue'], server: string) {
+  constructor(queue: Jobs['queue'], place: string) {
     this.queue = queue;
-    this.server = server;
+    this.place = place;
   }
 
   /** Adds what the server lacks, and reads what is new. The server ignores a job that it has already. */
@@ -61,7 +61,7 @@ export class Jobs {
     if (!result) {
       // The next command tries it again, perhaps with other workers.
       await job.remove();
-      waiter.reject(queueProblem('a worker that finishes its job', `"${job.failedReason}"`, this.server));
+      waiter.reject(queueProblem('a worker that finishes its job', `"${job.failedReason}"`, this.place));
     } else if ('value' in result) waiter.resolve(result.value);
     else waiter.reject(Object.assign(new Error(result.mistake), { name: 'ProtocolMistake' }));
     this.open.delete(id);

@@ -6,18 +6,28 @@ import type { SearchProgress } from '../../projection/search.ts';
 import type { Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
 import type { Pool } from '../tasks.ts';
+import { queueProblem } from '../trouble.ts';
+import { reasonOf } from './errors.ts';
 import { Jobs } from './jobs.ts';
-import { queueProblem } from './problem.ts';
-import { aliveKey, connect, type JobData, type JobResult, queueName, reasonOf } from './server.ts';
+import {
+  aliveKey,
+  type Connection,
+  connect,
+  type JobData,
+  type JobResult,
+  queueName,
+  usableServer,
+} from './server.ts';
 
 /** The pool takes one call of `start`. */
-export async function openQueue(cli: Cli, address: string): Promise<Pool> {
-  const options = { commandTimeout: limits.answerMs, enableOfflineQueue: false };
-  const { redis, server } = await connect(address, options);
+export async function openQueue(cli: Cli): Promise<Pool> {
+  // Requests fail with their connection, because the next look repeats them.
+  const connection = await connect(cli, { enableOfflineQueue: false, maxRetriesPerRequest: 0 });
+  const { redis, refused } = connection;
   // An error also fails the request that met it, and is handled there.
-  const queue = new Queue<JobData, JobResult>(queueName(cli), { connection: redis }).on('error', () => {});
-  const jobs = new Jobs(queue, server);
-  const watch = createWatch(cli, server);
+  const queue = new Queue<JobData, JobResult>(queueName(cli), connection.bull).on('error', () => {});
+  const jobs = new Jobs(queue, connection.place);
+  const watch = createWatch(cli, connection);
   let wantedKey = '';
   let isClosed = false;
 
@@ -35,6 +45,11 @@ export async function openQueue(cli: Cli, address: string): Promise<Pool> {
     }
   }
 
+  function giveUp(problem: unknown): void {
+    isClosed = true;
+    for (const job of jobs.open.values()) job.reject(problem);
+  }
+
   return {
     start(name, inputs, onProgress) {
       // What a search finds depends on its time, so it never takes the results of an earlier one.
@@ -47,9 +62,8 @@ export async function openQueue(cli: Cli, address: string): Promise<Pool> {
         );
       });
       void Promise.allSettled(results);
-      follow().catch((error) => {
-        for (const job of jobs.open.values()) job.reject(error);
-      });
+      refused.catch(giveUp);
+      follow().catch(giveUp);
       return results;
     },
     async close() {
@@ -57,7 +71,7 @@ export async function openQueue(cli: Cli, address: string): Promise<Pool> {
       // Without an answer, the key expires by itself.
       const tidy = Promise.allSettled([redis.del(wantedKey), jobs.withdraw()]);
       await Promise.race([tidy, wait(limits.reportMs, null, { ref: false })]);
-      redis.disconnect();
+      connection.close();
     },
   };
 }
@@ -69,16 +83,16 @@ interface Lack {
 }
 
 function noWorker({ program }: Cli): Lack {
-  const advice = `start one of the same version: ${program} work --queue URL`;
+  const advice = `start one of the same version: ${program} work`;
   return { expected: 'a worker', found: 'none', advice };
 }
 
 function noServer(error: unknown): Lack {
-  return { expected: 'a Redis or Valkey server', found: reasonOf(error), advice: 'trying again' };
+  return { expected: usableServer, found: reasonOf(error), advice: 'trying again' };
 }
 
 /** Says once when the server or the workers are missing, and throws when that lasts too long. */
-function createWatch(cli: Cli, server: string): (lack: Lack | null) => void {
+function createWatch(cli: Cli, { server, place }: Connection): (lack: Lack | null) => void {
   let [lastGood, said] = [cli.now(), ''];
   return (lack) => {
     if (lack === null) {
@@ -87,7 +101,7 @@ function createWatch(cli: Cli, server: string): (lack: Lack | null) => void {
     }
     const { expected, found, advice } = lack;
     if (cli.now() - lastGood > limits.patienceMs)
-      throw queueProblem(expected, `${found} for ${limits.patienceMs / 1000} s`, server);
+      throw queueProblem(expected, `${found} for ${limits.patienceMs / 1000} s`, place);
     if (said !== expected) cli.err(`${server}: expected ${expected}, found ${found}; ${advice}\n`);
     said = expected;
   };

@@ -1,11 +1,14 @@
 /** What commands and workers share: the connection to Redis or Valkey, and the form of their jobs. */
+import { isIP } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Redis, type RedisOptions } from 'ioredis';
 import { invariant } from '../../kernel/assert.ts';
 import { digestValue } from '../../kernel/hash.ts';
 import type { Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
-import { queueProblem } from './problem.ts';
+import { queueProblem } from '../trouble.ts';
+import { type QueueAddress, queueVariable } from './address.ts';
+import { isNotReady, isPermanent, reasonOf } from './errors.ts';
 
 /** A job holds data, and never code. It is wanted while the key `wantedKey` exists. */
 export interface JobData {
@@ -19,52 +22,106 @@ export type JobResult = { readonly value: unknown } | { readonly mistake: string
 /** Workers renew this key of their queue while they are alive. */
 export const aliveKey = 'alive';
 
+export const usableServer = 'a Redis or Valkey server that takes jobs';
+
 /** Programs share a queue only if they have the same source code and the same protocol file. */
 export function queueName({ version, ownSource = '' }: Cli): string {
   invariant(version !== undefined, 'expected a program that knows its version');
   return `quorumscope-${digestValue([version(), ownSource.replaceAll('\r', '')]).slice(0, 12)}`;
 }
 
-type Options = Pick<RedisOptions, 'commandTimeout' | 'enableOfflineQueue' | 'maxRetriesPerRequest'>;
+export interface Connection {
+  readonly redis: Redis;
+  /** The address without user and password. */
+  readonly server: string;
+  /** Names the address in a problem. */
+  readonly place: string;
+  /** Rejects at the first error that no other attempt would mend. The connection is closed then. */
+  readonly refused: Promise<never>;
+  /** Takes the errors of a second connection. */
+  notice(error: Error): void;
+  /** The options of BullMQ. Its check of the version needs INFO, which many users may not call. */
+  readonly bull: { readonly connection: Redis; readonly skipVersionCheck: true };
+  close(): void;
+}
+
+type Options = Pick<RedisOptions, 'enableOfflineQueue' | 'maxRetriesPerRequest' | 'socketTimeout'>;
+
+/** The first attempt must succeed. A connection that is lost or silent later is opened again. */
+export async function connect(cli: Cli, options: Options): Promise<Connection> {
+  const url = urlOf(cli.queue);
+  const server = `${url.protocol}//${url.host}${url.pathname}`;
+  const place = `${cli.queue?.place} ${server}`;
+  let notice = (_error: Error): void => {};
+  const refused = new Promise<never>((_resolve, reject) => {
+    notice = (error) => isPermanent(error) && reject(queueProblem(usableServer, reasonOf(error), place));
+  });
+  const redis = new Redis(url.href, {
+    socketTimeout: limits.answerMs,
+    ...options,
+    ...(url.protocol === 'rediss:' && { tls: serverNameOf(url) }),
+    // This check needs INFO too. In its place, 2 lets a command wait for the next connection.
+    enableReadyCheck: false,
+    reconnectOnError(error) {
+      notice(error);
+      return isNotReady(error) && 2;
+    },
+    disconnectTimeout: 0,
+    retryStrategy: () => limits.pollMs,
+  }).on('error', notice);
+  const patience = forgivePauses(redis);
+  const close = (): void => {
+    clearInterval(patience);
+    redis.disconnect();
+  };
+  refused.catch(close);
+  try {
+    await probe(redis, `bull:${queueName(cli)}:probe`);
+  } catch (error) {
+    close();
+    throw queueProblem(usableServer, reasonOf(error), place);
+  }
+  const bull = { connection: redis, skipVersionCheck: true } as const;
+  return { redis, server, place, refused, notice, bull, close };
+}
+
+/** Writes a key from a script, as BullMQ does. A server that refuses it is named before any work begins. */
+function probe(redis: Redis, key: string): Promise<unknown> {
+  const script = "return redis.call('set', KEYS[1], 1, 'PX', 1)";
+  return new Promise((resolve, reject) => {
+    redis.once('error', reject).once('ready', () => redis.eval(script, 1, key).then(resolve, reject));
+    void wait(2 * limits.answerMs, new Error('timed out'), { ref: false }).then(reject);
+  });
+}
 
 /**
- * The first attempt must succeed. A connection that is lost later is opened again. `server` is the address
- * without the password.
+ * After a pause of this process, Node fires its timers before it reads the answers that have arrived. The
+ * time for an answer therefore starts again. ioredis has only a private method for that.
  */
-export async function connect(address: string, options: Options): Promise<{ redis: Redis; server: string }> {
-  const url = urlOf(address);
-  const server = `${url.protocol}//${url.host}${url.pathname}`;
-  const redis = new Redis(url.href, { ...options, disconnectTimeout: 0, retryStrategy: () => limits.pollMs });
-  const error = await Promise.race([
-    new Promise<Error | null>((resolve) => redis.on('error', resolve).once('ready', () => resolve(null))),
-    wait(limits.answerMs, new Error('timed out'), { ref: false }),
-  ]);
-  if (error === null) return { redis, server };
-  redis.disconnect();
-  throw queueProblem('a Redis or Valkey server', reasonOf(error), server);
+function forgivePauses(redis: Redis): NodeJS.Timeout {
+  let last = performance.now();
+  return setInterval(() => {
+    const now = performance.now();
+    if (now - last > 2 * limits.pollMs) Reflect.get(redis, 'rearmSocketTimeout').call(redis);
+    last = now;
+  }, limits.pollMs).unref();
+}
+
+/** Node sends no server name by itself. It is never an IP address, and has no last dot (RFC 6066, 3). */
+function serverNameOf({ hostname }: URL): { readonly servername?: string } {
+  return isIP(hostname.replace(/^\[|\]$/g, '')) === 0 ? { servername: hostname.replace(/\.$/, '') } : {};
 }
 
 /** A wrong address is not repeated, because any part of it may be the password. */
-function urlOf(address: string): URL {
+function urlOf(address: QueueAddress | undefined): URL {
+  if (!address?.text) throw queueProblem('the address of a server', 'nothing', `${queueVariable} or --queue`);
   try {
-    const url = new URL(address.replace(/^valkey/, 'redis'));
+    const url = new URL(address.text.trim().replace(/^valkey/i, 'redis'));
     decodeURIComponent(url.href);
     if (/^rediss?:\/\/[^/?#]+(\/\d*)?$/.test(url.href)) return url;
   } catch {
     // It is refused below.
   }
   const expected = 'an address such as redis://:PASSWORD@HOST:6379, with %2F for / and %25 for % in PASSWORD';
-  throw queueProblem(expected, 'another text');
+  throw queueProblem(expected, 'another text', address.place);
 }
-
-export function reasonOf(error: unknown): string {
-  const said = error instanceof Error ? `${'code' in error ? error.code : error.message}` : String(error);
-  return reasons.find(([pattern]) => pattern.test(said))?.[1] ?? `the error "${said}"`;
-}
-
-const reasons: readonly (readonly [RegExp, string])[] = [
-  [/ECONNREFUSED/, 'nobody listening'],
-  [/ENOTFOUND|EAI_AGAIN/, 'no host of this name'],
-  [/NOAUTH|WRONGPASS/, 'one that wants another password'],
-  [/timed out|ETIMEDOUT|ECONNRESET|EPIPE|isn't writeable|is closed|max retries/, 'no answer'],
-];

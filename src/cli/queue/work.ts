@@ -8,62 +8,69 @@ import type { Redis } from 'ioredis';
 import type { SearchProgress } from '../../projection/search.ts';
 import { isMistake } from '../../runtime/own/watch.ts';
 import { readArguments } from '../arguments.ts';
-import { badInput, type Cli, exit } from '../cli.ts';
+import { badInput, type Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
 import type { Input, Pool, TaskName } from '../tasks.ts';
 import { memoryOfEach, openThreads, readCores } from '../threads.ts';
-import { aliveKey, connect, type JobData, type JobResult, queueName, reasonOf } from './server.ts';
+import { isMemoryProblem } from '../trouble.ts';
+import { isPermanent, noAnswer, reasonOf } from './errors.ts';
+import { aliveKey, connect, type JobData, type JobResult, queueName } from './server.ts';
 
 type Work = Job<JobData, JobResult, TaskName>;
 
 const shape = { positionals: [], flags: { '--queue': 'value', '--cores': 'value' } } as const;
 
-/** Resolves when the worker is ready. The process goes on. */
+/** Works until the process is stopped. Throws when the server refuses it for good. */
 export async function work(cli: Cli, args: readonly string[]): Promise<number> {
   const given = readArguments(args, shape);
   if (!given.ok) return badInput(cli, given.problem);
   const cores = readCores(cli, given.value);
   if (!cores.ok) return badInput(cli, cores.problem);
-  const address = given.value.value('--queue');
-  if (address === null) return badInput(cli, 'expected the address of a server, found nothing, at --queue');
-  const { redis, server } = await connect(address, { maxRetriesPerRequest: null });
+  const { redis, server, refused, notice, bull } = await connect(cli, { maxRetriesPerRequest: null });
   const name = queueName(cli);
-  const worker = new Worker(name, createProcessor(redis, memoryOfEach(cores.value)), {
-    connection: redis,
+  const idle: Pool[] = [];
+  const worker = new Worker(name, createProcessor(redis, idle, memoryOfEach(cores.value)), {
+    ...bull,
     concurrency: cores.value,
     lockDuration: limits.lockMs,
     stalledInterval: limits.lockMs / 2,
     maxStalledCount: limits.attempts,
     runRetryDelay: limits.reportMs,
+    drainDelay: limits.blockSeconds,
   });
   const say = (text: string) => cli.err(`${server}: ${text}\n`);
   let said = '';
-  worker.on('error', (error) => {
+  const complain = (error: unknown): void => {
     const reason = reasonOf(error);
-    if (reason !== said) say(`found ${reason}; trying again`);
+    if (reason !== said && !isPermanent(error)) say(`found ${reason}; trying again`);
     said = reason;
-  });
+  };
+  redis.on('error', complain);
+  worker.on('error', notice);
+  // The worker waits for jobs on a second connection, whose silence may be a pause of this process.
+  worker.on('error', (error) => reasonOf(error) !== noAnswer && complain(error));
   worker.on('failed', (_job, error) => say(`a job failed: ${error.message}`));
-  redis.on('ready', () => {
-    said = '';
-    say('connected again');
-  });
+  say(`working for ${name} with ${cores.value} of ${cli.cores} cores; Ctrl+C stops`);
   // While the server is away, one request waits for it.
-  async function stayAlive(): Promise<never> {
-    for (;;) {
-      await redis.set(worker.toKey(aliveKey), 1, 'PX', limits.lockMs).catch(() => {});
+  async function stayAlive(): Promise<void> {
+    while (!worker.closing) {
+      const answer = await redis.set(worker.toKey(aliveKey), 1, 'PX', limits.lockMs).catch(() => null);
+      if (answer !== null && said !== '' && !worker.closing) say('connected again');
+      if (answer !== null) said = '';
       await wait(limits.reportMs);
     }
   }
   void stayAlive();
-  await worker.waitUntilReady();
-  say(`working for ${name} with ${cores.value} of ${cli.cores} cores; Ctrl+C stops`);
-  return exit.asExpected;
+  return refused.finally(async () => {
+    redis.off('error', complain);
+    worker.removeAllListeners().on('error', () => {});
+    void worker.close(true).catch(() => {});
+    await Promise.all(idle.map((thread) => thread.close()));
+  });
 }
 
 /** Each job has a thread of its own, which is kept for the next job if it ends well. */
-function createProcessor(redis: Redis, memoryMb: number): (job: Work) => Promise<JobResult> {
-  const idle: Pool[] = [];
+function createProcessor(redis: Redis, idle: Pool[], memoryMb: number): (job: Work) => Promise<JobResult> {
   return async (job) => {
     const isWanted = async () => (await redis.exists(job.data.wantedKey)) > 0;
     if (!(await isWanted())) return 'unwanted';
@@ -94,5 +101,6 @@ function createProcessor(redis: Redis, memoryMb: number): (job: Work) => Promise
 
 function asMistake(error: unknown): JobResult {
   if (isMistake(error)) return { mistake: error.message };
-  throw error;
+  // The command repeats this as what it found.
+  throw isMemoryProblem(error) ? new Error(error.message.replace(/^.*found one/, 'a thread')) : error;
 }

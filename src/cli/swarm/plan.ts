@@ -11,7 +11,7 @@ export interface Plan {
   /** As they were written. */
   readonly seeds: string;
   readonly cores: number;
-  readonly queue: string | null;
+  readonly hasQueue: boolean;
   readonly save: string | null;
 }
 
@@ -53,7 +53,7 @@ export function readPlan(cli: Cli, args: Arguments): Checked<Plan> {
     whole,
     seeds,
     cores: cores.value,
-    queue: args.value('--queue'),
+    hasQueue: args.has('--queue'),
     save: args.value('--save'),
   });
 }

@@ -61,18 +61,18 @@ export async function swarm(cli: Cli, args: readonly string[]): Promise<number> 
   return violated.length + stalled.length === 0 ? exit.asExpected : exit.notAsExpected;
 }
 
-async function* outcomesOf(cli: Cli, { whole, cores, queue }: Plan): AsyncIterable<Outcome> {
+async function* outcomesOf(cli: Cli, { whole, cores, hasQueue }: Plan): AsyncIterable<Outcome> {
   const batches = batchesOf(whole);
   const threads = Math.min(cores, batches.length);
-  if (queue === null && threads === 1) {
+  // A process that runs out of memory loses all that it has counted. So even one core gets a thread.
+  if (!hasQueue && !cli.hasThreads) {
     for (let seed = whole.first; seed <= whole.last; seed++)
       yield* await runBatch({ ...whole, first: seed, last: seed }, cli);
     return;
   }
-  const pool =
-    queue === null
-      ? openThreads(threads, memoryOfEach(threads))
-      : await (await import('../queue/queue.ts')).openQueue(cli, queue);
+  const pool = hasQueue
+    ? await (await import('../queue/queue.ts')).openQueue(cli)
+    : openThreads(threads, memoryOfEach(threads));
   try {
     for (const outcomes of pool.start('swarm', batches)) yield* await outcomes;
   } finally {

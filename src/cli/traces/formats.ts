@@ -1,6 +1,7 @@
 /** Writes the trace of a run in the format that `--format` names. */
 import type { TraceEvent } from '../../kernel/trace.ts';
 import { manifestOf } from '../../runtime/manifest-of.ts';
+import type { Checked } from '../../scenarios/problem.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { seatName } from '../../words/words.ts';
 import type { Lines } from '../cli.ts';
@@ -18,7 +19,7 @@ export const formats: ReadonlyMap<string, TraceFormat> = new Map(
 
 export interface TraceFile {
   add(event: TraceEvent): void;
-  close(): void;
+  close(): Checked<null>;
 }
 
 export function traceFile(lines: Lines, format: TraceFormat, { protocol, workload }: Scenario): TraceFile {
@@ -31,7 +32,7 @@ export function traceFile(lines: Lines, format: TraceFormat, { protocol, workloa
     add: (event) => writer.add(happeningOf(event, manifest)),
     close() {
       writer.end?.();
-      lines.close();
+      return lines.close();
     },
   };
 }

@@ -6,6 +6,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -15,13 +16,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fromRoot } from '../../../scripts/run.mjs';
+import { withoutFences } from '../../architecture/docs/markdown.ts';
 import { freePort } from '../../support/queue-server.ts';
 
 /** What the package is built from. */
-const SOURCES = ['index.html', 'public', 'README.md', 'scripts', 'src', 'vite.config.ts', '.gitignore'];
+const SOURCES = ['index.html', 'public', 'scripts', 'src', 'vite.config.ts', '.gitignore'];
+const DOCUMENTS = ['CHANGELOG.md', 'CONTRIBUTING.md', 'LICENSE', 'README.md', 'docs'];
 const COMPILER = fromRoot('node_modules/@typescript/native/bin/tsc');
 /** Only there to give up: npm starts itself again, and a machine may be busy. */
 const LONGEST_MS = 900_000;
@@ -52,13 +55,36 @@ describe.each([
   ['the tarball', fromTarball, ['--module', 'esnext', '--moduleResolution', 'bundler']],
 ])('installed from %s', { timeout: LONGEST_MS }, (_from, project, modules) => {
   const command = join(project, 'node_modules/.bin/quorumscope');
+  const home = join(project, 'node_modules/quorumscope');
 
-  it('holds nothing but the page, the programs and what npm adds', () => {
+  it('holds nothing but the page, the programs and the documents', () => {
     expect(readdirSync(join(project, 'node_modules'))).toEqual(['.bin', '.package-lock.json', 'quorumscope']);
-    const files = readdirSync(join(project, 'node_modules/quorumscope'));
-    expect(files).toEqual(['README.md', 'dist', 'lib', 'package.json']);
-    const licences = readFileSync(join(project, 'node_modules/quorumscope/lib/licenses.md'), 'utf8');
-    expect(licences).toContain('## xstate');
+    expect(readdirSync(home).sort()).toEqual(
+      [...DOCUMENTS, 'dist', 'lib', 'package.json', 'public', 'src'].sort(),
+    );
+  });
+
+  it('holds every file that its documents link to', () => {
+    const pages = readdirSync(home, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      /(?<!licenses)\.md$/.test(path),
+    );
+    const targets = pages.flatMap((page) =>
+      [...withoutFences(readFileSync(join(home, page), 'utf8')).matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(
+        ([, target = '']) => join(home, dirname(page), target),
+      ),
+    );
+    expect(targets.length).toBeGreaterThan(100);
+    expect(targets.filter((target) => !existsSync(target))).toEqual([]);
+  });
+
+  it('names its version and the licences of what it bundles, also of what only workers import', () => {
+    const said = execFileSync(command, ['--version'], { encoding: 'utf8' });
+    expect(said).toContain(` ${JSON.parse(readFileSync(fromRoot('package.json'), 'utf8')).version} `);
+    const [lib, page] = (said.match(/(?<=^ +)\S.*licenses\.md$/gm) ?? []).map((path) =>
+      readFileSync(path, 'utf8').match(/(?<=^## )\S+(?= - )/gm),
+    );
+    expect(lib).toEqual(expect.arrayContaining(['xstate', 'bullmq', 'sucrase', 'workerpool']));
+    expect(page).toEqual(expect.arrayContaining(['react', 'world-atlas', 'xstate', '@noble/curves']));
   });
 
   it('serves the page', async () => {
@@ -67,6 +93,11 @@ describe.each([
     const [address = ''] = /http:\S+/.exec(String(line)) ?? [];
     const page = await fetch(address);
     expect([page.status, await page.text()]).toEqual([200, expect.stringContaining('<title>Quorumscope')]);
+    const licences = await fetch(new URL('licenses.md', address));
+    expect([licences.status, licences.headers.get('content-type')]).toEqual([
+      200,
+      'text/plain; charset=utf-8',
+    ]);
     server.kill();
     expect(await once(server, 'exit')).toEqual([0, null]);
   });
@@ -107,7 +138,8 @@ describe.each([
 
 /** A repository with one commit. Its dependencies are links to those that are installed here. */
 function commitSources(): void {
-  for (const name of SOURCES) cpSync(fromRoot(name), join(repository, name), { recursive: true });
+  for (const name of [...SOURCES, ...DOCUMENTS])
+    cpSync(fromRoot(name), join(repository, name), { recursive: true });
   const manifest = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
   const names = Object.keys(manifest.devDependencies);
   const devDependencies = Object.fromEntries(names.map((name) => [name, `file:${linkable(name)}`]));

@@ -1,5 +1,5 @@
 /** The real files behind the command line. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -53,6 +53,16 @@ describe('files', () => {
     expect(cli.writeText(at('new/deep/x.json'), '{}')).toEqual({ ok: true, value: null });
     expect(readFileSync(at('new/deep/x.json'), 'utf8')).toBe('{}');
     expect(cli.writeText(at('a/x.json'), '{}').ok).toBe(false);
+  });
+
+  it('are replaced behind a link, and keep their permissions', () => {
+    writeFileSync(at('private'), 'old', { mode: 0o600 });
+    symlinkSync(at('private'), at('link'));
+    expect(cli.writeText(at('link'), 'new').ok).toBe(true);
+    expect([readFileSync(at('private'), 'utf8'), statSync(at('private')).mode & 0o777]).toEqual([
+      'new',
+      0o600,
+    ]);
   });
 
   it('of lines are complete when closed', () => {

@@ -1,6 +1,5 @@
 /** Swarms and searches on several cores, and on the workers of a real server. All are real processes. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,6 +14,7 @@ import { attackForm } from '../../../src/runtime/attack/form.ts';
 import { known } from '../../../src/runtime/known.ts';
 import { minimise } from '../../../src/runtime/minimise.ts';
 import { runScenario } from '../../../src/runtime/run.ts';
+import { startCommand } from '../../support/command.ts';
 import { sim } from '../../support/fake-cli.ts';
 import { freePort, kill, lineOf, password, startServer } from '../../support/queue-server.ts';
 
@@ -40,12 +40,9 @@ afterAll(async () => {
 });
 
 function start(line: string) {
-  const child = spawn(process.execPath, [fromRoot('scripts/sim.mjs'), ...line.split(' ')], { cwd: folder });
-  children.push(child);
-  const said = { out: '', err: '' };
-  child.stdout.on('data', (text) => Object.assign(said, { out: said.out + text }));
-  child.stderr.on('data', (text) => Object.assign(said, { err: said.err + text }));
-  return { child, ended: once(child, 'close').then(([code]) => ({ code, ...said })) };
+  const command = startCommand(line, { cwd: folder });
+  children.push(command.child);
+  return command;
 }
 
 async function startWorker(more = ''): Promise<ChildProcess> {
@@ -132,7 +129,7 @@ describe('with a worker', { timeout: 180_000 }, () => {
     await redis.flushall();
     await startWorker();
     const cli = { ...cliWith([]), version };
-    const pool = await openQueue(cli, address);
+    const pool = await openQueue(cli);
     const { question } = attackForm('method=guided');
     const runs: number[] = [];
     const [found] = pool.start(
@@ -151,26 +148,26 @@ describe('with a worker', { timeout: 180_000 }, () => {
 
   it('a job that always fails is given up', async () => {
     await startWorker();
-    const pool = await openQueue({ ...cliWith([]), version }, address);
+    const pool = await openQueue({ ...cliWith([]), version });
     const [result] = pool.start('swarm', [{ ...kind, protocol: 'unknown', first: 1, last: 1 }]);
     await expect(result).rejects.toMatchObject({ name: 'QueueProblem' });
     await pool.close();
   });
 });
 
-function cliWith(said: string[]) {
-  const cli = createNodeCli(known, runScenario, minimise);
-  return { ...cli, version: () => 'another', err: (text: string) => said.push(text) };
+function cliWith(said: string[], text = address) {
+  const cli = { ...createNodeCli(known, runScenario, minimise), queue: { text, place: '--queue' } };
+  return { ...cli, version: () => 'another', err: (line: string) => said.push(line) };
 }
 
 describe('a queue that cannot be used', () => {
   it('gives up without a worker of its version, and says how to start one', async () => {
     const said: string[] = [];
     const cli = { ...cliWith(said), now: () => said.length * 1e9 };
-    const pool = await openQueue(cli, address);
+    const pool = await openQueue(cli);
     const [result] = pool.start('swarm', [{ ...kind, first: 1, last: 1 }]);
     await expect(result).rejects.toMatchObject({ name: 'QueueProblem' });
-    expect(said).toEqual([expect.stringContaining('work --queue')]);
+    expect(said).toEqual([expect.stringMatching(/ work\n$/)]);
     await pool.close();
   });
 
@@ -187,7 +184,7 @@ describe('a queue that cannot be used', () => {
     ['it is no address', async () => `:${password}@127.0.0.1`],
     ['the password has a sign', async () => address.replace(password, `${password}%x`)],
   ])('is named without its password: %s', async (_case, given) => {
-    const error = await openQueue(cliWith([]), await given()).catch(String);
+    const error = await openQueue(cliWith([], await given())).catch(String);
     expect(error).toMatch(/^QueueProblem: expected .*, at --queue/);
     expect(error).not.toContain(password);
   });

@@ -6,8 +6,11 @@ import { parseSequence } from '@mermaid-js/diagram-sequence/language';
 import { describe, expect, it } from 'vitest';
 import { formats, traceFile } from '../../../src/cli/traces/formats.ts';
 import type { TraceEvent } from '../../../src/kernel/trace.ts';
+import { builtIn } from '../../../src/protocols/registry.ts';
 import { openSession } from '../../../src/runtime/page-session.ts';
 import { runScenario } from '../../../src/runtime/run.ts';
+import { catalogue } from '../../../src/scenarios/catalog.ts';
+import { accept } from '../../../src/scenarios/problem.ts';
 import { seatName } from '../../../src/words/words.ts';
 import { sim } from '../../support/fake-cli.ts';
 
@@ -15,7 +18,7 @@ async function written(id: string, name: string) {
   const opened = openSession({ kind: 'catalogue', id });
   if ('problem' in opened) return expect.unreachable(opened.problem);
   const [lines, events]: [string[], TraceEvent[]] = [[], []];
-  const out = { write: (line: string) => lines.push(line), close: () => undefined };
+  const out = { write: (line: string) => lines.push(line), close: () => accept(null) };
   const file = traceFile(out, formats.get(name) ?? expect.unreachable(), opened.scenario);
   const report = await runScenario(opened.scenario, opened.rows, { onEvent: (event) => events.push(event) });
   events.forEach(file.add);
@@ -71,6 +74,28 @@ describe.each(['bug-lock-before', 'raft-figure-8'])('%s', (id) => {
       );
     }
   });
+});
+
+/** The type of a value as Apalache writes it. All entries of a function must have the same. */
+function typeOf(value: unknown): string {
+  if (typeof value === 'string') return 'Str';
+  if (typeof value !== 'object' || value === null) return `not in ITF: ${value}`;
+  if ('#bigint' in value && /^-?\d+$/.test(`${value['#bigint']}`)) return 'Int';
+  if ('#map' in value && Array.isArray(value['#map']))
+    return [...new Set(value['#map'].map((pair) => pair.map(typeOf).join(' -> ')))].join(' or ');
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${typeOf(field)}`);
+  return `[${fields.join(', ')}]`;
+}
+
+it.each(Object.keys(builtIn))('each value in an ITF trace of %s has its declared type', async (protocol) => {
+  const { id } = catalogue.find((scenario) => scenario.protocol.id === protocol) ?? expect.unreachable();
+  const { '#meta': meta, vars, states } = JSON.parse((await written(id, 'itf')).text);
+  expect(Object.keys(meta.varTypes)).toEqual(vars);
+  expect(states.length).toBeGreaterThan(0);
+  for (const { '#meta': _index, ...state } of states) {
+    const types = Object.entries(state).map(([name, value]) => [name, typeOf(value)]);
+    expect(Object.fromEntries(types)).toEqual(meta.varTypes);
+  }
 });
 
 it('a long run stays within what Mermaid draws', async () => {

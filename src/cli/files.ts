@@ -1,0 +1,155 @@
+/**
+ * Reads and writes the files of the command line. A file that exists is replaced only by a complete one,
+ * because a disk can become full at any moment.
+ */
+import * as fs from 'node:fs';
+import { dirname } from 'node:path';
+import { accept, type Checked, refuse } from '../scenarios/problem.ts';
+import { gathered, type Lines } from './cli.ts';
+
+/** Stops after the limit, because some files, such as devices, never end. */
+export function readBytes(path: string, mostBytes: number): Checked<Buffer> {
+  return attempt(() => {
+    const file = fs.openSync(path, 'r');
+    try {
+      const buffer = Buffer.alloc(mostBytes + 1);
+      let length = 0;
+      for (let read = -1; read !== 0 && length <= mostBytes; length += read) {
+        read = fs.readSync(file, buffer, length, buffer.length - length, null);
+      }
+      return length > mostBytes
+        ? refuse(`found more than ${mostBytes} bytes`)
+        : accept(buffer.subarray(0, length));
+    } finally {
+      fs.closeSync(file);
+    }
+  });
+}
+
+/** Writes all of the text, or nothing. */
+export function writeText(path: string, text: string): Checked<null> {
+  return attempt(() => {
+    fs.mkdirSync(dirname(path), { recursive: true });
+    const output = new Output(path);
+    output.write(text);
+    return output.close('nothing');
+  });
+}
+
+export function openLines(path: string): Checked<Lines> {
+  return attempt(() => {
+    const output = new Output(path);
+    const lines = gathered((piece) => output.write(piece));
+    const close = (): Checked<null> => {
+      lines.close();
+      return output.close('lines');
+    };
+    return accept({ write: lines.write, close });
+  });
+}
+
+/** A file that is being written. After the first failure it ignores all text, so that the run goes on. */
+class Output {
+  /** The file to replace at the end. Until then, the text goes to a file beside it. */
+  private readonly old: string | null;
+  private readonly path: string;
+  private file: number | null;
+  /** The bytes that were written, and those up to the last line feed among them. */
+  private size = 0;
+  private sizeOfLines = 0;
+  private state: Checked<null> = accept(null);
+
+  constructor(path: string) {
+    this.old = replaceable(path);
+    this.path = this.old === null ? path : `${this.old}.${process.pid}.part`;
+    this.file = this.old === null ? fs.openSync(path, 'w') : null;
+  }
+
+  write(text: string): void {
+    this.step(() => {
+      if (this.old !== null) this.file ??= fs.openSync(this.path, 'wx', fs.statSync(this.old).mode);
+      for (let bytes = Buffer.from(text); this.file !== null && bytes.length > 0; ) {
+        const count = fs.writeSync(this.file, bytes);
+        const end = bytes.subarray(0, count).lastIndexOf('\n');
+        if (end >= 0) this.sizeOfLines = this.size + end + 1;
+        this.size += count;
+        bytes = bytes.subarray(count);
+      }
+    });
+  }
+
+  /** @param kept what stays of an incomplete file */
+  close(kept: 'lines' | 'nothing'): Checked<null> {
+    const { file, path, old } = this;
+    if (file === null) return this.state;
+    const closed = attempt(() => accept(fs.closeSync(file) ?? null));
+    if (this.state.ok) this.state = closed;
+    if (old !== null) this.step(() => replace(old, path));
+    if (this.state.ok) return this.state;
+    const { problem } = this.state;
+    const size = kept === 'lines' ? this.sizeOfLines : 0;
+    const isKept = attempt(() => accept(cut(path, size)));
+    return refuse(isKept.ok && isKept.value ? `${problem} (the first lines are in ${path})` : problem);
+  }
+
+  private step(action: () => void): void {
+    if (this.state.ok) this.state = attempt(() => accept(action() ?? null));
+  }
+}
+
+/** The real path of an ordinary file that exists. Null also if its folder takes no other file. */
+function replaceable(path: string): string | null {
+  // /dev/stdout can lead to an ordinary file, which the shell holds open.
+  if (/^\/(dev\/(std|fd\/)|proc\/)/.test(path) || !fs.statSync(path, { throwIfNoEntry: false })?.isFile())
+    return null;
+  const real = fs.realpathSync(path);
+  fs.accessSync(real, fs.constants.W_OK);
+  return attempt(() => accept(fs.accessSync(dirname(real), fs.constants.W_OK))).ok ? real : null;
+}
+
+function replace(old: string, part: string): void {
+  try {
+    fs.renameSync(part, old);
+  } catch {
+    // A file that is mounted into a container cannot be renamed.
+    fs.copyFileSync(part, old);
+    fs.rmSync(part);
+  }
+}
+
+/** Shortens an ordinary file, or removes it if nothing is left. Returns whether it stays. */
+function cut(path: string, size: number): boolean {
+  if (!fs.lstatSync(path).isFile()) return false;
+  if (size === 0) fs.rmSync(path);
+  else fs.truncateSync(path, size);
+  return size > 0;
+}
+
+/** Turns an error of the file system into a refusal. */
+function attempt<T>(action: () => Checked<T>): Checked<T> {
+  try {
+    return action();
+  } catch (error) {
+    return refuse(fileProblem(error));
+  }
+}
+
+export function fileProblem(error: unknown): string {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  return `found ${reasons[code] ?? `a file that cannot be used (${code})`}`;
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: 'no such file or folder',
+  EISDIR: 'a folder',
+  ENOTDIR: 'a path through something that is no folder',
+  EACCES: 'no permission',
+  EPERM: 'no permission',
+  EROFS: 'a file system that is read-only',
+  ENAMETOOLONG: 'a name that is too long',
+  EEXIST: 'another file of that name',
+  ENOSPC: 'a full disk',
+  EDQUOT: 'a full disk quota',
+  EFBIG: 'a limit on the size of files',
+  EPIPE: 'a pipe that nobody reads',
+};
