@@ -3,6 +3,7 @@
 import type { RunReport } from '../scenarios/expect.ts';
 import { firstName } from '../scenarios/renamed-verdicts.ts';
 import { columns } from './columns.ts';
+import { memberLines } from './member-lines.ts';
 import type { Report } from './report-types.ts';
 
 /** One JSON object on one line. */
@@ -14,13 +15,18 @@ export function reportAsJson(report: RunReport, wallMs: number): string {
 export function publicReport(report: RunReport, wallMs: number): Report {
   const { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs } = report;
   const { messages, commits, replicas, clients, notPromised, accused, bugs, refusals = [], faulty } = report;
-  const { members, warnings, tolerance, viewWord } = report;
+  const { members, operators, warnings, tolerance, viewWord } = report;
   const verdicts = underBothNames(report);
   const head = { scenario, protocol, n, f, seed, traceHash, events, endedBecause, simulatedMs, wallMs };
   const judged = { verdicts, ...(notPromised && { notPromised }), accused };
   const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty, tolerance };
+  const optional = {
+    ...(members && { members }),
+    ...(operators && { operators }),
+    ...(warnings && { warnings }),
+  };
   // The public type of a message has any fields. Inside, each type of message has its own.
-  return { ...head, ...body, viewWord, ...(members && { members }), ...(warnings && { warnings }) } as Report;
+  return { ...head, ...body, viewWord, ...optional } as Report;
 }
 
 /** Repeats renamed verdicts under their first names, which other programs may look for. */
@@ -101,14 +107,6 @@ function replicaRows({ replicas, viewWord = 'view' }: RunReport): readonly (read
     ['replica', 'status', 'behaviour', viewWord, ...(isLed ? ['leader'] : []), 'executed', 'state root'],
     ...rows,
   ];
-}
-
-function memberLines({ members }: RunReport): readonly string[] {
-  if (members === undefined) return [];
-  const rows = members.map(({ fromSlot, weights, f, quorum }) =>
-    [fromSlot, weights.join(' '), f, quorum].map(String),
-  );
-  return [...columns([['from slot', 'weights', 'f', 'quorum'], ...rows]), ''];
 }
 
 function commitLines({ commits }: RunReport): readonly string[] {

@@ -20,7 +20,7 @@ ${licences.map((path) => `  ${path}\n`).join('')}`;
 }
 
 const commands = `PROGRAM run FILE [--seed N] [--until-ms T] [--commands ROWS] [--columns LIST]
-        [--bugs LIST] [--json] [--trace OUT [--format F]] [--csv [TABLE] [--out FILE]]
+        [--bugs LIST] [--powers LIST] [--json] [--trace OUT [--format F]] [--csv [TABLE] [--out FILE]]
     Runs FILE: a scenario file, a session file, the id of a scenario of the catalogue, or a link in quotes.
     --seed N          overrides the seed of the scenario and of the session
     --until-ms T      overrides the simulated time at which the run ends
@@ -30,6 +30,8 @@ const commands = `PROGRAM run FILE [--seed N] [--until-ms T] [--commands ROWS] [
     --bugs LIST       planted bugs that replace the scenario's, separated by commas, or none; the run is then
                       only expected to violate no verdict; mistakes of the ledger can name their replicas:
                       nonce-unchecked@1+2
+    --powers LIST     a file of names and voting powers, whose validators replace the replicas of a scenario
+                      of Tendermint: CSV, a Markdown table, or the JSON of a Cosmos chain
     --json            prints one JSON object, and nothing else, on standard output
     --trace OUT       writes every event of the trace as one line of JSON; application states are left out
     --format F        writes the trace for another tool: itf (Quint, Apalache), shiviz or mermaid

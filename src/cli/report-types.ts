@@ -89,6 +89,8 @@ export interface Report {
   readonly bugs: readonly string[];
   /** Commands that were not possible when their time came, and lies that could not be told. */
   readonly refusals: readonly { readonly event: number; readonly atMs: number; readonly text: string }[];
+  /** Who runs which replicas, if the scenario says so. */
+  readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[];
   /** Changes of members that were sent although they can halt the run. Absent: none. */
   readonly warnings?: Report['refusals'];
   readonly faulty: readonly number[];

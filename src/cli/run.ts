@@ -10,6 +10,7 @@ import { badInput, type Cli, exit, type Lines, linesOut, notWritten } from './cl
 import { reportAsJson, reportAsText } from './format.ts';
 import { load, type Runnable } from './load.ts';
 import { withBugs } from './planted.ts';
+import { withPowers } from './powers.ts';
 import { createProgress } from './progress.ts';
 import { readColumns } from './row-columns.ts';
 import { formats, type TraceFile, traceFile } from './traces/formats.ts';
@@ -22,6 +23,7 @@ const shape = {
     '--commands': 'value',
     '--columns': 'value',
     '--bugs': 'value',
+    '--powers': 'value',
     '--json': 'switch',
     '--trace': 'value',
     '--format': 'value',
@@ -98,7 +100,10 @@ function prepare(cli: Cli, args: Arguments): Checked<Runnable> {
   const planted =
     bugs === null ? accept(loaded.value.scenario) : withBugs(cli.known, loaded.value.scenario, bugs);
   if (!planted.ok) return planted;
-  const scenario = planted.value;
+  const powers = args.value('--powers');
+  const weighed = powers === null ? planted : withPowers(cli, planted.value, powers);
+  if (!weighed.ok) return weighed;
+  const scenario = weighed.value;
   const changed: Scenario = {
     ...scenario,
     seed: seed.value ?? scenario.seed,

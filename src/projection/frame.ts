@@ -233,6 +233,8 @@ export interface FeedLine {
   /** The client that this command handed a request; absent for every other event. */
   readonly client?: ClientId;
   /** The importance of the line. `quiet` lines are plain deliveries and idle traffic. */
+  /** True if the sentence warns of what a command will do. */
+  readonly warns?: true;
   readonly weight: 'quiet' | 'normal' | 'milestone' | 'fault' | 'violation';
   readonly sentence: string;
   /** The rule that fired, or the refusal's code, with its source. */

@@ -91,9 +91,11 @@ export async function beginRun(
     },
     report() {
       const { notPromised, viewWord = 'view' } = assembly.manifest;
+      const { operators } = scenario.protocol;
       const report = {
         ...reportOf(engine, replicasOf(assembly)),
         ...(notPromised && { notPromised }),
+        ...(operators && { operators }),
         refusals: refusals.told(assembly),
         ...(refusals.warnings.length > 0 && { warnings: refusals.warnings }),
         tolerance: toleranceOf(assembly),

@@ -131,7 +131,7 @@ export const replica = integer(0, limits.replicasMost - 1, 'A replica, from 0 to
 export const weight = integer(0, limits.weight, 'The number of votes of a replica. With 0 it is no member.');
 
 export const operatorName = v.pipe(
-  text(limits.idCharacters, 'The name of an operator.'),
+  text(limits.nameCharacters, 'The name of an operator.'),
   v.minLength(1, 'a name'),
 );
 

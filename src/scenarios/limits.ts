@@ -19,6 +19,10 @@ export const limits = {
   titleCharacters: 200,
   sentenceCharacters: 600,
   idCharacters: 64,
+  /** The name of an operator. That of a Cosmos validator has up to 70. */
+  nameCharacters: 140,
+  /** Lines of a list of voting powers, or its entries in JSON. */
+  powerLines: 20_000,
   /** Sessions of one hand-in. */
   attempts: 32,
   edition: 1_000,

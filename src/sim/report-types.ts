@@ -42,6 +42,8 @@ export interface RunReport {
   readonly accused: readonly Accusation[];
   /** Commands that were impossible in the run, and lies that could not be told. Absent: none. */
   readonly refusals?: readonly Refusal[];
+  /** Who runs which replicas, if the scenario says so. */
+  readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[];
   /** Changes of members that were sent although they can halt the run. Absent: none. */
   readonly warnings?: readonly Refusal[];
 }

@@ -92,8 +92,22 @@ export { marketFault, marketPromise } from './english/market-faults.ts';
 export { splitWords } from './english/market-split.ts';
 export { marketTerms, statusMeanings } from './english/market-terms.ts';
 export { laneMarkWords, markWords, unknownHere } from './english/marks.ts';
-export { memberChangeWords, memberWords, weightWords } from './english/member-changes.ts';
-export { badWeightWords, changeRuleWords, memberTexts, powerWords, tenureWords } from './english/members.ts';
+export {
+  memberChangeWords,
+  memberWords,
+  percentWords,
+  shareOfVotes,
+  weightWords,
+} from './english/member-changes.ts';
+export {
+  badWeightWords,
+  changeRuleWords,
+  memberTexts,
+  powersLoadedWords,
+  powersRefusedWords,
+  powerWords,
+  tenureWords,
+} from './english/members.ts';
 export { miningWords } from './english/mining.ts';
 export {
   counted,

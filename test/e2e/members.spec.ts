@@ -16,8 +16,25 @@ test('weights are set and changed, and one press crashes a firm', async ({ page 
   await panel.getByLabel('Votes of R0').fill('1');
   await press('Ask for this change');
   await expect(panel.getByRole('alert')).toContainText('3 of 4');
+  await expect(panel).toContainText('Not decided yet');
   await panel.getByLabel('Votes of R0').fill('9');
   await press('Ask for this change');
   await expect(panel).toContainText('R0 gets 9');
+  expect(errors).toEqual([]);
+});
+
+test('a pasted list of voting powers begins a run, and no digit is cut off', async ({ page }) => {
+  const errors = await openPage(page, '#/tendermint/tendermint-first');
+  await page.getByRole('button', { name: 'Members', exact: true }).click();
+  const panel = page.getByRole('region', { name: 'Members' });
+  await panel.getByText('Load the voting powers').click();
+  const lines = ['"Acme, Inc.",21686020', 'Birch,10000000', 'Cedar,9000000', 'Dune,8000000', 'Elm,1313980'];
+  await panel.getByLabel('Names and voting powers').fill(lines.join('\n'));
+  await panel.getByRole('button', { name: 'Restart with this list' }).click();
+  await expect(panel.getByLabel('Operator of R0')).toHaveValue('Acme, Inc.');
+  await expect(replica(page, 4)).toHaveAccessibleName(/1,313,980 votes/);
+  await expect(panel.getByRole('row', { name: /share/ })).toContainText('43.4');
+  const field = panel.getByLabel('Votes of R0');
+  expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
   expect(errors).toEqual([]);
 });

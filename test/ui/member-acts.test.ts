@@ -1,15 +1,17 @@
 /** What the panel of members makes of its fields. */
 import { expect, it } from 'vitest';
 import { membersWith } from '../../src/kernel/members.ts';
+import { operatorsNamed } from '../../src/scenarios/powers/powers.ts';
 import { enoughToFork } from '../../src/ui/controls/collusion.ts';
-import { actsOn, changesTo, operatorsNamed, readWeights } from '../../src/ui/members/acts.ts';
+import { actsOn, changesTo, readWeights } from '../../src/ui/members/acts.ts';
 import { opened } from '../support/pages.ts';
 
 it('reads whole numbers, and names the replica of any other text', () => {
-  expect(readWeights([' 1,200 ', '0'])).toEqual([1200, 0]);
-  for (const text of ['', '1,5', '-1', '10000001'])
+  expect(readWeights([' 1,200 ', '0', '21 686 020'])).toEqual([1200, 0, 21_686_020]);
+  for (const text of ['', '1,5', '-1', '9007199254740992'])
     expect(readWeights(['1', text])).toEqual({ problem: expect.stringContaining('R1') });
   expect(readWeights(['0', '0'])).toHaveProperty('problem');
+  expect(readWeights(['9007199254740991', '1'])).toHaveProperty('problem');
 });
 
 it('adds a server before it removes one', () => {

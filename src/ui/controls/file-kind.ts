@@ -29,6 +29,14 @@ const bytesMost = 8_388_608;
 export type GivenFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
 
 export async function readUserFile(file: GivenFile): Promise<UserFile> {
+  const read = await readUserText(file);
+  if (read.kind === 'problem') return read;
+  const found = kindOf(read.name, read.text);
+  return found.kind === 'rows' ? read : found;
+}
+
+/** The text of a file, whatever it holds. */
+export async function readUserText(file: GivenFile): Promise<Exclude<UserFile, { kind: 'session' }>> {
   if (file.size > bytesMost) {
     return {
       kind: 'problem',
@@ -39,8 +47,7 @@ export async function readUserFile(file: GivenFile): Promise<UserFile> {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const text = textOf(bytes);
     if (!text.ok) return { kind: 'problem', text: `${file.name}: ${text.problem}.` };
-    const read = kindOf(file.name, text.value);
-    return read.kind === 'rows' ? { ...read, isGuess: encodingOf(bytes) === 'windows-1252' } : read;
+    return { kind: 'rows', name: file.name, text: text.value, isGuess: encodingOf(bytes) === 'windows-1252' };
   } catch {
     return {
       kind: 'problem',

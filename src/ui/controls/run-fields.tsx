@@ -35,7 +35,11 @@ interface FieldsProps {
 
 function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   const { restart } = useActions();
-  const tolerated = useCluster()?.members?.faults ?? info.cluster.tolerated;
+  const members = useCluster()?.members;
+  const faults = members?.faults ?? info.cluster.tolerated;
+  // The field has no room for the weights of a real chain.
+  const tolerated =
+    members && faults > 99 ? `${Math.floor((100 * faults) / members.total)}%` : String(faults);
   const [texts, setTexts] = useState(open);
   const [problems, setProblems] = useState<FieldProblems>({});
   const field = (
@@ -67,7 +71,7 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   return (
     <form className="hdr-fields" aria-label="Settings of the run" onSubmit={onSubmit}>
       {field('replicas', 'n', 'n, replicas', 32)}
-      {field('faults', 'f', 'f, faults', 24, undefined, isOpen ? String(tolerated) : '?')}
+      {field('faults', 'f', 'f, faults', tolerated.length > 2 ? 36 : 24, undefined, isOpen ? tolerated : '?')}
       {field('seed', 'seed', 'seed', 56)}
       <span className="hdr-pair">
         {field('delayLeast', 'delay', 'shortest delay, ms', 36)}

@@ -4,13 +4,15 @@ import type { Electorate } from '../../kernel/cluster.ts';
 import { changeIn, membersAfter, membersWith } from '../../kernel/members.ts';
 import type { Frame, MembersFrame } from '../../projection/frame.ts';
 import type { RunInfo } from '../../runtime/api.ts';
+import { operatorsNamed } from '../../scenarios/powers/powers.ts';
 import { changeRuleWords, memberChangeWords, memberTexts, tenureWords } from '../../words/words.ts';
 import { NoticeFor } from '../controls/notice-for.tsx';
 import { useActions, usePage, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
-import { changesTo, operatorsNamed, readWeights } from './acts.ts';
+import { changesTo, readWeights } from './acts.ts';
 import { MembersTable } from './members-table.tsx';
 import { Operators } from './operators.tsx';
+import { PowersLoader } from './powers-loader.tsx';
 import { WeightBar } from './weight-bar.tsx';
 import './members.css';
 
@@ -83,10 +85,11 @@ function MembersForm({ info, members, names, onNames }: MembersFormProps) {
     const changes = rules ? changesTo(weights, planned, rules) : [];
     if (changes.length === 0) return refuse(memberTexts.unchanged);
     if (!(await interveneAll(changes, 'members'))) return;
-    // The run itself refuses a change that would leave no quorum, and its last event says why.
+    // The run itself refuses a change or warns of it, and its last event says why.
     const { landed } = store.getState();
-    if (landed?.members?.asked.length === members.asked.length + changes.length) setTyped(null);
-    else refuse(landed?.line?.sentence);
+    const isAsked = landed?.members?.asked.length === members.asked.length + changes.length;
+    if (isAsked) setTyped(null);
+    if (!isAsked || landed?.line?.warns) refuse(landed?.line?.sentence);
   });
   const begin = async () => {
     if ('problem' in weights) return refuse(weights.problem);
@@ -113,6 +116,7 @@ function MembersForm({ info, members, names, onNames }: MembersFormProps) {
         </button>
       </div>
       <NoticeFor control="members" />
+      {rules?.weighted && <PowersLoader />}
       {rules && <p className="hint">{changeRuleWords(rules)}</p>}
     </form>
   );

@@ -1,7 +1,11 @@
-/** A column for each replica, in which its votes and its operator are typed. */
+/** A column for each replica, in which its votes and its operator are typed, with its share. */
 import type { MemberRules } from '../../kernel/cluster.ts';
+import { membersWith } from '../../kernel/members.ts';
 import { limits } from '../../scenarios/limits.ts';
+import { percentWords } from '../../words/words.ts';
+import { NumberInput } from '../controls/number-field.tsx';
 import { seatName } from '../panels/words.ts';
+import { readWeights } from './acts.ts';
 
 interface MembersTableProps {
   /** Absent: the members are fixed. */
@@ -12,17 +16,24 @@ interface MembersTableProps {
   readonly onNames: (names: readonly string[]) => void;
 }
 
+/** The longest weight has 21 characters with its commas. */
+function roomFor(text = '') {
+  return { minWidth: `calc(${Math.min(Math.max(text.length, 4), 21)}ch + 16px)` };
+}
+
 export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersTableProps) {
   const ids = [...names.keys()];
   const weight = (id: number) => (
-    <input
-      className="input is-number"
-      inputMode="numeric"
+    <NumberInput
       aria-label={`Votes of ${seatName(id)}`}
-      value={votes[id]}
-      onChange={({ target }) => onVotes(votes.with(id, target.value))}
+      style={roomFor(votes[id])}
+      value={votes[id] ?? ''}
+      onChange={(text) => onVotes(votes.with(id, text))}
     />
   );
+  const weights = readWeights(votes);
+  const share = (id: number) =>
+    'problem' in weights ? '–' : percentWords(weights[id] ?? 0, membersWith(weights).total);
   const member = (id: number) => (
     <input
       type="checkbox"
@@ -34,13 +45,15 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
   const operator = (id: number) => (
     <input
       className="input"
-      maxLength={limits.idCharacters}
+      maxLength={limits.nameCharacters}
+      style={roomFor(names[id])}
+      title={names[id]}
       aria-label={`Operator of ${seatName(id)}`}
       value={names[id]}
       onChange={({ target }) => onNames(names.with(id, target.value))}
     />
   );
-  const rows = { ...(rules && (rules.weighted ? { votes: weight } : { member })), operator };
+  const rows = { ...(rules && (rules.weighted ? { votes: weight, share } : { member })), operator };
   return (
     <div className="members-table">
       <table>

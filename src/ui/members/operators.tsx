@@ -18,7 +18,7 @@ interface OperatorsProps {
 export function Operators({ operators, members, frame, info }: OperatorsProps) {
   const { interveneAll } = useActions();
   if (operators.length === 0) return <p className="hint">{memberTexts.noOperators}</p>;
-  return operators.map((operator) => (
+  const rows = operators.map((operator) => (
     <fieldset key={operator.name} className="members-row" aria-label={operator.name}>
       <p>
         <strong>{operator.name}</strong>{' '}
@@ -38,4 +38,5 @@ export function Operators({ operators, members, frame, info }: OperatorsProps) {
       ))}
     </fieldset>
   ));
+  return <div className="members-operators">{rows}</div>;
 }

@@ -1,7 +1,7 @@
 /** All votes as one bar with a part for each member. The faulty members stand last. */
 import type { Electorate } from '../../kernel/cluster.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
-import { electorateWords, weightWords } from '../../words/words.ts';
+import { electorateWords, shareOfVotes, weightWords } from '../../words/words.ts';
 import { grouped, seatName } from '../panels/words.ts';
 
 interface WeightBarProps {
@@ -13,6 +13,7 @@ interface WeightBarProps {
 export function WeightBar({ title, members, faulty }: WeightBarProps) {
   const { weights, total, quorum } = members;
   const share = (votes: number) => `${(100 * votes) / total}%`;
+  const votes = (weight: number) => shareOfVotes(weight, members) ?? `×${weight}`;
   const parts = weights
     .map((weight, id) => ({ name: seatName(id), weight, isFaulty: faulty.includes(id) }))
     .filter(({ weight }) => weight > 0)
@@ -26,12 +27,12 @@ export function WeightBar({ title, members, faulty }: WeightBarProps) {
         {parts.map(({ name, weight, isFaulty }) => (
           <li
             key={name}
-            className={isFaulty ? 'is-faulty' : undefined}
+            className={`${isFaulty ? 'is-faulty' : ''}${weight / total < 0.005 ? ' is-thin' : ''}`}
             style={{ width: share(weight) }}
             title={`${name}: ${weightWords(weight)}${isFaulty ? ', faulty' : ''}`}
           >
             {weight / total > 0.05 &&
-              `${name}${weight > 1 ? ` ×${grouped(weight)}` : ''}${isFaulty ? ' faulty' : ''}`}
+              `${name}${weight > 1 ? ` ${votes(weight)}` : ''}${isFaulty ? ' faulty' : ''}`}
           </li>
         ))}
       </ul>

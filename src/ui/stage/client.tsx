@@ -2,7 +2,7 @@
 
 import { weightOf } from '../../kernel/members.ts';
 import type { ClientFrame } from '../../projection/frame.ts';
-import { repliesWords } from '../../words/words.ts';
+import { repliesWords, shareOfVotes } from '../../words/words.ts';
 import { CLIENTS_SHOWN, type Layout } from './geometry.ts';
 import { QuorumRing } from './ring.tsx';
 
@@ -127,7 +127,8 @@ function ClientLabels({ client, layout, more, alone }: ClientLabelProps) {
 
 function replyCount(request: NonNullable<ClientFrame['request']>): string {
   const { equal, threshold, asked } = request;
-  return `${weightOf(request, equal)}/${asked === true ? '?' : threshold}`;
+  const votes = weightOf(request, equal);
+  return shareOfVotes(votes, request) ?? `${votes}/${asked === true ? '?' : threshold}`;
 }
 
 const LEADING = 16;

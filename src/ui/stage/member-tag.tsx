@@ -1,6 +1,6 @@
 /** A tag on the rim of a glyph: who runs the replica, and how many votes it believes it has. */
 import type { ReplicaFrame } from '../../projection/frame.ts';
-import { memberWords } from '../../words/words.ts';
+import { memberWords, shareOfVotes } from '../../words/words.ts';
 import { useUi } from '../hooks/use-store.ts';
 
 /** Longer names would cover the neighbours. */
@@ -11,9 +11,10 @@ export function MemberTag({ replica, y }: { readonly replica: ReplicaFrame; read
   const { id, glyph, onDisk } = replica;
   const name = useUi(({ info }) => info?.operators?.find(({ replicas }) => replicas.includes(id))?.name);
   const weights = (glyph ?? onDisk)?.weights;
-  const votes =
-    weights === undefined ? '' : name === undefined ? memberWords(weights, id) : ` ×${weights[id]}`;
-  const text = `${name?.slice(0, NAME_MOST) ?? ''}${votes}`;
+  const own = weights?.[id] ?? 0;
+  const beside = weights && ` ${shareOfVotes(own, { weights }) ?? `×${own}`}`;
+  const votes = name === undefined ? weights && memberWords(weights, id) : beside;
+  const text = `${[...(name ?? '')].slice(0, NAME_MOST).join('')}${votes ?? ''}`;
   if (text === '') return null;
   const width = 7 * text.length + 16;
   // Above the glyph, the badges have the right side.

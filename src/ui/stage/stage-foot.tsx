@@ -167,7 +167,7 @@ export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
           faulty<span className="short-hidden"> now</span>: {faultyCount(frame.faulty)}
           {work === undefined && (
             <>
-              , <Told text={`f = ${limit}`} />
+              , <Told text={`f = ${grouped(limit)}`} />
             </>
           )}
           {work !== undefined && work > 0 && `, ${work} % of the work`}

@@ -46,7 +46,10 @@ export function explain(event: TraceEvent, wording: Wording): FeedLine {
       const noted = withSeparators(note ?? '');
       const more = note === null ? '' : command.do === 'submit' ? `. Warning: ${noted}` : ` (${noted})`;
       const sentence = refused === null ? `${sentenceCase(words)}${more}.` : `Refused: ${words}; ${refused}.`;
-      const told = command.do === 'submit' ? { client: command.client } : {};
+      const told =
+        command.do === 'submit'
+          ? { client: command.client, ...(note !== null && { warns: true as const }) }
+          : {};
       const none = { rule: null, message: null, slot: null };
       return { ...head, where: 'session', ...told, weight: 'fault', sentence, ...none };
     }

@@ -1,6 +1,8 @@
 /** Views, phases and counts of votes, in the few words that fit beside a replica. */
+
 import type { Slot, View } from '../../kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../kernel/present.ts';
+import { shareOfVotes } from './member-changes.ts';
 
 /** "view 3", with the protocol's word for a view. */
 export function viewName({ view, viewWord = 'view' }: ReplicaGlyph): string {
@@ -26,13 +28,16 @@ export function countText(ring: Ring): string {
 }
 
 /** The numbers alone, where space is short. */
-export function shortCount({ count, threshold, asked }: Ring): string {
-  return `${Math.min(count, threshold)}/${asked === true ? '?' : threshold}`;
+export function shortCount(ring: Ring): string {
+  const { count, threshold, asked } = ring;
+  return shareOfVotes(count, ring) ?? `${Math.min(count, threshold)}/${asked === true ? '?' : threshold}`;
 }
 
 /** The same for a sentence: "2 of 3 with R0", "3 of 3 and 1 more". */
 export function countWords(ring: Ring): string {
   const { count, threshold, asked } = ring;
+  const [has, needs] = [count, threshold].map((votes) => shareOfVotes(votes, ring));
+  if (has !== null && asked !== true) return `${has} of ${needs}`;
   const more = count > threshold ? ` and ${count - threshold} more` : '';
   const needed = asked === true ? '?, which the lesson asks for' : threshold;
   return `${Math.min(count, threshold)} of ${needed}${withProposer(ring)}${more}`;

@@ -1,5 +1,6 @@
 /** The texts of the panel in which members, weights and operators are changed. */
 import type { ClusterRules, Electorate, MemberRules } from '../../kernel/cluster.ts';
+import { shareOfVotes } from './member-changes.ts';
 import { counted, grouped } from './names.ts';
 
 export function changeRuleWords({ delay, weighted }: MemberRules): string {
@@ -14,24 +15,33 @@ export function tenureWords({ from }: Electorate, now: Electorate): string {
 }
 
 /** What an operator with so many votes can do alone. */
-export function powerWords(
-  votes: number,
-  { total, quorum }: Electorate,
-  model: ClusterRules['model'],
-): string {
-  const has = `has ${grouped(votes)} of ${counted(total, 'vote')}`;
+export function powerWords(votes: number, members: Electorate, model: ClusterRules['model']): string {
+  const { total, quorum } = members;
+  const share = shareOfVotes(votes, members);
+  const has = share === null ? `has ${votes} of ${counted(total, 'vote')}` : `has ${share} of the votes`;
   if (votes >= quorum) return `${has}. It decides alone.`;
   if (model === 'byzantine' && votes >= 2 * quorum - total) return `${has}. It can halt or fork the ledger.`;
   return total - votes < quorum ? `${has}. It can halt the ledger.` : `${has}. The others can do without it.`;
 }
 
-export function badWeightWords(replica: number, text: string, most: number): string {
-  const found = text.trim() === '' ? 'nothing' : `“${text.slice(0, 20)}”`;
-  return `Expected a whole number from 0 to ${grouped(most)}, found ${found}, at the votes of R${replica}.`;
+/** @param problem the sentence about the text of the field */
+export function badWeightWords(replica: number, problem: string): string {
+  return `Votes of R${replica}: ${problem}`;
+}
+
+export function powersLoadedWords(validators: number, notices: readonly string[]): string {
+  const more = notices.map((notice) => ` ${notice.charAt(0).toUpperCase()}${notice.slice(1)}.`);
+  return `The run begins with ${counted(validators, 'validator')}.${more.join('')}`;
+}
+
+export function powersRefusedWords(problem: string): string {
+  return `The list was not used: ${problem}.`;
 }
 
 export const memberTexts = {
   noVotes: 'Expected at least 1 vote for a quorum, found that the votes of all replicas sum to 0.',
+  tooManyVotes: `Expected at most ${grouped(Number.MAX_SAFE_INTEGER)} votes in all, found more.`,
+  listForms: 'Paste a name and a power in each line, a table, or the JSON of /validators.',
   slotsNeeded: 'Each slot needs a request. If none waits, send a transfer.',
   unchanged: 'These are the members already. Change one of them first.',
   noOperators: 'Give some replicas the same operator. They can then lie or crash together.',
