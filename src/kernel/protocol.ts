@@ -96,6 +96,8 @@ export interface Manifest<S = unknown> {
      * cast before the block's position in the chain is known.
      */
     slotOf?(commit: Pick<Commit, 'view' | 'slot'>): number;
+    /** The same for the view. */
+    viewOf?(commit: Pick<Commit, 'view' | 'slot'>): number;
     /** The position of a vote in words; absent: "view 0, slot 3". */
     place?(vote: Pick<Vote, 'view' | 'slot'>): string;
     /** What an honest replica did if it signed two values for one slot, in two views. A clause: "it …". */

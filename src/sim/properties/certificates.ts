@@ -21,6 +21,8 @@ export interface CertificateNeed {
   readonly phase: string;
   /** The slot of the votes for a commit, if it differs from the slot of the commit. */
   slotOf?(commit: Pick<Commit, 'view' | 'slot'>): number;
+  /** The same for the view. */
+  viewOf?(commit: Pick<Commit, 'view' | 'slot'>): number;
 }
 
 export function certificates(need: CertificateNeed): SharedProperty {
@@ -51,7 +53,12 @@ function faultOf(
   const { phase } = need;
   const { slot, view, digest, certificate } = commit;
   if (digest === null && certificate.length === 0) return null;
-  const statement = { phase, view, slot: need.slotOf?.(commit) ?? slot, digest };
+  const statement = {
+    phase,
+    view: need.viewOf?.(commit) ?? view,
+    slot: need.slotOf?.(commit) ?? slot,
+    digest,
+  };
   const { voters, senders } = supportOf(certificate, statement, world);
   const what = { replica, value: digest ?? nullRequest, slot, phase, view };
   const members = world.membersAt(slot);

@@ -9,24 +9,28 @@ import { defineProtocol as defineFully } from '../define.ts';
 import type { ProtocolDefinition } from '../definition.ts';
 import { requestName } from '../lie-kit.ts';
 import type { MessageTable } from '../messages/define.ts';
+import type { MessageType } from '../messages/definition.ts';
 import { defineEdits, inventedDigest } from '../messages/editing.ts';
 import type { Steps } from '../steps.ts';
 import { equivocate } from './equivocate.ts';
 import { type BaseState, signedIn } from './state.ts';
+import type { OwnMessages } from './tables.ts';
 import { defaultView } from './view.ts';
 
 type Needing<T, K extends keyof T> = Pick<T, K> & Partial<Omit<T, K>>;
 type Verdicts = ProtocolDefinition<Message, unknown, unknown>['verdicts'];
+type Certificate = NonNullable<Verdicts['certificate']>;
 
 export interface ShortDefinition<M extends Message, State, Recheck>
   extends Needing<
-    Omit<ProtocolDefinition<M, State, Recheck>, 'steps' | 'view' | 'verdicts'>,
-    'id' | 'messages' | 'rules'
+    Omit<ProtocolDefinition<M, State, Recheck>, 'messages' | 'steps' | 'view' | 'verdicts'>,
+    'id' | 'rules'
   > {
+  readonly messages: OwnMessages<M>;
   readonly steps: Needing<Steps<M, State, Recheck>, 'init' | 'receive' | 'applied'>;
   readonly view?: Partial<ProtocolDefinition<M, State, Recheck>['view']>;
   readonly verdicts?: Partial<Omit<Verdicts, 'certificate'>> & {
-    readonly certificate?: Needing<NonNullable<Verdicts['certificate']>, 'phase'>;
+    readonly certificate?: Needing<Certificate, 'phase'>;
   };
 }
 
@@ -56,7 +60,7 @@ export function defineProtocol<M extends Message, State extends BaseState, Reche
     cluster,
     steps: { start: nothing, fire: nothing, look: nothing, recover: steps.start ?? nothing, ...steps },
     view: { ...defaultView(messages, cluster), ...definition.view },
-    verdicts: verdictsOf(definition.verdicts),
+    verdicts: verdictsOf(messages.types, definition.verdicts),
   });
 }
 
@@ -85,8 +89,18 @@ function editsOf<M extends Message, State extends BaseState>(messages: MessageTa
 }
 
 /** Only two different votes for one view and slot convict a replica. */
-function verdictsOf(given: ShortDefinition<Message, unknown, unknown>['verdicts'] = {}): Verdicts {
+function verdictsOf(
+  types: readonly MessageType[],
+  given: ShortDefinition<Message, unknown, unknown>['verdicts'] = {},
+): Verdicts {
   const { certificate, notPromised, ...others } = given;
+  const vote = types.find(({ type }) => type === certificate?.phase);
+  const isVote = vote?.signed && vote.looks.vote && ('digest' in vote.fields || 'value' in vote.looks);
+  invariant(
+    certificate === undefined || isVote || notPromised?.certificates,
+    'expected a signed message with a digest and "vote: true" as the phase of the certificate, ' +
+      `found "${certificate?.phase}"`,
+  );
   return {
     properties: () => [],
     evidence: {
@@ -96,10 +110,22 @@ function verdictsOf(given: ShortDefinition<Message, unknown, unknown>['verdicts'
       place: ({ view, slot }) => `in view ${view} at slot ${slot}`,
     },
     ...others,
-    ...(certificate && { certificate: { across: 'it voted again in a later view', ...certificate } }),
+    ...(certificate && {
+      certificate: { across: 'it voted again in a later view', ...(vote && placesOf(vote)), ...certificate },
+    }),
     notPromised: {
       ...(!certificate && { certificates: 'it names no votes that prove a decision' }),
       ...notPromised,
     },
   };
+}
+
+/**
+ * A certificate can only prove what its votes name. Votes for a block name no slot, because its place in the
+ * chain is known later. They count under their view, and votes without a view count under view 0.
+ */
+function placesOf({ fields, looks }: MessageType): Pick<Certificate, 'slotOf' | 'viewOf'> {
+  const names = (part: string) => part in fields || part in looks;
+  const viewOf: Certificate['viewOf'] = ({ view }) => (names('view') ? view : 0);
+  return { viewOf, slotOf: (commit) => (names('slot') ? commit.slot : viewOf(commit)) };
 }

@@ -1,6 +1,6 @@
 /** The two tables of a protocol in one file. The rows that all protocols have are added to them. */
 import { invariant } from '../../../kernel/assert.ts';
-import type { Request } from '../../../kernel/message.ts';
+import type { Message, Request } from '../../../kernel/message.ts';
 import { clientReply, clientRequest } from '../messages/clients.ts';
 import { type MessageTable, defineMessages as messageTable } from '../messages/define.ts';
 import type { MessageOf, MessageType } from '../messages/definition.ts';
@@ -10,22 +10,28 @@ import { type RuleRow, defineRules as ruleTable } from '../rules/define.ts';
 const shapes = ['square', 'triangle', 'disc', 'hexagon', 'diamond', 'bar', 'tag', 'tag-left'];
 const hues = ['proposal', 'vote1', 'vote2', 'vote3', 'change', 'neutral'];
 
+export interface OwnMessages<M extends Message> extends MessageTable<M> {
+  /** The file's own types. */
+  readonly types: readonly MessageType[];
+}
+
 /** @param types in the order of the protocol's phases, without REQUEST and REPLY */
 export function defineMessages<T extends MessageType>(
   title: string,
   types: readonly T[],
-): MessageTable<MessageOf<T> | Request> {
+): OwnMessages<MessageOf<T> | Request> {
   for (const { type, looks } of types) {
     expectAmong(shapes, looks.shape, `a shape for ${type}`);
     expectAmong(hues, looks.hue, `a hue for ${type}`);
     invariant(looks.says && looks.text, `expected "says" and "text" for ${type}, found one missing`);
   }
   // The compiler cannot know that no T is a REPLY.
-  return messageTable({ title, view: 'view', value: 'value', none: 'null' }, [
+  const table = messageTable({ title, view: 'view', value: 'value', none: 'null' }, [
     clientRequest({ says: 'A client asks for an operation, signed.' }),
     ...types,
     clientReply({ says: 'The result at one replica.' }),
   ]) as MessageTable<MessageOf<T> | Request>;
+  return { ...table, types };
 }
 
 type Row = Pick<RuleRow, 'sentence'> & Partial<Omit<RuleRow, 'code'>>;
