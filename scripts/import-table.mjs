@@ -177,12 +177,7 @@ export const IMPORT_TABLE = [
       'idb',
     ],
   },
-  {
-    files: 'cli/own/compile.ts',
-    rooms: ['runtime/own'],
-    packages: ['sucrase', 'acorn', 'acorn-walk', 'magic-string'],
-  },
-  { files: 'cli/own/parse.ts', rooms: ['runtime/own'], packages: ['sucrase', 'acorn'] },
+  { files: 'cli/own/compiler', rooms: ['runtime/own'], packages: ['node:*', 'typescript'] },
   {
     files: 'cli/queue',
     rooms: ['cli', 'kernel', 'projection', 'runtime/own'],

@@ -54,6 +54,8 @@ async function buildLibrary(folder) {
     logLevel: 'warn',
     plugins: [licences().inBuild],
     ssr: { noExternal: true },
+    // TypeScript's compiler asks for its own path as it loads.
+    define: { __filename: 'import.meta.filename' },
     build: {
       ssr: true,
       outDir: folder,

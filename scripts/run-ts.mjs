@@ -77,7 +77,7 @@ async function bundled(entry) {
     // follows.
     resolve: { mainFields: ['module', 'main'] },
     logLevel: 'warn',
-    plugins: [ownAddress()],
+    plugins: [ownAddress(), compilerOutside()],
   });
   const file = join(CACHE, `${slug(entry)}.mjs`);
   const { output } = await build.generate({
@@ -115,6 +115,22 @@ function ownAddress() {
       // No line moves, so the positions stay good enough without a map.
       return { code: code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)), map: null };
     },
+  };
+}
+
+/**
+ * Leaves TypeScript's compiler out of the bundle, where its 9 MB would slow every start. An external import
+ * would move to the top of the bundle, so this one is required when its importer loads.
+ * @returns {import('rolldown').Plugin}
+ */
+function compilerOutside() {
+  const id = '\0typescript';
+  const code = `import { createRequire } from 'node:module';
+    export default createRequire(${JSON.stringify(import.meta.url)})('typescript');`;
+  return {
+    name: 'compiler-outside',
+    resolveId: (name) => (name === 'typescript' ? id : null),
+    load: (name) => (name === id ? code : null),
   };
 }
 

@@ -5,42 +5,77 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import type { Manifest } from '../../kernel/protocol.ts';
 import { setOwnProtocols } from '../../runtime/known.ts';
 import { limits } from '../../runtime/own/limits.ts';
-import { manifestFrom } from '../../runtime/own/manifest.ts';
-import { isMistake, scriptName } from '../../runtime/own/watch.ts';
+import { manifestFrom, type ProtocolModule } from '../../runtime/own/manifest.ts';
+import { isMistake, lineIn, mistake, problemOf, scriptName } from '../../runtime/own/watch.ts';
 import { accept, type Checked, refuse } from '../../scenarios/problem.ts';
 import type { Cli } from '../cli.ts';
 
-export interface Loaded {
+export interface Compiled {
   readonly source: string;
   readonly code: string;
+}
+
+export interface Loaded extends Compiled {
   readonly manifest: Manifest;
 }
 
-export async function loadProtocol(cli: Pick<Cli, 'readText'>, file: string): Promise<Checked<Loaded>> {
+/** The process of a trial has this variable in its environment. */
+export const trialVariable = 'QUORUMSCOPE_TRIAL';
+
+/** Runs nothing of the file. */
+export async function compileProtocol(cli: Pick<Cli, 'readText'>, file: string): Promise<Checked<Compiled>> {
   const source = cli.readText(file, limits.bytes);
   if (!source.ok) return refuse(`expected a protocol file, ${source.problem}, at ${file}`);
-  const { compile } = await import('./compile.ts');
-  try {
-    const code = compile(source.value, file);
-    const manifest = evaluate(code);
-    setEnvironmentData(scriptName, code);
-    return accept({ source: source.value, code, manifest });
-  } catch (error) {
-    if (isMistake(error)) return refuse(error.message);
-    throw error;
-  }
+  const { compile } = await import('./compiler/compile.ts');
+  return checked(() => ({ source: source.value, code: compile(source.value, file) }));
+}
+
+export async function loadProtocol(cli: Pick<Cli, 'readText'>, file: string): Promise<Checked<Loaded>> {
+  const compiled = await compileProtocol(cli, file);
+  if (!compiled.ok) return compiled;
+  return checked(() => ({ ...compiled.value, manifest: load(compiled.value.code) }));
 }
 
 /** A thread gets the compiled code, because the file may have been saved again. */
 export function loadInThread(): void {
   const code = getEnvironmentData(scriptName);
-  if (typeof code === 'string') evaluate(code);
+  if (typeof code === 'string') load(code);
 }
 
-/** The file logs to standard error, so that a report in JSON stays readable. */
-function evaluate(code: string): Manifest {
-  const withConsole = runInThisContext(`(console) => ${code}`, { filename: scriptName });
-  const manifest = manifestFrom(withConsole(new Console(process.stderr)));
+/** Throws a mistake. */
+export function load(code: string): Manifest {
+  const manifest = manifestFrom(moduleOf(code));
   setOwnProtocols(manifest);
+  setEnvironmentData(scriptName, code);
   return manifest;
+}
+
+/**
+ * The sentence for whatever ended a trial. An error outside of the file's code comes from a value that the
+ * file gave to the simulator.
+ */
+export function problemIn(code: string, error: unknown): string {
+  if (isMistake(error)) return error.message;
+  const { file, places } = moduleOf(code);
+  const line = lineIn(error, places);
+  if (line !== undefined) return mistake(problemOf(error), file, line).message;
+  return `${problemOf(error, 'a protocol that the simulator can run')}, at ${file}`;
+}
+
+/**
+ * The file logs to standard error, so that a report in JSON stays readable. In a trial it logs to the other
+ * stream, which `try` passes on to its own standard error.
+ */
+function moduleOf(code: string): ProtocolModule {
+  const withConsole = runInThisContext(`(console) => ${code}`, { filename: scriptName });
+  return withConsole(new Console(trialVariable in process.env ? process.stdout : process.stderr));
+}
+
+function checked<T>(body: () => T): Checked<T> {
+  try {
+    return accept(body());
+  } catch (error) {
+    if (isMistake(error)) return refuse(error.message);
+    throw error;
+  }
 }

@@ -6,9 +6,10 @@ import { questionOf, saveAttack, searchFlags } from '../check.ts';
 import { badInput, type Cli, exit } from '../cli.ts';
 import { readCores } from '../threads.ts';
 import { follow } from './follow.ts';
-import { loadProtocol } from './load.ts';
+import { compileProtocol, trialVariable } from './load.ts';
 import { reportOf } from './report.ts';
 import { trial } from './trial.ts';
+import { type Running, serveTrial, startTrial } from './trial-process.ts';
 
 const shape = {
   positionals: ['FILE'],
@@ -26,17 +27,42 @@ export async function tryProtocol(cli: Cli, args: readonly string[]): Promise<nu
   if (!port.ok) return badInput(cli, port.problem);
   const cores = readCores(cli, given);
   if (!cores.ok) return badInput(cli, cores.problem);
-  const loaded = await loadProtocol(cli, file);
-  if (!loaded.ok) return badInput(cli, loaded.problem);
-  const question = questionOf(given, { protocol: loaded.value.manifest.id, seconds: '10' });
-  if (!question.ok) return badInput(cli, question.problem);
-  if (!given.has('--once') && !given.has('--json')) {
-    await follow(cli, loaded.value, { file, args, port: port.value, isOpened: !given.has('--no-open') });
+  if (trialVariable in process.env) {
+    const ask = (protocol: string) => questionOf(given, { protocol, seconds: '10' });
+    await serveTrial(ask, (question) => trial(question, runs.value, cores.value));
     return exit.asExpected;
   }
-  const result = await trial(question.value, runs.value, cores.value);
-  cli.out(given.has('--json') ? `${JSON.stringify(result)}\n` : reportOf(result));
-  return saveAttack(cli, given, result.attack);
+  const compiled = await compileProtocol(cli, file);
+  if (!compiled.ok) return badInput(cli, compiled.problem);
+  const { code } = compiled.value;
+  const running = startTrial(cli, { file, args }, code);
+  if (given.has('--once') || given.has('--json')) return report(cli, given, running);
+  const question = await running.question;
+  running.stop();
+  if (!question.ok) return badInput(cli, question.problem);
+  await follow(
+    cli,
+    { file, args },
+    { code, id: question.value.protocol },
+    {
+      port: port.value,
+      isOpened: !given.has('--no-open'),
+      onTrial: ({ attack }) => saveAttack(cli, given, attack),
+    },
+  );
+  return exit.asExpected;
+}
+
+async function report(cli: Cli, given: Arguments, { result, stop }: Running): Promise<number> {
+  // A grader's time limit ends the trial too.
+  process.once('SIGTERM', () => {
+    stop();
+    process.kill(process.pid, 'SIGTERM');
+  });
+  const ended = await result;
+  if (!ended.ok) return badInput(cli, ended.problem);
+  cli.out(given.has('--json') ? `${JSON.stringify(ended.value)}\n` : reportOf(ended.value));
+  return saveAttack(cli, given, ended.value.attack);
 }
 
 function upTo(given: Arguments, flag: string, most: number, usual: number): Checked<number> {

@@ -5,7 +5,12 @@ export const limits = {
   loopTurns: 1_000_000,
   loopMs: 3_000,
   /** The clock is read once in so many turns. */
-  clockTurns: 1_024,
+  clockTurns: 64,
+  /** After so many calls, a step has as much time left as a loop. */
+  quickCalls: 100_000,
+  /** A process that loads or tries a file counts as stuck if it needs this much longer than it may. */
+  stuckMs: 60_000,
+  errorCharacters: 500,
   /** The calls and branches of one step that are remembered. */
   path: 10_000,
   /** The calls of `recheck` in one step. */

@@ -78,13 +78,17 @@ function problemOf(effect: Effect, input: Input, { self, replicas }: StepContext
 /** The frozen values that hold something else than plain data. */
 const others = new WeakMap<object, object>();
 
+type Members = (object: object) => readonly unknown[];
+
 /** Freezes plain data. Returns an object in it that is not plain, if there is one. */
-export function freeze(value: unknown): object | undefined {
+export function freeze(value: unknown, membersOf: Members = Object.values): object | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if (Object.isFrozen(value)) return others.get(value);
   if (!Array.isArray(value) && (Object.getPrototypeOf(value) ?? Object.prototype) !== Object.prototype)
     return value;
-  const other = Object.values(Object.freeze(value)).map(freeze).find(Boolean);
+  const other = membersOf(Object.freeze(value))
+    .map((one) => freeze(one, membersOf))
+    .find(Boolean);
   if (other !== undefined) others.set(value, other);
   return other;
 }

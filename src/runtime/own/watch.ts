@@ -1,12 +1,15 @@
 /**
  * Follows the code of a protocol file, so that each mistake in it gets a line. The compiler adds the calls of
- * `call`, `branch` and `loop`. This is no sandbox: the file has all rights of the program that runs it.
+ * `enter`, `branch` and `loop`. This is no sandbox: the file has all rights of the program that runs it.
  */
 import { limits } from './limits.ts';
 
-/** The name of the compiled file in stack traces. Its lines are those of the source. */
+/** The name of the compiled file in stack traces. */
 export const scriptName = 'own-protocol.js';
-const frame = /own-protocol\.js:(\d+)/;
+const frame = /own-protocol\.js:(\d+)(?::(\d+))?/;
+
+/** From each row and column of the compiled file on, the code comes from this line of the source. */
+export type Places = readonly (readonly [row: number, column: number, line: number])[];
 
 export function mistake(problem: string, file: string, line: number): Error {
   return Object.assign(new Error(`${problem}, at ${file}:${line}`), { name: 'ProtocolMistake' });
@@ -21,10 +24,14 @@ export class Watch {
   /** The lines of the calls and branches so far. A condition that was false has a negative one. */
   path: number[] = [];
   private isInside = false;
+  private calls = 0;
+  private end: number | undefined;
   private readonly file: string;
+  private readonly places: Places;
 
-  constructor(file: string) {
+  constructor(file: string, places: Places) {
     this.file = file;
+    this.places = places;
   }
 
   /** Turns whatever `body` throws into a mistake. */
@@ -32,19 +39,26 @@ export class Watch {
     if (this.isInside) return body();
     this.isInside = true;
     this.path = [];
+    this.calls = 0;
+    this.end = undefined;
     try {
       return body();
     } catch (error) {
-      throw isMistake(error) ? error : this.mistake(problemOf(error), lineOf(error));
+      if (isMistake(error)) throw error;
+      const line = error instanceof Error ? lineIn(error, this.places) : this.path.at(-1);
+      throw this.mistake(problemOf(error), line);
     } finally {
       this.isInside = false;
     }
   }
 
-  call<T>(line: number, body: () => T): T {
-    if (!this.isInside) return this.guard(() => this.call(line, body));
+  /** A function begins. Recursion can take for ever without a loop and without a deep stack. */
+  enter(line: number): void {
     this.branch(line, true);
-    return body();
+    if (!this.isInside || ++this.calls < limits.quickCalls) return;
+    this.end ??= performance.now() + limits.loopMs;
+    if (performance.now() > this.end)
+      throw this.mistake(`expected calls that end, found them still going on after ${this.calls}`, line);
   }
 
   branch<T>(line: number, condition: T): T {
@@ -71,15 +85,28 @@ export class Watch {
 }
 
 /** The innermost line of the file in the stack of an error. */
-function lineOf(error: unknown): number | undefined {
+export function lineIn(error: unknown, places: Places): number | undefined {
   const found = error instanceof Error ? frame.exec(error.stack ?? '') : null;
-  return found === null ? undefined : Number(found[1]);
+  if (found === null) return undefined;
+  // A syntax error names no column.
+  const [row, column] = [Number(found[1]), Number(found[2] ?? Number.POSITIVE_INFINITY)];
+  return places.findLast((place) => place[0] < row || (place[0] === row && place[1] <= column))?.[2];
 }
 
-function problemOf(error: unknown): string {
-  const said = /^Error: (?:invariant broken: )?(expected .*)/.exec(String(error))?.[1];
+export function problemOf(error: unknown, wanted = 'code that does not throw'): string {
+  const text = textOf(error);
+  const said = /^Error: (?:invariant broken: )?(expected .*)/.exec(text)?.[1];
   if (said !== undefined) return said;
   if (error instanceof TypeError && /read.?only|not extensible|delete property/.test(error.message))
     return `expected a changed copy in turn.state, found a change in place (${error.message})`;
-  return `expected code that does not throw, found ${String(error)}`;
+  return `expected ${wanted}, found ${text}`;
+}
+
+/** A file can throw anything, also a value that has no text. */
+function textOf(error: unknown): string {
+  try {
+    return String(error).slice(0, limits.errorCharacters).replace(/\s+/g, ' ');
+  } catch {
+    return 'an object';
+  }
 }

@@ -12,10 +12,13 @@ import { loadProtocol } from '../../../src/cli/own/load.ts';
 import { swarmRun, trial } from '../../../src/cli/own/trial.ts';
 import type { Question } from '../../../src/projection/search.ts';
 import { search } from '../../../src/runtime/attack/search.ts';
-import { setOwnProtocols } from '../../../src/runtime/known.ts';
+import { known, setOwnProtocols } from '../../../src/runtime/known.ts';
 import { idProblem } from '../../../src/runtime/own/manifest.ts';
 import { scriptName } from '../../../src/runtime/own/watch.ts';
+import { runScenario } from '../../../src/runtime/run.ts';
+import { findScenario } from '../../../src/scenarios/catalog.ts';
 import { accept } from '../../../src/scenarios/problem.ts';
+import type { Scenario } from '../../../src/scenarios/types.ts';
 import { sidePages } from '../../../src/ui/side-pages.ts';
 
 const template = readFileSync(fromRoot('scripts/template/protocol.ts'), 'utf8');
@@ -88,6 +91,33 @@ it('ends a run of the swarm when its time is over', async () => {
   expect(await swarmRun({ ...question, seconds: 0 }, 1)).toMatchObject({ verdict: 'certificates' });
 });
 
+/** The template, in which a VOTE names only this field besides its digest. Slot s has view s + 6. */
+function withVotesFor(fields: string): string {
+  return template
+    .replace('{ slot: q.slot(), digest:', `{ ${fields}, digest:`)
+    .replace('VOTE slot {slot},', 'VOTE')
+    .replace('VOTE, { slot,', `VOTE, { ${fields.includes('view') ? 'view: slot + 6' : 'slot'},`)
+    .replaceAll('vote.slot', '(vote.slot ?? vote.view - 6)')
+    .replace('{ slot, view: 0,', '{ slot, view: slot + 6,');
+}
+
+it.each(['view: q.view()', 'slot: q.slot()'])(
+  'judges the certificate of votes with only %s',
+  async (field) => {
+    async function verdictOf(certificate: string) {
+      await load(withVotesFor(field).replace('certificate: equal', `certificate: ${certificate}`));
+      const scenario = findScenario('my-protocol-first', known) as Scenario;
+      const { verdicts, commits } = await runScenario(scenario, scenario.workload.commands);
+      expect(commits).not.toEqual([]);
+      return verdicts.find(({ property }) => property === 'certificates')?.verdict;
+    }
+    expect(await verdictOf('equal')).toBe('holds');
+    expect(await verdictOf('equal.slice(0, 2)')).toBe('violated');
+    expect(await verdictOf('equal.map(() => equal[0])')).toBe('violated');
+    expect(await verdictOf('Object.values(entryOf(turn, 1).votes)')).toBe('violated');
+  },
+);
+
 it('finds a violation that happens as the replicas start', async () => {
   await load(readFileSync(fromRoot('test/support/no-agreement.ts'), 'utf8'));
   const found = await search({ ...question, protocol: 'no-agreement' }, () => {});
@@ -117,6 +147,7 @@ it.each([
   ['turn.state = { ...turn.state, seen };', 'Set', 'REQUEST:'],
   ['q.send(turn, 4, proposal);', 'found 4', 'REQUEST:'],
   ["q.arm(turn, 'x');", 'timer', 'REQUEST:'],
+  ['(({ a }) => a)(null);', 'TypeError'],
 ])('names the line for %s', async (line, word, blamed = line) => {
   const source = withLine(line);
   const number = source.split('\n').findIndex((one) => one.includes(blamed)) + 1;
@@ -131,7 +162,17 @@ it.each([
   ['\r\n\r\nlet count = 0;', /let.*:3$/],
   [template.replace('VOTE: onVote,', ''), /^expected steps.receive.VOTE.*:\d{3}$/],
   [template.replace("'my-protocol'", "'pbft'"), /pbft.*:\d{3}$/],
+  [template.replace("phase: 'VOTE'", "phase: 'VOTES'"), /certificate.*VOTES.*:\d{3}$/],
 ])('refuses file %#', (source, problem) => expect(load(source)).rejects.toThrow(problem));
+
+it.each([
+  ['cluster: { ...q.byzantineCluster, quorum },', 'cluster: { ...q.byzantineCluster, quorum: () => none },'],
+  ['certificate: {', 'properties: () => [{ observe: () => none }], certificate: {'],
+])('names the line of an exception outside of a step: %s', async (right, wrong) => {
+  await load(template.replace(right, wrong));
+  const line = template.split('\n').findIndex((one) => one.includes(right)) + 1;
+  await expect(trial(question, 0, 1)).rejects.toThrow(new RegExp(`none.*, at mine.ts:${line}$`));
+});
 
 it('leaves the pages their addresses', () => expect(sidePages.map(idProblem)).not.toContain(null));
 

@@ -1,0 +1,107 @@
+/**
+ * Loads and tries a protocol file in a process of its own. The file may hang there, use up the memory or end
+ * the process: `try` still runs, and says so in one sentence.
+ */
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { setImmediate } from 'node:timers/promises';
+import type { Question } from '../../projection/search.ts';
+import { limits } from '../../runtime/own/limits.ts';
+import { accept, type Checked, refuse } from '../../scenarios/problem.ts';
+import type { Cli } from '../cli.ts';
+import { load, problemIn, trialVariable } from './load.ts';
+import type { Trial } from './trial.ts';
+
+export interface Task {
+  readonly file: string;
+  /** The arguments of `try`. */
+  readonly args: readonly string[];
+}
+
+export interface Running {
+  /** Resolves when the file has loaded, or has failed to. */
+  readonly question: Promise<Checked<Question>>;
+  readonly result: Promise<Checked<Trial>>;
+  /** Afterwards neither promise resolves. */
+  stop(): void;
+}
+
+type News = { readonly question: Question } | { readonly result: Checked<Trial> };
+
+/** The search, the swarm and two shrinkings each have the seconds of the question. */
+const phases = 4;
+/** A longer timer would run out at once. */
+const timerMost = 2 ** 31 - 1;
+/** So many characters are kept from the beginning of what Node says as it dies. */
+const keptMost = 10_000;
+
+export function startTrial(cli: Pick<Cli, 'err'>, { file, args }: Task, code: string): Running {
+  const env = { ...process.env, [trialVariable]: '1' };
+  const child = fork(process.argv[1] ?? '', ['try', ...args], { env, silent: true });
+  let [lastWords, timer]: [string, NodeJS.Timeout?] = [''];
+  child.stdout?.setEncoding('utf8').on('data', (text: string) => cli.err(text));
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    lastWords = (lastWords + text).slice(0, keptMost);
+  });
+  function stop(): void {
+    clearTimeout(timer);
+    process.off('exit', stop);
+    child.removeAllListeners('message').removeAllListeners('close').kill('SIGKILL');
+  }
+  let onLoad = (_question: Checked<Question>): void => {};
+  const question = new Promise<Checked<Question>>((resolve) => {
+    onLoad = resolve;
+  });
+  const result = new Promise<Checked<Trial>>((resolve) => {
+    function end(checked: Checked<Trial>): void {
+      stop();
+      if (!checked.ok) onLoad(checked);
+      resolve(checked);
+    }
+    function allow(ms: number): void {
+      clearTimeout(timer);
+      const problem = `expected code that ends, found it still running after ${ms / 1000} seconds`;
+      timer = setTimeout(() => end(refuse(`${problem}, at ${file}`)), ms);
+    }
+    child.on('message', (news: News) => {
+      if ('result' in news) return end(news.result);
+      allow(Math.min(limits.stuckMs + phases * 1000 * news.question.seconds, timerMost));
+      onLoad(accept(news.question));
+    });
+    child.on('close', (status, signal) => end(refuse(`${deathOf(lastWords, signal ?? status)}, at ${file}`)));
+    child.on('error', ({ message }) => end(refuse(`${deathOf('', message)}, at ${file}`)));
+    allow(limits.stuckMs);
+  });
+  process.on('exit', stop);
+  child.send(code);
+  return { question, result, stop };
+}
+
+function deathOf(lastWords: string, cause: string | number | null): string {
+  return /out of memory|invalid (size|array length|table size)/i.test(lastWords)
+    ? 'expected code that fits into the memory, found that it used all of it'
+    : `expected code that lets its process run, found that the process ended (${cause})`;
+}
+
+/** The part of the new process. `try` ends it when it has the result. */
+export async function serveTrial(
+  ask: (protocol: string) => Checked<Question>,
+  trial: (question: Question) => Promise<Trial>,
+): Promise<void> {
+  const [code] = await once(process, 'message');
+  process.on('disconnect', () => process.exit());
+  // The lines that the file logged come first.
+  const tell = (news: News) =>
+    new Promise((sent) => process.stdout.write('', () => process.send?.(news, sent)));
+  const fail = (error: unknown) => tell({ result: refuse(problemIn(code, error)) });
+  process.on('uncaughtException', fail);
+  try {
+    const question = ask(load(code).id);
+    // A promise that the file rejected shows only now.
+    await setImmediate();
+    if (question.ok) await tell({ question: question.value });
+    await tell({ result: question.ok ? accept(await trial(question.value)) : question });
+  } catch (error) {
+    await fail(error);
+  }
+}
