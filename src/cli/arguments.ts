@@ -1,4 +1,5 @@
 /** Parses command-line arguments. Unknown flags and surplus arguments are refused with their place. */
+import { readNumber } from '../scenarios/numbers.ts';
 import { accept, type Checked, listed, refuse, show } from '../scenarios/problem.ts';
 
 export interface Shape {
@@ -55,11 +56,14 @@ export function readArguments(args: readonly string[], shape: Shape): Checked<Ar
 export function wholeNumber(args: Arguments, flag: string): Checked<number | null> {
   const written = args.value(flag);
   if (written === null) return accept(null);
-  const value = /^[0-9]{1,16}$/.test(written) ? Number(written) : Number.NaN;
-  if (Number.isSafeInteger(value)) return accept(value);
-  return refuse(
-    `expected a whole number from 0 to ${Number.MAX_SAFE_INTEGER}, found ${show(written)}, at ${flag}`,
-  );
+  // 100,200 could be a list.
+  const read = readNumber(written, {
+    least: 0,
+    most: Number.MAX_SAFE_INTEGER,
+    decimals: 0,
+    showsGroups: false,
+  });
+  return read.ok ? read : refuse(`${read.problem}, at ${flag}`);
 }
 
 function splitFlag(argument: string): readonly [flag: string, inline: string | null] {

@@ -1,8 +1,10 @@
 /** `sim run FILE`: runs a scenario, prints its report, and compares it with the expectations. */
+
 import { type TableName, tables } from '../runtime/tables.ts';
 import { csvLine } from '../scenarios/csv.ts';
 import { heldAgainst } from '../scenarios/expect.ts';
 import { limits } from '../scenarios/limits.ts';
+import { readNumber } from '../scenarios/numbers.ts';
 import { accept, type Checked, listed, refuse, show } from '../scenarios/problem.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { type Arguments, readArguments, wholeNumber } from './arguments.ts';
@@ -90,7 +92,7 @@ function openFile(cli: Cli, args: Arguments, flag: string): Checked<Lines | null
 function prepare(cli: Cli, args: Arguments): Checked<Runnable> {
   const seed = wholeNumber(args, '--seed');
   if (!seed.ok) return seed;
-  const untilMs = readUntil(args);
+  const untilMs = readUntil(cli, args);
   if (!untilMs.ok) return untilMs;
   const columns = readColumns(args.value('--columns'), cli.known.application);
   if (!columns.ok) return columns;
@@ -112,13 +114,15 @@ function prepare(cli: Cli, args: Arguments): Checked<Runnable> {
   return accept({ ...loaded.value, scenario: changed });
 }
 
-function readUntil(args: Arguments): Checked<number | null> {
+function readUntil(cli: Cli, args: Arguments): Checked<number | null> {
   const written = args.value('--until-ms');
   if (written === null) return accept(null);
-  const value = /^[0-9]{1,10}(\.[0-9]{1,3})?$/.test(written) ? Number(written) : Number.NaN;
-  if (value >= 0.001 && value <= limits.untilMs) return accept(value);
-  const expected = `a number of milliseconds from 0.001 to ${limits.untilMs} with at most 3 decimals`;
-  return refuse(`expected ${expected}, found ${show(written)}, at --until-ms`);
+  const wanted = { least: 0.001, most: limits.untilMs, decimals: 3, units: ['ms'] };
+  // Programs write flags, so a point is the decimal mark. A person who meant thousands is told.
+  const read = readNumber(written, { ...wanted, mark: written.includes('.') ? '.' : null });
+  if (!read.ok) return refuse(`${read.problem}, at --until-ms`);
+  if (!readNumber(written, wanted).ok) cli.err(`--until-ms ${written} is read as ${read.value} ms\n`);
+  return read;
 }
 
 async function execute(

@@ -1,7 +1,9 @@
 /** Every house rule, on planted text: what it must catch, and what it must leave alone. */
+
 import { describe, expect, test } from 'vitest';
 import { importsFollowTheTable } from './rules/imports.ts';
 import { ledgerIsExact } from './rules/ledger.ts';
+import { typedNumbersHaveOneReader } from './rules/numbers.ts';
 import { pureRoomsArePure } from './rules/purity.ts';
 import { orphans } from './rules/reach.ts';
 import {
@@ -87,6 +89,15 @@ const CAUGHT: readonly Planted[] = [
   [ledgerIsExact, 'src/ledger/x.ts', 'let count = 0;'],
   [ledgerIsExact, 'src/ledger/x.ts', 'export const cache = new Map();'],
   [ledgerIsExact, 'src/ledger/x.ts', 'const seen: string[] = [];'],
+  ...[
+    '<input type="number" />',
+    '<input inputMode="decimal" />',
+    '<input onChange={({ target }) => f(Number(target.value))} />',
+    '<input onChange={({ target }) => f(target.valueAsNumber)} />',
+    '<NumberField onChange={(text) => f(Number.parseInt(text, 10))} />',
+    'Number.parseFloat(text)',
+    "unitsOf(text.replaceAll(',', ''), 6)",
+  ].map((text): Planted => [typedNumbersHaveOneReader, 'src/ui/x.tsx', `const x = ${text};`]),
   [uiNamesNone, 'src/ui/x.tsx', "if (protocol === 'pbft') f();"],
   [uiNamesNone, 'src/ui/x.tsx', 'const x = <p>Raft elects a leader</p>;'],
   [uiNamesNone, 'src/ui/x.tsx', 'const x = `four replicas of PBFT`;'],
@@ -133,6 +144,12 @@ const LEFT_ALONE: readonly Planted[] = [
     'function f() { let count = 0; const seen = new Set(); g(count, seen); }',
   ],
   [ledgerIsExact, 'src/sim/x.ts', 'let count = 0;'],
+  [
+    typedNumbersHaveOneReader,
+    'src/ui/x.tsx',
+    '<input type="range" onChange={(e) => f(e.target.valueAsNumber)} />;',
+  ],
+  [typedNumbersHaveOneReader, 'src/ui/x.tsx', '<select onChange={(e) => f(Number(e.target.value))} />;'],
   [uiNamesNone, 'src/ui/x.tsx', "const x = 'a draft of a craft';"],
   [uiNamesNone, 'src/protocols/pbft/x.ts', "const id = 'pbft';"],
   [readsNoSentence, 'src/ui/x.ts', "const [first] = text.split(' ');"],

@@ -2,12 +2,14 @@
  * The house rules, over every file of the product. What each rule catches is shown in rules.test.ts on
  * planted text.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { IMPORT_TABLE, importTableAsMarkdown, PURE_ROOMS } from '../../scripts/import-table.mjs';
 import { fromRoot } from '../../scripts/run.mjs';
 import { importsFollowTheTable } from './rules/imports.ts';
 import { ledgerIsExact } from './rules/ledger.ts';
+import { typedNumbersHaveOneReader } from './rules/numbers.ts';
 import { deniedInPureRooms, EXACT_MATH, pureRoomsArePure } from './rules/purity.ts';
 import { orphans } from './rules/reach.ts';
 import {
@@ -38,6 +40,7 @@ const RULES: readonly (readonly [string, Rule])[] = [
   ['the ledger is exact', ledgerIsExact],
   ['the page names no protocol', namesNoProtocol],
   ['the page reads no sentence back', readsNoSentence],
+  ['typed numbers have one reader', typedNumbersHaveOneReader],
   ['thresholds are asked for', thresholdsAreAsked],
 ];
 

@@ -140,6 +140,13 @@ describe('run', () => {
     expect(runs).toMatchObject([{ seed: 7, until: { quiet: true, ms: 12.5 } }]);
   });
 
+  it('says how it reads a time that could have thousands, and refuses one with a comma', async () => {
+    const until = (ms: string) => sim(['run', 'x.json', '--until-ms', ms], { 'x.json': text });
+    const [point, comma, half] = [await until('60.000'), await until('60,000'), await until('12,5')];
+    expect([point, half].map(({ runs }) => runs[0]?.until.ms)).toEqual([60, 12.5]);
+    expect([point.err.includes('60 ms'), half.err, comma.code]).toEqual([true, '', 2]);
+  });
+
   it('reads a command file beside the scenario', async () => {
     const files = {
       'a/x.json': JSON.stringify({ ...leastScenario, workload: { source: 'file:day.csv' } }),

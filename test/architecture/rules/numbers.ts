@@ -1,0 +1,47 @@
+/** Numbers that people type. Only the one reader knows what a comma or a point in them means. */
+import {
+  complaint,
+  isMember,
+  isNode,
+  literalText,
+  type Node,
+  nameOf,
+  nodesIn,
+  type Source,
+  walk,
+} from '../source.ts';
+
+const INPUTS = 'src/ui/controls/number-field.tsx';
+const TYPED_INTO = ['input', 'textarea', 'NumberInput', 'NumberField'];
+
+/** The page has one input for numbers, and no field turns its text into a number by itself. */
+export function typedNumbersHaveOneReader(source: Source): readonly string[] {
+  if (!source.path.startsWith('src/ui/') || source.path === INPUTS) return [];
+  const complaints: string[] = [];
+  const refuse = (node: Node, what: string) =>
+    complaints.push(complaint(source, node.start, `typed numbers are for readTyped(), and here is ${what}`));
+  walk(source.program, (node) => {
+    if (nameOf(node) === 'parseFloat') refuse(node, 'parseFloat');
+    // Exports take commas out of the page's own figures.
+    if (replacesComma(node) && !source.path.startsWith('src/ui/export/')) refuse(node, 'a replaced comma');
+    if (node.type !== 'JSXOpeningElement' || !TYPED_INTO.includes(jsxName(node))) return;
+    const attributes = new Map(nodesIn(node.attributes).map((one) => [jsxName(one), literalText(one.value)]));
+    if (attributes.get('type') === 'range') return;
+    if (attributes.get('type') === 'number' || attributes.has('inputMode'))
+      refuse(node, 'an input of its own');
+    walk(node, (inner) => {
+      if (['Number', 'parseInt', 'BigInt', 'valueAsNumber'].includes(nameOf(inner) ?? ''))
+        refuse(inner, nameOf(inner) ?? '');
+    });
+  });
+  return complaints;
+}
+
+function jsxName({ name }: Node): string {
+  return isNode(name) ? String(name.name) : '';
+}
+
+function replacesComma(node: Node): boolean {
+  const isReplace = isMember(node.callee, 'replace') || isMember(node.callee, 'replaceAll');
+  return isReplace && literalText(nodesIn(node.arguments)[0]) === ',';
+}
