@@ -33,3 +33,8 @@ export function readableAmount(text: string): string {
   const [, sign = '', whole = '', decimals = ''] = parts;
   return `${sign}${whole.replace(/\B(?=(\d{3})+$)/g, ',')}.${decimals.replace(/0+$/, '').padEnd(2, '0')}`;
 }
+
+/** Writes a number so that it has one reading: 1.125 becomes `1.1250`. For what a field shows at first. */
+export function clearText(plain: string | number): string {
+  return String(plain).replace(/^-?[1-9][0-9]{0,2}\.[0-9]{3}$/, '$&0');
+}

@@ -3,7 +3,10 @@
  * `(7.50)`. "1.250" can mean 1250 or 1.25, so it is refused unless the file shows its decimal mark.
  * A refusal says what was expected and found, and the caller adds where.
  */
+import { clearText } from '../kernel/amount.ts';
 import { type Refused, show } from './problem.ts';
+
+export { clearText };
 
 export type DecimalMark = '.' | ',';
 
@@ -84,11 +87,6 @@ export function readNumber(written: Written, wanted: Notation & Range = {}): Rea
   if (value >= least && value <= most && !isTooFine) return { ok: true, value };
   const finest = isTooFine && decimals > 0 ? ` with at most ${decimals} decimals` : '';
   return unread(written, expected + finest);
-}
-
-/** Writes a number so that it has one reading: 1.125 becomes `1.1250`. For what a field shows at first. */
-export function clearText(plain: Written): string {
-  return String(plain).replace(/^-?[1-9][0-9]{0,2}\.[0-9]{3}$/, '$&0');
 }
 
 /** Plain text without zeros at the end of its decimals. */

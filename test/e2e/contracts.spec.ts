@@ -39,6 +39,7 @@ test('a contract is sent to the replicas, and Back leads to it again', async ({ 
   const market = page.getByRole('region', { name: 'The market' });
   await market.getByRole('button', { name: 'Next command' }).click();
   await expect(market).toContainText('C1 holds nothing yet');
+  await expect(market).toContainText('holder in contract C1');
   await expectNoAxeViolations(page);
   await page.goBack();
   await expect(page.getByRole('heading', { name: 'Contracts' })).toBeVisible();

@@ -5,7 +5,6 @@
 
 import { fewestReplicas } from '../../kernel/cluster.ts';
 import type { RestartWith, RunInfo } from '../../runtime/api.ts';
-import { clearText } from '../../scenarios/numbers.ts';
 import { readTyped } from './typed.ts';
 
 export interface FieldTexts {
@@ -21,20 +20,6 @@ export interface FieldTexts {
 
 export type FieldName = keyof FieldTexts;
 export type FieldProblems = Readonly<Partial<Record<FieldName, string>>>;
-
-/** The parameters of the open run as texts. */
-export function textsOf(info: RunInfo): FieldTexts {
-  const { load } = info;
-  return {
-    replicas: String(info.replicas),
-    faults: info.faults === info.cluster.tolerated ? '' : String(info.faults),
-    seed: String(info.seed),
-    delayLeast: clearText(info.delayMs.min),
-    delayMost: clearText(info.delayMs.max),
-    count: load === undefined ? '' : String(load.count),
-    everyMs: load === undefined ? '' : clearText(load.everyMs),
-  };
-}
 
 /** The changes against the open run, or a problem for each field that cannot be read. */
 export function readFields(

@@ -2,11 +2,9 @@
  * The inputs for numbers. They hold text, which `typed.ts` reads: a browser's own `type="number"` drops or
  * misreads commas without a word.
  */
-import { type ComponentProps, useId, useState } from 'react';
-import { clearText, type Range } from '../../scenarios/numbers.ts';
-import { readTyped } from './typed.ts';
+import { type ComponentProps, useId } from 'react';
 
-interface NumberInputProps extends Omit<ComponentProps<'input'>, 'onChange' | 'type' | 'value'> {
+export interface NumberInputProps extends Omit<ComponentProps<'input'>, 'onChange' | 'type' | 'value'> {
   readonly value: string;
   readonly onChange: (text: string) => void;
 }
@@ -22,46 +20,6 @@ export function NumberInput({ onChange, ...input }: NumberInputProps) {
       {...input}
       onChange={(change) => onChange(change.target.value)}
     />
-  );
-}
-
-interface NumberEntryProps extends Omit<NumberInputProps, 'onChange' | 'value'> {
-  readonly range: Range;
-  readonly value: number | null;
-  /** Null while the text is no number of the range. */
-  readonly onChange: (value: number | null) => void;
-}
-
-/** An input that reads its own text. While that has a problem, it says so and its form is not sent. */
-export function NumberEntry({ range, value, onChange, ...input }: NumberEntryProps) {
-  const id = useId();
-  const [typed, setTyped] = useState<{ readonly text: string; readonly before: number | null } | null>(null);
-  const read = typed === null ? null : readTyped(typed.text, range);
-  // A value that somebody else has set replaces the text.
-  const isOwn = typeof read === 'string' ? value === null || value === typed?.before : value === read;
-  const text = isOwn && typed !== null ? typed.text : clearText(value ?? '');
-  const problem = isOwn && typeof read === 'string' && (text !== '' || value !== null) ? read : null;
-  const type = (next: string) => {
-    const number = readTyped(next, range);
-    setTyped({ text: next, before: value });
-    onChange(typeof number === 'number' ? number : null);
-  };
-  return (
-    <span className="ctl-field">
-      <NumberInput
-        {...input}
-        ref={(element) => element?.setCustomValidity(problem ?? '')}
-        aria-invalid={problem !== null}
-        aria-describedby={problem === null ? undefined : id}
-        value={text}
-        onChange={type}
-      />
-      {problem !== null && (
-        <span id={id} role="alert" className="problem ctl-under">
-          {problem}
-        </span>
-      )}
-    </span>
   );
 }
 

@@ -1,11 +1,12 @@
 /** The run's parameters: n, seed, delays, load. Restart or Enter begins the scenario anew with them. */
 import { RotateCcw } from 'lucide-react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { clearText } from '../../kernel/amount.ts';
 import type { RunInfo } from '../../runtime/api.ts';
 import { useCluster } from '../hooks/use-cluster.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
-import { type FieldName, type FieldProblems, type FieldTexts, readFields, textsOf } from './header-fields.ts';
+import type { FieldName, FieldProblems, FieldTexts } from './header-fields.ts';
 import { NoticeFor } from './notice-for.tsx';
 import { NumberField } from './number-field.tsx';
 
@@ -17,11 +18,30 @@ interface RunFieldsProps {
 
 export function RunFields({ folded = false, onRestarted }: RunFieldsProps) {
   const info = useUi((state) => state.info);
+  useEffect(() => void loadReader(), []);
   if (info === null) return <div className="hdr-fields" />;
   const open = textsOf(info);
   const key = JSON.stringify([info.scenario.id, open]);
   return <Fields key={key} info={info} open={open} folded={folded} onRestarted={onRestarted} />;
 }
+
+/** The parameters of the open run as texts. */
+function textsOf(info: RunInfo): FieldTexts {
+  const { load } = info;
+  return {
+    replicas: String(info.replicas),
+    faults: info.faults === info.cluster.tolerated ? '' : String(info.faults),
+    seed: String(info.seed),
+    delayLeast: clearText(info.delayMs.min),
+    delayMost: clearText(info.delayMs.max),
+    count: load === undefined ? '' : String(load.count),
+    everyMs: load === undefined ? '' : clearText(load.everyMs),
+  };
+}
+
+/** The first screen has no fields, so the reader of numbers loads when they appear. */
+const loadReader = () => import('./header-fields.ts').catch(() => null);
+const notLoaded = { problems: { replicas: 'A part of the page could not be loaded. Reload the page.' } };
 
 /** Least width in the folded panel, CSS px, so that fingers can hit the fields. */
 const FOLDED_WIDTH = 72;
@@ -64,7 +84,7 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   // Only the protocol knows the usual f for another n, so it appears after the restart.
   const isOpen = texts.replicas.trim() === open.replicas;
   const onSubmit = useSubmit(async () => {
-    const read = readFields(texts, open, info.cluster);
+    const read = (await loadReader())?.readFields(texts, open, info.cluster) ?? notLoaded;
     setProblems('problems' in read ? read.problems : {});
     if ('changes' in read && (await restart(read.changes))) onRestarted?.();
   });

@@ -2,7 +2,7 @@
 
 import { useCallback, useId, useState } from 'react';
 import type { LessonAnswer, LessonQuestion } from '../../projection/lesson.ts';
-import { NumberEntry } from '../controls/number-field.tsx';
+import { NumberEntry } from '../controls/number-entry.tsx';
 import { useSubmit } from '../hooks/use-submit.ts';
 
 interface QuestionFormProps {

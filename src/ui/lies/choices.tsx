@@ -1,7 +1,7 @@
 /** Controls for one value of a lie: a number, one of several values, or some of them. */
 
 import type { LieChoice } from '../../kernel/lie.ts';
-import { NumberEntry } from '../controls/number-field.tsx';
+import { NumberEntry } from '../controls/number-entry.tsx';
 
 /** Either the id for a label, or the label itself where none is visible. */
 interface Named {

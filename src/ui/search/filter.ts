@@ -5,7 +5,6 @@
 
 import type { Endpoint } from '../../kernel/ids.ts';
 import type { EventQuery, RunInfo } from '../../runtime/api.ts';
-import { readTyped } from '../controls/typed.ts';
 import { seatName } from '../panels/words.ts';
 
 export interface Filter {
@@ -59,12 +58,12 @@ export function asksForEvents({ code, words }: Filter): boolean {
   return code !== '' || words.trim() !== '';
 }
 
+/** What the fields for a slot take. They write plain digits into the filter. */
 export const slots = { least: 1, decimals: 0 } as const;
 
 /** Null for any slot, and while the text is not a slot's number. */
 export function slotOf({ slot }: Filter): number | null {
-  const read = readTyped(slot, slots);
-  return typeof read === 'number' ? read : null;
+  return /^\d+$/.test(slot.trim()) && Number(slot) > 0 ? Number(slot) : null;
 }
 
 export function endpointOf(text: string): Endpoint {

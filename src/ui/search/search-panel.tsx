@@ -5,7 +5,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { RunInfo } from '../../runtime/api.ts';
-import { NumberEntry } from '../controls/number-field.tsx';
+import { NumberEntry } from '../controls/number-entry.tsx';
 import { useAsk } from '../hooks/use-ask.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';

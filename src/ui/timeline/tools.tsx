@@ -4,7 +4,7 @@ import { ArrowUpDown, Maximize2, Minus, Plus } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { RunInfo } from '../../runtime/api.ts';
-import { NumberEntry } from '../controls/number-field.tsx';
+import { NumberEntry } from '../controls/number-entry.tsx';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { endChoices, slotOf, slots, typeChoices } from '../search/filter.ts';
 import { FilterParts } from '../search/filter-parts.tsx';
