@@ -160,3 +160,19 @@ test('the same fork by keyboard alone', async ({ page }) => {
   await expectForkAndWayBack(page);
   expect(errors).toEqual([]);
 });
+
+test('a number of a lie may have a decimal comma, and one with two readings is not sent', async ({
+  page,
+}) => {
+  await openPage(page, '#/pbft/proving-ground');
+  await replica(page, 0).focus();
+  await page.keyboard.press('f');
+  await page.getByRole('button', { name: /^waits before it sends/ }).click();
+  const wait = page.getByRole('textbox', { name: /How long it waits/ });
+  await wait.fill('2,500');
+  await wait.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('2500 or 2.5');
+  await wait.fill('2,5');
+  await wait.press('Enter');
+  await expect(wait).toHaveCount(0);
+});

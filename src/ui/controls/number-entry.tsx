@@ -11,6 +11,11 @@ interface NumberEntryProps extends Omit<NumberInputProps, 'onChange' | 'value'> 
   readonly onChange: (value: number | null) => void;
 }
 
+/** A panel that scrolls could hide the problem. */
+function show(problem: HTMLElement | null): void {
+  problem?.scrollIntoView({ block: 'nearest' });
+}
+
 /** While the text has a problem, the input says so and its form is not sent. */
 export function NumberEntry({ range, value, onChange, ...input }: NumberEntryProps) {
   const id = useId();
@@ -36,7 +41,7 @@ export function NumberEntry({ range, value, onChange, ...input }: NumberEntryPro
         onChange={type}
       />
       {problem !== null && (
-        <span id={id} role="alert" className="problem ctl-under">
+        <span id={id} ref={show} role="alert" className="problem ctl-under is-narrow">
           {problem}
         </span>
       )}

@@ -40,7 +40,7 @@ export function MarketPanel() {
       {market !== null && (
         <>
           <LastCommand replica={replica} market={market} onTab={(tab) => setView({ ...view, tab })} />
-          <MarketBody market={market} view={view} onView={setView} onChoose={setAccount} />
+          <MarketBody market={market} view={view} chosen={account} onView={setView} onChoose={setAccount} />
         </>
       )}
     </section>
@@ -67,12 +67,15 @@ function useOnlyWithMarket(): void {
 }
 
 interface MarketBodyProps extends MarketTabsProps {
+  readonly chosen: number | null;
   readonly onChoose: (account: number) => void;
 }
 
-function MarketBody({ market, view, onView, onChoose }: MarketBodyProps) {
+function MarketBody({ market, view, chosen, onView, onChoose }: MarketBodyProps) {
   const { accounts, risk, quote } = market;
-  const trader = accounts.find(({ account }) => account === risk?.account);
+  // Without a price no account is at risk, but a contract has its parties.
+  const party = market.contracts.length > 0 ? (chosen ?? accounts[0]?.account) : null;
+  const trader = accounts.find(({ account }) => account === (risk?.account ?? party));
   const now = quote?.time ?? 0;
   if (accounts.length === 0) return <NoMoneyYet />;
   return (

@@ -72,7 +72,8 @@ export function changeWords(price: bigint, before: bigint | null): string | null
 export function marginWords({ account, positions, equity, maintenance, initial }: Trader): string {
   const name = traderName(account);
   const purpose = `Margin is money that ${name} must own, so that it can keep its promises after a bad day.`;
-  if (maintenance === 0n || equity === null) return `${purpose} It has sold no options, so it needs none.`;
+  if (maintenance === 0n || equity === null)
+    return `${purpose} It has promised the clearing house nothing, so it needs none.`;
   if (positions.length > 0 && positions.every(({ quantity }) => quantity > 0n))
     return (
       `${name} has only bought options, and has sold none. Why does it need a margin? Its options ` +
