@@ -3,7 +3,7 @@
  */
 
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import type { RunInfo } from '../../runtime/api.ts';
 import { NumberEntry } from '../controls/number-entry.tsx';
 import { useAsk } from '../hooks/use-ask.ts';
@@ -28,6 +28,7 @@ export function SearchPanel() {
   const search = useUi((state) => state.search);
   const filter = useUi((state) => state.filter);
   const { setFilter, walkFound } = useActions();
+  const slotId = useId();
   const words = useRef<HTMLInputElement>(null);
   useEffect(() => words.current?.focus(), []);
   const onSubmit = useSubmit(async () => {
@@ -50,9 +51,10 @@ export function SearchPanel() {
           />
         </label>
         <Choices info={info} filter={filter} change={(changes) => void setFilter(changes)} />
-        <label className="field">
+        <label className="field" htmlFor={slotId}>
           slot
           <NumberEntry
+            id={slotId}
             className="input search-slot"
             range={slots}
             value={slotOf(filter)}

@@ -1,7 +1,7 @@
 /** The tools above the diagram: axis, filters, zoom, and the button that swaps diagram and stage. */
 
 import { ArrowUpDown, Maximize2, Minus, Plus } from 'lucide-react';
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { RunInfo } from '../../runtime/api.ts';
 import { NumberEntry } from '../controls/number-entry.tsx';
@@ -80,12 +80,14 @@ interface ChoiceProps {
 }
 
 function SlotFilter() {
+  const id = useId();
   const slot = useUi(({ filter }) => slotOf(filter));
   const { setFilter } = useActions();
   return (
-    <label className="timeline-slot">
+    <label className="timeline-slot" htmlFor={id}>
       Slot
       <NumberEntry
+        id={id}
         className=""
         placeholder="all"
         range={slots}
