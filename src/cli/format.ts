@@ -43,8 +43,10 @@ const mostCommits = 24;
 /** Tables for a terminal. */
 export function reportAsText(report: RunReport, wallMs: number): string {
   const { scenario, protocol, n, f, seed, events, endedBecause, simulatedMs } = report;
+  // Miners count by their work.
+  const faults = report.tolerance?.work === undefined ? `f = ${f}, ` : '';
   return [
-    `${scenario}: ${protocol}, n = ${n}, f = ${f}, seed ${seed}`,
+    `${scenario}: ${protocol}, n = ${n}, ${faults}seed ${seed}`,
     ...(report.bugs.length > 0 ? [`planted bugs: ${report.bugs.join(', ')}`] : []),
     `ended by ${endedBecause} after ${grouped(simulatedMs)} ms simulated`,
     `${grouped(events)} events in ${grouped(wallMs)} ms`,

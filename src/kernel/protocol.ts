@@ -114,6 +114,8 @@ export interface Manifest<S = unknown> {
   valueDigest?(commands: readonly Request[]): Digest;
   /** The longest time in which a waiting request must be answered, from the moment the network is good. */
   progressBound(config: WaitConfig): TimeUs;
+  /** Why bad luck can exceed that time, in a clause: "votes can split". Null or absent: it cannot. */
+  badLuck?(options: ProtocolOptions): string | null;
   /**
    * What a replica waits for; null when it waits for nothing. With a goal, only what keeps the replica from
    * that goal.
@@ -151,8 +153,12 @@ export interface WaitConditions {
   /** The longest of all timer durations, each as it was last set. */
   readonly longestTimer: TimeUs;
   readonly longestDelay: TimeUs;
-  /** The number of replicas that are not correct. Any of them may lead, as slowly as allowed. */
+  /** The number of replicas that are not correct or only partly connected. Each may lead, very slowly. */
   readonly liars: number;
+  /** The number of replicas that are up, correct and connected. It falls when some of them leave. */
+  readonly connected: number;
+  /** The highest slot that a replica has executed. */
+  readonly executed: Slot;
 }
 
 /** What a verdict waits for: the answer to this request, or the execution of what others executed. */

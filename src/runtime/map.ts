@@ -5,7 +5,7 @@ import { isAnswer, paymentCost } from '../projection/map.ts';
 import { kilometres, microsecondsPerKm } from '../scenarios/distance.ts';
 import { cityOf, type Placement, topologyOf } from '../scenarios/map/placement.ts';
 import { deltaMostMs, mapScenario } from '../scenarios/map/scenario.ts';
-import { connectedReplicas } from '../sim/connected.ts';
+import { connectedGroups } from '../sim/connected.ts';
 import { neighboursOf } from '../sim/transport/graph.ts';
 import type { MapRun, Problem } from './api.ts';
 import { assemble } from './assemble.ts';
@@ -33,11 +33,12 @@ export async function mapRun(placement: Placement): Promise<MapRun | Problem> {
   if ('problem' in tuned) return tuned;
   const { manifest, plan, engine } = tuned.assembly;
   const quorum = manifest.cluster.quorum(plan.replicas, plan.faults);
+  const groups = connectedGroups(engine.state.monitor.world, [...placement.replicas.keys()], 'c0');
   return {
     ...paymentCost(tuned.events, manifest.idleTypes),
     placement,
     quorum,
-    connected: connectedReplicas(engine.state.monitor.world, [...placement.replicas.keys()], 'c0').length,
+    connected: Math.max(...groups.map(({ length }) => length)),
     least: physicalLeast(placement, quorum),
     neighbours: neighboursOf(topologyOf(placement), plan.replicas, plan.seed),
     session: sessionFile(tuned.session),

@@ -20,4 +20,6 @@ export const limits = {
   blocksInTheAir: 64,
   /** Accusations kept per replica. One is enough, but a few more are instructive. */
   accusationsEach: 16,
+  /** Groups of connected replicas that a verdict looks at. Leaving out others only makes it more patient. */
+  groups: 256,
 } as const;

@@ -49,6 +49,7 @@ export interface MonitorConfig {
     | 'valueDigest'
     | 'properties'
     | 'progressBound'
+    | 'badLuck'
     | 'cluster'
     | 'evidence'
     | 'lostDisk'
@@ -76,6 +77,8 @@ export interface Monitor {
   firstViolation(): Verdict | null;
   /** True while the passing of time can violate a verdict. */
   isWaiting(): boolean;
+  /** The protocol's time limit for a wait. */
+  readonly patience: Patience;
   /** The faults at the last violation. Without a violation, those of now. */
   blame(): Blame;
   /** All accusations by signed statements that correct replicas hold, in order of conviction. */
@@ -87,7 +90,7 @@ export interface Monitor {
 }
 
 export function createMonitor(config: MonitorConfig): Monitor {
-  const { plan, manifest, conservation, invariants = [], explain } = config;
+  const { plan, manifest, conservation, invariants = [] } = config;
   const shared = sharedProperties(config);
   return monitorOf({
     world: createWorld(worldConfig(config)),
@@ -98,7 +101,7 @@ export function createMonitor(config: MonitorConfig): Monitor {
       ...invariants.map(executionAudited),
     ],
     timed: shared.filter(isTimed),
-    explain: explain ?? (() => null),
+    patience: patienceOf(config),
     first: null,
     blame: null,
     shownVersion: 0,
@@ -123,7 +126,7 @@ interface MonitorState {
   readonly audits: readonly SharedProperty[];
   /** The shared properties that wait for something. */
   readonly timed: readonly SharedProperty[];
-  readonly explain: Explain;
+  readonly patience: Patience;
   first: Verdict | null;
   /** The faults at the last violation. */
   blame: Blame | null;
@@ -136,14 +139,15 @@ interface MonitorState {
 const conserved = 'Every state of a correct replica holds exactly what was paid in.';
 
 function monitorOf(state: MonitorState): Monitor {
-  const { world, shared, own, audits } = state;
+  const { world, shared, own, audits, patience } = state;
   return {
     world,
+    patience,
     observe(event) {
       if (event.kind === 'replica' && event.at <= state.wakesAfter && isUneventful(event, world)) return;
       judge(state, event);
     },
-    verdicts: (explain = state.explain) => [
+    verdicts: (explain = patience.explain) => [
       ...shared.map((property) => property.verdict(explain)),
       ...own.map((property) => property.verdict()),
       ...audits.map((property) => property.verdict()),
@@ -256,7 +260,9 @@ function sharedProperties(config: MonitorConfig): readonly SharedProperty[] {
 
 function patienceOf({ plan, manifest, explain }: MonitorConfig): Patience {
   const { replicas, faults, options } = plan;
+  const luck = manifest.badLuck?.(options);
   return {
+    caveat: luck ? ` The time limit holds only with high probability, because ${luck}.` : '',
     bound(wait) {
       const longestTimer = Math.max(wait.longestTimer, options.requestTimeout);
       return manifest.progressBound({ ...wait, replicas, faults, options, longestTimer });

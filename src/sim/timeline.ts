@@ -4,7 +4,7 @@
  * replay, not a second commit.
  */
 import type { Commit } from '../kernel/effect.ts';
-import type { ReplicaId, Slot } from '../kernel/ids.ts';
+import type { Digest, ReplicaId, Slot } from '../kernel/ids.ts';
 
 /** A decided slot, with what its replica had executed before. */
 export interface Decided {
@@ -18,16 +18,19 @@ export interface Timeline {
   readonly executed: Slot[];
   /** The highest slot that this replica ever reached. */
   readonly highest: Slot[];
+  /** The value of the last executed slot; undefined before the first, and after a snapshot. */
+  readonly values: (Digest | null | undefined)[];
 }
 
 const unknown = -1;
 
 export function newTimeline(replicas: number): Timeline {
-  return { executed: new Array<Slot>(replicas).fill(0), highest: new Array<Slot>(replicas).fill(0) };
+  const executed = new Array<Slot>(replicas).fill(0);
+  return { executed, highest: executed.slice(), values: executed.map(() => undefined) };
 }
 
-export function copyTimeline({ executed, highest }: Timeline): Timeline {
-  return { executed: executed.slice(), highest: highest.slice() };
+export function copyTimeline({ executed, highest, values }: Timeline): Timeline {
+  return { executed: executed.slice(), highest: highest.slice(), values: values.slice() };
 }
 
 export function executedSlot(timeline: Timeline, replica: ReplicaId): Slot {
@@ -36,7 +39,7 @@ export function executedSlot(timeline: Timeline, replica: ReplicaId): Slot {
 
 export function onCommit(timeline: Timeline, replica: ReplicaId, commit: Commit): Decided {
   const before = beforeCommit(timeline, replica, commit.slot);
-  if (commit.slot > before) reach(timeline, replica, commit.slot);
+  if (commit.slot > before) reach(timeline, replica, commit.slot, commit.digest);
   return { commit, before };
 }
 
@@ -58,7 +61,8 @@ function beforeCommit(timeline: Timeline, replica: ReplicaId, slot: Slot): Slot 
   return executed === unknown ? Math.min(timeline.highest[replica] as Slot, slot - 1) : executed;
 }
 
-function reach(timeline: Timeline, replica: ReplicaId, slot: Slot): void {
+function reach(timeline: Timeline, replica: ReplicaId, slot: Slot, value?: Digest | null): void {
+  timeline.values[replica] = value;
   timeline.executed[replica] = slot;
   timeline.highest[replica] = Math.max(slot, timeline.highest[replica] as Slot); // one entry per replica
 }

@@ -78,6 +78,14 @@ export interface TraceWorld extends World {
   readonly version: number;
   /** Until this time, a message may be in flight that a user delayed or that was sent over a slower link. */
   readonly settledAt: TimeUs;
+  /** The highest slot with a request that an honest replica has ever executed. */
+  readonly answered: Slot;
+  /** The time of the last command, or of the last execution of a request by an honest replica. */
+  readonly changedAt: TimeUs;
+  /** True if a message can pass from → to, even if the link loses some. */
+  isOpenLink(from: ReplicaId, to: ReplicaId): boolean;
+  /** The value of the last slot that the replica executed; undefined if a snapshot came after it. */
+  lastValue(replica: ReplicaId): Digest | null | undefined;
   votes(message: Message): readonly Vote[];
   /** True if the signer is known to have sent this vote, this event included. */
   wasSent(vote: Vote): boolean;

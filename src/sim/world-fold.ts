@@ -106,6 +106,11 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
     signs |= sign.moved;
   }
   for (const effect of event.effects) signs |= takeIn(config, state, judged, replica, effect);
+  for (const { commit } of judged.decided) {
+    if (commit.execute.length === 0) continue;
+    state.answered = Math.max(state.answered, commit.slot);
+    state.changedAt = event.at;
+  }
   if (isHeld(state, event)) signs |= sign.stated;
   if (event.applied.length > 0) {
     judged.settles = true;

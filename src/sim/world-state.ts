@@ -1,7 +1,7 @@
 /** The state of the world between events, and how a command changes it. */
 
 import type { Snapshot } from '../kernel/application.ts';
-import type { ReplicaId, TimeUs } from '../kernel/ids.ts';
+import type { ReplicaId, Slot, TimeUs } from '../kernel/ids.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import { afterDamage, afterLie, afterLostDisk, honest, isCorrect, type Standing } from './correct.ts';
 import { isLoss, type Links, linksAfter, linksOf } from './links.ts';
@@ -40,6 +40,9 @@ export interface WorldState {
   membership: Membership;
   /** Until this time, a message sent before a change of the network may still be in flight. */
   settledAt: TimeUs;
+  /** As in `TraceWorld`. */
+  answered: Slot;
+  changedAt: TimeUs;
   votes: SentVotes;
   timers: Timers;
   roots: Table<Reached> | undefined;
@@ -63,6 +66,8 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     promises: isRouted(network) ? firstPromises(network.neighbours) : null,
     membership: { history: [members], decided: 0, asked: [], trusted: {} },
     settledAt: 0,
+    answered: 0,
+    changedAt: 0,
     votes: noVotes(replicas),
     timers: noTimers(replicas),
     roots: undefined,
@@ -89,6 +94,7 @@ export function copyWorldState(state: WorldState): WorldState {
 /** Applies a command that was not refused. A new process is never paused, even if the old one was. */
 export function applyCommand(state: WorldState, command: SimCommand, config: WorldConfig): void {
   state.version++;
+  state.changedAt = command.at;
   applyToNetwork(state, command);
   switch (command.do) {
     case 'crash':

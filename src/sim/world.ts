@@ -9,7 +9,7 @@ import { membersAt } from '../kernel/members.ts';
 import type { Faults } from '../kernel/tolerance.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import { isCorrect, isStateCorrect } from './correct.ts';
-import { isGood } from './links.ts';
+import { isCut, isGood } from './links.ts';
 import { resultsOf } from './results.ts';
 import { wasSent } from './sent-votes.ts';
 import { sign } from './sign.ts';
@@ -17,7 +17,7 @@ import { lookUp } from './table.ts';
 import { executedSlot } from './timeline.ts';
 import { longestOf } from './timers.ts';
 import type { FoldedWorld, WorldConfig } from './trace-world.ts';
-import { isGoodRoute, type Promises, promisesAfter } from './transport/promises.ts';
+import { isGoodRoute, type Promises, promisesAfter, routeOf } from './transport/promises.ts';
 import { begin, finish, nothingJudged } from './world-fold.ts';
 import { copyWorldState, newWorldState, type WorldState } from './world-state.ts';
 
@@ -53,6 +53,12 @@ function worldOf(config: WorldConfig, state: WorldState): FoldedWorld {
     get settledAt() {
       return state.settledAt;
     },
+    get answered() {
+      return state.answered;
+    },
+    get changedAt() {
+      return state.changedAt;
+    },
     get membership() {
       return state.membership;
     },
@@ -61,7 +67,9 @@ function worldOf(config: WorldConfig, state: WorldState): FoldedWorld {
     isCorrect: (replica) => isCorrect(standingOf(replica)),
     isStateCorrect: (replica) => isStateCorrect(standingOf(replica)),
     isGoodLink: (from, to) => isGood(state.links, from, to),
+    isOpenLink: (from, to) => !isCut(state.links, from, to),
     longestDelay: () => state.links.longestDelay,
+    lastValue: (replica) => state.timeline.values[replica],
     votes: (message) => config.votes(message),
     wasSent: (vote) => wasSent(state.votes, vote),
     executedSlot: (replica) => executedSlot(state.timeline, replica),
@@ -86,6 +94,8 @@ function withRoutes(world: FoldedWorld, state: RoutedState): FoldedWorld {
   return Object.assign(world, {
     isGoodLink: (from: Endpoint, to: Endpoint) =>
       isGoodRoute(state.promises, state.links, world.isUp, [from, to]),
+    isOpenLink: (from: Endpoint, to: Endpoint) =>
+      routeOf(state.promises, state.links, world.isUp, [from, to]) !== null,
     longestDelay: () => Math.max(state.links.longestDelay, state.promises.longestDelay),
     begin(event: TraceEvent): number {
       const signs = plain.begin(event);

@@ -94,7 +94,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(result.report.verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   });
 
-  it.skip('miners that rest on two chains of one length decide the tie', async () => {
+  it('miners that rest on two chains of one length decide the tie', async () => {
     const result = await run(seed, 2, [1, 1], [...twoSides, heal(60_000)]);
     expect(citing(result, 'undone')).not.toEqual([]);
     expectHealed(result, [1, 1]);

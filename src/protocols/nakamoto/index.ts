@@ -10,6 +10,7 @@ import { doubleSpend } from './lies/double-spend.ts';
 import { edits } from './lies/edits.ts';
 import { speedOf } from './lies/hiding.ts';
 import { selfish } from './lies/selfish.ts';
+import { gapBlocks } from './mempool.ts';
 import { messages, payloadMost } from './messages.ts';
 import { rules } from './rules.ts';
 import { blockTime, confirmationsOf, ownOptions } from './state.ts';
@@ -24,12 +25,15 @@ function safeDelay(options: ProtocolOptions): TimeUs {
 
 /** Generous: bad luck lasts longer less than once in a billion runs. */
 function bound(config: WaitConfig): TimeUs {
-  const { longestDelay, options, ahead, missed } = config;
-  const interval = blockTime(config);
+  const { replicas, connected, executed, longestDelay, options, ahead, missed } = config;
   if (longestDelay > safeDelay(options)) return Number.POSITIVE_INFINITY;
-  const blocks = confirmationsOf(config) + Math.ceil(ahead / payloadMost) + Math.ceil(missed / answersMost);
-  // With half of the miners, a block takes twice as long.
-  return 2 * options.clientRetry + 2 * interval * (60 + 4 * blocks);
+  // The difficulty does not change, so a part of the miners needs longer for a block.
+  const interval = (blockTime(config) * replicas) / connected;
+  const queue = Math.ceil(ahead / payloadMost) + Math.ceil(missed / answersMost);
+  const blocks = confirmationsOf(config) + gapBlocks + queue;
+  // After a fork, a miner may have to fetch the whole other chain, block by block.
+  const fetch = 2 * longestDelay * (executed + confirmationsOf(config));
+  return 2 * options.clientRetry + fetch + Math.ceil(interval * (60 + 4 * blocks));
 }
 
 export const nakamoto = defineProtocol({
@@ -71,4 +75,5 @@ export const nakamoto = defineProtocol({
   // A miner has signed nothing that it could contradict. It only needs the chain again.
   verdicts: { properties: nakamotoProperties, lostDisk: { viewOf: () => 0, isOver: () => true } },
   bound,
+  badLuck: () => 'miners find blocks at random times',
 });

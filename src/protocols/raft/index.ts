@@ -15,16 +15,24 @@ import { steps } from './steps.ts';
 import { raftProperties } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
 
-/** More elections than bad luck can spoil: with drawn timeouts, most succeed. */
-const elections = 20;
+/**
+ * So many elections all fail less than once in a billion times, by an estimate. An election succeeds if no
+ * other timer runs out within one delay before or after the first. A timer runs for 1.5 T on average.
+ */
+function electionsNeeded(replicas: number, delay: TimeUs, election: TimeUs): number {
+  let success = 1;
+  for (let others = 1; others < replicas; others++) success *= 1 - (2 * delay) / (1.5 * election);
+  // (1 − p)^k < e^−21 for this k, since −ln(1 − p) > 2p / (2 − p).
+  return Math.max(20, Math.ceil((21 * (2 - success)) / (2 * success)));
+}
 
-/** Generous: a correct Raft always answers within this time. */
-function bound({ options, longestDelay, missed }: WaitConfig): TimeUs {
+function bound({ replicas, options, longestDelay, missed }: WaitConfig): TimeUs {
   const { election = 0, heartbeat = 0 } = (options.own ?? {}) as Readonly<Record<string, number>>;
   // Otherwise followers give up on a leader that is well, or votes come too late.
   if (heartbeat + 2 * longestDelay >= election) return Number.POSITIVE_INFINITY;
   // A new leader learns only with its first entry what is committed.
   if (options.own?.noOp === false && missed > 0) return Number.POSITIVE_INFINITY;
+  const elections = electionsNeeded(replicas, longestDelay, election);
   const answers = 4 + Math.ceil(missed / options.windowSlots);
   return 2 * options.clientRetry + elections * 2 * election + answers * (heartbeat + 2 * longestDelay);
 }
@@ -69,4 +77,5 @@ export const raft = defineProtocol({
     valueDigest: ([request]) => (request === undefined ? '' : requestDigest(request)),
   },
   bound,
+  badLuck: () => 'the votes of an election can split',
 });

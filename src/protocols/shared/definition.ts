@@ -38,4 +38,5 @@ export interface ProtocolDefinition<M extends Message, State, Recheck>
     readonly evidence?: Omit<EvidenceRules, 'statements' | 'seal'>;
   };
   readonly bound: Manifest<State>['progressBound'];
+  readonly badLuck?: NonNullable<Manifest<State>['badLuck']>;
 }

@@ -120,4 +120,5 @@ export const streamlet = defineProtocol({
     evidence: { ...evidence, blocks: blocksIn },
   },
   bound: progressBound,
+  badLuck: ({ own }) => (own?.leaders === 'hash' ? 'a hash chooses the leaders' : null),
 });

@@ -4,27 +4,27 @@ import { type Electorate, liarsTolerated } from '../../kernel/cluster.ts';
 import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import { areEqual, weightOf } from '../../kernel/members.ts';
 import type { Goal, PropertyConfig, WaitConditions, WaitConfig } from '../../kernel/protocol.ts';
+import { everyone, type Group, type Outsider, outsidersOf } from '../connected.ts';
 import { membersFrom, trustedBy } from '../membership.ts';
 import type { TraceWorld } from '../trace-world.ts';
 import type { Explain, Reason } from './shared.ts';
+import { replicaNames } from './words.ts';
 
 export interface Patience {
   /** The longest wait in a good network, in µs. */
   bound(wait: Omit<WaitConfig, keyof PropertyConfig>): TimeUs;
+  /** Says that the bound holds only with some probability. Begins with a space; empty if it always holds. */
+  readonly caveat: string;
   /** Called when a wait has become too long, for the reason at that moment. */
   readonly explain: Explain;
 }
 
 /** Why the protocol promises no progress with these connected replicas, in a clause; null if it does. */
-export function hindranceOf(
-  world: TraceWorld,
-  connected: readonly ReplicaId[],
-  client?: ClientId,
-): string | null {
+export function hindranceOf(world: TraceWorld, connected: Group, client?: ClientId): string | null {
   const { cluster } = world;
   const slot = 1 + Math.max(0, ...connected.map(world.executedSlot));
   for (const members of membersFrom(world.membership, slot, cluster)) {
-    const found = hindranceAmong(members, world, weightOf(members, connected));
+    const found = hindranceAmong(members, world, connected);
     if (found !== null) return found;
   }
   if (client === undefined || cluster.members?.weighted !== true) return null;
@@ -33,25 +33,12 @@ export function hindranceOf(
   return isHeard ? null : `${client} knows only earlier members, and too few of them can answer`;
 }
 
-function hindranceAmong(members: Electorate, world: TraceWorld, connected: number): string | null {
-  const { cluster } = world;
+function hindranceAmong(members: Electorate, world: TraceWorld, group: Group): string | null {
   const { total, faults, quorum } = members;
-  const everyone = [...members.weights.keys()];
-  const wrong = weightOf(
-    members,
-    everyone.filter((replica) => !world.isCorrect(replica)),
-  );
-  const liars = everyone.filter(world.hasLied);
-  // Where replicas believe each other, a liar needs no vote to do harm.
-  const lied = cluster.model === 'crash' ? liars.length : weightOf(members, liars);
-  const enough = cluster.enough?.(total, faults) ?? quorum;
-  const areTooMany = wrong > faults || lied > liarsTolerated(cluster, total);
-  if (connected >= enough && !areTooMany) return null;
-  if (connected >= quorum && areTooMany) {
-    if (wrong <= faults) return `${lied} lied, which the protocol does not tolerate`;
-    const who = areEqual(members) ? `${wrong} replicas` : `members with ${wrong} votes`;
-    return `${who} are not correct, more than f = ${faults}`;
-  }
+  const connected = weightOf(members, group);
+  const enough = world.cluster.enough?.(total, faults) ?? quorum;
+  const excess = connected < quorum ? null : excessOf(members, world, group);
+  if (connected >= enough || excess !== null) return excess;
   const needed = connected < quorum ? quorum : enough;
   const who = areEqual(members)
     ? `fewer than ${needed} correct replicas`
@@ -59,10 +46,57 @@ function hindranceAmong(members: Electorate, world: TraceWorld, connected: numbe
   return `${who} are up and connected, without loss, with each other and the client`;
 }
 
-export function conditionsNow(world: TraceWorld): WaitConditions {
-  let liars = 0;
-  for (let replica = 0; replica < world.replicas; replica++) if (!world.isCorrect(replica)) liars++;
-  return { longestTimer: world.longestTimer(), longestDelay: world.longestDelay(), liars };
+const untolerated = 'which the protocol does not tolerate';
+
+/** What the replicas outside a quorum do that can keep it from making progress. */
+function excessOf(members: Electorate, world: TraceWorld, group: Group): string | null {
+  const { model, work } = world.cluster;
+  const wrong = everyone(world).filter((replica) => !world.isCorrect(replica));
+  const liars = wrong.filter(world.hasLied);
+  if (work !== undefined) {
+    if (liars.length > 0) return `${liars.length} lied, and beside a liar the protocol names no time`;
+    // A miner that misses blocks can replace them with a longer chain, again and again.
+    const [outsider] = outsidersOf(world, group);
+    return outsider === undefined ? null : noLink(outsider);
+  }
+  // Where replicas believe each other, one that lies or forgets needs no vote to do harm.
+  if (model === 'crash') {
+    const did = liars.length > 0 ? `${liars.length} lied` : `${wrong.length} lost a disk`;
+    return wrong.length === 0 ? null : `${did}, ${untolerated}`;
+  }
+  const lied = weightOf(members, liars);
+  const votes = weightOf(members, unreliableBeside(world, group));
+  if (votes <= members.faults)
+    return lied > liarsTolerated(world.cluster, members.total) ? `${lied} lied, ${untolerated}` : null;
+  const who = areEqual(members) ? `${votes} replicas` : `members with ${votes} votes`;
+  const are = votes === weightOf(members, wrong) ? 'not correct' : 'not correct or only partly connected';
+  return `${who} are ${are}, more than f = ${members.faults}`;
+}
+
+/** To the group, a replica that is only partly connected looks like a liar that withholds messages. */
+function unreliableBeside(world: TraceWorld, group: Group): Group {
+  const outsiders = outsidersOf(world, group).map(({ replica }) => replica);
+  return everyone(world).filter((replica) => !world.isCorrect(replica) || outsiders.includes(replica));
+}
+
+/** "R0 has no good link with R2" */
+export function noLink({ replica, apart }: Outsider): string {
+  return `${replicaNames(apart)} ${apart.length === 1 ? 'has' : 'have'} no good link with R${replica}`;
+}
+
+/** The conditions of a wait for the best of these groups. */
+export function conditionsOf(world: TraceWorld, groups: readonly Group[]): WaitConditions {
+  return {
+    longestTimer: world.longestTimer(),
+    longestDelay: world.longestDelay(),
+    liars: Math.min(...groups.map((group) => unreliableBeside(world, group).length)),
+    connected: sizeOfLargest(groups),
+    executed: Math.max(...everyone(world).map(world.executedSlot)),
+  };
+}
+
+export function sizeOfLargest(groups: readonly Group[]): number {
+  return Math.max(...groups.map(({ length }) => length));
 }
 
 /** The reason of the first of these replicas that cannot reach the goal yet. */

@@ -2,16 +2,18 @@
  * PROGRESS holds while every request that was sent has been accepted, and is pending while one waits. The
  * measured wait begins when enough correct replicas are up and connected, without loss, with each other and
  * with the client. It starts again when too few of them are left. PROGRESS is violated if it exceeds the
- * protocol's bound. That is fixed when the wait begins; only waiting requests of other clients extend it.
+ * protocol's bound. That is fixed when the wait begins. Only waiting requests of other clients extend it, and
+ * miners that leave.
  */
-import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
+import type { ClientId, TimeUs } from '../../kernel/ids.ts';
 import type { Verdict } from '../../kernel/property.ts';
 import type { WaitConditions } from '../../kernel/protocol.ts';
 import type { ClientEvent, CommandEvent, TraceEvent } from '../../kernel/trace.ts';
-import { connectedReplicas } from '../connected.ts';
+import { connectedGroups, everyone, type Group } from '../connected.ts';
+import { limits } from '../limits.ts';
 import { sign } from '../sign.ts';
 import type { TraceWorld } from '../trace-world.ts';
-import { conditionsNow, explanation, hindranceOf, type Patience } from './patience.ts';
+import { conditionsOf, explanation, hindranceOf, type Patience, sizeOfLargest } from './patience.ts';
 import { type Explain, type SharedProperty, type Violation, verdictOf } from './shared.ts';
 import { milliseconds, replicaNames, requestName } from './words.ts';
 
@@ -20,8 +22,8 @@ interface Waiting {
   readonly client: ClientId;
   readonly timestamp: number;
   readonly sentAt: TimeUs;
-  /** Replicas that have been up and connected since `from`. If there are too few, nothing is promised. */
-  readonly members: readonly ReplicaId[];
+  /** The groups that have been up and connected since `from`. If none is enough, only the heaviest. */
+  readonly groups: readonly Group[];
   /** When the measured wait began, and the conditions at that time. */
   readonly from: TimeUs;
   readonly conditions: WaitConditions;
@@ -36,10 +38,10 @@ interface Waiting {
 interface Memory {
   waiting: ReadonlyMap<string, Waiting>;
   violation: Violation | null;
-  /** The version of the world when the members were last determined. */
+  /** The version of the world when the groups were last determined. */
   version: number;
-  /** By client: the replicas connected with it, as of that version. */
-  connected: Map<ClientId, readonly ReplicaId[]>;
+  /** By client: the groups connected with it, as of that version. */
+  connected: Map<ClientId, readonly Group[]>;
 }
 
 const id = 'progress';
@@ -75,7 +77,7 @@ function progressFrom(patience: Patience, memory: Memory): SharedProperty {
       if (memory.version !== world.version) reconsider(patience, memory, event.at, world);
       if (event.kind === 'client') onClient(patience, memory, event, world);
     },
-    verdict: (explain = () => null) => verdict(memory, explain),
+    verdict: (explain = () => null) => verdict(patience, memory, explain),
     clone: () => progressFrom(patience, { ...memory }),
   };
 }
@@ -84,41 +86,54 @@ function progressFrom(patience: Patience, memory: Memory): SharedProperty {
 function overdue(patience: Patience, { waiting }: Memory, event: TraceEvent): Violation | null {
   for (const request of waiting.values()) {
     if (event.at <= request.until) continue;
+    const [members = []] = request.groups;
     const waited = milliseconds(event.at - request.sentAt);
-    const there = `${replicaNames(request.members)} were up and connected long enough`;
-    const reason = explanation(request.members, request, patience.explain);
+    const there = `${replicaNames(members)} were up and connected long enough`;
+    const reason = explanation(members, request, patience.explain);
     const because =
       `${requestName(request)} has waited ${waited} although ` +
-      `${there}${reason ? `; ${reason.clause}` : ''}.`;
+      `${there}${reason ? `; ${reason.clause}` : ''}.${patience.caveat}`;
     // The connected replicas are not to blame if they wait for one that is cut off.
-    const isOutside = reason !== null && !request.members.includes(reason.replica);
-    return { event: event.index, replicas: isOutside ? [reason.replica] : request.members, because };
+    const isOutside = reason !== null && !members.includes(reason.replica);
+    return { event: event.index, replicas: isOutside ? [reason.replica] : members, because };
   }
   return null;
 }
 
 /** A user interfered with a message, a link or a timer. No replica is to blame, so the wait restarts. */
 function disturbed({ waiting }: Memory): Memory['waiting'] {
-  return new Map([...waiting].map(([key, request]) => [key, { ...request, members: [] }]));
+  return new Map([...waiting].map(([key, request]) => [key, { ...request, groups: [] }]));
 }
 
 function disturbs({ command }: CommandEvent): boolean {
   return ['drop', 'delay', 'link', 'expire'].includes(command.do);
 }
 
-/** While enough members stay connected, the wait goes on without the others. Otherwise it starts again. */
+/**
+ * While enough members of a group stay connected, the wait goes on without the others. Otherwise it starts
+ * again.
+ */
 function reconsider(patience: Patience, memory: Memory, at: TimeUs, world: TraceWorld): void {
   memory.version = world.version;
   memory.connected = new Map();
   const waiting = new Map<string, Waiting>();
   const ahead = memory.waiting.size - 1;
   for (const [key, request] of memory.waiting) {
-    const members = connectedReplicas(world, request.members, request.client);
-    const goesOn = Number.isFinite(request.until) && hindranceOf(world, members, request.client) === null;
-    const next = goesOn ? { ...request, members } : begun(patience, memory, { ...request, ahead }, at, world);
+    const groups = Number.isFinite(request.until) ? whatIsLeft(request, world) : [];
+    const conditions = { ...request.conditions, connected: sizeOfLargest(groups) };
+    const next =
+      groups.length > 0
+        ? withAhead(patience, { ...request, groups, conditions }, request.ahead)
+        : begun(patience, memory, { ...request, ahead }, at, world);
     waiting.set(key, next);
   }
   memory.waiting = waiting;
+}
+
+function whatIsLeft({ groups, client }: Waiting, world: TraceWorld): readonly Group[] {
+  const parts = groups.flatMap((group) => connectedGroups(world, group, client));
+  const different = [...new Map(parts.map((part) => [part.join(), part])).values()].slice(0, limits.groups);
+  return different.filter((part) => hindranceOf(world, part, client) === null);
 }
 
 function onClient(patience: Patience, memory: Memory, event: ClientEvent, world: TraceWorld): void {
@@ -147,10 +162,20 @@ function begun(
   at: TimeUs,
   world: TraceWorld,
 ): Waiting {
-  const members = connectedWith(client, memory, world);
+  const all = connectedWith(client, memory, world);
+  const enough = all.filter((group) => hindranceOf(world, group, client) === null);
+  const groups = enough.length > 0 ? enough : all.slice(0, 1);
   const from = Math.max(at, world.settledAt);
-  const hindrance = hindranceOf(world, members, client);
-  const request = { client, timestamp, sentAt, members, from, hindrance, conditions: conditionsNow(world) };
+  const hindrance = enough.length > 0 ? null : hindranceOf(world, all[0] ?? [], client);
+  const request = {
+    client,
+    timestamp,
+    sentAt,
+    groups,
+    from,
+    hindrance,
+    conditions: conditionsOf(world, groups),
+  };
   return withAhead(patience, request, ahead);
 }
 
@@ -163,30 +188,26 @@ function withAhead(patience: Patience, request: Omit<Waiting, 'ahead' | 'until'>
   return { ...request, ahead, until };
 }
 
-function connectedWith(client: ClientId, { connected }: Memory, world: TraceWorld): readonly ReplicaId[] {
-  let members = connected.get(client);
-  if (members === undefined) {
-    const everyone = Array.from({ length: world.replicas }, (_, replica) => replica);
-    members = connectedReplicas(world, everyone, client);
-    connected.set(client, members);
-  }
-  return members;
+function connectedWith(client: ClientId, { connected }: Memory, world: TraceWorld): readonly Group[] {
+  const groups = connected.get(client) ?? connectedGroups(world, everyone(world), client);
+  connected.set(client, groups);
+  return groups;
 }
 
-function verdict({ waiting, violation }: Memory, explain: Explain): Verdict {
+function verdict({ caveat }: Patience, { waiting, violation }: Memory, explain: Explain): Verdict {
   const [oldest] = waiting.values();
   if (violation !== null || oldest === undefined)
-    return verdictOf({ id, kind: 'eventually' }, violation, promise);
+    return verdictOf({ id, kind: 'eventually' }, violation, `${promise}${caveat}`);
   const since = `${requestName(oldest)} has waited since ${milliseconds(oldest.sentAt)}`;
   const hindrance = oldest.hindrance ?? 'messages take longer than the protocol allows for';
   const cause = Number.isFinite(oldest.until) ? '' : `: ${hindrance}`;
-  const reason = explanation(oldest.members, oldest, explain);
+  const reason = explanation(oldest.groups[0] ?? [], oldest, explain);
   return {
     property: id,
     kind: 'eventually',
     verdict: 'pending',
     event: null,
     replicas: reason === null ? [] : [reason.replica],
-    because: `${since}${cause}${reason === null ? '' : `; ${reason.clause}`}.`,
+    because: `${since}${cause}${reason === null ? '' : `; ${reason.clause}`}.${cause === '' ? caveat : ''}`,
   };
 }

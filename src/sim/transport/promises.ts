@@ -10,7 +10,7 @@ import type { Neighbours } from '../../kernel/topology.ts';
 import type { TraceEvent } from '../../kernel/trace.ts';
 import { delayOn, isCut, isGood, type Links } from '../links.ts';
 import type { TraceWorld } from '../trace-world.ts';
-import { Routes } from './routes.ts';
+import { type Route, Routes } from './routes.ts';
 
 /** Immutable. */
 export interface Promises {
@@ -58,17 +58,23 @@ export function promisesAfter(
   return next;
 }
 
-export function isGoodRoute(
-  { routes, disturbed }: Promises,
+type Ends = readonly [from: Endpoint, to: Endpoint];
+type CanRelay = (replica: ReplicaId) => boolean;
+
+export function isGoodRoute(promises: Promises, links: Links, canRelay: CanRelay, ends: Ends): boolean {
+  if (typeof ends[0] === 'number' && promises.disturbed.includes(ends[0])) return false;
+  return routeOf(promises, links, canRelay, ends)?.every((link) => isGood(links, ...link)) ?? false;
+}
+
+export function routeOf(
+  { routes }: Promises,
   links: Links,
-  canRelay: (replica: ReplicaId) => boolean,
-  [from, to]: readonly [Endpoint, Endpoint],
-): boolean {
-  if (typeof from === 'number' && disturbed.includes(from)) return false;
-  const route = routes.between(from, to, {
+  canRelay: CanRelay,
+  [from, to]: Ends,
+): Route | null {
+  return routes.between(from, to, {
     canRelay,
     isCut: (a, b) => isCut(links, a, b),
     longestDelay: (a, b) => delayOn(links, a, b),
   });
-  return route?.every((link) => isGood(links, ...link)) ?? false;
 }

@@ -235,6 +235,26 @@ describe('progress', () => {
     expect(stateOf(idleFor(trace, 1))).toBe('violated');
   });
 
+  it('counts a replica that is only partly connected towards f', () => {
+    const trace = new TraceBuilder({ replicas: 9, faults: 2 });
+    for (const to of [6, 7, 8]) for (const from of [0, 1, 2, 3]) trace.command({ do: 'cut', from, to });
+    expect(stateOf(idleFor(trace.submit(a), 100 * bound))).toBe('pending');
+    says(trace.verdict('progress').because);
+    expect(stateOf(idleFor(trace.command({ do: 'crash', replica: 8 }), bound + 1))).toBe('violated');
+  });
+
+  it.each([0, 3])('goes on waiting with either side of a cut link, if R%i crashes', (replica) => {
+    const trace = new TraceBuilder().command({ do: 'cut', from: 0, to: 3 }).submit(a).wait(bound);
+    expect(stateOf(idleFor(trace.command({ do: 'crash', replica }), 1))).toBe('violated');
+  });
+
+  it('promises nothing beside a lost disk where only crashes are tolerated', () => {
+    const trace = new TraceBuilder({ replicas: 3, cluster: crashCluster });
+    idleFor(trace.command({ do: 'lose-disk', replica: 2 }).submit(a), 100 * bound);
+    expect(stateOf(trace)).toBe('pending');
+    says(trace.verdict('progress').because);
+  });
+
   it('promises nothing beside a liar where only crashes are tolerated', () => {
     const waitWith = (command: CommandBody) => {
       const trace = new TraceBuilder({ replicas: 3, cluster: crashCluster }).command(command).submit(a);

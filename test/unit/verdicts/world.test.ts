@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { CommandBody } from '../../../src/kernel/trace.ts';
-import { connectedReplicas } from '../../../src/sim/connected.ts';
+import { connectedGroups } from '../../../src/sim/connected.ts';
+import { limits } from '../../../src/sim/limits.ts';
 import { appliedAt, type RunOptions, requestOf, TraceBuilder, toy } from '../../support/trace-builder.ts';
 
 function worldAfter(commands: readonly CommandBody[], options: RunOptions = {}) {
@@ -141,7 +142,7 @@ describe('connected replicas', () => {
     ],
     ['with a damaged state, which still orders', [{ do: 'corrupt', replica: 0 }], everyone],
   ])('%s', (_, commands, members) => {
-    expect(connectedReplicas(worldAfter(commands), everyone)).toEqual(members);
+    expect(connectedGroups(worldAfter(commands), everyone)[0]).toEqual(members);
   });
 
   it('include only those that reach the client both ways', () => {
@@ -149,14 +150,37 @@ describe('connected replicas', () => {
       { do: 'cut', from: 'c0', to: 1 },
       { do: 'cut', from: 2, to: 'c0' },
     ]);
-    expect(connectedReplicas(world, everyone, 'c0')).toEqual([0, 3]);
-    expect(connectedReplicas(world, everyone, 'c1')).toEqual(everyone);
+    expect(connectedGroups(world, everyone, 'c0')).toEqual([[0, 3]]);
+    expect(connectedGroups(world, everyone, 'c1')).toEqual([everyone]);
   });
 
   it('are found among 128 that are all cut off, quickly', () => {
     const world = worldAfter([], { replicas: 128, faults: 42, network: { lossRate: 0.5 } });
     const all = Array.from({ length: 128 }, (_, replica) => replica);
-    expect(connectedReplicas(world, all)).toEqual([0]);
+    expect(connectedGroups(world, all)).toEqual(all.map((replica) => [replica]));
+  });
+
+  it('form every group that no replica can join, whichever links are cut', () => {
+    const five = [0, 1, 2, 3, 4];
+    const pairs = five.flatMap((to) => five.slice(0, to).map((from) => ({ from, to })));
+    const chosen = <T>(all: readonly T[], bits: number) => all.filter((_, at) => (bits >> at) & 1);
+    const subsets = Array.from({ length: 32 }, (_, bits) => chosen(five, bits));
+    for (let bits = 0; bits < 1 << pairs.length; bits++) {
+      const cuts = chosen(pairs, bits);
+      const world = worldAfter(
+        cuts.map((link) => ({ do: 'cut', ...link })),
+        { replicas: 5 },
+      );
+      const isGroup = (set: number[]) => !cuts.some(({ from, to }) => set.includes(from) && set.includes(to));
+      const isFull = (set: number[]) => five.every((id) => set.includes(id) || !isGroup([...set, id]));
+      expect(connectedGroups(world, five).toSorted()).toEqual(subsets.filter(isGroup).filter(isFull).sort());
+    }
+  });
+
+  it('form a limited number of groups', () => {
+    const all = Array.from({ length: 60 }, (_, replica) => replica);
+    const cuts = all.slice(30).map((from): CommandBody => ({ do: 'cut', from, to: from - 30 }));
+    expect(connectedGroups(worldAfter(cuts, { replicas: 60 }), all)).toHaveLength(limits.groups);
   });
 });
 
