@@ -497,6 +497,8 @@ it('the progress bound covers what runs already and f + 1 more views with double
       ahead: 0,
       missed: 0,
       liars: 0,
+      connected: 4,
+      executed: 0,
     });
   expect(bound(400 * ms)).toBeGreaterThan((400 + 800 + 1_600) * ms);
   expect(bound(6_400 * ms)).toBeGreaterThan((6_400 + 12_800 + 25_600) * ms);

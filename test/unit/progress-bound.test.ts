@@ -16,6 +16,8 @@ function waitOf(changes: Partial<WaitConfig>, options: Partial<WaitConfig['optio
     ahead: 0,
     missed: 0,
     liars: 0,
+    connected: 4,
+    executed: 0,
     ...changes,
     options: {
       checkpointInterval: 8,
