@@ -32,6 +32,8 @@ export async function runProgram(program: Program): Promise<void> {
   } catch (error) {
     if (isMistake(error) || isQueueProblem(error) || isMemoryProblem(error)) {
       process.exitCode = badInput(cli, error.message);
+      // The threads and timers of a worker would keep the process alive.
+      process.stdout.write('', () => process.stderr.write('', () => process.exit()));
       return;
     }
     process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);

@@ -23,9 +23,7 @@ export function openThreads(threads: number, memoryMb: number): Pool {
       inputs.map((input, job) => {
         const on = (progress: SearchProgress) => onProgress?.(progress, job);
         const result = Promise.resolve(pool.exec('run', [name, input], { on })).catch((error) => {
-          throw error?.cause?.code === 'ERR_WORKER_OUT_OF_MEMORY'
-            ? memoryProblem(memoryMb, placeOf(input))
-            : error;
+          throw error?.cause?.code === 'ERR_WORKER_OUT_OF_MEMORY' ? memoryProblem(placeOf(input)) : error;
         });
         result.catch(() => {});
         return result;

@@ -4,9 +4,8 @@ export function queueProblem(expected: string, found: string, place: string): Er
   return trouble('QueueProblem', `expected ${expected}, found ${found}, at ${place}`);
 }
 
-export function memoryProblem(memoryMb: number, place: string): Error {
-  const message = `expected a thread with enough memory, found one that used up its ${memoryMb} MB, at ${place}`;
-  return trouble('MemoryProblem', message);
+export function memoryProblem(place: string): Error {
+  return trouble('MemoryProblem', `expected enough memory, found a thread out of memory, at ${place}`);
 }
 
 export function isQueueProblem(error: unknown): error is Error {

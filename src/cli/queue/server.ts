@@ -60,11 +60,12 @@ export async function connect(cli: Cli, options: Options): Promise<Connection> {
     socketTimeout: limits.answerMs,
     ...options,
     ...(url.protocol === 'rediss:' && { tls: serverNameOf(url) }),
-    // This check needs INFO too. In its place, 2 lets a command wait for the next connection.
+    // This check needs INFO too.
     enableReadyCheck: false,
     reconnectOnError(error) {
       notice(error);
-      return isNotReady(error) && 2;
+      // 2 repeats the request on the next connection. A worker would otherwise ask again without a pause.
+      return isNotReady(error) && options.maxRetriesPerRequest === null && 2;
     },
     disconnectTimeout: 0,
     retryStrategy: () => limits.pollMs,
@@ -76,7 +77,8 @@ export async function connect(cli: Cli, options: Options): Promise<Connection> {
   };
   refused.catch(close);
   try {
-    await probe(redis, `bull:${queueName(cli)}:probe`);
+    const answer = await probe(redis, `bull:${queueName(cli)}:probe`);
+    if (answer !== 'OK') throw new Error('Protocol error');
   } catch (error) {
     close();
     throw queueProblem(usableServer, reasonOf(error), place);

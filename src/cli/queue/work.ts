@@ -28,8 +28,7 @@ export async function work(cli: Cli, args: readonly string[]): Promise<number> {
   if (!cores.ok) return badInput(cli, cores.problem);
   const { redis, server, refused, notice, bull } = await connect(cli, { maxRetriesPerRequest: null });
   const name = queueName(cli);
-  const idle: Pool[] = [];
-  const worker = new Worker(name, createProcessor(redis, idle, memoryOfEach(cores.value)), {
+  const worker = new Worker(name, createProcessor(redis, memoryOfEach(cores.value)), {
     ...bull,
     concurrency: cores.value,
     lockDuration: limits.lockMs,
@@ -52,25 +51,21 @@ export async function work(cli: Cli, args: readonly string[]): Promise<number> {
   worker.on('failed', (_job, error) => say(`a job failed: ${error.message}`));
   say(`working for ${name} with ${cores.value} of ${cli.cores} cores; Ctrl+C stops`);
   // While the server is away, one request waits for it.
-  async function stayAlive(): Promise<void> {
-    while (!worker.closing) {
+  async function stayAlive(): Promise<never> {
+    for (;;) {
       const answer = await redis.set(worker.toKey(aliveKey), 1, 'PX', limits.lockMs).catch(() => null);
-      if (answer !== null && said !== '' && !worker.closing) say('connected again');
+      if (answer !== null && said !== '') say('connected again');
       if (answer !== null) said = '';
       await wait(limits.reportMs);
     }
   }
   void stayAlive();
-  return refused.finally(async () => {
-    redis.off('error', complain);
-    worker.removeAllListeners().on('error', () => {});
-    void worker.close(true).catch(() => {});
-    await Promise.all(idle.map((thread) => thread.close()));
-  });
+  return refused;
 }
 
 /** Each job has a thread of its own, which is kept for the next job if it ends well. */
-function createProcessor(redis: Redis, idle: Pool[], memoryMb: number): (job: Work) => Promise<JobResult> {
+function createProcessor(redis: Redis, memoryMb: number): (job: Work) => Promise<JobResult> {
+  const idle: Pool[] = [];
   return async (job) => {
     const isWanted = async () => (await redis.exists(job.data.wantedKey)) > 0;
     if (!(await isWanted())) return 'unwanted';
@@ -102,5 +97,5 @@ function createProcessor(redis: Redis, idle: Pool[], memoryMb: number): (job: Wo
 function asMistake(error: unknown): JobResult {
   if (isMistake(error)) return { mistake: error.message };
   // The command repeats this as what it found.
-  throw isMemoryProblem(error) ? new Error(error.message.replace(/^.*found one/, 'a thread')) : error;
+  throw isMemoryProblem(error) ? new Error(error.message.replace(/^.*found /, '')) : error;
 }
