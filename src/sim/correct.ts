@@ -15,6 +15,8 @@ export interface Standing {
   readonly lied: boolean;
   /** The roots of a damaged state since the damage, by slot. Null for an undamaged state. */
   readonly damaged: ReadonlyMap<Slot, Digest> | null;
+  /** True if a state on its disk was damaged. That matters only if a new process believes it. */
+  readonly hasBadDisk?: true;
   /** How far the replica had got before it lost its disk. Null while its votes are judged. */
   readonly forgotten: Forgotten | null;
   /** The highest stable checkpoint that the replica announced with its current disk. */

@@ -13,6 +13,7 @@ import type { ReplicaEvent, TraceEvent } from '../kernel/trace.ts';
 import { supportOf } from './certificate.ts';
 import {
   afterApplied,
+  afterDamage,
   afterDecision,
   afterEqualState,
   afterRecovery,
@@ -102,7 +103,7 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
   if (event.input.kind === 'recover') {
     onRecover(state.timeline, replica);
     state.snapshots[replica] = undefined;
-    restand(state, replica, afterRecovery);
+    restand(state, replica, believesBadDisk(state, event) ? afterDamage : afterRecovery);
     signs |= sign.moved;
   }
   for (const effect of event.effects) signs |= takeIn(config, state, judged, replica, effect);
@@ -126,6 +127,14 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
     }
   }
   return signs;
+}
+
+/**
+ * True if a new process starts from a damaged state on its disk, as one of Raft does. PBFT checks it first.
+ */
+function believesBadDisk(state: WorldState, { replica, applied }: ReplicaEvent): boolean {
+  const restored = applied.filter(({ cause }) => cause === 'restore');
+  return state.standings[replica]?.hasBadDisk === true && restored.some((one) => !isKnown(state, one));
 }
 
 /** True if the event may contain evidence: an honest replica sent a message, or heard an incorrect one. */

@@ -115,8 +115,10 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
       state.paused[command.replica] = command.do === 'pause';
       return;
     case 'corrupt':
-      // A damaged disk does not change the current state, and the replica checks the disk when it reads it.
-      if (command.disk === true) return;
+      if (command.disk === true) {
+        restand(state, command.replica, (standing) => ({ ...standing, hasBadDisk: true }));
+        return;
+      }
       state.everFaulty[command.replica] = true;
       restand(state, command.replica, afterDamage);
       return;

@@ -120,6 +120,7 @@ function FoldedFields() {
   const info = useUi((state) => state.info);
   const faults = useUi((state) => state.frame?.faulty.limit);
   const isWeight = useUi((state) => state.frame?.faulty.weights?.some((weight) => weight > 1));
+  const isCounted = info?.cluster.byWork !== true;
   const [n, seed] = [`n = ${info?.replicas}`, `seed ${info?.seed}`];
   const words = info === null ? 'Settings' : `${n}, ${seed}`;
   const face = (
@@ -130,10 +131,12 @@ function FoldedFields() {
       ) : (
         <span>
           {n}
-          <span className="hdr-fold-f">
-            , f = {faults ?? info.faults}
-            {isWeight && ' by weight'}
-          </span>
+          {isCounted && (
+            <span className="hdr-fold-f">
+              , f = {faults ?? info.faults}
+              {isWeight && ' by weight'}
+            </span>
+          )}
           , {seed}
         </span>
       )}

@@ -72,6 +72,23 @@ it('a lost disk gives a term of Raft two leaders, and the report blames the disk
   expect(reportAsText(report, 1)).toContain(report.tolerance?.because);
 });
 
+it.each([
+  ['raft', [{ kind: 'damage', replicas: [1] }]],
+  ['pbft', []],
+])('a damaged disk is a damaged state if %s believes it', async (id, beyond) => {
+  const acts = [crash(1), { ...damage, disk: true }, { do: 'recover', replica: 1 }];
+  const protocol = { id, replicas: 4, options: { checkpointInterval: 2 } };
+  const more = { protocol, workload: { count: 4 }, until: { ms: 5_000 } };
+  const report = await reportOf(
+    id,
+    acts.map((act, i) => ({ ...act, atMs: 2_000 + i })),
+    more,
+  );
+  expect(report.refusals).toEqual([]);
+  expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+  expect(report.tolerance?.beyond).toEqual(beyond);
+});
+
 it('the page counts the work of a lying miner', async () => {
   const moved = await new SeatedEngine(null).open({ kind: 'catalogue', id: 'secret-chain' }, 'inline', 30);
   if ('problem' in moved) throw new Error(moved.problem);
