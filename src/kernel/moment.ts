@@ -7,9 +7,11 @@ const units = [
   ['s', 1],
 ] as const;
 
+export const momentPattern = /^(?=\d)(?:(\d{1,9})d)? ?(?:(\d{1,9})h)? ?(?:(\d{1,9})m)? ?(?:(\d{1,9})s)?$/;
+
 /** The seconds of "30d 12h", of "90m" or of "0s". Null for any other text, and for more than 13 digits. */
 export function secondsOf(text: string): number | null {
-  const parts = /^(?=\d)(?:(\d{1,9})d)? ?(?:(\d{1,9})h)? ?(?:(\d{1,9})m)? ?(?:(\d{1,9})s)?$/.exec(text);
+  const parts = momentPattern.exec(text);
   if (parts === null) return null;
   return units.reduce((sum, [, seconds], index) => sum + Number(parts[index + 1] ?? 0) * seconds, 0);
 }

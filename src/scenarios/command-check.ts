@@ -32,10 +32,7 @@ export function commandFault(command: ScenarioCommand, world: CommandWorld): Fau
     case 'lose-disk':
     case 'pause':
     case 'resume':
-      return replicaFault(command.replica, world, ['replica']);
     case 'corrupt':
-      if (command.delta === 0)
-        return { path: ['delta'], expected: 'a whole number other than 0', found: '0' };
       return replicaFault(command.replica, world, ['replica']);
     case 'behave':
       return replicaFault(command.replica, world, ['replica']) ?? behaviourFault(command, world);

@@ -9,9 +9,11 @@ import {
   matching,
   milliseconds,
   object,
+  openObject,
   operatorName,
   plainOr,
   rate,
+  record,
   replica,
   weight,
 } from './fields.ts';
@@ -75,7 +77,7 @@ const commands = [
   }),
   bareObject({ ...when, do: choice(['heal']) }),
   bareObject({ ...when, do: choice(['cut', 'mend']), ...ends }),
-  v.objectWithRest({ ...when, do: behave, replica, as }, v.unknown()),
+  openObject({ ...when, do: behave, replica, as }),
   bareObject({ ...when, do: choice(['drop', 'duplicate', 'deliver']), message: messageId }),
   bareObject({
     ...when,
@@ -88,7 +90,7 @@ const commands = [
     do: choice(['alter']),
     message: messageId,
     edits: v.pipe(
-      v.record(v.string(), v.unknown(), 'an object of fields and their new values'),
+      record(v.string(), v.unknown(), 'an object of fields and their new values'),
       v.description('New values by field; the lie kit of the protocol says which fields a liar can edit.'),
     ),
   }),
@@ -133,7 +135,7 @@ const operator = bareObject({
   name: operatorName,
   each: v.variant(
     'do',
-    [bareObject({ do: outage }), v.objectWithRest({ do: behave, as }, v.unknown())],
+    [bareObject({ do: outage }), openObject({ do: behave, as })],
     `a command without time and replica (${outage.options.join(', ')}, behave)`,
   ),
 });
@@ -143,7 +145,10 @@ const corrupt = {
   do: choice(['corrupt']),
   replica,
   delta: v.exactOptional(
-    integer(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, 'What the value gains, in smallest units.'),
+    v.pipe(
+      integer(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, 'What the value gains, in smallest units.'),
+      v.notValue(0, 'a whole number other than 0'),
+    ),
   ),
   disk: v.exactOptional(
     v.pipe(

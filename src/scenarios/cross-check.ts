@@ -2,7 +2,6 @@
 
 import { fewestReplicas } from '../kernel/cluster.ts';
 import { ownFault } from '../kernel/options.ts';
-import { sharedProperties } from '../kernel/property.ts';
 import { commandFault } from './command-check.ts';
 import { operatorsFault, successionFault, weightsFault } from './members-check.ts';
 import { networkFault } from './network-check.ts';
@@ -18,9 +17,7 @@ export function crossFault(scenario: Scenario, known: Known): Fault | null {
     networkFault(scenario) ??
     workloadFault(scenario, known) ??
     commandsFault(scenario, known, scenario.commands, ['commands']) ??
-    hiddenFault(scenario, known) ??
-    propertyFault(scenario.until.violated, ['until', 'violated']) ??
-    expectFault(scenario)
+    hiddenFault(scenario, known)
   );
 }
 
@@ -168,22 +165,4 @@ function workloadFault({ workload }: Scenario, { application }: Known): Fault | 
       return openingFault(opening, application);
     })
   );
-}
-
-function expectFault({ expect }: Scenario): Fault | null {
-  for (const id of Object.keys(expect.verdicts)) {
-    const fault = propertyFault(id, ['expect', 'verdicts', id]);
-    if (fault !== null) return fault;
-  }
-  return null;
-}
-
-function isShared(id: string): boolean {
-  return sharedProperties.some((property) => property === id);
-}
-
-/** Accepts the shared properties and every name of the form `protocol/name`. */
-function propertyFault(id: string | undefined, path: Path): Fault | null {
-  if (id === undefined || id.includes('/') || isShared(id)) return null;
-  return { path, expected: `a property (${listed(sharedProperties)}, or protocol/name)`, found: show(id) };
 }

@@ -19,17 +19,56 @@ export function check<S extends v.GenericSchema>(
   return { fault: { path, expected: issue.message, found: show(issue.input) } };
 }
 
-type Words = (issue: v.StrictObjectIssue) => string;
+type Words = (issue: v.BaseIssue<unknown>) => string;
 type ObjectOf<E extends v.ObjectEntries> = v.StrictObjectSchema<E, Words>;
 
-/** An object with exactly these keys. The options of a variant need this form, without a pipe. */
-export function bareObject<const E extends v.ObjectEntries>(entries: E): ObjectOf<E> {
-  const words: Words = (issue) => {
+function wordsOf(entries: v.ObjectEntries): Words {
+  return (issue) => {
     if (issue.expected === 'Object') return 'an object';
     if (issue.expected === 'never') return `one of the keys ${listed(Object.keys(entries))}`;
     return `the key ${issue.expected}`;
   };
-  return v.strictObject(entries, words);
+}
+
+/** An object with exactly these keys. The options of a variant need this form, without a pipe. */
+export function bareObject<const E extends v.ObjectEntries>(entries: E): ObjectOf<E> {
+  return v.strictObject(entries, wordsOf(entries));
+}
+
+/** An object with these keys and any others. The library alone would drop `constructor` and `prototype`. */
+export function openObject<const E extends v.ObjectEntries>(entries: E) {
+  const schema = v.objectWithRest(entries, v.unknown(), wordsOf(entries));
+  const judge: (typeof schema)['~run'] = (dataset, config) => {
+    const given = dataset.value;
+    const read = schema['~run'](dataset, config);
+    // The keys keep the order of the schema.
+    if (read.typed && isRecord(given)) read.value = { ...read.value, ...given, ...read.value };
+    return read;
+  };
+  return { ...schema, '~run': judge };
+}
+
+/**
+ * An object whose keys are names, `constructor` and `prototype` too. An empty list counts as an empty object,
+ * because some languages write both alike.
+ */
+export function record<K extends v.GenericSchema<string>, S extends v.GenericSchema>(
+  key: K,
+  value: S,
+  words = 'an object',
+) {
+  const schema = v.record(key, value, words);
+  const entries = v.map(key, value, words);
+  const judge: (typeof schema)['~run'] = (dataset, config) => {
+    const given = dataset.value;
+    const isObject = isRecord(given) || (Array.isArray(given) && given.length === 0);
+    const read = entries['~run']({ value: isObject ? new Map(Object.entries(given)) : given }, config);
+    // The cast is safe: the object has the keys and values of the map.
+    return { ...read, value: read.typed ? Object.fromEntries(read.value) : given } as ReturnType<
+      typeof judge
+    >;
+  };
+  return { ...schema, '~run': judge };
 }
 
 /** An object with exactly these keys. */
@@ -43,20 +82,18 @@ export function object<const E extends v.ObjectEntries>(entries: E, description 
   ) as unknown as ObjectOf<E>;
 }
 
-/** A text that is a JSON number, true or false. */
-const inQuotes = /^\s*(true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?)\s*$/;
+const quotedFlag = /^\s*(true|false)\s*$/;
+const quotedNumber = /^\s*-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?\s*$/;
 
-/**
- * Also accepts the value in quotes, as forms and spreadsheets write it. The JSON Schema asks for a plain
- * value.
- */
+/** Also accepts the value in quotes, as forms and spreadsheets write it. */
 export function unquoted<S extends v.GenericSchema>(schema: S): S {
+  const inQuotes = schema.type === 'boolean' ? quotedFlag : quotedNumber;
   const judge: S['~run'] = (dataset, config) => {
     const { value } = dataset;
     const isQuoted = typeof value === 'string' && inQuotes.test(value);
     return schema['~run'](isQuoted ? { ...dataset, value: JSON.parse(value) } : dataset, config);
   };
-  return { ...schema, '~run': judge };
+  return { ...schema, inQuotes, '~run': judge };
 }
 
 export function integer(least: number, most: number, description = '') {
@@ -95,13 +132,14 @@ export function rate(description = '') {
   );
 }
 
+/** Characters are code points, as in JSON Schema. */
 export function text(most: number, description = '') {
   const words = `a text of at most ${most} characters`;
-  return v.pipe(v.string(words), v.maxLength(most, words), v.description(description));
+  return v.pipe(v.string(words), v.maxCodePoints(most, words), v.metadata({ maxLength: most, description }));
 }
 
 export function matching(pattern: RegExp, words: string, description = '') {
-  return v.pipe(v.string(words), v.regex(pattern, words), v.description(description));
+  return v.pipe(v.string(words), v.regex(new RegExp(pattern, 'u'), words), v.description(description));
 }
 
 export function list<S extends v.GenericSchema>(item: S, most: number, description = '') {

@@ -9,64 +9,113 @@ import type { Known } from './types.ts';
 /** A JSON Schema (2020-12) as plain data, with the protocols, lies and bugs that `known` names. */
 export function scenarioJsonSchema(known: Known): Readonly<Record<string, unknown>> {
   const { session: sessionSchema, ...definitions } = schemasOf(known.application);
-  const { $defs, ...session } = toJsonSchema(sessionSchema, {
+  const converted = toJsonSchema(sessionSchema, {
     target: 'draft-2020-12',
     errorMode: 'ignore',
     definitions,
-    // Removes empty descriptions.
-    overrideAction: ({ valibotAction, jsonSchema }) => {
-      if (valibotAction.type === 'description' && jsonSchema.description === '')
-        delete jsonSchema.description;
-      return null;
+    overrideSchema: ({ valibotSchema, jsonSchema }) => {
+      if ('inQuotes' in valibotSchema && valibotSchema.inQuotes instanceof RegExp)
+        return { ...jsonSchema, pattern: valibotSchema.inQuotes.source };
+      return valibotSchema.type === 'record' ? recordOf(jsonSchema) : null;
     },
   });
+  const { $defs, $schema, ...session }: JsonSchema = JSON.parse(JSON.stringify(converted), finished);
   const { scenario = {}, command = {}, row = {} } = $defs ?? {};
-  nameProtocols(scenario, command, known);
-  setIn(
-    session,
-    ['properties', 'session', 'properties', 'scenario', 'anyOf'],
-    [{ type: 'string', description: 'The id of a scenario of the catalogue.' }, { $ref: '#/$defs/scenario' }],
-  );
-  delete session.$schema;
+  nameProtocols(scenario, known);
+  requireKeys(scenario, command);
+  describeLies(command, known);
+  const inner = partAt(session, 'session', 'scenario');
+  inner.anyOf = [
+    { ...partOf(inner.anyOf?.[0]), description: 'The id of a scenario of the catalogue.' },
+    { $ref: '#/$defs/scenario' },
+  ];
   return {
-    $schema: 'https://json-schema.org/draft/2020-12/schema',
+    $schema,
     title: 'Quorumscope scenario or session, version 1',
     description: 'Fields that depend on each other are checked further when a file is read.',
     oneOf: [{ $ref: '#/$defs/scenario' }, { $ref: '#/$defs/session' }],
-    $defs: { scenario, session, command, row },
+    $defs: { scenario, session, command, row, data },
   };
 }
 
-/** A part of a JSON Schema. `true` and `false` are valid schemas, but do not occur here. */
-type Part = JsonSchema | boolean;
+/** A part of a JSON Schema. `true` and `false` are valid schemas, but are never looked into here. */
+type Part = JsonSchema | boolean | undefined;
 
-/** Adds the names of protocols, bugs and lies, which the schemas for checking do not contain. */
-function nameProtocols(scenario: Part, command: Part, { application, protocols }: Known): void {
-  const planted = ['properties', 'applicationBugs', 'items', 'properties', 'bug', 'enum'];
-  setIn(
-    scenario,
-    planted,
-    application.bugs?.map(({ id }) => id),
-  );
-  const all = Object.values(protocols);
-  const protocol = ['properties', 'protocol', 'properties'];
-  setIn(scenario, [...protocol, 'id', 'enum'], Object.keys(protocols));
-  setIn(scenario, [...protocol, 'bugs', 'items', 'enum'], unique(all.flatMap(({ bugs }) => bugs)));
-  const lies = unique(['honest', ...all.flatMap(({ behaviours }) => behaviours)]);
-  for (const option of typeof command === 'object' ? (command.oneOf ?? []) : []) {
-    if (typeof option === 'object' && option.properties?.as !== undefined) {
-      setIn(option, ['properties', 'as', 'enum'], lies);
-    }
-  }
+const printable = '^[ -~]*$';
+const noPrototype = { not: { const: '__proto__' } };
+const dataKeys = { type: 'string', pattern: printable, ...noPrototype } as const;
+const toData = { $ref: '#/$defs/data' };
+
+const data = {
+  description: 'Any value whose texts and keys are printable ASCII.',
+  anyOf: [
+    { type: 'null' },
+    { type: 'boolean' },
+    { type: 'number' },
+    { type: 'string', pattern: printable },
+    { type: 'array', items: toData },
+    { type: 'object', propertyNames: dataKeys, additionalProperties: toData },
+  ],
+};
+
+/** An empty list counts as an empty object. */
+function recordOf(schema: JsonSchema): JsonSchema {
+  const propertyNames = { ...partOf(schema.propertyNames), ...noPrototype };
+  return { ...schema, type: ['object', 'array'], maxItems: 0, propertyNames };
 }
 
-function unique(names: readonly string[]): readonly string[] {
+/** Removes empty descriptions. A number or a flag that has a pattern may stand in quotes. */
+function finished(key: string, value: JsonSchema | string): unknown {
+  if (typeof value === 'string') return key === 'description' && value === '' ? undefined : value;
+  if (typeof value?.pattern !== 'string') return value;
+  const { const: only, pattern, type } = value;
+  if (only !== undefined) return { anyOf: [{ const: only }, { type: 'string', pattern }] };
+  return type === undefined || type === 'string' ? value : { ...value, type: [type, 'string'] };
+}
+
+/** Adds the names of protocols and bugs, which the schemas for checking do not contain. */
+function nameProtocols(scenario: Part, { application, protocols }: Known): void {
+  const ledgerBugs = application.bugs?.map(({ id }) => id);
+  if (ledgerBugs !== undefined) partAt(scenario, 'applicationBugs', 'bug').enum = ledgerBugs;
+  partAt(scenario, 'protocol', 'id').enum = Object.keys(protocols);
+  partAt(scenario, 'protocol', 'bugs').enum = unique(Object.values(protocols).flatMap(({ bugs }) => bugs));
+}
+
+/** A region needs a name or a city, and the command `link` something to change. */
+function requireKeys(scenario: Part, command: Part): void {
+  const oneOf = (...keys: string[]) => keys.map((key) => ({ required: [key] }));
+  partAt(scenario, 'network', 'regions').anyOf = oneOf('name', 'city');
+  optionOf(command, 'link').anyOf = oneOf('delayMs', 'lossRate', 'duplicateRate');
+}
+
+function describeLies(command: Part, { protocols }: Known): void {
+  const lies = unique(['honest', ...Object.values(protocols).flatMap(({ behaviours }) => behaviours)]);
+  const open = { propertyNames: dataKeys, additionalProperties: toData };
+  const ofOperator = optionOf(partAt(optionOf(command, 'operator'), 'each'), 'behave');
+  Object.assign(ofOperator.properties ?? {}, { atMs: false, after: false, joins: false, replica: false });
+  for (const behave of [optionOf(command, 'behave'), ofOperator])
+    partAt(Object.assign(behave, open), 'as').enum = lies;
+  Object.assign(partAt(optionOf(command, 'alter'), 'edits'), open);
+}
+
+function unique(names: readonly string[]): string[] {
   return [...new Set(names)];
 }
 
-/** Sets the member at `path`, which must lead through objects. */
-function setIn(root: Part, path: readonly string[], value: unknown): void {
-  let at = root as unknown as Record<string, unknown>;
-  for (const key of path.slice(0, -1)) at = at[key] as Record<string, unknown>;
-  at[path.at(-1) ?? ''] = value;
+function partOf(part: Part): JsonSchema {
+  if (typeof part !== 'object') throw new Error('expected a part of the schema, found none');
+  return part;
+}
+
+/** The schema of the member at this path. For a list, it is that of the items. */
+function partAt(root: Part, ...path: readonly string[]): JsonSchema {
+  return path.reduce((at, key) => {
+    const member = partOf(at.properties?.[key]);
+    return member.items === undefined || Array.isArray(member.items) ? member : partOf(member.items);
+  }, partOf(root));
+}
+
+/** The option of a command by its `do`. */
+function optionOf(variant: Part, name: string): JsonSchema {
+  return partOf(partOf(variant).oneOf?.find((option) => partAt(option, 'do').enum?.includes(name)));
 }

@@ -31,9 +31,10 @@ export function withoutTexts(session: unknown, find: FindBase): unknown {
 export function withTexts(session: unknown, find: FindBase): unknown {
   return changed(session, (scenario, edition) => {
     if ('like' in scenario) {
-      const base = baseOf(find(scenario.like), edition);
-      // An unknown id is refused later, with a list of the known ones.
-      return base === undefined ? scenario.like : patched(base, scenario.but);
+      const { like, but, ...others } = scenario;
+      const base = baseOf(find(like), edition);
+      // An unknown id or key is refused later, with a list of the known ones.
+      return base === undefined ? like : patched(patched(base, others), but);
     }
     if ('title' in scenario || 'story' in scenario) return scenario;
     const known = find(scenario.id);

@@ -53,7 +53,8 @@ function linksBetween(one: Region, other: Region, stretch: number): readonly Sce
 
 function delayBetween(one: Region, other: Region): DelayMs | undefined {
   if (one === other) return one.delayMs;
-  return Object.hasOwn(one.to, other.name) ? one.to[other.name] : other.to[one.name];
+  if (Object.hasOwn(one.to, other.name)) return one.to[other.name];
+  return Object.hasOwn(other.to, one.name) ? other.to[one.name] : undefined;
 }
 
 function delayByDistance(one: Region, other: Region, stretch: number): DelayMs | undefined {

@@ -11,6 +11,7 @@ import {
   object,
   plainOr,
   rate,
+  record,
   replica,
   unquoted,
 } from './fields.ts';
@@ -75,7 +76,7 @@ const region = object(
     delayMs: v.exactOptional(delaySchema),
     to: v.optional(
       v.pipe(
-        v.record(regionName, delaySchema, 'an object'),
+        record(regionName, delaySchema),
         v.description(
           'Delays to other regions, by name. They hold in both directions unless the ' +
             'other region says otherwise.',

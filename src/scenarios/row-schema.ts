@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { amountEnd, unitsOf } from '../kernel/amount.ts';
-import { secondsOf } from '../kernel/moment.ts';
+import { momentPattern } from '../kernel/moment.ts';
 import {
   type Asset,
   type Declaration,
@@ -139,13 +139,13 @@ function schemaOf(field: Field, assets: readonly Asset[]): v.GenericSchema {
     case 'amount':
       return amount(field, assets);
     case 'amounts':
-      return v.pipe(amounts, v.description(says));
+      return v.pipe(amounts, v.metadata({ description: says, ...positives, items: positives }));
     case 'code':
       return matching(/^[1-9A-Z][0-9A-Z]{0,5}$/, codeWords, says);
     case 'bytes':
       return matching(/^([0-9a-f]{2})+$/, 'hex digits of whole bytes', says);
     case 'moment':
-      return v.pipe(moment, v.description(says));
+      return matching(momentPattern, momentWords, says);
     case 'count':
       return integer(field.least, field.most, says);
     case 'choice':
@@ -165,14 +165,21 @@ function amount(field: Field & { readonly kind: 'amount' }, assets: readonly Ass
     ...others.map(({ decimals, whose }) => `${decimals}${whose}`),
   ].join(' and ');
   const most = Math.max(...units.map(({ decimals }) => decimals));
+  const isSigned = field.signed === true;
   return v.pipe(
     v.union([v.string(), v.pipe(v.number(), v.transform(String))], 'a decimal number'),
     v.metadata({
       description: `${field.says} In whole units, with at most ${words}.`,
-      pattern: `^${field.signed === true ? '-?' : ''}(0|[1-9][0-9]*)(\\.[0-9]{1,${most}})?$`,
+      pattern: `^${isSigned ? '-?' : notZero}(0|[1-9][0-9]*)(\\.[0-9]{1,${most}})?$`,
+      ...(!isSigned && { exclusiveMinimum: 0 }),
     }),
   );
 }
+
+/** These are for the JSON Schema. `amountFault()` checks the same and more, when it knows the asset. */
+const notZero = '(?=[0.]*[1-9])';
+const positive = `${notZero}(0|[1-9][0-9]*)(\\.[0-9]+)?`;
+const positives = { pattern: `^${positive}( ${positive})*$`, exclusiveMinimum: 0 };
 
 const amountsWords = 'decimal numbers with spaces between them';
 
@@ -182,7 +189,7 @@ const amounts = v.union(
     matching(/^[0-9.]+( [0-9.]+)*$/, amountsWords),
     v.pipe(
       v.array(v.union([v.string(), v.number()])),
-      v.minLength(1),
+      v.minLength(1, amountsWords),
       v.transform((list) => list.join(' ')),
     ),
   ],
@@ -193,16 +200,11 @@ const codeWords = 'a code of up to 6 capital letters and digits such as "C66"';
 
 const momentWords = 'a time such as "30d 12h" or "90m"';
 
-const moment = v.pipe(
-  v.string(momentWords),
-  v.check((text) => secondsOf(text) !== null, momentWords),
-);
-
 const nameWords = 'a whole number or a text of 1 to 64 characters on one line';
 
 const name = v.union(
   [
-    matching(/^[ -~\u00a0-\uffff]{1,64}$/, nameWords),
+    matching(/^[ -~\u00a0-\u{10ffff}]{1,64}$/u, nameWords),
     v.pipe(integer(0, Number.MAX_SAFE_INTEGER), v.transform(String)),
   ],
   nameWords,

@@ -5,6 +5,7 @@
  */
 import * as v from 'valibot';
 import type { Declaration } from '../kernel/operation.ts';
+import { sharedProperties } from '../kernel/property.ts';
 import { commandSchemaOf } from './command-schema.ts';
 import { EDITION } from './editions.ts';
 import {
@@ -16,6 +17,7 @@ import {
   milliseconds,
   object,
   operatorName,
+  record,
   replica,
   text,
   unquoted,
@@ -23,6 +25,7 @@ import {
 } from './fields.ts';
 import { limits } from './limits.ts';
 import { networkSchema } from './network-schema.ts';
+import { listed } from './problem.ts';
 import { damageEntriesOf, openingSchemaOf, rowSchemaOf } from './row-schema.ts';
 
 const name = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
@@ -51,10 +54,9 @@ const options = object(
     authenticator: v.optional(choice(['simulated', 'ed25519']), 'simulated'),
     tentative: v.optional(flag('Execute when prepared, before commit.'), false),
     own: v.exactOptional(
-      v.record(
+      record(
         matching(/^[a-z][A-Za-z0-9]{0,31}$/, 'the name of an option'),
         v.union([unquoted(v.number()), unquoted(v.boolean()), v.string()], 'a number, true, false or a text'),
-        'an object',
       ),
     ),
   },
@@ -119,9 +121,11 @@ const pace = {
   ),
 };
 
+const dashed = '[a-z0-9]+(-[a-z0-9]+)*';
+
 const propertyId = matching(
-  /^[a-z0-9]+(-[a-z0-9]+)*(\/[a-z0-9]+(-[a-z0-9]+)*)?$/,
-  'the id of a property such as "agreement" or "pbft/newview-preserves"',
+  new RegExp(`^(${sharedProperties.join('|')}|${dashed}/${dashed})$`),
+  `a property (${listed(sharedProperties)}, or protocol/name)`,
 );
 
 const until = object(
@@ -143,7 +147,7 @@ const until = object(
 
 const expectation = object(
   {
-    verdicts: v.optional(v.record(propertyId, choice(['holds', 'violated', 'pending']), 'an object'), {}),
+    verdicts: v.optional(record(propertyId, choice(['holds', 'violated', 'pending'])), {}),
     commits: v.exactOptional(integer(0, limits.rows, 'Committed slots, null slots left out.')),
     view: v.exactOptional(
       integer(0, Number.MAX_SAFE_INTEGER, 'The highest view that f + 1 honest replicas reached.'),
@@ -158,10 +162,7 @@ const $schema = v.exactOptional(text(limits.noteCharacters, 'Address of this JSO
 const note = object(
   {
     cursor: integer(0, limits.cursor, 'The moment that the note belongs to: the number of events before it.'),
-    text: v.pipe(
-      text(limits.noteCharacters),
-      v.check((words) => words.trim() !== '', 'a text that is not empty'),
-    ),
+    text: v.pipe(text(limits.noteCharacters), v.regex(/\S/, 'a text that is not empty')),
     cue: v.exactOptional(flag('A cue: the keys of a lecture stop here.')),
   },
   'A sentence pinned to a moment of the run.',
@@ -170,7 +171,7 @@ const note = object(
 /** A session of a newer version may need scenarios and rules that this version lacks. */
 export const editionSchema = v.pipe(
   integer(1, limits.edition, 'Edition of the catalogue and the rules that made the file. Default: 1.'),
-  v.check((edition) => edition <= EDITION, `edition ${EDITION} or less, which this version knows`),
+  v.maxValue(EDITION, `edition ${EDITION} or less, which this version knows`),
 );
 
 /** Notes of a session, in any order. */
@@ -234,7 +235,7 @@ function buildSchemas(application: Declaration) {
     version: unquoted(v.literal(1, '1')),
     session: object({
       scenario: v.union(
-        [matching(name, 'a name'), v.record(v.string(), v.unknown())],
+        [matching(name, 'a name'), record(v.string(), v.unknown())],
         'the id of a scenario or a scenario',
       ),
       seed: v.exactOptional(integer(0, Number.MAX_SAFE_INTEGER, 'Overrides the seed of the scenario.')),

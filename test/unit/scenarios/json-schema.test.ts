@@ -31,7 +31,7 @@ describe('the JSON Schema', () => {
 
   it('has ranges and defaults', () => {
     const replicas = scenario?.properties?.protocol?.properties?.replicas;
-    expect(replicas).toMatchObject({ type: 'integer', minimum: 3, maximum: 128 });
+    expect(replicas).toMatchObject({ type: ['integer', 'string'], minimum: 1, maximum: 128 });
     expect(scenario?.properties?.seed?.default).toBe(42);
     expect(scenario?.properties?.until?.properties?.quiet?.default).toBe(true);
   });
