@@ -8,9 +8,17 @@ import { describe, expect, it } from 'vitest';
 import { crashCluster } from '../../src/kernel/cluster.ts';
 import { roleOf } from '../../src/protocols/raft/state.ts';
 import { sharedBy } from '../../src/protocols/shared/term-log.ts';
-import { type Block, blocksOf, type Command } from '../support/datadriven.ts';
-import { Schedule, strangerIn, toldBy } from '../support/etcd-schedule.ts';
-import { nameResults, published } from '../support/published.ts';
+import { claimsOf } from '../support/etcd/claims.ts';
+import { type Block, blocksOf, type Command } from '../support/etcd/datadriven.ts';
+import { lackOf, replaySchedule } from '../support/etcd/replay.ts';
+import {
+  describePublished,
+  itNotices,
+  itReplays,
+  Mismatch,
+  nameResults,
+  skipBecause,
+} from '../support/published.ts';
 import { Cluster } from '../support/raft-cluster.ts';
 
 nameResults();
@@ -56,52 +64,94 @@ function voteIn(command: Command): string {
   return atBest.every(wins) ? 'VotePending' : 'VoteLost';
 }
 
-describe.each(published(/^quorum_.*\.txt$/))('%s', (file) => {
-  const name = basename(file);
-  it.each(blocksOf(readFileSync(file, 'utf8')))(`${name}, line $line`, ({ commands, expected }) => {
-    const [command] = commands as [Command];
-    const found = command.name === 'vote' ? voteIn(command) : committedIn(command);
-    expect(expected.at(-1)?.replace(/^<.*>/, '')).toBe(found);
-  });
-});
+function expectQuorum({ line, commands: [command], expected }: Block): void {
+  const found = command?.name === 'vote' ? voteIn(command) : committedIn(command as Command);
+  const result = expected.at(-1)?.replace(/^<.*>/, '');
+  if (result !== found) throw new Mismatch(`line ${line}`, result, found);
+}
 
-const schedules = published(/^interaction_.*\.txt$/);
-
-describe.each(schedules)('%s', (file) => {
+describePublished(/^quorum_.*\.txt$/, (file) => {
   const blocks = blocksOf(readFileSync(file, 'utf8'));
-  const foreign = strangerIn(blocks);
-  it.skipIf(foreign)(`${basename(file)}${foreign ? `: ${foreign} is not known here` : ''}`, () => {
-    const schedule = new Schedule();
-    for (const block of blocks) {
-      for (const command of block.commands) schedule.run(command);
-      for (const [id, facts] of toldBy(block)) {
-        expect(schedule.factsOf(id, facts), `${id + 1} after line ${block.line}`).toMatchObject(facts);
-      }
-    }
-  });
+  it.each(blocks)('line $line', expectQuorum);
+  const other = ([result = '']: readonly string[]) =>
+    result === 'VoteWon' ? 'VotePending' : result.startsWith('Vote') ? 'VoteWon' : '99999';
+  const altered = blocks.map((block) => [
+    block.line,
+    { ...block, expected: [other(block.expected.slice(-1))] },
+  ]);
+  itNotices(() => Object.fromEntries(altered), expectQuorum);
 });
 
-it('a replica that does something else than the schedule says is noticed', () => {
-  const schedule = new Schedule();
-  const [first, last] = blocksOf(
-    'add-nodes 1 index=3\n----\nok\n\ncampaign 1\nprocess-ready 1\n----\nHardState Term:1 Vote:1 Commit:5',
-  ) as [Block, Block];
-  for (const command of [...first.commands, ...last.commands]) schedule.run(command);
-  const told = toldBy(last).get(0) ?? {};
-  expect(told).toEqual({ term: 1, vote: 1, commit: 5 });
-  expect(schedule.factsOf(0, told)).toMatchObject({ term: 1, vote: 1, commit: 4 });
+/** Each kind of value that the replay compares, in the output of a schedule, and a wrong one. */
+const kinds: Readonly<Record<string, readonly [RegExp, string]>> = {
+  term: [/(?<=^ *(HardState|\d+: State.*) Term:)\d+/m, '99'],
+  vote: [/(?<=^ *HardState .*Vote:)\d+/m, '99'],
+  commit: [/(?<=^ *HardState .*Commit:)\d+/m, '99'],
+  leader: [/(?<=Lead:)\d+/, '99'],
+  role: [/StateLeader/, 'StateFollower'],
+  voter: [/\(Voter\)/, '(Non-Voter)'],
+  members: [/(?<=switched to configuration voters=\()\d/, '99'],
+  snapshot: [/(?<=^ *Snapshot Index:)\d+/m, '99'],
+  entry: [/(?<=^ *Entries:\n *)\d+/m, '99'],
+  'committed entry': [/(?<=^ *CommittedEntries:\n.*Entry\w+ ).*/m, '"wrong"'],
+  log: [/(?<=^(raft-log|compact) .*\n----\n)\d+/m, '99'],
+  match: [/(?<=^\d+: State\w+ match=)\d+/m, '99'],
+  'answer to a candidate': [/(?<=^ *\d+->\d+ \w+VoteResp .*Log:0\/0)$/m, ' Rejected'],
+  proposal: [/^raft proposal dropped/m, 'ok'],
+};
+
+function itReplaysSchedule(name: string, text: string): void {
+  const replay = (schedule: string) => replaySchedule(blocksOf(schedule));
+  const altered = Object.entries(kinds).map(([kind, [place, wrong]]) => [
+    kind,
+    place.test(text) ? text.replace(place, wrong) : null,
+  ]);
+  itReplays(name, () => replay(text));
+  itNotices(() => Object.fromEntries(altered), replay);
+}
+
+describePublished(/^interaction_.*\.txt$/, (file) => {
+  const text = readFileSync(file, 'utf8');
+  const blocks = blocksOf(text);
+  const lack = lackOf(blocks);
+  if (lack !== undefined) skipBecause(`${basename(file)} needs ${lack}`);
+  else if (blocks.flatMap(claimsOf).every(({ key }) => key === 'proposal'))
+    skipBecause(`${basename(file)} prints nothing that is compared`);
+  else itReplaysSchedule(file, text);
 });
 
-it('an election begins when the schedule has waited long enough, whatever the output says', () => {
-  const schedule = new Schedule();
-  const blocks = blocksOf(
-    'add-nodes 1 index=3\n----\nok\n\ntick-election 1\n----\nok\n\ntick-election 1\n----\nok',
+/** A schedule of our own: each command with its output. */
+const scheduleOf = (...blocks: readonly string[]) =>
+  blocks.map((block) => (block.includes('\n----\n') ? block : `${block}\n----\nok`)).join('\n\n');
+
+describe('a schedule in which a new member is sent a snapshot, and an old one leaves', () => {
+  const text = scheduleOf(
+    'add-nodes 2 voters=(1,2) index=4\ncampaign 2\nstabilize\npropose 1 tea\nstabilize',
+    'propose-conf-change 2\nv3\nstabilize\npropose 2 milk\nstabilize',
+    'compact 2 6\n----\n1/7 EntryConfChange v3\n1/8 EntryNormal "milk"',
+    'add-nodes 1\ndeliver-msgs drop=(3)\nsend-snapshot 2 3\ndeliver-msgs 3 type=MsgSnap',
+    'process-ready 3\n----\nHardState Term:1 Commit:8\nSnapshot Index:8 Term:1 ConfState:Voters:[1 2 3]',
+    'tick-heartbeat 2\nstabilize\npropose-conf-change 2\nr1\nstabilize',
+    'status 2\n----\n2: StateReplicate match=9 next=10\n3: StateReplicate match=9 next=10',
+    'raft-state\n----\n1: StateFollower (Non-Voter) Term:1 Lead:2\n2: StateLeader (Voter) Term:1 Lead:2',
   );
-  const terms = blocks
-    .flatMap(({ commands }) => commands)
-    .map((command) => {
-      schedule.run(command);
-      return schedule.factsOf(0, {}).term;
-    });
-  expect(terms).toEqual([0, 0, 1]);
+  itReplaysSchedule('our own', text);
 });
+
+it('an election begins when the schedule has waited long enough', () => {
+  const before = ['add-nodes 2 voters=(1,2) index=3', 'tick-election 1'];
+  const candidate = 'raft-state\n----\n1: StateCandidate (Voter) Term:1 Lead:0';
+  expect(() => replaySchedule(blocksOf(scheduleOf(...before, candidate)))).toThrow(Mismatch);
+  expect(replaySchedule(blocksOf(scheduleOf(...before, 'tick-election 1', candidate)))).toEqual([]);
+});
+
+it.each([
+  ['add-nodes 3 voters=(1,2,3) checkquorum=true', 'CheckQuorum'],
+  ['add-nodes 3 voters=(1,2) learners=(3)', 'learners'],
+  ['propose-conf-change 1 v1=true\nl3', 'learners'],
+  ['propose-conf-change 1\nv2 v3', 'joint consensus'],
+  ['propose-conf-change 1 transition=implicit\nv2', 'joint consensus'],
+  ['add-nodes 3 async-storage-writes=true', 'the option async-storage-writes'],
+  ['transfer-leadership from=1 to=2', 'the command transfer-leadership'],
+  ['add-nodes 3 checkquorum=false\npropose-conf-change 1 transition=auto\nr2', undefined],
+])('%j needs %s', (command, lack) => expect(lackOf(blocksOf(scheduleOf(command)))).toBe(lack));

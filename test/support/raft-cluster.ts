@@ -20,6 +20,7 @@ const authenticator = createSimulated(7);
 
 export interface Settings {
   readonly replicas?: number;
+  readonly weights?: readonly number[];
   readonly bugs?: readonly string[];
   readonly own?: Readonly<Record<string, OwnValue>>;
   readonly checkpointInterval?: number;
@@ -52,7 +53,7 @@ export function termsOf(state: RaftState): readonly number[] {
 }
 
 export function contextOf(self: ReplicaId, settings: Settings = {}): StepContext {
-  const { replicas = 3, bugs = [], own = {}, checkpointInterval = 100 } = settings;
+  const { replicas = 3, bugs = [], own = {}, checkpointInterval = 100, weights } = settings;
   return {
     self,
     replicas,
@@ -64,6 +65,7 @@ export function contextOf(self: ReplicaId, settings: Settings = {}): StepContext
       requestTimeout: 400_000,
       clientRetry: 300_000,
       tentative: false,
+      ...(weights && { weights }),
       own: ownValues(ownOptions, own),
     },
     bugs: new Set(bugs),

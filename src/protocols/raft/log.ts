@@ -67,7 +67,7 @@ function sendFrom(turn: Turn, next: Slot, again?: ReplicaId): Done {
 }
 
 /** The entries from `next` on, or the snapshot that replaced them. */
-function contentFrom({ state, ctx }: Turn, next: Slot): Of<'APPEND-ENTRIES' | 'INSTALL-SNAPSHOT'> {
+export function contentFrom({ state, ctx }: Turn, next: Slot): Of<'APPEND-ENTRIES' | 'INSTALL-SNAPSHOT'> {
   const { term, base, saved } = state;
   if (next <= base.slot && saved !== null) {
     const { slot, term: slotTerm, snapshot, replies } = saved;

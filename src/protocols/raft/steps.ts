@@ -110,7 +110,7 @@ function onApplied(turn: Turn, { slot, cause, root, snapshot, receipts: [result]
 }
 
 /** Writes a snapshot to disk, and deletes the log up to `base`. */
-function keep(turn: Turn, saved: raft.Saved, { slot, term }: Place): Done {
+export function keep(turn: Turn, saved: raft.Saved, { slot, term }: Place): Done {
   const { state } = turn;
   const base = { slot, term };
   persist(turn, 'snapshot', { saved, base });

@@ -9,6 +9,8 @@ export interface Command {
   readonly words: readonly string[];
   /** Named lists: `cfg=(1, 2)` or `index=10`. */
   readonly named: Readonly<Record<string, readonly string[]>>;
+  /** The words in the lines below `propose-conf-change`, such as `v2`. */
+  readonly changes: readonly string[];
 }
 
 export interface Block {
@@ -27,7 +29,8 @@ export function blocksOf(text: string): readonly Block[] {
     if (bar < 0) throw new Error(`expected ---- after line ${at + 1}, found none`);
     const end = lines.findIndex((line, i) => i > bar && line.trim() === '');
     const after = end < 0 ? lines.length : end;
-    const commands = lines.slice(at, bar).filter((line) => !isBlank(line));
+    const written = lines.slice(at, bar).filter((line) => !isBlank(line));
+    const commands = written.join('\n').split(/\n(?![a-z]\d)/);
     blocks.push({ line: at + 1, commands: commands.map(commandOf), expected: lines.slice(bar + 1, after) });
     at = after;
   }
@@ -38,9 +41,10 @@ function isBlank(line = ''): boolean {
   return line.trim() === '' || line.startsWith('#');
 }
 
-function commandOf(line: string): Command {
+function commandOf(text: string): Command {
+  const [line = '', ...below] = text.split('\n');
   const named: Record<string, readonly string[]> = {};
-  const rest = line.replace(/(\w+)=(\([^)]*\)|\S+)/g, (_, name: string, value: string) => {
+  const rest = line.replace(/([\w-]+)=(\([^)]*\)|\S+)/g, (_, name: string, value: string) => {
     named[name] = value
       .replace(/[()\s]/g, '')
       .split(',')
@@ -48,5 +52,5 @@ function commandOf(line: string): Command {
     return '';
   });
   const [name = '', ...words] = rest.trim().split(/\s+/);
-  return { name, words, named };
+  return { name, words, named, changes: below.flatMap((one) => one.trim().split(/\s+/)) };
 }
