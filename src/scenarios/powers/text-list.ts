@@ -6,7 +6,8 @@ import { readTextTables, type TextRow } from '../text-table.ts';
 import { isNumeric, isPowerTitle, type List } from './columns.ts';
 
 export function textList(text: string): Checked<List> {
-  const tables = readTextTables(text, limits.powerLines);
+  // A list that was pasted from a chat may have a code fence around it.
+  const tables = readTextTables(text.replace(/^```\w*(?=\s*$)/gm, ''), limits.powerLines);
   if (!tables.ok) return tables;
   const [table = [], second] = tables.value;
   if (second !== undefined)

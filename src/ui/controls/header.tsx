@@ -2,6 +2,7 @@
  * The top of the page: scenario, protocol, the run's parameters, and the buttons for files and links. In most
  * windows the parameters fold into a panel behind one button.
  */
+
 import {
   ArrowLeftRight,
   Ellipsis,
@@ -13,6 +14,7 @@ import {
   Unplug,
 } from 'lucide-react';
 import { useState } from 'react';
+import { shareOfVotes } from '../../words/words.ts';
 import { useFewControls } from '../hooks/use-first-screen.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
@@ -120,6 +122,7 @@ function FoldedFields() {
   const info = useUi((state) => state.info);
   const faults = useUi((state) => state.frame?.faulty.limit);
   const isWeight = useUi((state) => state.frame?.faulty.weights?.some((weight) => weight > 1));
+  const share = useUi(({ frame }) => frame && shareOfVotes(frame.faulty.limit, frame.faulty));
   const isCounted = info?.cluster.byWork !== true;
   const [n, seed] = [`n = ${info?.replicas}`, `seed ${info?.seed}`];
   const words = info === null ? 'Settings' : `${n}, ${seed}`;
@@ -133,7 +136,7 @@ function FoldedFields() {
           {n}
           {isCounted && (
             <span className="hdr-fold-f">
-              , f = {faults ?? info.faults}
+              , f = {share ?? faults ?? info.faults}
               {isWeight && ' by weight'}
             </span>
           )}

@@ -1,8 +1,10 @@
 /** The run's parameters: n, seed, delays, load. Restart or Enter begins the scenario anew with them. */
+
 import { RotateCcw } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { clearText } from '../../kernel/amount.ts';
 import type { RunInfo } from '../../runtime/api.ts';
+import { shareOfVotes } from '../../words/words.ts';
 import { useCluster } from '../hooks/use-cluster.ts';
 import { useActions, useUi } from '../hooks/use-store.ts';
 import { useSubmit } from '../hooks/use-submit.ts';
@@ -58,8 +60,8 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   const members = useCluster()?.members;
   const faults = members?.faults ?? info.cluster.tolerated;
   // The field has no room for the weights of a real chain.
-  const tolerated =
-    members && faults > 99 ? `${Math.floor((100 * faults) / members.total)}%` : String(faults);
+  const tolerated = shareOfVotes(faults, members ?? {}) ?? String(faults);
+  const faultsWidth = Math.max(24, 9 * tolerated.length);
   const [texts, setTexts] = useState(open);
   const [problems, setProblems] = useState<FieldProblems>({});
   const field = (
@@ -91,7 +93,7 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   return (
     <form className="hdr-fields" aria-label="Settings of the run" onSubmit={onSubmit}>
       {field('replicas', 'n', 'n, replicas', 32)}
-      {field('faults', 'f', 'f, faults', tolerated.length > 2 ? 36 : 24, undefined, isOpen ? tolerated : '?')}
+      {field('faults', 'f', 'f, faults', faultsWidth, undefined, isOpen ? tolerated : '?')}
       {field('seed', 'seed', 'seed', 56)}
       <span className="hdr-pair">
         {field('delayLeast', 'delay', 'shortest delay, ms', 36)}

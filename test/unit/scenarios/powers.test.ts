@@ -35,6 +35,7 @@ it.each([
   `"${acme}",21686020\n${node},2634`,
   `${acme},21686020\n${node},2634\n`,
   `\ufeffName;Power\r\n${acme};21.686.020\r\n${node};2.634\r\n`,
+  `\`\`\`csv\n"${acme}",21686020\n${node},2634\n\`\`\``,
   `voting_power,moniker\n21686020,"${acme}"\n2634,${node}`,
   `1\t${acme}\t21,686,020\t99.99%\n2\t${node}\t2,634\t0.01%`,
   `1,"${acme}",21686020,99.99\n2,${node},2634,0.01`,
