@@ -23,3 +23,17 @@ test('a replica moves by pointer and key, a cable is cut, and the run opens', as
   await expect(replica(page, 3)).toBeVisible();
   await expect(page.locator('.links .is-cut')).toHaveCount(8);
 });
+
+test('the page asks for the column of delays, and names an unknown place', async ({ page }) => {
+  await page.goto('./#/map');
+  const buffer = Buffer.from('from,to,min,avg\nParis,Tokyo,180,200\nParis,Atlantis,8,9');
+  await page
+    .locator('.map input[type=file]')
+    .setInputFiles({ name: 'pings.csv', mimeType: 'text/csv', buffer });
+  await expect(page.getByRole('alert')).toContainText('pings.csv');
+  await expect(page).not.toHaveURL(/table/);
+  await page.getByLabel('The delays are').selectOption('avg');
+  await expect(page).toHaveURL(/Paris,0.25,100/);
+  await expect(page.getByRole('list', { name: 'pings.csv' })).toContainText('Atlantis');
+  await expectNoAxeViolations(page);
+});

@@ -1,131 +1,179 @@
 /**
- * Reads measured delays between cities from CSV, in milliseconds: a matrix with cities above and on the left,
- * or a list with the columns from, to and ms. A pair that is given once counts in both directions.
+ * Reads measured delays between cities from CSV, Markdown or JSON. If several columns could hold the delays,
+ * the reader asks. Whatever it leaves out or completes, it names in a notice.
  */
-import papa from 'papaparse/papaparse.min.js';
-import { expectedCity, findCity } from '../cities.ts';
-import { insideCityMs } from '../distance.ts';
+import { expectedCity } from '../cities.ts';
+import { isJson, readJson } from '../json.ts';
+import { clearText } from '../numbers.ts';
+import { matchPlace } from '../places/match.ts';
 import { accept, type Checked, refuse, show } from '../problem.ts';
+import { readTextTables } from '../text-table.ts';
+import { isBlank, markOf, microsecondsIn } from './table/cells.ts';
+import { sourceOfJson } from './table/from-json.ts';
+import { sourceOfTables } from './table/from-text.ts';
+import { type DelayUnit, hasRole, type Measure, namesDelays } from './table/headings.ts';
+import { completed, delaysOf, type Measured } from './table/pairs.ts';
+import {
+  type DelayTable,
+  type Entry,
+  type FindPlace,
+  type Notice,
+  remembered,
+  type Series,
+  type Source,
+} from './table/source.ts';
 
-export interface DelayTable {
-  readonly cities: readonly string[];
-  /** One-way delays, by sender and receiver in the order of `cities`. */
-  readonly delaysMs: readonly (readonly number[])[];
+export const tableLimits = { bytes: 33_554_432, lines: 1_000_000, series: 200, delayMs: 1_000 } as const;
+
+/** What the user has said. It wins over the headings of the file. */
+export interface Choices extends Measure {
+  readonly series?: string | undefined;
 }
 
-export const tableLimits = { bytes: 1_048_576, lines: 10_000, delayMs: 1_000 } as const;
-
-interface Cell {
-  readonly text: string;
-  readonly place: string;
-}
-type Line = readonly Cell[];
-type Entry = readonly [from: Cell, to: Cell, delay: Cell];
-
-const columnNames = [/^(from|source|src)\b/i, /^(to|destination|dst)\b/i, /^(ms|delay|latency|ping|rtt)/i];
-const blank = /^(|-|–|n\/?a)$/i;
-
-/** @param ways 2 if the table holds round trips, else 1 */
-export function readDelayTable(text: string, ways: 1 | 2): Checked<DelayTable> {
-  const [lines = []] = [';', '\t', '|', ',']
-    .map((delimiter) => linesOf(text, delimiter))
-    .sort((a, b) => b.flat().filter(isCity).length - a.flat().filter(isCity).length);
-  if (lines.length > tableLimits.lines)
-    return refuse(`expected at most ${tableLimits.lines} lines, found more`);
-  // Titles and remarks fill one cell.
-  const entries = entriesOf(lines.filter((line) => line.filter(isFilled).length > 1));
-  if (!entries.ok) return entries;
-  const ends = entries.value.flatMap((entry) => entry.slice(0, 2));
-  const unknown = ends.find((cell) => !isCity(cell));
-  if (unknown !== undefined) return refuseCell(expectedCity(unknown.text), unknown);
-  const delays = delaysOf(entries.value, ways);
-  if (!delays.ok) return delays;
-  return completed([...new Set(ends.map(nameIn))], delays.value);
+export interface Reading {
+  readonly table: DelayTable;
+  readonly unit: DelayUnit;
+  readonly ways: 1 | 2;
+  readonly notices: readonly Notice[];
 }
 
+export interface DelayFile {
+  /** The names of the columns, keys or tables that hold numbers. */
+  readonly series: readonly string[];
+  /** The one that is read. Undefined if the user must choose. */
+  readonly chosen: string | undefined;
+  readonly reading: Checked<Reading> | null;
+}
+
+/** A delay within a city that is longer than this one-way is no measurement within a city. */
+const insideMostMs = 10;
+
+export function readDelayFile(text: string, choices: Choices = {}): DelayFile {
+  const find = remembered(matchPlace);
+  const source = sourceOf(text, find);
+  if (!source.ok) return { series: [], chosen: undefined, reading: source };
+  const { series, unread } = source.value;
+  const chosen = series.find(({ name }) => name === choices.series) ?? obviousAmong(series);
+  const reading = chosen === undefined ? null : aligned(readingOf(chosen.entries(), unread, choices, find));
+  return { series: series.map(({ name }) => name), chosen: chosen?.name, reading };
+}
+
+/** One-way delays in milliseconds, for an address. */
 export function tableText({ cities, delaysMs }: DelayTable): string {
   return [['', ...cities], ...delaysMs.map((row, at) => [cities[at], ...row])].join('\n');
 }
 
-function linesOf(text: string, delimiter: string): readonly Line[] {
-  const config = { delimiter, newline: '\n', quoteChar: '"', preview: tableLimits.lines + 1 } as const;
-  return papa
-    .parse(text.replace(/\r\n?/g, '\n'), config)
-    .data.map((cells, line) =>
-      cells.map((cell, column) => ({ text: cell.trim(), place: `line ${line + 1}, column ${column + 1}` })),
-    );
+/** Reads what {@link tableText} writes, whose points are decimal. An address has no room for notices. */
+export function tableIn(text: string): Checked<DelayTable> {
+  const find = remembered(matchPlace);
+  const source = sourceOf(text.replace(/[\d.]+/g, clearText), find);
+  if (!source.ok) return source;
+  const entries = obviousAmong(source.value.series)?.entries() ?? [];
+  const reading = readingOf(entries, [], { ways: 1 }, find);
+  if (!reading.ok) return reading;
+  const lost = reading.value.notices.find(({ kind }) => ['unknown', 'incomplete', 'slow'].includes(kind));
+  if (lost === undefined) return accept(reading.value.table);
+  return refuse(`expected a delay for every pair of known cities, found ${show(lost.about[0])}, at "table"`);
 }
 
-function entriesOf(lines: readonly Line[]): Checked<readonly Entry[]> {
-  const columnsIn = (line: Line) => columnNames.map((name) => line.findIndex(({ text }) => name.test(text)));
-  const isList = (line: Line) => !columnsIn(line).includes(-1);
-  const first = lines.findIndex((line) => isList(line) || line.some(isCity));
-  const [header = [], ...rows] = lines.slice(Math.max(0, first));
-  if (rows.length === 0 || header.some(({ text }) => /^\d/.test(text)))
-    return refuseCell('a header with cities or with "from,to,ms", and delays below it', header[0]);
-  const beyond = rows.flatMap((row) => row.slice(header.length)).find(isFilled);
-  if (beyond !== undefined) return refuseCell(`at most ${header.length} columns`, beyond);
-  const cell = (row: Line, column = 0): Cell => row[column] ?? { text: '', place: row[0]?.place ?? '' };
-  if (isList(header)) {
-    const [from, to, delay] = columnsIn(header);
-    return accept(rows.map((row) => [cell(row, from), cell(row, to), cell(row, delay)]));
+function sourceOf(text: string, find: FindPlace): Checked<Source> {
+  // Markdown may begin with a link, and CSV with "[ms]".
+  const isData = isJson(text) && !/^\W*\[[^"[\]{]*\]/.test(text);
+  const read = isData ? readJson(text, tableLimits.bytes) : readTextTables(text, tableLimits.lines);
+  if (!read.ok) return read;
+  const source =
+    'value' in read.value ? sourceOfJson(read.value.value, find) : sourceOfTables(read.value, find);
+  const count = source.ok ? source.value.series.length : 0;
+  if (count <= tableLimits.series) return source;
+  return refuse(`expected at most ${tableLimits.series} columns or keys with numbers, found ${count}`);
+}
+
+/** The only series that could hold delays. Beside other numbers, its name must say so. */
+function obviousAmong(series: readonly Series[]): Series | undefined {
+  const [one, other] = series.filter(({ heading }) => !hasRole(heading, 'other'));
+  if (one === undefined || other !== undefined) return undefined;
+  return series.length === 1 || namesDelays(one.heading) ? one : undefined;
+}
+
+function readingOf(
+  entries: readonly Entry[],
+  unread: readonly string[],
+  choices: Choices,
+  find: FindPlace,
+): Checked<Reading> {
+  const named = entries.filter(({ from, to }) => from !== '' && to !== '');
+  const names = [...new Set(named.flatMap(({ from, to }) => [from, to]))];
+  const [known, unknown] = [names.filter(find), names.filter((name) => !find(name))];
+  const used = named.filter(({ from, to }) => find(from) && find(to));
+  const numbers = measuredIn(used, choices, find);
+  if (!numbers.ok) return numbers;
+  const { delays, notices: merged } = delaysOf(numbers.value.measured, known, find);
+  const { table, notices } = completed([...new Set(known.map((name) => find(name)?.city ?? ''))], delays);
+  if (table.cities.length < 2) return tooFew(named, unknown[0]);
+  const nameless = entries.filter(({ from, to }) => from === '' || to === '').map(({ where }) => where());
+  const said = used[0]?.measure ?? {};
+  const { unit = said.unit ?? 'ms', ways = said.ways ?? 2 } = choices;
+  const all: readonly Notice[] = [
+    { kind: 'otherUnit', about: said.unit && said.unit !== unit ? [said.unit] : [] },
+    {
+      kind: 'otherWays',
+      about: said.ways && said.ways !== ways ? [said.ways === 2 ? 'round trips' : 'one-way delays'] : [],
+    },
+    { kind: 'unknown', about: unknown },
+    ...notices,
+    ...merged,
+    ...numbers.value.notices,
+    { kind: 'unread', about: [...unread, ...nameless] },
+  ];
+  return accept({ table, unit, ways, notices: all.filter(({ about }) => about.length > 0) });
+}
+
+/** Zero between two cities stands for a missing delay. A few delays above the limit are failed pings. */
+function measuredIn(entries: readonly Entry[], choices: Choices, find: FindPlace) {
+  const filled = entries.filter(({ delay }) => !isBlank(delay));
+  const mark = markOf(filled, choices.unit);
+  const measured: Measured[] = [];
+  const [zero, slow]: [Entry[], Entry[]] = [[], []];
+  const waysOf = ({ measure }: Entry) => choices.ways ?? measure.ways ?? 2;
+  for (const entry of filled) {
+    const read = microsecondsIn(entry, choices.unit, mark);
+    if (!read.ok) return refuse(`${read.problem}, at ${entry.where()}`);
+    const us = read.value / waysOf(entry);
+    if (us > 1000 * tableLimits.delayMs) slow.push(entry);
+    else if (us > 0) measured.push({ from: entry.from, to: entry.to, us });
+    else if (find(entry.from)?.city !== find(entry.to)?.city) zero.push(entry);
   }
-  const names = Math.max(0, rows[0]?.findIndex(isCity) ?? 0);
-  const columns = [...header.entries()].filter(([column, to]) => column !== names && isFilled(to));
-  if (columns.length * rows.length > tableLimits.lines)
-    return refuse(`expected at most ${tableLimits.lines} delays, found more`);
-  return accept(
-    columns.flatMap(([column, to]) => rows.map((row): Entry => [cell(row, names), to, cell(row, column)])),
+  const [first] = slow;
+  if (first !== undefined && 20 * slow.length > filled.length) {
+    const most = waysOf(first) * tableLimits.delayMs;
+    return refuse(`expected a delay of at most ${most} ms, found ${show(first.delay)}, at ${first.where()}`);
+  }
+  const notices: readonly Notice[] = [
+    { kind: 'zero', about: zero.map(({ where }) => where()) },
+    { kind: 'slow', about: slow.map(({ where }) => where()) },
+  ];
+  return accept({ measured, notices });
+}
+
+function tooFew(entries: readonly Entry[], unknown: string | undefined) {
+  const entry = entries.find(({ from, to }) => from === unknown || to === unknown);
+  if (unknown === undefined) return refuse('expected a delay between two different cities, found none');
+  return refuse(
+    `expected ${expectedCity(unknown)}, found ${show(unknown)}, for the delay at ${entry?.where()}`,
   );
 }
 
-/** One-way delays by "from>to". */
-function delaysOf(entries: readonly Entry[], ways: number): Checked<ReadonlyMap<string, number>> {
-  const delays = new Map<string, number>();
-  for (const [from, to, cell] of entries) {
-    const ms = Number(
-      /^(\d*[.,]?\d+(e[+-]?\d+)?)\s*(ms)?$/i.exec(cell.text.slice(0, 40))?.[1]?.replace(',', '.'),
-    );
-    if (blank.test(cell.text) || (ms === 0 && nameIn(from) === nameIn(to))) continue;
-    if (/^1,\d{3}\b/.test(cell.text))
-      return refuseCell('a decimal point, and no separator of thousands', cell);
-    const oneWay = Math.round((1000 * ms) / ways) / 1000;
-    if (!(oneWay > 0 && oneWay <= tableLimits.delayMs))
-      return refuseCell(`milliseconds above 0 and up to ${ways * tableLimits.delayMs}`, cell);
-    const pair = `${nameIn(from)}>${nameIn(to)}`;
-    if ((delays.get(pair) ?? oneWay) !== oneWay)
-      return refuseCell(`only one delay from ${nameIn(from)} to ${nameIn(to)}`, cell);
-    delays.set(pair, oneWay);
-  }
-  return accept(delays);
-}
-
-function completed(cities: readonly string[], delays: ReadonlyMap<string, number>): Checked<DelayTable> {
-  if (cities.length < 2) return refuse(`expected at least 2 cities, found ${cities.length}`);
-  const between = (a: string, b: string) => delays.get(`${a}>${b}`) ?? delays.get(`${b}>${a}`);
-  const pairs = cities.flatMap((a, at) => cities.slice(at + 1).map((b) => [a, b] as const));
-  const [missing, ...more] = pairs.filter(([a, b]) => between(a, b) === undefined);
-  if (missing !== undefined) {
-    const others = more.length === 0 ? '' : `, nor for ${more.length} more`;
-    return refuse(
-      `expected a delay for every pair of cities, found none for ${missing.join(' and ')}${others}`,
-    );
-  }
-  return accept({ cities, delaysMs: cities.map((a) => cities.map((b) => between(a, b) ?? insideCityMs)) });
-}
-
-function refuseCell(expected: string, cell: Cell | undefined) {
-  return refuse(`expected ${expected}, found ${show(cell?.text)}, at ${cell?.place ?? 'line 1'}`);
-}
-
-function nameIn({ text }: Cell): string {
-  return findCity(text)?.name ?? '';
-}
-
-function isCity(cell: Cell): boolean {
-  return nameIn(cell) !== '';
-}
-
-function isFilled({ text }: Cell): boolean {
-  return text !== '';
+/** If the delays stand one column too far left or right, a long one lands on the diagonal. */
+function aligned(reading: Checked<Reading>): Checked<Reading> {
+  if (!reading.ok) return reading;
+  const { table, ways } = reading.value;
+  const isOdd = (row: readonly number[], at: number) =>
+    (row[at] ?? 0) > insideMostMs && row.some((ms) => ms < (row[at] ?? 0));
+  const odd = table.delaysMs.flatMap((row, at) => (isOdd(row, at) ? [at] : []));
+  const [at] = odd;
+  if (at === undefined || 4 * odd.length < table.cities.length) return reading;
+  const found = `${ways * (table.delaysMs[at]?.[at] ?? 0)} ms within ${table.cities[at]}`;
+  return refuse(
+    `expected each delay in the column of its receiver, found ${found}, more than to another city`,
+  );
 }

@@ -1,9 +1,9 @@
 /** Everything that a visitor chooses on the map. Cities are given by their names. */
 import type { Endpoint } from '../../kernel/ids.ts';
 import type { Topology } from '../../kernel/topology.ts';
-import { type City, cities, cityNamed } from '../cities.ts';
+import { type City, cities, cityNamed, mainCities } from '../cities.ts';
 import { kilometres, usualStretch } from '../distance.ts';
-import type { DelayTable } from './delay-table.ts';
+import type { DelayTable } from './table/source.ts';
 
 export interface Placement {
   readonly protocol: string;
@@ -70,6 +70,12 @@ export function occupiedCities({ replicas, client }: Placement): readonly City[]
 /** With a table, only its cities can be chosen. */
 export function availableCities({ table }: Placement): readonly City[] {
   return table?.cities.map(cityNamed) ?? cities;
+}
+
+/** Those that the map draws, and to which a token can be dragged. */
+export function drawnCities(placement: Placement): readonly City[] {
+  if (placement.table !== null) return availableCities(placement);
+  return [...new Set([...mainCities, ...occupiedCities(placement)])];
 }
 
 export function moved(placement: Placement, who: Endpoint, city: string): Placement {

@@ -3,20 +3,30 @@
  * out have their defaults.
  */
 import { cities, cityNamed, expectedCity, findCity } from '../../scenarios/cities.ts';
-import { readDelayTable, tableText } from '../../scenarios/map/delay-table.ts';
+import { tableIn, tableText } from '../../scenarios/map/delay-table.ts';
 import {
   mapReplicas,
+  occupiedCities,
   type Placement,
   topologyKinds,
   usualPlacement,
   withTable,
 } from '../../scenarios/map/placement.ts';
 import { mapProtocols } from '../../scenarios/map/scenario.ts';
+import type { DelayTable } from '../../scenarios/map/table/source.ts';
+import { readNumber } from '../../scenarios/numbers.ts';
 import { accept, type Checked, listed, refuse, show } from '../../scenarios/problem.ts';
 
 type Texts = Record<keyof Placement, string>;
 
-function textsOf({ replicas, stretch, fanOut, bandwidthMbps, cuts, table, ...names }: Placement): Texts {
+/** An address holds a table of up to this many cities whole. Of a larger one it holds the occupied cities. */
+export const linkedCities = 50;
+
+/** The table that was loaded last. It completes an address that holds a part of it. */
+let loaded: DelayTable | null = null;
+
+function textsOf(placement: Placement): Texts {
+  const { replicas, stretch, fanOut, bandwidthMbps, cuts, table, ...names } = placement;
   return {
     ...names,
     replicas: replicas.join(),
@@ -24,8 +34,31 @@ function textsOf({ replicas, stretch, fanOut, bandwidthMbps, cuts, table, ...nam
     fanOut: String(fanOut),
     bandwidthMbps: String(bandwidthMbps),
     cuts: cuts.map((cut) => cut.join('-')).join(),
-    table: table === null ? '' : tableText(table),
+    table: table === null ? '' : tableText(linkedPart(table, placement)),
   };
+}
+
+function linkedPart(table: DelayTable, placement: Placement): DelayTable {
+  if (table.cities.length <= linkedCities) return table;
+  const occupied = occupiedCities(placement).map(({ name }) => name);
+  // A table has at least two cities.
+  const cities = [...new Set([...occupied, ...table.cities])].slice(0, Math.max(2, occupied.length));
+  const indices = cities.map((city) => table.cities.indexOf(city));
+  return { cities, delaysMs: indices.map((from) => indices.map((to) => table.delaysMs[from]?.[to] ?? 0)) };
+}
+
+/** The placement with a table from a file, which stays whole until the page is closed. */
+export function withLoaded(placement: Placement, table: DelayTable): Placement {
+  loaded = table;
+  return withTable(placement, table);
+}
+
+function linkedText(placement: Placement, table: DelayTable): string {
+  return textsOf(withTable(placement, table)).table;
+}
+
+export function usesTable(placement: Placement, table: DelayTable): boolean {
+  return linkedText(placement, table) === textsOf(placement).table;
 }
 
 export function hashOfPlacement(placement: Placement): string {
@@ -56,15 +89,22 @@ export function placementIn(hash: string): Checked<Placement> {
     replicas: replicas.map((name) => cityNamed(name).name),
     client: cityNamed(texts.client).name,
     topology: topologyKinds.find((kind) => kind === texts.topology) ?? 'mesh',
-    stretch: Number(texts.stretch),
-    fanOut: Math.round(Number(texts.fanOut)),
-    bandwidthMbps: Number(texts.bandwidthMbps),
+    stretch: numberIn(texts.stretch),
+    fanOut: Math.round(numberIn(texts.fanOut)),
+    bandwidthMbps: numberIn(texts.bandwidthMbps),
     cuts,
     table: null,
   };
   if (texts.table === '') return accept(placement);
-  const table = readDelayTable(texts.table, 1);
+  if (loaded !== null && linkedText(placement, loaded) === texts.table)
+    return accept(withTable(placement, loaded));
+  const table = tableIn(texts.table);
   return table.ok ? accept(withTable(placement, table.value)) : table;
+}
+
+function numberIn(text: string): number {
+  const read = readNumber(text, { mark: '.' });
+  return read.ok ? read.value : Number.NaN;
 }
 
 function problemsOf(texts: Texts, replicas: readonly string[], places: readonly string[]) {
@@ -75,7 +115,11 @@ function problemsOf(texts: Texts, replicas: readonly string[], places: readonly 
   const oneOf = (key: keyof Texts, all: readonly string[]) =>
     unless(all.includes(texts[key]), key, `one of ${listed(all)}`);
   const within = (key: keyof Texts, low: number, high: number) =>
-    unless(Number(texts[key]) >= low && Number(texts[key]) <= high, key, `a number from ${low} to ${high}`);
+    unless(
+      numberIn(texts[key]) >= low && numberIn(texts[key]) <= high,
+      key,
+      `a number from ${low} to ${high}`,
+    );
   const isPlace = (place: string) =>
     cities.some(({ name, continent }) => place === name || place === continent);
   const { least, most } = mapReplicas;

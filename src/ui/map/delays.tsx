@@ -1,13 +1,10 @@
 /** Where the delays come from: distances and a factor, or a measured table. */
-import { useRef, useState } from 'react';
 import { insideCityMs, usualStretch } from '../../scenarios/distance.ts';
-import { type DelayTable, readDelayTable, tableLimits } from '../../scenarios/map/delay-table.ts';
-import { type Placement, withTable } from '../../scenarios/map/placement.ts';
-import { type Checked, refuse } from '../../scenarios/problem.ts';
-import { textOf } from '../../scenarios/text-of.ts';
+import type { Placement } from '../../scenarios/map/placement.ts';
 import { mapWords } from '../../words/words.ts';
-import { go } from './address.ts';
+import { go, linkedCities } from './address.ts';
 import { Select } from './select.tsx';
+import { TableLoader } from './table-loader.tsx';
 
 export function Delays({ placement }: { readonly placement: Placement }) {
   return (
@@ -26,69 +23,13 @@ export function Delays({ placement }: { readonly placement: Placement }) {
       ) : (
         <div className="map-row">
           <p role="status">{mapWords.loaded(placement.table.cities.length)}</p>
+          {placement.table.cities.length > linkedCities && <p className="hint">{mapWords.partlyLinked}</p>}
           <button type="button" className="button" onClick={() => go({ ...placement, table: null })}>
             {mapWords.unload}
           </button>
         </div>
       )}
-      <TableLoader onTable={(table) => go(withTable(placement, table))} />
+      <TableLoader placement={placement} />
     </section>
   );
-}
-
-function TableLoader({ onTable }: { readonly onTable: (table: DelayTable) => void }) {
-  const input = useRef<HTMLInputElement>(null);
-  const [{ file, ways }, choose] = useState<{ file: File | undefined; ways: 1 | 2 }>({
-    file: undefined,
-    ways: 2,
-  });
-  const [problem, setProblem] = useState<string | null>(null);
-  // The file is kept, so that another choice of `ways` reads it again.
-  const load = async (next: File | undefined, nextWays: 1 | 2) => {
-    choose({ file: next, ways: nextWays });
-    if (next === undefined) return;
-    const table = await tableIn(next, nextWays);
-    setProblem(table.ok ? null : mapWords.refused(next.name, table.problem));
-    if (table.ok) onTable(table.value);
-  };
-  return (
-    <>
-      <div className="map-row">
-        <Select
-          label={mapWords.holds}
-          value={ways}
-          options={[2, 1]}
-          textOf={mapWords.ways}
-          onChange={(next) => void load(file, next)}
-        />
-        <button type="button" className="button" onClick={() => input.current?.click()}>
-          {mapWords.load}
-        </button>
-        <input
-          ref={input}
-          type="file"
-          accept=".csv,.tsv,.txt"
-          hidden
-          onChange={({ target }) => {
-            void load(target.files?.[0], ways);
-            target.value = '';
-          }}
-        />
-      </div>
-      <p className="hint">{mapWords.format}</p>
-      {problem !== null && (
-        <p className="problem" role="alert">
-          {problem}
-        </p>
-      )}
-    </>
-  );
-}
-
-async function tableIn(file: File, ways: 1 | 2): Promise<Checked<DelayTable>> {
-  if (file.size > tableLimits.bytes)
-    return refuse(`expected at most ${tableLimits.bytes} bytes, found ${file.size}`);
-  const bytes = await file.arrayBuffer().catch(() => null);
-  const text = bytes === null ? refuse('the browser could not read it') : textOf(new Uint8Array(bytes));
-  return text.ok ? readDelayTable(text.value, ways) : text;
 }

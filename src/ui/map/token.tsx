@@ -3,7 +3,7 @@
 import { least } from 'd3';
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
 import type { City } from '../../scenarios/cities.ts';
-import { availableCities, moved, type Placement } from '../../scenarios/map/placement.ts';
+import { drawnCities, moved, type Placement } from '../../scenarios/map/placement.ts';
 import { mapWords } from '../../words/words.ts';
 import { onArrows } from '../hooks/arrows.ts';
 import type { Point } from '../stage/curve.ts';
@@ -23,7 +23,7 @@ const SLACK = 4;
 
 export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
   const { who, city } = token;
-  const cities = availableCities(placement);
+  const cities = drawnCities(placement);
   const nearest = (point: Point, among = cities) =>
     least(among, (one) => distance(atlas.pointOf(one), point)) ?? city;
   const moveTo = ({ name }: City) => go(moved(placement, who, name));

@@ -3,7 +3,7 @@ import { Scissors, ZoomIn, ZoomOut } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { MapRun } from '../../runtime/api.ts';
 import {
-  availableCities,
+  drawnCities,
   hasCut,
   isCutBetween,
   occupiedCities,
@@ -95,7 +95,7 @@ function Drawing({
       <path className="map-link" d={links(false)} />
       <path className="map-link is-cut" d={links(true)} />
       <path className="map-link is-critical" d={lines(marks.path)} />
-      {availableCities(placement).map((city) => (
+      {drawnCities(placement).map((city) => (
         <circle key={city.name} cx={atlas.pointOf(city).x} cy={atlas.pointOf(city).y} r={2.5}>
           <title>{city.name}</title>
         </circle>

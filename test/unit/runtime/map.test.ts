@@ -1,12 +1,11 @@
-/** The map: latencies beside a formula, cuts, topologies, tables of delays, and the address. */
+/** The map: latencies beside a formula, cuts, topologies, and the address. */
 import { describe, expect, it } from 'vitest';
 import { mapRun } from '../../../src/runtime/map.ts';
 import { openSession } from '../../../src/runtime/page-session.ts';
 import { cities } from '../../../src/scenarios/cities.ts';
 import { kilometres } from '../../../src/scenarios/distance.ts';
-import { readDelayTable } from '../../../src/scenarios/map/delay-table.ts';
 import { type Placement, usualPlacement, withTable } from '../../../src/scenarios/map/placement.ts';
-import { hashOfPlacement, placementIn } from '../../../src/ui/map/address.ts';
+import { hashOfPlacement, placementIn, withLoaded } from '../../../src/ui/map/address.ts';
 import { good } from '../../support/pages.ts';
 import { byFormula, kmByD3, tenPlacements } from '../../support/placements.ts';
 
@@ -62,29 +61,6 @@ describe('a payment', () => {
   });
 });
 
-describe('a table of delays', () => {
-  it.each([
-    'from,to,ms\nParis,Sao Paulo,181',
-    'Paris,city\n0,Paris\n1.81E+02,Sao Paulo',
-    'Our pings\r\n\r\nRTT;Source;Destination\r\n181,0 ms;eu-west-3;sa-east-1\r\n',
-    '\tParis\tSão Paulo\nParis\t0\t-\nSão Paulo\t181\t0',
-  ])('is read from %j', (text) => {
-    expect(readDelayTable(text, 2)).toEqual({ ok: true, value: table });
-  });
-
-  it.each([
-    ['Paris,Tokyo,9\nParis,Lagos,9', /Tokyo and Lagos/],
-    ['Paris,Tokio,9', /Tokyo.*"Tokio".*line 2, column 2/],
-    ['Paris,Tokyo,-9', /1000.*"-9".*line 2, column 3/],
-    ['Paris,Tokyo,9,5', /line 2, column 4/],
-    ['Paris,Tokyo,9\nParis,Tokyo,8', /line 3/],
-    ['Paris,Tokyo,"1,000"', /line 2, column 3/],
-    ['', /line 1/],
-  ])('is refused with the rows %j', (rows, pattern) => {
-    expect(readDelayTable(`from,to,ms\n${rows}`, 1)).toMatchObject(naming(pattern));
-  });
-});
-
 it.each([
   [{ regions: [{ city: 'Atlantis' }] }, /"Atlantis".*regions\/0\/city/],
   [{ regions: [{ city: 'Paris' }, { name: 'Moon' }] }, /"Moon".*regions\/0\/to/],
@@ -112,6 +88,36 @@ describe('the address', () => {
     );
     expect(placementIn(hashOfPlacement(value))).toEqual({ ok: true, value });
     expect(hashOfPlacement(usualPlacement)).toBe('#/map');
+  });
+
+  it('holds a table as the first release wrote it, with three decimals or a long diagonal', () => {
+    expect(placementIn('#/map?table=,Paris,Tokyo%0AParis,113,1.125%0ATokyo,1.125,7')).toMatchObject({
+      value: {
+        table: {
+          delaysMs: [
+            [113, 1.125],
+            [1.125, 7],
+          ],
+        },
+      },
+    });
+  });
+
+  it('refuses a table with an unknown city', () => {
+    const hash = '#/map?table=,Paris,Tokyo,Mu%0AParis,1,9,9%0ATokyo,9,1,9';
+    expect(placementIn(hash)).toMatchObject(naming(/"Mu".*table/));
+  });
+
+  it('holds the occupied part of a large table, which gives the same run', async () => {
+    const delaysMs = cities.map((_, a) => cities.map((__, b) => (a === b ? 1 : 20 + a + b / 8)));
+    const value = withLoaded(usualPlacement, { cities: cities.map(({ name }) => name), delaysMs });
+    const hash = hashOfPlacement(value);
+    expect(hash.length).toBeLessThan(1_000);
+    expect(placementIn(hash)).toMatchObject({ value: { table: { cities: { length: cities.length } } } });
+    withLoaded(usualPlacement, table);
+    const elsewhere = placementIn(hash);
+    expect(elsewhere).toMatchObject({ value: { table: { cities: { length: 7 } } } });
+    expect((await run(elsewhere.ok ? elsewhere.value : {})).session).toEqual((await run(value)).session);
   });
 
   it.each(['client', 'replicas', 'protocol', 'topology', 'stretch', 'fanOut', 'bandwidthMbps', 'cuts'])(

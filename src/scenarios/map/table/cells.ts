@@ -1,0 +1,43 @@
+/** Reads the delay in a cell, with its unit. */
+import { type DecimalMark, decimalMarkOf, readNumber, type Written } from '../../numbers.ts';
+import { accept, type Checked, refuse } from '../../problem.ts';
+import { type DelayUnit, unitNamed } from './headings.ts';
+import type { Entry } from './source.ts';
+
+const microseconds: Readonly<Record<DelayUnit, number>> = { s: 1e6, ms: 1e3, µs: 1, ns: 1e-3 };
+/** No ping takes 20 s. So "225.125" ms has a decimal mark, and no separator of thousands. */
+const absurdUs = 20e6;
+
+export function isBlank(cell: Written): boolean {
+  return /^([-–—?x*.]*|#?n[./]?a\.?|nan|null|none|nil|inf|timeout|-1(\.0+)?)$/i.test(String(cell));
+}
+
+/** True also for a number that cannot be read, but not for a date or a name. */
+export function looksNumeric(cell: string): boolean {
+  return /^[-+<>~]? ?[.,]?\d[\d.,'\s]*(e[-+]?\d+)?\s*[\p{L}%]*$/iu.test(cell);
+}
+
+/** @param chosen the user's unit, for cells that have none */
+export function microsecondsIn(
+  entry: Entry,
+  chosen: DelayUnit | undefined,
+  mark: DecimalMark | null,
+): Checked<number> {
+  const word = /\p{L}{1,12}$/u.exec(String(entry.delay).slice(-12))?.[0] ?? '';
+  const own = word === '' ? undefined : unitNamed(word);
+  const read = readNumber(entry.delay, { mark, units: own === undefined ? [] : [word], least: 0 });
+  if (!read.ok) return refuse(read.problem);
+  return accept(read.value * microseconds[own ?? chosen ?? entry.measure.unit ?? 'ms']);
+}
+
+export function markOf(entries: readonly Entry[], chosen: DelayUnit | undefined): DecimalMark | null {
+  const isAbsurd = (entry: Entry, mark: DecimalMark) => {
+    const [read, unmarked] = [microsecondsIn(entry, chosen, mark), microsecondsIn(entry, chosen, null)];
+    return !unmarked.ok && read.ok && read.value >= absurdUs;
+  };
+  const shown = decimalMarkOf(entries.map(({ delay }) => delay));
+  if (shown !== null) return shown;
+  const marked = entries.filter(({ delay }) => typeof delay === 'string' && /[.,]/.test(delay));
+  const [mark = null, other] = (['.', ','] as const).filter((one) => !marked.some((e) => isAbsurd(e, one)));
+  return other === undefined ? mark : null;
+}
