@@ -71,7 +71,7 @@ function isRule(line: string): boolean {
   return /^[\s|:+-]+$/.test(line) && /[|+]/.test(line) && line.includes('-');
 }
 
-/** A table is a block of lines with bars that has a rule. */
+/** A table is a block of lines with bars. Prose may hold a bar, but has no rule and begins with none. */
 function markdownTables(lines: readonly string[]): readonly TextTable[] {
   const blocks: number[][] = [[]];
   for (const [at, line] of lines.entries()) {
@@ -80,7 +80,7 @@ function markdownTables(lines: readonly string[]): readonly TextTable[] {
   }
   const text = (at: number) => lines[at] ?? '';
   return blocks
-    .filter((block) => block.some((at) => isRule(text(at))))
+    .filter((block) => block.some((at) => isRule(text(at)) || text(at).startsWith('|')))
     .map((block) => block.filter((at) => !isRule(text(at))))
     .map((block) => block.map((at) => rowOf(at + 1, markdownCells(text(at)))).filter(isFilled));
 }

@@ -72,7 +72,7 @@ function entriesOf(kind: Known['kind'], names: Readonly<Record<string, string>>)
 /** A few names differ only in punctuation: us-east1 is Google's, and 700 km from Amazon's us-east-1. */
 function wordsOf(name: string): readonly string[] {
   const text = name
-    .normalize('NFD')
+    .normalize('NFKD')
     .toLowerCase()
     .replace(/\p{M}/gu, '')
     .replace(/(?<![a-z])(us[-_ ](?:east1|west[12])|me[-_ ]central1)(?!\d)/g, 'google $1')

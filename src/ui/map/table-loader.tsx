@@ -94,11 +94,12 @@ function Outcome({ file, onSeries }: { readonly file: Loaded; readonly onSeries:
           {reading === null ? mapWords.whichSeries(name) : mapWords.refused(name, reading.problem)}
         </p>
       )}
-      {series.some(Boolean) && (
+      {(reading === null || series.some(Boolean)) && (
         <Select
           label={mapWords.series}
           value={chosen ?? mapWords.choose}
           options={series}
+          textOf={mapWords.seriesName}
           onChange={onSeries}
         />
       )}

@@ -95,6 +95,7 @@ export const mapWords = {
   noticesOf: (file: string) => `Notices about ${file}`,
   whichSeries: (file: string) => `${file} does not show which of its numbers are the delays. Choose them.`,
   series: 'The delays are',
+  seriesName: (name: string) => name || 'the numbers without a name',
   choose: 'choose…',
   notices: {
     otherUnit: 'Your unit is used, but the file names another',

@@ -56,6 +56,11 @@ describe('a round trip of 225 ms from Frankfurt to Tokyo', () => {
       ],
     }),
     json([['Frankfurt', 'Tokyo', 225]]),
+    json({ columns: ['Tokyo', 'Frankfurt'], index: ['Frankfurt'], data: [[225, 0]] }),
+    json({ Asia: { Tokyo: { Frankfurt: 230 } }, Europe: { Frankfurt: { Tokyo: 225 } } }),
+    'from,to,ms\nTokyo,Frankfurt,N/A\nTokyo,Tokyo,1\nTokyo,Frankfurt,\nFrankfurt,Tokyo,225',
+    'from,to,ms\nTokyo,Frankfurt,230\nto,from,ms\nTokyo,Frankfurt,225',
+    ',Frankfurt,Mu,Paris\nTokyo,230,1,9\n\n,Paris,Tokyo\nFrankfurt,9,225',
   ])('is read from %j', (text) => {
     expect(read(text).ms('Frankfurt', 'Tokyo')).toBe(112.5);
   });
@@ -65,17 +70,21 @@ it.each([
   ['from,to,min,avg\nParis,Tokyo,1,200', ['min', 'avg']],
   ['from,to,a,ms\nParis,Tokyo,1,200', ['a', 'ms']],
   ['from,to,ms,ms\nParis,Tokyo,1,200', ['ms', 'ms, column 4']],
+  [json({ km: { Paris: { Tokyo: 200 } } }), ['']],
   ['from,to,pings\nParis,Tokyo,200', ['pings']],
   ['from,to,stat,ms\nParis,Tokyo,p1,1\nParis,Tokyo,p50,200', ['ms p1', 'ms p50']],
   [json({ Paris: { Tokyo: { p10: 1, p50: 200 } } }), ['p10', 'p50']],
-  [json({ may: { Paris: { Tokyo: 1 } }, june: { Paris: { Tokyo: 200 } } }), ['may', 'june']],
+  [
+    json({ may: { Paris: { Tokyo: 1 } }, june: { Paris: { Tokyo: 200 } } }),
+    ['may', 'june', 'all parts together'],
+  ],
   [
     '||Tokyo|\n|-|-|\n|Paris|1|\n\n||Tokyo|\n|-|-|\n|Paris|200|',
-    ['all tables', 'the table at line 1', 'the table at line 5'],
+    ['the table at line 1', 'the table at line 5', 'all parts together'],
   ],
 ])('asks which numbers are meant in %j', (text, series) => {
   expect(readDelayFile(text)).toEqual({ series, chosen: undefined, reading: null });
-  expect(read(text, { series: series.at(-1) }).ms('Paris', 'Tokyo')).toBe(100);
+  expect(read(text, { series: series[1] ?? series[0] }).ms('Paris', 'Tokyo')).toBe(100);
 });
 
 it('joins the tables of a document, and names the one that holds no delays', () => {

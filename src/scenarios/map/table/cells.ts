@@ -30,14 +30,16 @@ export function microsecondsIn(
   return accept(read.value * microseconds[own ?? chosen ?? entry.measure.unit ?? 'ms']);
 }
 
+/** The decimal mark that a cell needs, or that makes the first unclear cells plausible. */
 export function markOf(entries: readonly Entry[], chosen: DelayUnit | undefined): DecimalMark | null {
-  const isAbsurd = (entry: Entry, mark: DecimalMark) => {
-    const [read, unmarked] = [microsecondsIn(entry, chosen, mark), microsecondsIn(entry, chosen, null)];
-    return !unmarked.ok && read.ok && read.value >= absurdUs;
-  };
-  const shown = decimalMarkOf(entries.map(({ delay }) => delay));
-  if (shown !== null) return shown;
   const marked = entries.filter(({ delay }) => typeof delay === 'string' && /[.,]/.test(delay));
-  const [mark = null, other] = (['.', ','] as const).filter((one) => !marked.some((e) => isAbsurd(e, one)));
+  const isAbsurd = (entry: Entry, mark: DecimalMark) => {
+    const read = microsecondsIn(entry, chosen, mark);
+    return read.ok && read.value >= absurdUs && !microsecondsIn(entry, chosen, null).ok;
+  };
+  const shown = decimalMarkOf(new Set(marked.map(({ delay }) => delay)));
+  if (shown !== null) return shown;
+  const first = marked.slice(0, 1_000);
+  const [mark = null, other] = (['.', ','] as const).filter((one) => !first.some((e) => isAbsurd(e, one)));
   return other === undefined ? mark : null;
 }

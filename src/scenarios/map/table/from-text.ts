@@ -1,52 +1,43 @@
-/** The series of delays in tables of text. Several tables are parts of one, unless they disagree. */
+/** The series of delays in tables of text. */
 import { accept, type Checked, refuse, show } from '../../problem.ts';
-import type { TextTable } from '../../text-table.ts';
-import { isBlank } from './cells.ts';
-import { listIn, titleIn } from './list.ts';
-import { matrixIn, partsOf } from './matrix.ts';
-import { type FindPlace, grouped, type Series, type Source } from './source.ts';
-
-interface Part extends Series {
-  readonly table: string;
-}
+import type { TextRow, TextTable } from '../../text-table.ts';
+import { looksNumeric } from './cells.ts';
+import { listIn, namesBothEnds, titleIn } from './list.ts';
+import { matrixIn } from './matrix.ts';
+import { joined, type Part } from './parts.ts';
+import type { FindPlace, Source } from './source.ts';
 
 export function sourceOfTables(tables: readonly TextTable[], find: FindPlace): Checked<Source> {
   const parts: Part[] = [];
   const unread: (readonly string[])[] = [];
-  for (const rows of tables.flatMap((table) => partsOf(table, find))) {
+  for (const rows of tables.flatMap((table) => cutAtHeaders(table, find))) {
     const source = listIn(rows, find) ?? matrixIn(rows, find);
     if (source?.ok === false) return source;
-    const table = `the table at line ${rows[0]?.line}`;
-    for (const series of source?.value.series ?? []) parts.push({ ...series, table });
-    unread.push(source === null || source.value.series.length === 0 ? [table] : source.value.unread);
+    const part = `the table at line ${rows[0]?.line}`;
+    for (const series of source?.value.series ?? []) parts.push({ ...series, part });
+    unread.push(source === null || source.value.series.length === 0 ? [part] : source.value.unread);
   }
-  const series = [...grouped(parts, ({ name }) => name).values()].flatMap(joined);
-  if (series.length > 0) return accept({ series, unread: unread.flat() });
+  if (parts.length > 0) return accept({ series: joined(parts), unread: unread.flat() });
   const [first] = tables.flat();
   const expected = 'a header with cities, with cloud regions or with "from,to,ms", and delays below it';
   return refuse(`expected ${expected}, found ${show(first && titleIn(first))}, at line ${first?.line ?? 1}`);
 }
 
-function joined(parts: readonly Part[]): readonly Series[] {
-  const [first, second] = parts;
-  if (first === undefined || second === undefined) return parts;
-  const all = { ...first, entries: () => parts.flatMap((part) => part.entries()) };
-  if (!disagree(parts)) return [all];
-  const within = (table: string) => [first.name, table].filter(Boolean).join(' in ');
-  return [
-    { ...all, name: within('all tables') },
-    ...parts.map((part) => ({ ...part, name: within(part.table) })),
-  ];
-}
-
-function disagree(parts: readonly Part[]): boolean {
-  const seen = new Map<string, { readonly delay: unknown; readonly part: Part }>();
-  return parts.some((part) =>
-    part.entries().some(({ from, to, delay }) => {
-      if (isBlank(delay) || from === to) return false;
-      const earlier = seen.get(`${from}\n${to}`) ?? { delay, part };
-      seen.set(`${from}\n${to}`, earlier);
-      return earlier.part !== part && earlier.delay !== delay;
-    }),
-  );
+/** CSV may hold several tables, one below the other. */
+function cutAtHeaders(table: TextTable, find: FindPlace): readonly TextTable[] {
+  const hasNumber = ({ cells }: TextRow) => cells.some(looksNumeric);
+  const places = ({ cells }: TextRow) => cells.filter(find).length;
+  const isList = table.some((row) => hasNumber(row) && places(row) > 1);
+  const isHeader = (row: TextRow) => (isList ? places(row) === 0 && namesBothEnds(row) : places(row) > 1);
+  const parts: TextRow[][] = [[]];
+  let hasDelays = false;
+  for (const row of table) {
+    if (hasNumber(row)) hasDelays ||= places(row) > 0;
+    else if (hasDelays && isHeader(row)) {
+      parts.push([]);
+      hasDelays = false;
+    }
+    parts.at(-1)?.push(row);
+  }
+  return parts;
 }

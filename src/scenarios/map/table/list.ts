@@ -43,7 +43,7 @@ export function linesOf(rows: TextTable): readonly string[] {
   return rows.map(({ line }) => `line ${line}`);
 }
 
-function namesBothEnds({ cells }: TextRow): boolean {
+export function namesBothEnds({ cells }: TextRow): boolean {
   const only = (end: 'from' | 'to', other: 'from' | 'to') =>
     cells.some((cell) => hasRole(cell, end) && !hasRole(cell, other));
   return only('from', 'to') && only('to', 'from');

@@ -6,21 +6,6 @@ import { measureOf } from './headings.ts';
 import { linesOf, titleIn, tooLong } from './list.ts';
 import type { Entry, FindPlace, Source } from './source.ts';
 
-/** Cuts a table before each further header of a matrix. */
-export function partsOf(table: TextTable, find: FindPlace): readonly TextTable[] {
-  const parts: TextRow[][] = [[]];
-  let [hasHeader, hasDelays] = [false, false];
-  for (const row of table) {
-    const hasNumber = row.cells.some(looksNumeric);
-    const isHeader = !hasNumber && new Set(row.cells.flatMap((cell) => find(cell)?.city ?? [])).size > 1;
-    if (isHeader && hasHeader && hasDelays) parts.push([]);
-    hasHeader ||= isHeader && !hasDelays;
-    hasDelays = hasHeader && !isHeader && (hasDelays || hasNumber);
-    parts.at(-1)?.push(row);
-  }
-  return parts;
-}
-
 /** Null if the table has no header with a place. */
 export function matrixIn(table: TextTable, find: FindPlace): Checked<Source> | null {
   const at = headerIn(table, find);

@@ -24,6 +24,7 @@ export function delaysOf(measured: readonly Measured[], names: readonly string[]
   const repeated: string[] = [];
   const delayOf = (all: readonly Measured[]): number => {
     const best = all.reduce((one, other) => (rank(other) < rank(one) ? other : one));
+    if (all.length === 1) return best.us;
     for (const end of ['from', 'to'] as const)
       if (all.some((one) => one[end] !== best[end])) displaced.add(cityOf(best[end]));
     const own = all.filter(({ from, to }) => from === best.from && to === best.to).map(({ us }) => us);
