@@ -35,5 +35,6 @@ test('the page asks for the column of delays, and names an unknown place', async
   await page.getByLabel('The delays are').selectOption('avg');
   await expect(page).toHaveURL(/Paris,0.25,100/);
   await expect(page.getByRole('list', { name: 'pings.csv' })).toContainText('Atlantis');
+  await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
   await expectNoAxeViolations(page);
 });
