@@ -11,6 +11,8 @@ export interface TextRow {
   readonly line: number;
   /** Without spaces around them. At least one is filled. */
   readonly cells: readonly string[];
+  /** For the first row of a Markdown table: the prose since the last heading, the nearest line first. */
+  readonly captions?: readonly string[];
 }
 
 export type TextTable = readonly TextRow[];
@@ -19,6 +21,7 @@ export type TextTable = readonly TextRow[];
 const delimiters = ['\t', ';', '|', ','] as const;
 /** The delimiter is chosen by this many lines. */
 const headLines = 50;
+const captionLines = 6;
 
 /** Only Markdown gives several tables, and its prose is left out. Titles in CSV are rows with one cell. */
 export function readTextTables(text: string, mostLines: number): Checked<readonly TextTable[]> {
@@ -79,10 +82,28 @@ function markdownTables(lines: readonly string[]): readonly TextTable[] {
     else if (line.trim() !== '' || isRule(lines[at + 2] ?? '')) blocks.push([]);
   }
   const text = (at: number) => lines[at] ?? '';
+  const rowAt = (at: number) => rowOf(at + 1, markdownCells(text(at)));
   return blocks
     .filter((block) => block.some((at) => isRule(text(at)) || text(at).startsWith('|')))
-    .map((block) => block.filter((at) => !isRule(text(at))))
-    .map((block) => block.map((at) => rowOf(at + 1, markdownCells(text(at)))).filter(isFilled));
+    .map((block) =>
+      block
+        .filter((at) => !isRule(text(at)))
+        .map(rowAt)
+        .filter(isFilled),
+    )
+    .map((rows) => rows.map((row, at) => (at === 0 ? { ...row, captions: captionsOf(row, lines) } : row)));
+}
+
+function captionsOf({ line }: TextRow, lines: readonly string[]): readonly string[] {
+  const above = lines.slice(Math.max(0, line - 1 - captionLines), line - 1);
+  const heading = Math.max(
+    0,
+    above.findLastIndex((one) => one.startsWith('#')),
+  );
+  return above
+    .slice(heading)
+    .filter((one) => one.trim() !== '' && !one.includes('|'))
+    .reverse();
 }
 
 /** Removes emphasis, tags and the targets of links. */

@@ -71,9 +71,13 @@ export function tableIn(text: string): Checked<DelayTable> {
   const entries = obviousAmong(source.value.series)?.entries() ?? [];
   const reading = readingOf(entries, [], { ways: 1 }, find);
   if (!reading.ok) return reading;
-  const lost = reading.value.notices.find(({ kind }) => ['unknown', 'incomplete', 'slow'].includes(kind));
+  const lost = reading.value.notices.find(({ kind }) =>
+    ['unknown', 'incomplete', 'repeated', 'slow'].includes(kind),
+  );
   if (lost === undefined) return accept(reading.value.table);
-  return refuse(`expected a delay for every pair of known cities, found ${show(lost.about[0])}, at "table"`);
+  return refuse(
+    `expected one delay for every pair of known cities, found ${show(lost.about[0])}, at "table"`,
+  );
 }
 
 function sourceOf(text: string, find: FindPlace): Checked<Source> {

@@ -217,7 +217,6 @@ export const furtherPositions: Positions = {
     ['Brisbane', -27.47, 153.03],
     ['Canberra', -35.28, 149.13],
     ['Christchurch', -43.53, 172.64],
-    ['Honolulu', 21.31, -157.86],
     ['Melbourne', -37.81, 144.96],
     ['Wellington', -41.29, 174.78],
   ],

@@ -47,9 +47,14 @@ export function measureOf(headings: readonly string[]): Measure {
   return { unit: headings.map(unitIn).find(Boolean), ways: headings.map(waysIn).find(Boolean) };
 }
 
-/** A unit stands in brackets, after "in", or at an end. "US", "us-east-1" and "every 5 s" name none. */
+/**
+ * A unit stands in brackets, after "in", or at an end. "US", "us-east-1", "Region(s)" and "every 5 s" name
+ * none.
+ */
 function unitIn(heading: string): DelayUnit | undefined {
-  const text = heading.replace(/(?<=[a-z])[A-Z](?![A-Z])/g, (capital) => `_${capital.toLowerCase()}`);
+  const text = heading
+    .replace(/(region|location|site|zone|host|server|node)\(s\)/gi, '$1')
+    .replace(/(?<=[a-z])[A-Z](?![A-Z])/g, (capital) => `_${capital.toLowerCase()}`);
   const words = text.matchAll(/(?<=^|[_.([]|\D )\p{L}+(?=$|[_)\],.])|(?<=\bin )\p{L}+(?![\p{L}-])/gu);
   return [...words]
     .map(([word]) => (/^(US|NS|S)$/.test(word) ? undefined : unitNamed(word)))

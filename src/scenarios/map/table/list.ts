@@ -13,9 +13,10 @@ export function listIn(table: TextTable, find: FindPlace): Checked<Source> | nul
   const places = ({ cells }: TextRow) => cells.filter((cell) => find(cell) !== undefined).length;
   const isHeader = (row: TextRow) =>
     row.cells.filter(Boolean).length > 2 && places(row) === 0 && !row.cells.some(looksNumeric);
+  const isFull = (row?: TextRow) => row?.cells.some(looksNumeric) === true && places(row) > 1;
   const named = table.findIndex((row) => namesBothEnds(row) && isHeader(row));
   const firstPair = table.findIndex((row) => places(row) > 1);
-  const hasPair = table[firstPair]?.cells.some(looksNumeric) === true;
+  const hasPair = isFull(table[firstPair]);
   const at = named === -1 ? table.slice(0, Math.max(0, firstPair)).findLastIndex(isHeader) : named;
   // A matrix may have two columns of names, but then its header has places too.
   if (named === -1 && !hasPair && (at === -1 || !isPair(table[at], table[firstPair], find))) return null;
@@ -25,14 +26,22 @@ export function listIn(table: TextTable, find: FindPlace): Checked<Source> | nul
   const rows = below.filter((row) => !isRemark(row));
   const long = rows.find(({ cells }) => cells.slice(header.length).some(Boolean));
   if (long !== undefined) return tooLong(long, header.length);
+  const width = header.findLastIndex(namesDelays) + 1;
+  const short = rows.find((row) => row.cells.length < width && isFull(row));
+  if (short !== undefined) return tooShort(short, header.length);
   const remarks = [...table.slice(0, Math.max(0, at)), ...below.filter(isRemark)];
-  return accept({ series: seriesOf(header, rows, remarks.flatMap(titleIn), find), unread: linesOf(remarks) });
+  const titles = [...remarks.map(titleIn), ...(table[0]?.captions ?? [])];
+  return accept({ series: seriesOf(header, rows, titles, find), unread: linesOf(remarks) });
 }
 
 export function tooLong({ line, cells }: TextRow, most: number) {
   return refuse(
     `expected at most ${most} columns, found ${cells.length}, at line ${line}, column ${most + 1}`,
   );
+}
+
+export function tooShort({ line, cells }: TextRow, width: number) {
+  return refuse(`expected ${width} cells, found ${cells.length}, at line ${line}`);
 }
 
 export function titleIn({ cells }: TextRow): string {

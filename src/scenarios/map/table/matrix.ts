@@ -1,9 +1,9 @@
 /** A table with the receivers above and the senders at the side. It may be a triangle. */
-import { accept, type Checked, refuse } from '../../problem.ts';
+import { accept, type Checked } from '../../problem.ts';
 import type { TextRow, TextTable } from '../../text-table.ts';
 import { isBlank, looksNumeric } from './cells.ts';
 import { measureOf } from './headings.ts';
-import { linesOf, titleIn, tooLong } from './list.ts';
+import { linesOf, titleIn, tooLong, tooShort } from './list.ts';
 import type { Entry, FindPlace, Source } from './source.ts';
 
 /** Null if the table has no header with a place. */
@@ -25,7 +25,7 @@ export function matrixIn(table: TextTable, find: FindPlace): Checked<Source> | n
   const fault = shapeFault(rows, names, header, lacksCorner);
   if (fault !== null) return fault;
   const remarks = [...table.slice(0, at), ...below.filter((row) => !isRow(row))];
-  const titles = [header[side] ?? '', ...remarks.map(titleIn)];
+  const titles = [header[side] ?? '', ...remarks.map(titleIn), ...(table[0]?.captions ?? [])];
   const measures = header.map((name) => measureOf([/[([][^([]*$/.exec(name)?.[0] ?? '', ...titles]));
   const entries = rows.flatMap((row, index) =>
     header.flatMap((to, column): readonly Entry[] => {
@@ -81,6 +81,5 @@ function shapeFault(
   // Without a corner, the last receiver must have a column, unless a triangle leaves it out.
   const unclear =
     short ?? (lacksCorner && !isTriangle && lengths.every((one) => one < width) ? rows[0] : undefined);
-  if (unclear === undefined) return null;
-  return refuse(`expected ${width} cells, found ${unclear.cells.length}, at line ${unclear.line}`);
+  return unclear === undefined ? null : tooShort(unclear, width);
 }

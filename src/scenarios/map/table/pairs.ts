@@ -20,13 +20,10 @@ export function delaysOf(measured: readonly Measured[], names: readonly string[]
   const cityOf = (name: string) => find(name)?.city ?? '';
   const order = new Map(names.map((name, at) => [name, at]));
   const rank = ({ from, to }: Measured) => (order.get(from) ?? 0) + (order.get(to) ?? 0);
-  const displaced = new Set<string>();
   const repeated: string[] = [];
   const delayOf = (all: readonly Measured[]): number => {
     const best = all.reduce((one, other) => (rank(other) < rank(one) ? other : one));
     if (all.length === 1) return best.us;
-    for (const end of ['from', 'to'] as const)
-      if (all.some((one) => one[end] !== best[end])) displaced.add(cityOf(best[end]));
     const own = all.filter(({ from, to }) => from === best.from && to === best.to).map(({ us }) => us);
     if (own.some((us) => us !== best.us)) repeated.push(`${best.from} → ${best.to}`);
     return median(own);
@@ -37,10 +34,13 @@ export function delaysOf(measured: readonly Measured[], names: readonly string[]
       new Map([...grouped(row, ({ to }) => cityOf(to))].map(([other, all]) => [other, delayOf(all)])),
     ]),
   );
+  // The rows may spell a place otherwise than the columns.
+  const ends = (['from', 'to'] as const).map((end) => new Set(measured.map((one) => one[end])));
+  const areSeveral = (all: readonly string[]) =>
+    ends.some((end) => all.filter((name) => end.has(name)).length > 1) ||
+    new Set(all.flatMap((name) => find(name)?.region ?? [])).size > 1;
   const shared = [...grouped(names, cityOf)]
-    .filter(
-      ([city, all]) => displaced.has(city) || new Set(all.flatMap((n) => find(n)?.region ?? [])).size > 1,
-    )
+    .filter(([, all]) => areSeveral(all))
     .map(([city, all]) => `${city} (${all.join(', ')})`);
   const notices: readonly Notice[] = [
     { kind: 'shared', about: shared },
