@@ -5,8 +5,8 @@ import { type DelayUnit, unitNamed } from './headings.ts';
 import type { Entry } from './source.ts';
 
 const microseconds: Readonly<Record<DelayUnit, number>> = { s: 1e6, ms: 1e3, µs: 1, ns: 1e-3 };
-/** No ping takes 20 s. So "225.125" ms has a decimal mark, and no separator of thousands. */
-const absurdUs = 20e6;
+/** Few pings take 10 s. So in a table of numbers like "225.125" ms, the point is the decimal mark. */
+const absurdUs = 10e6;
 
 export function isBlank(cell: Written): boolean {
   return /^([-–—?x*.]*|#?n[./]?a\.?|nan|null|none|nil|inf|timeout|-1(\.0+)?)$/i.test(String(cell));
@@ -38,7 +38,7 @@ export function markOf(entries: readonly Entry[], chosen: DelayUnit | undefined)
     return read.ok && read.value >= absurdUs && !microsecondsIn(entry, chosen, null).ok;
   };
   const shown = decimalMarkOf(new Set(marked.map(({ delay }) => delay)));
-  if (shown !== null) return shown;
+  if (shown !== null || 2 * marked.length < entries.length) return shown;
   const first = marked.slice(0, 1_000);
   const [mark = null, other] = (['.', ','] as const).filter((one) => !first.some((e) => isAbsurd(e, one)));
   return other === undefined ? mark : null;

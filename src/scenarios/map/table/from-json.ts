@@ -7,7 +7,7 @@ import { accept, type Checked, pointer, refuse } from '../../problem.ts';
 import { isBlank, looksNumeric } from './cells.ts';
 import { sourceOfTables } from './from-text.ts';
 import { hasRole, measureOf, namesDelays } from './headings.ts';
-import { joined } from './parts.ts';
+import { joined, type Part } from './parts.ts';
 import { type Entry, type FindPlace, grouped, remembered, type Source } from './source.ts';
 
 /** What the way to a value has said so far. */
@@ -47,11 +47,17 @@ export function sourceOfJson(root: unknown, find: FindPlace): Checked<Source> {
       found.push({ from, to, delay, part, heading, measure, where: () => pointer(path) });
   };
   walker(find, visit)(root, start, []);
-  const parts = [...grouped(found, ({ part, heading }) => `${part}\n${heading}`).values()].flatMap((all) => {
-    const { part = '', heading = '' } = all[0] ?? {};
-    const series = { name: heading, heading: heading || part, part, entries: () => all };
-    return all.every(({ delay }) => isBlank(delay)) ? [] : [series];
-  });
+  const isKnown = ({ from, to }: Entry) => find(from) !== undefined && find(to) !== undefined;
+  const hasKnown = found.some(isKnown);
+  const parts: Part[] = [];
+  for (const all of grouped(found, ({ part, heading }) => `${part}\n${heading}`).values()) {
+    const [first] = all;
+    if (first === undefined || all.every(({ delay }) => isBlank(delay))) continue;
+    const { part, heading } = first;
+    // Metadata beside the places looks like a series between unknown places.
+    if (hasKnown && !all.some(isKnown)) for (const { where } of all) unread.push(where());
+    else parts.push({ name: heading, heading: heading || part, part, entries: () => all });
+  }
   if (parts.length > 0) return accept({ series: joined(parts), unread });
   const example = '{"Paris": {"Tokyo": 225}}';
   return refuse(`expected delays between cities or cloud regions, as in ${example}, found none, at /`);
@@ -82,7 +88,7 @@ function walker(find: FindPlace, visit: Visit): Visit {
   return walk;
 }
 
-/** Outside a list, a field such as "source" may credit the author, so there it must name a known place. */
+/** Alone and outside a list, a field such as "source" may credit the author, unless it is a known place. */
 function withFields(
   members: Members,
   way: Way,
@@ -92,9 +98,9 @@ function withFields(
 ): Way {
   const texts = members.filter((member): member is [string, string] => typeof member[1] === 'string');
   const named = (role: string) => texts.filter(([key]) => roleOf(key) === role).map(([, text]) => text);
-  const [from, to] = [named('from'), named('to')].map(
-    (all) => all.find(find) ?? all.find((one) => isListed && !looksNumeric(one)),
-  );
+  const ends = [named('from'), named('to')];
+  const isRecord = isListed || ends.every((all) => all.length > 0);
+  const [from, to] = ends.map((all) => all.find(find) ?? all.find((one) => isRecord && !looksNumeric(one)));
   const [[unit = way.unit], [metric]] = [named('unit'), named('metric')];
   const here = { ...way, from: from ?? way.from, to: to ?? way.to, unit };
   const isBare = isListed && from === undefined && to === undefined;

@@ -24,8 +24,8 @@ const roles = {
   unit: /^units?$/,
   delay: /\b(delays?|latency|latencies|ping|rtt|owd|trip|way|avg|average|mean|median|min|max|p \d+)\b/,
   other: new RegExp(
-    '\\b(pings|count|samples|probes|packets|n|num|id|index|sent|received|loss|lost|hops|ttl|km|miles|distance' +
-      '|timestamp|date|year|jitter|mdev|std|stddev|stdev|dev|sd|deviation|variance' +
+    '\\b(pings|count|samples|probes|packets|n|num|id|index|sent|received|loss|lost|hops|ttl' +
+      '|km|miles|distance|timestamp|date|year|jitter|mdev|std|stddev|stdev|dev|sd|deviation|variance' +
       '|bandwidth|throughput|[kmg]bps|[kmg]bits?|bytes|cost|price|latitude|longitude)\\b',
   ),
 } as const;

@@ -13,7 +13,7 @@ export function matrixIn(table: TextTable, find: FindPlace): Checked<Source> | n
   if (top === undefined) return null;
   const isRemark = ({ cells }: TextRow) => cells.filter(Boolean).length < 2 && !cells.some(looksNumeric);
   const isRow = (row: TextRow) =>
-    !isRemark(row) || row.cells.some((cell) => top.includes(cell) && cell !== '');
+    !isRemark(row) || row.cells.some((cell) => (row.cells.length > 1 ? find(cell) : top.includes(cell)));
   const below = table.slice(at + 1);
   const rows = below.filter(isRow);
   const side = sideOf(rows, top, find);
