@@ -41,6 +41,7 @@ export interface MonitorConfig {
   readonly plan: PropertyConfig & { readonly network: NetworkConfig };
   readonly manifest: Pick<
     Manifest,
+    | 'viewWord'
     | 'votes'
     | 'slotOfView'
     | 'certificate'
@@ -234,7 +235,7 @@ function isTimed({ wants }: SharedProperty): boolean {
 /** The shared properties that the protocol promises, in the order in which people read them. */
 function sharedProperties(config: MonitorConfig): readonly SharedProperty[] {
   const { plan, manifest, verify } = config;
-  const { certificate, notPromised = {} } = manifest;
+  const { certificate, notPromised = {}, viewWord = 'view' } = manifest;
   const patience = patienceOf(config);
   const all = [
     agreement(),
@@ -245,9 +246,9 @@ function sharedProperties(config: MonitorConfig): readonly SharedProperty[] {
     decideStable(),
     stateRoot(),
     clientSound(),
-    ...(certificate === undefined ? [] : [certificates(certificate)]),
-    noEquivocation(),
-    monotone(plan.replicas, manifest.slotOfView !== undefined),
+    ...(certificate === undefined ? [] : [certificates(certificate, viewWord)]),
+    noEquivocation(viewWord),
+    monotone(plan.replicas, manifest.slotOfView !== undefined, viewWord),
     progress(patience),
     // A replica that was away must first learn what it missed and then fetch it: twice the time of a request.
     catchUp(plan.replicas, { ...patience, bound: (wait) => 2 * patience.bound(wait) }),

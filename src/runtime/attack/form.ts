@@ -26,5 +26,6 @@ export function attackForm(query: string): AttackForm {
     bugs: Object.entries(bugs).map(([id, { title, why }]) => ({ id, title, why })),
     ranges: rangesOf(cluster.least, question.replicas),
     tolerated: liarsTolerated(cluster, question.replicas),
+    ...(cluster.work && { byWork: true }),
   };
 }

@@ -30,4 +30,6 @@ export interface AttackForm {
   >;
   /** The number of liars that the protocol tolerates. */
   readonly tolerated: number;
+  /** Replicas count by their work, so that number says nothing. Absent: they vote. */
+  readonly byWork?: true;
 }

@@ -25,7 +25,7 @@ export interface CertificateNeed {
   viewOf?(commit: Pick<Commit, 'view' | 'slot'>): number;
 }
 
-export function certificates(need: CertificateNeed): SharedProperty {
+export function certificates(need: CertificateNeed, viewWord: string): SharedProperty {
   const rule: Rule<null> = {
     id: 'certificates',
     wants: sign.decided,
@@ -35,7 +35,7 @@ export function certificates(need: CertificateNeed): SharedProperty {
       if (event.kind !== 'replica') return null;
       for (const decided of world.decided) {
         const { replica } = event;
-        const fault = faultOf(need, decided, replica, world);
+        const fault = faultOf(need, decided, replica, world, viewWord);
         if (fault !== null) return { replicas: [replica], slot: decided.commit.slot, ...fault };
       }
       return null;
@@ -49,6 +49,7 @@ function faultOf(
   { commit }: Decided,
   replica: ReplicaId,
   world: TraceWorld,
+  viewWord: string,
 ): Pick<Finding, 'because' | 'said'> | null {
   const { phase } = need;
   const { slot, view, digest, certificate } = commit;
@@ -66,7 +67,7 @@ function faultOf(
   if (count < members.quorum) {
     const from = areEqual(members) ? '{count} replicas' : 'replicas with {count} votes';
     return stated(
-      `R{replica} executed {value} at slot {slot} on {phase}s of view {view} from ${from} ` +
+      `R{replica} executed {value} at slot {slot} on {phase}s of ${viewWord} {view} from ${from} ` +
         '({voters}); {needed} are needed.',
       { ...what, count, voters: replicaNames(voters), needed: members.quorum },
     );
@@ -76,7 +77,7 @@ function faultOf(
   const known =
     senders.length === 0 ? 'no correct replica' : `of the correct replicas only ${replicaNames(senders)}`;
   return stated(
-    'R{replica} executed {value} at slot {slot} on {phase}s of view {view}, but {known} had sent one; ' +
+    `R{replica} executed {value} at slot {slot} on {phase}s of ${viewWord} {view}, but {known} had sent one; ` +
       `${areEqual(members) ? 'at least {sent}' : 'replicas with {sent} votes'} must have.`,
     { ...what, known, sent },
   );

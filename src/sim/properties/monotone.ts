@@ -16,19 +16,20 @@ interface Memory {
   views: readonly ReadonlyMap<string, Place>[];
   /** True if views begin again in every slot. */
   readonly inSlots: boolean;
+  readonly viewWord: string;
 }
 
 type Place = Pick<Vote, 'view' | 'slot'>;
 
-export function monotone(replicas: number, inSlots = false): SharedProperty {
+export function monotone(replicas: number, inSlots: boolean, viewWord: string): SharedProperty {
   const views = new Array<ReadonlyMap<string, Place>>(replicas).fill(new Map());
-  return alwaysProperty(rule, { views, inSlots });
+  const promise = `No correct replica stepped back in executed slot or in ${viewWord}.`;
+  return alwaysProperty({ ...rule, promise }, { views, inSlots, viewWord });
 }
 
-const rule: Rule<Memory> = {
+const rule: Omit<Rule<Memory>, 'promise'> = {
   id: 'monotone',
   wants: sign.decided | sign.voted | sign.command,
-  promise: 'No correct replica stepped back in executed slot or in view.',
   copy: (memory) => ({ ...memory }),
   judge(memory, event, world) {
     if (event.kind === 'command') forgetDisk(memory, event);
@@ -55,8 +56,8 @@ function viewFell(memory: Memory, voted: readonly Voted[]): Finding | null {
     if (ahead === 0) continue;
     if (highest !== undefined && ahead < 0) {
       const because =
-        `R${signer} sent its first ${phase} for slot ${vote.slot} of view ${view} ` +
-        `after one of ${memory.inSlots ? `slot ${highest.slot}, ` : ''}view ${highest.view}.`;
+        `R${signer} sent its first ${phase} for slot ${vote.slot} of ${memory.viewWord} ${view} ` +
+        `after one of ${memory.inSlots ? `slot ${highest.slot}, ` : ''}${memory.viewWord} ${highest.view}.`;
       return { replicas: [signer], because };
     }
     memory.views = memory.views.with(signer, new Map(memory.views[signer]).set(phase, { view, slot }));

@@ -42,7 +42,7 @@ export function QuestionFields({ form, query }: { readonly form: AttackForm; rea
           field(part, question[part], numbers(...ranges[part])),
         )}
       </div>
-      <p>{attackWords.tolerated(tolerated)}</p>
+      <p>{form.byWork ? attackWords.byWork : attackWords.tolerated(tolerated)}</p>
       {field('goal', question.goal, attackWords.goals)}
     </>
   );

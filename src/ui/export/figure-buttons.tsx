@@ -135,7 +135,7 @@ async function captionOf({ name }: Figure, state: UiState, engine: Engine): Prom
     title: scenario.title,
     line: [
       name,
-      `${protocol.title}, n = ${replicas}, f = ${faults}, seed ${seed}`,
+      `${protocol.title}, n = ${replicas}, ${info.cluster.byWork ? '' : `f = ${faults}, `}seed ${seed}`,
       `t = ${inMs(frame.at)}, event ${cursor}`,
     ].join(' · '),
     foot: [`Quorumscope · trace ${hash.slice(0, 16)}`],

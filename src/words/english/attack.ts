@@ -60,6 +60,8 @@ export const attackWords = {
   noBug: 'None: keep all rules',
   tolerated: (liars: number) =>
     `With all its rules, this protocol tolerates ${liars === 0 ? 'no liar' : counted(liars, 'liar')} here.`,
+  byWork:
+    'This protocol needs honest miners to do more than half of the work. A liar with less can be lucky.',
   invitation: 'Break a rule or add a liar, and let the search find out what goes wrong.',
   powers:
     'The adversary decides which message arrives next, which one is lost, whose timer runs out, who ' +

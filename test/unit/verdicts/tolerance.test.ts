@@ -103,6 +103,7 @@ it.each(Object.values(builtIn))(
     const report = await reportOf(id, [], { until: { ms: 2_000 } });
     const { view, leader } = report.replicas[0] ?? {};
     expect(JSON.parse(reportAsJson(report, 1))).toMatchObject({ viewWord, replicas: report.replicas });
+    expect(/\bviews?\b/.test(reportAsText(report, 1))).toBe(viewWord === 'view');
     expect(leader === null).toBe(cluster.work !== undefined);
     expect(reportAsText(report, 1)).toMatch(
       new RegExp(`^R0 .* ${viewWord} ${view} +${leader === null ? 'slot' : `R${leader}`}`, 'm'),
