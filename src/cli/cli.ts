@@ -7,7 +7,7 @@ import type { RunReport } from '../scenarios/expect.ts';
 import { accept, type Checked } from '../scenarios/problem.ts';
 import { EXAMPLE } from '../scenarios/rows-table.ts';
 import type { Known, Row, Scenario } from '../scenarios/types.ts';
-import type { QueueAddress } from './queue/address.ts';
+import type { QueueAddress } from './queue-address.ts';
 
 export interface Cli extends Program {
   readonly known: Known;

@@ -10,7 +10,7 @@ import { fileProblem } from './files.ts';
 import { createNodeCli } from './node-cli.ts';
 import { loadInThread } from './own/load.ts';
 import { withFile } from './own/with-file.ts';
-import { takeAddress } from './queue/address.ts';
+import { takeAddress } from './queue-address.ts';
 import { serveTasks } from './threads.ts';
 import { isMemoryProblem, isQueueProblem } from './trouble.ts';
 

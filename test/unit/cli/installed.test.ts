@@ -85,6 +85,9 @@ describe.each([
     );
     expect(lib).toEqual(expect.arrayContaining(['xstate', 'bullmq', 'sucrase', 'workerpool']));
     expect(page).toEqual(expect.arrayContaining(['react', 'world-atlas', 'xstate', '@noble/curves']));
+    const assets = join(home, 'dist/assets');
+    const isLinked = (name: string) => readFileSync(join(assets, name), 'utf8').includes('licenses.md');
+    expect(readdirSync(assets).some(isLinked)).toBe(true);
   });
 
   it('serves the page', async () => {
