@@ -77,7 +77,8 @@ function faultOf(
   const known =
     senders.length === 0 ? 'no correct replica' : `of the correct replicas only ${replicaNames(senders)}`;
   return stated(
-    `R{replica} executed {value} at slot {slot} on {phase}s of ${viewWord} {view}, but {known} had sent one; ` +
+    `R{replica} executed {value} at slot {slot} on {phase}s of ${viewWord} {view}, ` +
+      'but {known} had sent one; ' +
       `${areEqual(members) ? 'at least {sent}' : 'replicas with {sent} votes'} must have.`,
     { ...what, known, sent },
   );
