@@ -115,6 +115,8 @@ const digits = "[0-9.,](?:[0-9.,' ]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?";
 const number = new RegExp(`^([-+(]?) ?(${unit})? ?([-+(]?) ?(${digits}) ?(\\)?) ?(${unit})? ?([-)]?)$`, 'u');
 
 function partsOf(text: string): Parts | null {
+  // Most cells of a large file are like this.
+  if (/^[1-9][0-9]{0,15}$/.test(text)) return { '.': text, ',': text, units: [] };
   const matched = text.length > mostCharacters ? null : number.exec(inAscii(text));
   if (matched === null) return null;
   const [, first, left, second, figures = '', third, right, fourth] = matched;

@@ -27,13 +27,13 @@ export function isWrong(value: unknown): value is WrongValue {
 
 /** Without spaces and quotes around it, or the apostrophe by which a spreadsheet marks text. */
 export function textOf(cell: TableCell): string {
-  const text = String(cell);
-  if (/^[\w.]*$/.test(text)) return text;
-  return text
-    .trim()
-    .replace(/^["“”„'‘’]+([^"“”„]*?)["“”„'‘’]+$|^'/, '$1')
-    .trim();
+  const text = String(cell).trim();
+  if (!isQuote.test(text.charAt(0))) return text;
+  const isClosed = text.length > 1 && isQuote.test(text.slice(-1));
+  return isClosed ? text.slice(1, -1).trim() : text.replace(/^'/, '');
 }
+
+const isQuote = /["“”„'‘’]/;
 
 /** The same with normal letters in place of full-width ones. */
 export function wordOf(cell: TableCell): string {
@@ -42,6 +42,7 @@ export function wordOf(cell: TableCell): string {
 
 /** What programs and people write for "no value". */
 export function isBlank(cell: TableCell): boolean {
+  if (cell === '') return true;
   return /^[<(#]?(|[-–—−]+|\.|n\.?\/?a\.?|nan|nil|null|none|undefined|\\N)[>)]?$/i.test(wordOf(cell));
 }
 

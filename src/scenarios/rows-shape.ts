@@ -1,7 +1,7 @@
 /** Tells rows from what only looks like one: a title, a total, or a row whose amount a comma has split. */
 import type { Declaration } from '../kernel/operation.ts';
 import { show } from './problem.ts';
-import { wordOf } from './rows-cells.ts';
+import { textOf, wordOf } from './rows-cells.ts';
 import { fieldsOf, type Matched } from './rows-columns.ts';
 import type { ReadRecord } from './rows-record.ts';
 import type { Table, TableRecord } from './rows-table.ts';
@@ -18,7 +18,8 @@ export function isRow(
   const words = record.cells.flatMap((cell) =>
     wordOf(cell)
       .toLowerCase()
-      .split(/\s*[,;|\t]\s*/),
+      .split(/[,;|\t]/)
+      .map(textOf),
   );
   const isNamed = operations.some(({ name }) => words.includes(name));
   if (isNamed && words.some((word) => /\d/.test(word)) && words.filter(Boolean).length > 2) return true;

@@ -41,6 +41,11 @@ describe('quotes and commas', () => {
     expect(read('amount', lines)).toBe('line 2');
   });
 
+  it('a long cell of quotes and spaces is refused like any other', () => {
+    const cell = `${"'".repeat(50_000)}x${' '.repeat(50_000)}x`;
+    expect(read('amount', [head, `deposit,1,,USD,${cell},`])).toBe('line 2');
+  });
+
   it('a column without a name is named in the notice if it holds something', () => {
     expect(unusedColumns(',kind,account,asset,amount,\n0,deposit,1,USD,5,')).toEqual(['column 1']);
   });
