@@ -31,14 +31,17 @@ function beyondWords({ kind, replicas }: Beyond, { protocol = 'The protocol' }: 
   }[kind];
 }
 
-/** The work of liars, and what the protocol promises with it. */
-export function workWords(faulty: Faulty): string {
+/**
+ * The work of liars, and what the protocol promises with it.
+ * @param ofClients also say what it promises a client
+ */
+export function workWords(faulty: Faulty, ofClients = false): string {
   const { work = 0, protocol } = faulty;
   const share =
     work === 0
       ? 'Honest miners do all the work.'
       : `Miners that lie or have lost their chain do ${work} % of the work.`;
-  const reply = work > 0 ? ' A client believes the first reply, also that of a liar.' : '';
+  const reply = ofClients && work > 0 ? ' A client believes the first reply, also that of a liar.' : '';
   return `${share} ${tooManyFaulty(faulty) ?? `${protocol} is then safe only with a probability.${reply}`}`;
 }
 
@@ -55,7 +58,7 @@ export function faultySummary(faulty: Faulty): string {
   const { now, limit, weights, beyond = [], work } = faulty;
   const weight = weights === undefined ? '' : ` of weight ${weightOf(faulty, now)}`;
   const who = `${now.length} faulty${now.length === 0 ? '' : ` (${now.map(seatName).join(', ')})${weight}`}`;
-  if (work !== undefined) return `${who}. ${workWords(faulty)}`;
+  if (work !== undefined) return `${who}. ${workWords(faulty, true)}`;
   if (beyond.length === 0) return `${who}, f = ${limit}`;
   if (beyond[0]?.kind === 'count') return `${who}, f = ${limit}: more than the protocol tolerates`;
   return `${who}, f = ${limit}. ${tooManyFaulty(faulty)}`;

@@ -67,7 +67,7 @@ function valueWords({ letter, digest, asks }: ContestedValue): string {
   return asks === undefined ? `${letter}\u00a0${shortDigest(digest)}` : `${letter} (${asks})`;
 }
 
-function faultWords({ kind, faulty }: Broken, { replicas }: Frame): string | null {
+function faultWords({ property, kind, faulty }: Broken, { replicas }: Frame): string | null {
   const { now: who, limit, beyond, work, lied, from, mistaken, missing, timely } = faulty;
   const [one, are] = who.length === 1 ? ['', 'is'] : ['s', 'are'];
   const weight = from ? ` with ${counted(weightOf(faulty, who), 'vote')} from slot ${from} on` : '';
@@ -85,7 +85,7 @@ function faultWords({ kind, faulty }: Broken, { replicas }: Frame): string | nul
   if (kind === 'eventually' && missing === undefined) return null;
   if (work !== undefined)
     return missing === undefined
-      ? workWords(faulty)
+      ? workWords(faulty, property === 'client-sound')
       : `A rule of the protocol is missing (${missing.join('; ')}).`;
   const promised =
     timely === true ? 'prevents this only while every message arrives soon' : 'had to prevent this';
