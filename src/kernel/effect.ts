@@ -44,10 +44,23 @@ export type Effect =
       readonly root: Digest;
       readonly certificate: readonly Message[];
     }
-  /** The input was refused. `because` fills the blanks of the refusal's sentence. */
-  | { readonly kind: 'refuse'; readonly why: RefusalCode; readonly because: Because }
+  | Refuse
   /** A rule fired, with the values that made it true. For readers only; not part of the trace hash. */
   | { readonly kind: 'cite'; readonly rule: RuleId; readonly because: Because };
+
+/** The input was refused. `because` fills the blanks of the refusal's sentence. */
+export interface Refuse {
+  readonly kind: 'refuse';
+  readonly why: RefusalCode;
+  readonly because: Because;
+  /** An early message that the replica had kept is refused, not the input. Not part of the trace hash. */
+  readonly kept?: Message;
+}
+
+/** Why the input of an event was refused; undefined if it was not. */
+export function refusalOf(effects: readonly Effect[]): Refuse | undefined {
+  return effects.find((effect): effect is Refuse => effect.kind === 'refuse' && effect.kept === undefined);
+}
 
 /** To one other replica. `resend` marks a message that was sent before, which is counted separately. */
 export interface Send extends SendTiming {

@@ -1,8 +1,8 @@
 /** Makes a frame from a picture: adds the protocol's description of each replica, and texts. */
+
 import type { Application, Snapshot } from '../kernel/application.ts';
-import { electorateOf } from '../kernel/cluster.ts';
+import { refusalOf } from '../kernel/effect.ts';
 import type { Digest, Endpoint, ReplicaId, Slot, TimeUs } from '../kernel/ids.ts';
-import { firstMembers, weighed } from '../kernel/members.ts';
 import type { Message } from '../kernel/message.ts';
 import type { MessageSummary, ReplicaGlyph, Ring } from '../kernel/present.ts';
 import type { Manifest, PropertyConfig } from '../kernel/protocol.ts';
@@ -22,6 +22,7 @@ import type {
   ReplicaFrame,
 } from './frame.ts';
 import type { ClientPicture, LinkPicture, Picture, SeatPicture } from './picture.ts';
+import { repliesHeld } from './replies.ts';
 
 /** Everything that a frame needs besides the picture. */
 export interface FrameSource {
@@ -150,7 +151,7 @@ function fatesOf(event: TraceEvent, source: FrameSource, idle: ReadonlySet<strin
     fates.push({ ...flightOf(envelope, source, idle), fate, why });
   };
   if (event.kind === 'replica' && event.input.kind === 'message') {
-    const refusal = event.effects.find((effect) => effect.kind === 'refuse');
+    const refusal = refusalOf(event.effects);
     add(event.input.envelope, refusal === undefined ? 'taken' : 'refused', refusal?.why ?? null);
   } else if (event.kind === 'client' && event.action.kind === 'received') {
     const { envelope, refused } = event.action;
@@ -228,7 +229,8 @@ function withoutSegments(glyph: ReplicaGlyph, replicas: number): ReplicaGlyph {
 }
 
 function clientOf(id: ClientFrame['id'], client: ClientPicture, source: FrameSource): ClientFrame {
-  const { submitted, accepted, rejected, timestamp, sentAt, operation, equal, result } = client;
+  const { submitted, accepted, rejected, timestamp, sentAt, operation, result } = client;
+  const held = repliesHeld(client, source.manifest.cluster, source.config);
   const read = result === null ? null : source.application.readReceipt(result);
   const refused = read !== null && read.code !== 0;
   const request = {
@@ -236,18 +238,11 @@ function clientOf(id: ClientFrame['id'], client: ClientPicture, source: FrameSou
     text: source.application.describeOperation(operation),
     operation: source.application.readOperation(operation),
     state: result === null ? ('waiting' as const) : refused ? ('rejected' as const) : ('accepted' as const),
-    equal,
-    ...repliesNeeded(client, source),
-    outcome: result === null ? null : outcomeOf(result, equal.length, source.wording),
+    ...held,
+    outcome: result === null ? null : outcomeOf(result, held.equal.length, source.wording),
     ...(result === null && { retryAt: sentAt + source.config.options.clientRetry }),
   };
   return { id, submitted, accepted, rejected, request: timestamp === 0 ? null : request };
-}
-
-/** A client counts replies by the weights that it knows. */
-function repliesNeeded({ trusted }: ClientPicture, { manifest: { cluster }, config }: FrameSource) {
-  const members = electorateOf(cluster, trusted ?? firstMembers(config), config.faults);
-  return { threshold: cluster.replies(members.faults), ...(cluster.members?.weighted && weighed(members)) };
 }
 
 function blockedOf(

@@ -56,8 +56,8 @@ export interface ClientPicture {
   /** The time when the request was last sent. */
   readonly sentAt: TimeUs;
   readonly operation: Hex;
-  /** The replicas with equal replies so far. */
-  readonly equal: readonly ReplicaId[];
+  /** The last reply of each replica so far. After the result, only those that made it. */
+  readonly replies: readonly Reply[];
   /** The accepted result of the last request; null while the client waits. */
   readonly result: Hex | null;
   /** The members that it knew when it sent the request, and that it knows now. Absent: the first ones. */
@@ -80,7 +80,7 @@ export function firstPicture(
     timestamp: 0,
     sentAt: 0,
     operation: '',
-    equal: [],
+    replies: [],
     result: null,
   };
   return {
@@ -163,7 +163,7 @@ function foldClient(
   if (action.kind === 'submitted') {
     const { timestamp, operation } = action;
     const submitted = before.submitted + 1;
-    const request = { timestamp, operation, sentAt: event.at, equal: [], result: null };
+    const request = { timestamp, operation, sentAt: event.at, replies: [], result: null };
     picture.clients.set(client, {
       ...before,
       submitted,
@@ -175,18 +175,22 @@ function foldClient(
   } else if (action.kind === 'received') {
     picture.flights.delete(envelopeId(action.envelope));
     if (action.refused !== null) return;
-    const { equal, accepted } = action;
+    const { accepted } = action;
+    const reply = action.envelope.message as Reply; // a client counts well-formed replies only
+    const replies = [...before.replies.filter(({ replica }) => replica !== reply.replica), reply];
     if (accepted === null) {
-      picture.clients.set(client, { ...before, equal });
+      picture.clients.set(client, { ...before, replies });
       return;
     }
     const { result, voters } = accepted;
-    const { members } = action.envelope.message as Reply; // a client accepts well-formed replies only
+    const { members } = reply;
     const rejected = before.rejected + (isRefusal(result) ? 1 : 0);
     picture.clients.set(client, {
       ...before,
       ...(members && { learnt: members }),
-      equal: voters,
+      replies: replies
+        .filter(({ replica }) => voters.includes(replica))
+        .sort((a, b) => a.replica - b.replica),
       result,
       accepted: before.accepted + 1,
       rejected,

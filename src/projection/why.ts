@@ -164,14 +164,16 @@ function missingFrom(from: ReplicaId, self: ReplicaId, waiting: Waiting, frame: 
   return isBehind ? { from, why: 'behind', place: { [viewWord]: view } } : { from, why: 'unknown' };
 }
 
-/** True for a message of the awaited type, view, slot and block. A summary does not name requests. */
+/** True for a message of the awaited type, view, slot and value. A summary does not name requests. */
 function isAwaited({ summary, atSender }: Flight, waiting: Waiting, own: ReplicaGlyph): boolean {
   const type = 'needs' in waiting ? waiting.type : 'message' in waiting ? waiting.message : null;
   if (summary.type !== type || atSender === true || 'request' in waiting.subject) return false;
-  const { [own.viewWord ?? 'view']: view = own.view, slot, block } = waiting.subject;
+  const { [own.viewWord ?? 'view']: view = own.view, slot, block, value = block } = waiting.subject;
   const isRefusal = 'needs' in waiting && summary.hollow && summary.digest === null;
   const isThere = (summary.view ?? view) === view && summary.slot === (slot ?? summary.slot);
-  return isThere && summary.digest === (block ?? summary.digest) && !isRefusal;
+  return (
+    isThere && (value === undefined || value === (summary.forNone ? 'nil' : summary.digest)) && !isRefusal
+  );
 }
 
 function clientWaits({ clients }: Frame): readonly Wait[] {

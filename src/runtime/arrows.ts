@@ -2,6 +2,7 @@
  * The messages of the space-time diagram as columns of numbers, ordered by the event that ended them. 100,000
  * arrows take a few megabytes, move to the page without copying, and are searched by bisection.
  */
+import { refusalOf } from '../kernel/effect.ts';
 import type { Endpoint } from '../kernel/ids.ts';
 import type { MessageSummary } from '../kernel/present.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
@@ -191,7 +192,7 @@ export function endOf(event: TraceEvent): { readonly envelope: Envelope; readonl
   switch (event.kind) {
     case 'replica': {
       if (event.input.kind !== 'message') return null;
-      const refused = event.effects.some((effect) => effect.kind === 'refuse');
+      const refused = refusalOf(event.effects) !== undefined;
       return { envelope: event.input.envelope, fate: refused ? 'refused' : 'taken' };
     }
     case 'client': {

@@ -3,7 +3,7 @@ import type { Because, Effect } from '../kernel/effect.ts';
 import { isReply } from '../kernel/signed.ts';
 import type { ClientEvent, TraceEvent } from '../kernel/trace.ts';
 import type { FeedLine } from '../projection/frame.ts';
-import { effectWords, explain, fill } from '../words/words.ts';
+import { effectWords, explain, fill, reasonWords } from '../words/words.ts';
 import type { Problem } from './api.ts';
 import type { EventInspection, RuleInspection } from './findings.ts';
 import { limits } from './limits.ts';
@@ -99,7 +99,7 @@ function refusalOf(effects: readonly Effect[], run: PageRun): RuleInspection | n
     id: why,
     title,
     source,
-    sentence: fill(manifest.refusals[why] ?? why, because),
+    sentence: reasonWords(refusal, manifest),
     values: valuesOf(because),
     code: manifest.pseudoCode?.(`${manifest.id}/${why}`) ?? null,
     removedBy,

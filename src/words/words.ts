@@ -43,7 +43,7 @@ export {
   paymentWords,
 } from './english/cut.ts';
 export { divergenceWords } from './english/differences.ts';
-export { explain, outcomeOf, sentWords, type Wording } from './english/explain.ts';
+export { explain, outcomeOf, reasonWords, sentWords, type Wording } from './english/explain.ts';
 export {
   faultBudget,
   faultyCount,

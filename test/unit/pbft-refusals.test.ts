@@ -158,7 +158,9 @@ function reachCheckpoint(one: Host): readonly Effect[] {
 
 describe('refusals', () => {
   it('every code has a way here and a sentence in the manifest', () => {
-    expect(Object.keys(ways).sort()).toEqual(Object.keys(rules.refusals).sort());
+    // A code may have a second sentence, for one type of message.
+    const codes = Object.keys(rules.refusals).filter((code) => !code.includes(' '));
+    expect(Object.keys(ways).sort()).toEqual(codes.sort());
   });
 
   it.each(Object.entries(ways))('%s', (code, way) => {

@@ -9,6 +9,7 @@ import { cell, listText, requestsText, variables } from '../shared/detail.ts';
 import { phaseOf } from '../shared/mode.ts';
 import { askedAbout } from '../shared/requests.ts';
 import { blockChart } from './charts.ts';
+import { mempoolOf } from './mempool.ts';
 import { type BlockState, blockTime, confirmationsOf, type NakamotoState } from './state.ts';
 
 const levels = { chained: 1, confirmed: 3, executed: 4 } as const;
@@ -47,7 +48,7 @@ export function glyphOf(state: NakamotoState): ReplicaGlyph {
 const executedShown = 8;
 
 export const describeReplica: Describe<NakamotoState> = (state, ctx) => {
-  const { tip, waiting, orphans, mode } = state;
+  const { tip, orphans, mode } = state;
   const k = confirmationsOf(ctx);
   const afterIt = (slot: number): number => tip.length - slot + 1;
   const text = (slot: number): string => `${Math.min(k, afterIt(slot))} of ${k}`;
@@ -59,7 +60,7 @@ export const describeReplica: Describe<NakamotoState> = (state, ctx) => {
       ['tip', tip.digest.slice(0, 4), `last block of the longest chain, at height ${tip.length}`],
       ['k', k, 'confirmations after which a payment counts'],
       ['interval', `${blockTime(ctx) / 1_000} ms`, 'time in which all miners find one block on average'],
-      ['waiting', requestsText(waiting), 'payments received and not confirmed'],
+      ['waiting', requestsText(mempoolOf(state)), 'payments received and not confirmed'],
       [
         'orphans',
         listText(orphans.map(({ digest }) => digest.slice(0, 4))),
@@ -96,7 +97,7 @@ export function waitingFor(
   goal?: Goal,
 ): Waiting | null {
   if (goal === 'catch-up') return null;
-  const asked = askedAbout(state.waiting, goal)?.request;
+  const asked = askedAbout(goal === undefined ? mempoolOf(state) : state.waiting, goal)?.request;
   if (asked === undefined) return null;
   const { client, timestamp: request } = asked;
   const blocks = blocksIn(state, state.lastExec);

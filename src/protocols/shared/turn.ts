@@ -56,6 +56,16 @@ export function refuseAs(turn: Said, { why, because }: Refusal): Done {
   refuse(turn, why, because);
 }
 
+/** Handles a message that came early and was kept. A refusal then names that message. */
+export function takeKept({ effects }: Said, kept: Message, take: () => Done): Done {
+  const first = effects.length;
+  take();
+  for (let at = first; at < effects.length; at++) {
+    const effect = effects[at];
+    if (effect?.kind === 'refuse') effects[at] = { ...effect, kept };
+  }
+}
+
 export function cite(turn: Said, rule: RuleId, because: Because): Done {
   turn.effects.push({ kind: 'cite', rule, because });
 }

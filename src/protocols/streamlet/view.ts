@@ -15,7 +15,15 @@ import type {
 import type { Goal, PropertyConfig } from '../../kernel/protocol.ts';
 import type { Subject, Waiting } from '../../kernel/waiting.ts';
 import { chartPath } from '../../replica/chart-runner.ts';
-import { atPlace, blockAt, blocksAfter, blocksOf, chainAbove } from '../shared/chain/tree.ts';
+import {
+  atPlace,
+  blockAt,
+  blocksAfter,
+  blocksOf,
+  chainAbove,
+  findBlock,
+  parentOf,
+} from '../shared/chain/tree.ts';
 import { treeView } from '../shared/chain/tree-view.ts';
 import { at, membersOf } from '../shared/chunked.ts';
 import { cell, liarsText, listText, requestsText, variables } from '../shared/detail.ts';
@@ -26,6 +34,7 @@ import { epochLength, levels, modePhase, phaseOf } from './charts.ts';
 import { genesisDigest } from './messages.ts';
 import { type BlockState, leaderOf, quorumOf, type StreamletState, votesOf } from './state.ts';
 
+type Orphan = StreamletState['orphans'][number];
 type Config = PropertyConfig & { readonly self: ReplicaId };
 
 export function glyphOf(state: StreamletState, config: Config): ReplicaGlyph {
@@ -82,7 +91,7 @@ function isDouble({ evidence }: StreamletState, epoch: number, replica: ReplicaI
 /** Finds out what a replica waits for. Null if it waits for nothing. */
 export function waitingFor(state: StreamletState, config: Config, goal?: Goal): Waiting | null {
   const { tree, tip, final } = state;
-  const missing = state.orphans.find((one) => one.view > tip.view);
+  const missing = firstWithoutParent(state);
   const parent: Waiting | null =
     missing === undefined ? null : { subject: subjectOf(missing), part: 'parent', asked: 'FETCH-BLOCK' };
   // Other blocks come with the answers to the next STATUS.
@@ -91,13 +100,30 @@ export function waitingFor(state: StreamletState, config: Config, goal?: Goal): 
   if (parent !== null) return parent;
   const current = blocksOf(tree, state.epoch).find((block) => block.proposal !== null);
   const isWanted = (block: BlockState): boolean => goal === undefined || holds(block, goal);
-  if (current !== undefined && !current.chained && isWanted(current))
-    return { subject: subjectOf(current), needs: quorumOf(config), type: 'VOTE', from: signersOf(current) };
+  const needs = quorumOf(config);
+  const open = current !== undefined && isWanted(current) ? lackingVotes(state, current, needs) : null;
+  if (open !== null) return { subject: subjectOf(open), needs, type: 'VOTE', from: signersOf(open) };
   const notarised = chainAbove(tree, atPlace(tree, tip), final.length).findLast(isWanted);
   if (notarised !== undefined)
     return { subject: subjectOf(notarised), blocks: 3, phase: 'notarised', consecutive: 'epoch' };
   const epoch = current === undefined ? Math.max(1, state.epoch) : state.epoch + 1;
   return { subject: { epoch }, message: 'PROPOSE', of: leaderOf(epoch, config) };
+}
+
+/** Below a block that is later than the tip, the block whose parent has not come. */
+function firstWithoutParent({ tree, tip, orphans }: StreamletState): Orphan | undefined {
+  const lowest = (orphan: Orphan): Orphan => {
+    const parent = orphans.find(({ digest }) => digest === orphan.parent);
+    return parent === undefined ? orphan : lowest(parent);
+  };
+  const late = orphans.filter(({ view }) => view > tip.view);
+  return late.map(lowest).find(({ parent }) => findBlock(tree, parent) === null);
+}
+
+/** The block itself, or else the last one before it that has too few votes. */
+function lackingVotes(state: StreamletState, block: BlockState | null, needs: number): BlockState | null {
+  if (block === null || block.chained) return null;
+  return block.count < needs ? block : lackingVotes(state, parentOf(state.tree, block), needs);
 }
 
 function subjectOf({ digest, view }: Pick<BlockState, 'digest' | 'view'>): Subject {

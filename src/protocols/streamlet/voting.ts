@@ -10,7 +10,7 @@ import { hasReplica } from '../shared/mask.ts';
 import { sign } from '../shared/messages/signing.ts';
 import { broadcast, type Done, persist, recheck } from '../shared/turn.ts';
 import { chain, takeVote } from './blocks.ts';
-import { isDuring, signalMode } from './charts.ts';
+import { epochAt, isDuring, signalMode } from './charts.ts';
 import { vote as voteType } from './messages.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import {
@@ -150,5 +150,5 @@ export function explainNoVote(turn: Turn, block: BlockState): Done {
     return refuse(turn, 'not-longest', { epoch, found, longest: turn.state.tip.length });
   }
   if (why === 'not-first') return refuse(turn, 'second-proposal', { epoch, leader: proposal?.replica ?? 0 });
-  return cite(turn, why, { epoch, digest, now: turn.state.epoch });
+  return cite(turn, why, { epoch, digest, now: epochAt(turn.ctx, turn.ctx.now) });
 }

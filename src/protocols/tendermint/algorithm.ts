@@ -12,7 +12,7 @@ import { execute, keepDecision } from '../shared/rounds/decisions.ts';
 import { proposalIn, relayOf, statusOf } from '../shared/rounds/gossip.ts';
 import { count, enterRound, roundAhead, signersOf } from '../shared/rounds/log.ts';
 import { bySigner, countFor, voteOf, votesFor, weightHeard } from '../shared/tally.ts';
-import { broadcast, type Done, persist, recheck, refuseAs } from '../shared/turn.ts';
+import { broadcast, type Done, persist, recheck, refuseAs, takeKept } from '../shared/turn.ts';
 import {
   digestOf,
   nil,
@@ -37,8 +37,7 @@ export function startRound(turn: Turn, round: View): Done {
   if (waiting.length > 0) tm.signal(turn, 'waited');
   for (const message of early) {
     const bad = screen(turn, message);
-    if (bad === null) take(turn, message);
-    else refuseAs(turn, bad);
+    takeKept(turn, message, () => (bad === null ? take(turn, message) : refuseAs(turn, bad)));
   }
   recheck(turn, 'rules');
 }

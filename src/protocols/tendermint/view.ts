@@ -18,7 +18,7 @@ import { ringOf } from '../shared/ring.ts';
 import type { Decision } from '../shared/rounds/decisions.ts';
 import { relayOf } from '../shared/rounds/gossip.ts';
 import type { RoundLog, RoundMessage } from '../shared/rounds/log.ts';
-import { countFor, votesFor } from '../shared/tally.ts';
+import { countFor, type Tally, votesFor } from '../shared/tally.ts';
 import { slotChart, timeoutsOf } from './charts.ts';
 import { nil, type Signed, type Vote } from './messages.ts';
 import * as tm from './state.ts';
@@ -69,13 +69,37 @@ function valueIn({ PROPOSAL, PREVOTE }: RoundLog<Signed>): Digest | null {
 export function waitingFor(state: State, config: DescribeContext, goal?: Goal): Waiting | null {
   const { slot, round, waiting } = state;
   if (askedAbout(waiting, goal === 'catch-up' ? undefined : goal) === undefined) return null;
-  const subject = { round, slot };
   const step = hasVote(state, config) ? tm.stepOf(state) : 'precommit';
-  if (step === 'idle' || step === 'propose') return { subject, message: 'PROPOSAL', of: proposerOf(state) };
-  const type = step === 'prevote' ? 'PREVOTE' : 'PRECOMMIT';
-  const log = tm.roundOf(state);
-  const from = votesFor<Vote>(log[type], valueIn(log) ?? nil).map(({ replica }) => replica);
-  return { subject, needs: quorumOf(state), type, from, ...weighed(validatorsOf(state)) };
+  if (step === 'prevote' || step === 'precommit')
+    return votesNeeded(state, step === 'prevote' ? 'PREVOTE' : 'PRECOMMIT');
+  const [proposed] = tm.roundOf(state).PROPOSAL.groups;
+  if (proposed === undefined) return { subject: { round, slot }, message: 'PROPOSAL', of: proposerOf(state) };
+  // L28: a value that is proposed again needs the polka of its valid round.
+  const { digest: value, votes } = proposed;
+  const { validRound } = votes.vote;
+  const polka = tm.roundOf(state, validRound).PREVOTE;
+  return { subject: { value, round: validRound, slot }, type: 'PREVOTE', ...votersOf(state, polka, value) };
+}
+
+/** Counts the value with most votes. If that has a quorum, the replica lacks its proposal, or it is nil. */
+function votesNeeded(state: State, type: Vote['type']): Waiting {
+  const { slot, round } = state;
+  const tally = tm.roundOf(state)[type];
+  const { digest = nil, count = 0 } = tally.groups.toSorted((a, b) => b.count - a.count)[0] ?? {};
+  const named = { value: digest === nil ? 'nil' : digest, round, slot };
+  if (count < quorumOf(state))
+    return {
+      subject: tally.groups.length > 1 ? named : { round, slot },
+      type,
+      ...votersOf(state, tally, digest),
+    };
+  if (digest === nil) return { subject: { round, slot }, part: 'timeout' };
+  return { subject: named, message: 'PROPOSAL', of: proposerOf(state) };
+}
+
+function votersOf(state: State, tally: Tally<Vote>, digest: Digest) {
+  const from = votesFor(tally, digest).map(({ replica }) => replica);
+  return { needs: quorumOf(state), from, ...weighed(validatorsOf(state)) };
 }
 
 const decidedShown = 8;

@@ -3,7 +3,7 @@
  * come from the protocol's manifest, the values from the event's effects.
  */
 import { unreachable } from '../../kernel/assert.ts';
-import type { Effect } from '../../kernel/effect.ts';
+import { type Effect, type Refuse, refusalOf } from '../../kernel/effect.ts';
 import type { Endpoint, TimeUs } from '../../kernel/ids.ts';
 import { isChange } from '../../kernel/members.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
@@ -19,7 +19,7 @@ import {
 import type { FeedLine } from '../../projection/frame.ts';
 import { describeCommand } from './commands.ts';
 import { fill, textOf } from './fill.ts';
-import { repliesWords, seatName, seatNames, sentenceCase } from './names.ts';
+import { repliesWords, seatName, seatNames, sentenceCase, withFullStop } from './names.ts';
 
 /** The parts of a run that sentences need. */
 export interface Wording {
@@ -70,15 +70,14 @@ export function explain(event: TraceEvent, wording: Wording): FeedLine {
 type Line = Omit<FeedLine, 'event' | 'at' | 'where'>;
 
 function replicaLine(event: ReplicaEvent, wording: Wording): Line {
-  const { input, effects, replica } = event;
+  const { input, effects } = event;
   const envelope = input.kind === 'message' ? input.envelope : null;
   const summary = envelope === null ? null : wording.manifest.summary(envelope.message);
   const message = envelope === null ? null : envelopeId(envelope);
   const slot = summary?.slot ?? slotOf(effects);
-  const refusal = effects.find((effect) => effect.kind === 'refuse');
+  const refusal = refusalOf(effects);
   if (refusal !== undefined) {
-    const why = fill(wording.manifest.refusals[refusal.why] ?? refusal.why, refusal.because);
-    const sentence = `R${replica} refused ${what(event, wording)}: ${why}${why.endsWith('.') ? '' : '.'}`;
+    const sentence = refusedWords(event, refusal, wording);
     const rule = { id: refusal.why, title: refusal.why, source: '' };
     return { weight: 'normal', sentence, rule, message, slot };
   }
@@ -88,11 +87,30 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
   if (cite === undefined || rule === undefined) {
     return { weight: 'quiet', sentence: plainSentence(event, wording), rule: null, message, slot };
   }
-  const sentence = cites
-    .map((each) => fill(wording.manifest.rules[each.rule]?.sentence ?? '', each.because))
+  const sentence = effects
+    .flatMap((each) => {
+      if (each.kind === 'refuse') return refusedWords(event, each, wording);
+      return each.kind === 'cite'
+        ? fill(wording.manifest.rules[each.rule]?.sentence ?? '', each.because)
+        : [];
+    })
     .join(' ');
   const weight = effects.some((effect) => milestones.has(effect.kind)) ? 'milestone' : 'normal';
   return { weight, sentence, rule: { id: cite.rule, title: rule.title, source: rule.source }, message, slot };
+}
+
+/** A code may have a sentence of its own for one type of message: `VIEW-CHANGE duplicate`. */
+export function reasonWords({ why, because }: Refuse, { refusals }: Manifest): string {
+  return fill(refusals[`${because.type} ${why}`] ?? refusals[why] ?? why, because);
+}
+
+function refusedWords(event: ReplicaEvent, refusal: Refuse, wording: Wording): string {
+  const { manifest } = wording;
+  const { kept } = refusal;
+  const message = kept
+    ? `a message that it had kept, ${textOf(manifest.summary(kept).text)}`
+    : what(event, wording);
+  return `R${event.replica} refused ${message}: ${withFullStop(reasonWords(refusal, manifest))}`;
 }
 
 const milestones: ReadonlySet<Effect['kind']> = new Set(['commit', 'execute', 'restore', 'stable']);

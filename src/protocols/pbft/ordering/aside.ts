@@ -3,7 +3,9 @@
  * Early messages are set aside, up to a limit per signer: dropping them would cost a resend, and using them
  * would break the rules of the view or the window.
  */
+
 import type { ReplicaId } from '../../../kernel/ids.ts';
+import { takeKept } from '../../shared/turn.ts';
 import { limits } from '../limits.ts';
 import type { Aside, PbftState, SlotMessage } from '../state.ts';
 import { cite, type Done, highWatermark, refuse, type Turn, update } from '../turn.ts';
@@ -96,7 +98,7 @@ export function releaseAside(turn: Turn): Done {
   );
   update(turn, { aside });
   for (const { message } of ready) {
-    if (timeOf(turn.state, message, turn) === 'now') accept(turn, message);
+    if (timeOf(turn.state, message, turn) === 'now') takeKept(turn, message, () => accept(turn, message));
   }
 }
 

@@ -69,7 +69,7 @@ export const changeRules = {
       '{needed}).',
     code: ['VIEW-CHANGE', '  changes[i] := it'],
     refusals: {
-      'VIEW-CHANGE duplicate': null,
+      'VIEW-CHANGE duplicate': 'R{signer}’s VIEW-CHANGE for view {view} or a later one is here already',
       'checkpoint-unneeded': ['a checkpoint at slot 0 has no proof', valid],
       'prepared-too-small': ['P for slot {slot} needs {needed} PREPAREs, has {found}', valid],
       'prepared-repeats-signer': ['P for slot {slot} counts a backup twice', valid],

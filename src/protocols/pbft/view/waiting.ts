@@ -54,7 +54,10 @@ function changeNeeds(state: PbftState, config: Config): Waiting {
   const { view } = modePhase(state);
   if ('changing' in view && view.changing === 'awaiting')
     return fromPrimary('NEW-VIEW', subject, state, config);
-  const from = state.changes.flatMap((change, replica) => (change?.view === state.view ? [replica] : []));
+  // A VIEW-CHANGE for a later view replaces its sender's earlier one, and counts for the timer too.
+  const from = state.changes.flatMap((change, replica) =>
+    change && change.view >= state.view ? [replica] : [],
+  );
   return { subject, needs: quorumOf(config), type: 'VIEW-CHANGE', from };
 }
 

@@ -15,7 +15,7 @@ export function chainRules<const V extends string>(view: V, listing: string, { n
     orphan: {
       title: 'orphan',
       source,
-      sentence: `B${block} has no place yet: its parent {parent} is missing.`,
+      sentence: `B${block} has no place yet: its parent {parent} or an earlier block is missing.`,
       code: [listing, `  if an ancestor of b is missing: ${noPlace}`],
       refusals: {
         'too-many-orphans': '{most} blocks of R{leader} already wait for their ancestors',
