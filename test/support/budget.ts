@@ -17,6 +17,8 @@ const runs = {
   options: 24,
   /** Schedules that cut different links at every turn. */
   schedules: 80,
+  /** Whole scenarios whose explanations are compared with the trace. */
+  explanations: 10,
   /** Sessions that are saved and loaded as a link, a file and a database record. */
   carried: 10,
   /** Sessions that run once on each kind of host. */

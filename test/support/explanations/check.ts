@@ -1,0 +1,188 @@
+/**
+ * Runs a scenario and compares its explanations with its trace: each rule and refusal, what each replica
+ * waits for after each change, and now and then "Why is nothing happening?" and the verdicts. Replicas
+ * that have lied are left out, because they do not send what their rules say.
+ */
+import type { ClientId, ReplicaId } from '../../../src/kernel/ids.ts';
+import type { Goal } from '../../../src/kernel/protocol.ts';
+import type { ReplicaEvent, TraceEvent } from '../../../src/kernel/trace.ts';
+import type { Waiting } from '../../../src/kernel/waiting.ts';
+import { frameOf } from '../../../src/projection/frame-of.ts';
+import { firstPicture, fold, type Picture } from '../../../src/projection/picture.ts';
+import { type Why, whyAt } from '../../../src/projection/why.ts';
+import type { ReplicaState } from '../../../src/replica/replica.ts';
+import { type Assembly, assemble } from '../../../src/runtime/assemble.ts';
+import { drive } from '../../../src/runtime/drive.ts';
+import { versionAfter } from '../../../src/runtime/history/version-after.ts';
+import { explainer } from '../../../src/runtime/reasons.ts';
+import type { Scenario } from '../../../src/scenarios/types.ts';
+import { workloadRows } from '../../../src/scenarios/workload.ts';
+import { membersNow } from '../../../src/sim/membership.ts';
+import { replicaWaits } from '../../../src/words/words.ts';
+import type { Oracle } from './oracle.ts';
+import { follow, judgeReason, judgeWaiting, oracles, type Reason } from './replica.ts';
+import { type Judged, judgeVerdict, judgeWhy, type Seen } from './why.ts';
+import { Witness } from './witness.ts';
+import { World } from './world.ts';
+
+export interface Checked {
+  /** How often each form of explanation was compared. */
+  readonly forms: Map<string, number>;
+  /** By form and claim: the first explanation of which the claim is false. */
+  readonly falsehoods: Map<string, string>;
+}
+
+/** Positive controls change explanations before they are judged. */
+export interface Alterations {
+  waiting?(waiting: Waiting, replica: ReplicaId): Waiting;
+  reason?(reason: Reason): Reason;
+  why?(why: Why): Why;
+}
+
+/** Events between two looks at the waits for goals, and between two looks at the whole cluster. */
+const [goalsEvery, clusterEvery] = [11, 199];
+/** The first events get more looks, so that short runs have some too. */
+const [early, earlyEvery] = [120, 11];
+
+export async function checkExplanations(scenario: Scenario, altered: Alterations = {}): Promise<Checked> {
+  const rows = workloadRows(scenario, null);
+  if (!rows.ok) throw new Error(rows.problem);
+  const source = {
+    scenario,
+    rows: rows.value,
+    seed: scenario.seed,
+    commands: scenario.commands,
+    openEnded: false,
+  };
+  const assembly = await assemble(source, (event) => checker.observe(event), {
+    keepsVersions: true,
+    hashes: false,
+  });
+  const checker: Checker = new Checker(assembly, altered);
+  await drive(assembly.engine, assembly.host, () => true);
+  checker.lookAtCluster();
+  return checker;
+}
+
+class Checker implements Checked {
+  readonly forms = new Map<string, number>();
+  readonly falsehoods = new Map<string, string>();
+  private readonly assembly: Assembly;
+  private readonly altered: Alterations;
+  private readonly seen: Seen & { readonly decided: readonly Map<number, (string | null)[]>[] };
+  private readonly oracles: readonly Oracle[];
+  private readonly picture: Picture;
+  private readonly states: (ReplicaState | null)[];
+
+  constructor(assembly: Assembly, altered: Alterations) {
+    const { manifest, plan, host } = assembly;
+    const { replicas, faults, options, clients } = plan;
+    const oracleOf = oracles[manifest.id];
+    if (oracleOf === undefined) throw new Error(`expected an oracle for ${manifest.id}, found none`);
+    const witnesses = Array.from(
+      { length: replicas },
+      (_, self) => new Witness(self, manifest, { replicas, faults, options }),
+    );
+    const cuts = plan.network.links.flatMap(({ from, to, cut }) => (cut ? [[from, to] as const] : []));
+    this.assembly = assembly;
+    this.altered = altered;
+    this.seen = { world: new World(cuts), manifest, witnesses, decided: witnesses.map(() => new Map()) };
+    this.oracles = witnesses.map(oracleOf);
+    this.picture = firstPicture(
+      replicas,
+      clients.map(({ id }) => id),
+      cuts,
+    );
+    this.states = witnesses.map(({ self }) => host.memory(self));
+  }
+
+  observe(event: TraceEvent): void {
+    const version = versionAfter(event, this.assembly.host);
+    const isChanged = version !== null && version.state?.protocol !== this.states[version.replica]?.protocol;
+    if (version !== null) this.states[version.replica] = version.state;
+    fold(this.picture, event, () => false);
+    this.seen.world.observe(event);
+    if (event.kind === 'replica') this.lookAtReplica(event, isChanged);
+    if (event.kind === 'command' && event.refused === null && event.command.do === 'lose-disk')
+      (this.seen.witnesses[event.command.replica] as Witness).disk = new Map();
+    if (event.kind !== 'command' && event.index % (event.index < early ? earlyEvery : clusterEvery) === 0)
+      this.lookAtCluster();
+  }
+
+  lookAtCluster(): void {
+    const { assembly, seen, altered } = this;
+    const why = this.why();
+    for (const judged of judgeWhy(altered.why?.(why) ?? why, seen)) this.note(judged);
+    const waitsOf = (replica: ReplicaId, client: ClientId) => {
+      const waiting = this.waitingOf(replica, {
+        client,
+        timestamp: seen.world.asking.get(client)?.timestamp ?? 0,
+      });
+      return waiting && replicaWaits(replica, waiting);
+    };
+    for (const one of assembly.engine.state.monitor.verdicts(
+      explainer(assembly, (id) => this.states[id] ?? null),
+    ))
+      if (one.verdict !== 'holds')
+        this.note([`verdict: ${one.property} ${one.verdict}`, one, judgeVerdict(one, seen, waitsOf)]);
+  }
+
+  private lookAtReplica(event: ReplicaEvent, isChanged: boolean): void {
+    const { replica, effects, index } = event;
+    const { world, witnesses, decided } = this.seen;
+    const [witness, oracle] = [witnesses[replica] as Witness, this.oracles[replica] as Oracle];
+    for (const effect of effects)
+      if (effect.kind === 'commit')
+        decided[replica]?.set(effect.slot, [...(decided[replica].get(effect.slot) ?? []), effect.digest]);
+    if (world.lies.has(replica)) return;
+    follow(witness, oracle, event, (reason, moment) => {
+      this.note(judgeReason(witness, oracle, this.altered.reason?.(reason) ?? reason, moment), replica);
+    });
+    if (!isChanged && index % goalsEvery > 0) return;
+    const requests = [...world.asking].map(([client, { timestamp }]) => ({ client, timestamp }));
+    for (const goal of index % goalsEvery === 0
+      ? [undefined, 'catch-up' as const, ...requests]
+      : [undefined]) {
+      const waiting = this.waitingOf(replica, goal);
+      if (waiting === null) continue;
+      this.note(judgeWaiting(witness, oracle, this.altered.waiting?.(waiting, replica) ?? waiting), replica);
+      if (goal !== undefined) this.note(['waits for a goal', goal, {}]);
+    }
+  }
+
+  private waitingOf(self: ReplicaId, goal?: Goal): Waiting | null {
+    const { manifest, config } = this.seen.witnesses[self] as Witness;
+    const state = this.states[self];
+    return state ? manifest.waitingFor(state.protocol, { ...config, self }, goal) : null;
+  }
+
+  private why(): Why {
+    const { manifest, application, plan, engine } = this.assembly;
+    const { world } = engine.state.monitor;
+    const { membership } = world;
+    const frame = frameOf(this.picture, {
+      manifest,
+      application,
+      config: plan,
+      wording: { manifest, describeOperation: String, readReceipt: () => null },
+      stateOf: (replica) => this.states[replica] ?? null,
+      faults: world.faultsNow(),
+      contested: [],
+      last: null,
+      next: null,
+      members: { now: membersNow(membership), history: membership.history, asked: [] },
+      stepOf: () => 0,
+      paymentOf: () => null,
+    });
+    return whyAt(frame, frame.at, null);
+  }
+
+  private note([form, data, claims]: Judged, replica?: ReplicaId): void {
+    this.forms.set(form, (this.forms.get(form) ?? 0) + 1);
+    for (const claim in claims) {
+      if (claims[claim] || this.falsehoods.has(`${form}: ${claim}`)) continue;
+      const where = `event ${this.picture.cursor - 1}${replica === undefined ? '' : `, R${replica}`}`;
+      this.falsehoods.set(`${form}: ${claim}`, `${where}: ${JSON.stringify(data)}`);
+    }
+  }
+}
