@@ -39,7 +39,7 @@ function licenceOf(folder) {
   const read = (/** @type {string} */ file) => readFileSync(join(folder, file), 'utf8').trim();
   const { name, version, license } = JSON.parse(read('package.json'));
   const texts = readdirSync(folder)
-    .filter((file) => /^(licen[cs]e|copying|notice)/i.test(file))
+    .filter((file) => /^(licen[cs]e|copying|(thirdparty)?notice)/i.test(file))
     .map(read);
   const text = texts.join('\n\n') || 'The package names its licence, and holds no text of it.';
   return `## ${name} - ${version}${license ? ` (${license})` : ''}\n\n${text}\n`;

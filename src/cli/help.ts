@@ -45,7 +45,7 @@ PROGRAM swarm --protocol P --seeds A..B [--liars | --colluders] [--members] [--e
     --liars           some of the faulty replicas lie in random ways; in a protocol for crashes, one does
     --colluders       f + 1 replicas lie together; forks are counted, and only wrong evidence is a failure
     --members         short runs in which members and weights change; f counts by weight
-    --every-fault     faults of every kind; after one that the protocol does not tolerate, it must only recover
+    --every-fault     faults of every kind; after one that it does not tolerate, a protocol must only recover
     --save DIR        writes each failing run as a session file for \`run\`
     --json            prints { protocol, seeds, runs, violated, stalled, wallMs }
     --cores N         the cores to use; all without it

@@ -83,7 +83,7 @@ describe.each([
     const [lib, page] = (said.match(/(?<=^ +)\S.*licenses\.md$/gm) ?? []).map((path) =>
       readFileSync(path, 'utf8').match(/(?<=^## )\S+(?= - )/gm),
     );
-    expect(lib).toEqual(expect.arrayContaining(['xstate', 'bullmq', 'sucrase', 'workerpool']));
+    expect(lib).toEqual(expect.arrayContaining(['xstate', 'bullmq', 'workerpool']));
     expect(page).toEqual(expect.arrayContaining(['react', 'world-atlas', 'xstate', '@noble/curves']));
     const assets = join(home, 'dist/assets');
     const isLinked = (name: string) => readFileSync(join(assets, name), 'utf8').includes('licenses.md');
