@@ -90,9 +90,10 @@ export async function serveTrial(
 ): Promise<void> {
   const [code] = await once(process, 'message');
   process.on('disconnect', () => process.exit());
-  // The lines that the file logged come first.
-  const tell = (news: News) =>
-    new Promise((sent) => process.stdout.write('', () => process.send?.(news, sent)));
+  // Only this function speaks to `try`. The lines that the file logged come first.
+  const send = process.send?.bind(process);
+  delete process.send;
+  const tell = (news: News) => new Promise((sent) => process.stdout.write('', () => send?.(news, sent)));
   const fail = (error: unknown) => tell({ result: refuse(problemIn(code, error)) });
   process.on('uncaughtException', fail);
   try {

@@ -7,11 +7,12 @@ import { manifestOf } from '../../runtime/manifest-of.ts';
 import { minimise } from '../../runtime/minimise.ts';
 import { limits } from '../../runtime/own/limits.ts';
 import { beginRun } from '../../runtime/run.ts';
-import { findScenario } from '../../scenarios/catalog.ts';
+import { findSource } from '../../scenarios/catalog.ts';
 import { drawScenario } from '../../scenarios/draw.ts';
 import { EDITION } from '../../scenarios/editions.ts';
 import { fold } from '../../scenarios/link-fold.ts';
 import type { Scenario } from '../../scenarios/types.ts';
+import { validateScenario } from '../../scenarios/validate.ts';
 import { workloadRows } from '../../scenarios/workload.ts';
 import { ownWords } from '../../words/words.ts';
 import { searchOnAllCores } from '../search-threads.ts';
@@ -49,8 +50,9 @@ export async function trial(question: Question, mostRuns: number, cores: number)
 
 /** A protocol that does nothing is safe. So this run must answer all requests, whatever is promised. */
 async function withoutFaults(question: Question): Promise<Failure | null> {
-  const scenario = findScenario(`${question.protocol}-first`, known);
-  invariant(scenario !== null, `expected a first scenario of ${question.protocol}`);
+  const first = validateScenario(findSource(`${question.protocol}-first`, known), known);
+  if (!first.ok) throw new Error(`${first.problem} of the protocol's first scenario`);
+  const scenario = first.value;
   const { report, attack } = await attempt(scenario, question, 'no-faults');
   const [asked, answered] = [scenario.workload.commands.length, report.clients.accepted];
   if (attack !== null || answered === asked) return attack;

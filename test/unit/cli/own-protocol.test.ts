@@ -174,6 +174,11 @@ it.each([
   await expect(trial(question, 0, 1)).rejects.toThrow(new RegExp(`none.*, at mine.ts:${line}$`));
 });
 
+it('names the value that the first scenario cannot have', async () => {
+  await load(template.replace('quorum },', 'quorum, least: 999 },'));
+  await expect(trial(question, 0, 1)).rejects.toThrow('found 999');
+});
+
 it('leaves the pages their addresses', () => expect(sidePages.map(idProblem)).not.toContain(null));
 
 it('overwrites nothing, attacks in threads, plays the attack, and reports a mistake of a thread', () => {

@@ -58,6 +58,7 @@ it.each([
   ['a syntax error', 'const = 1;', 'syntax'],
   ['an exception', 'throw null;', 'null'],
   ['a loop', 'for (;;);', 'loop'],
+  ['a message to the parent process', 'process.send(null);', 'TypeError'],
   ['an exit', 'process.exit(0);', 'process ended'],
   ['a full memory', 'const all = []; for (;;) all.push(new Array(1e6).fill(0.5));', 'memory|loop'],
   ['a late exception', `${good}\nPromise.reject(new Error('late'));`, 'late'],
