@@ -38,7 +38,8 @@ function placeOf(input: Input<TaskName>): string {
 
 export function serveTasks(): void {
   // What a protocol file logs must arrive before the thread is ended.
-  const logged = () => new Promise((resolve) => process.stderr.write('', resolve));
+  const flushed = (stream: NodeJS.WriteStream) => new Promise((resolve) => stream.write('', resolve));
+  const logged = () => Promise.all([process.stdout, process.stderr].map(flushed));
   const run = (name: TaskName, input: never) => tasks[name](input, workerpool.workerEmit).finally(logged);
   workerpool.worker({ run });
 }

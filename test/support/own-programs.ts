@@ -89,7 +89,13 @@ export const programs: readonly string[] = [
   'const f = (a: number) => (b: number) => (a, b); const g = () => () => {}; out(f(1)(2), g()(), g().name);',
   'const f = () => // why\n /[/]`/.source; out(f(), `a\n\u2028`, String.raw`\\u`); // end',
   'out(`\n//# sourceMappingURL=x`, 1_000n, null ?? 0 ? 1 : 2); if (out(1), 0) out(2);',
+  '/// <reference lib="es2023" />\n/// <reference path="a.ts" />\n/// <reference types="b" />\nout(1);',
   // Exports.
+  "import type A = require('a'); import {} from 'b'; export default interface I {} out(1);",
+  'namespace N { export const a = 1 } export import b = N.a; export enum E {} export {}; out(b, E);',
+  'const d = (c: unknown) => void out(typeof c); export default @d abstract class {}',
+  'const d = (c: unknown) => void out(typeof c); @d export class A { static a = 1 } out(A.a);',
+  'using r = { [Symbol.dispose]() { out(2) } }; export const a = 1; out(a);',
   'export default function f() { return 1 } out(f());',
   'export default function () {} out(1);',
   'export default class { static { out(1) } }',

@@ -9,6 +9,7 @@ import { manifestFrom, type ProtocolModule } from '../../runtime/own/manifest.ts
 import { isMistake, lineIn, mistake, problemOf, scriptName } from '../../runtime/own/watch.ts';
 import { accept, type Checked, refuse } from '../../scenarios/problem.ts';
 import type { Cli } from '../cli.ts';
+import { isMemoryProblem } from '../trouble.ts';
 
 export interface Compiled {
   readonly source: string;
@@ -55,7 +56,7 @@ export function load(code: string): Manifest {
  * file gave to the simulator.
  */
 export function problemIn(code: string, error: unknown): string {
-  if (isMistake(error)) return error.message;
+  if (isMistake(error) || isMemoryProblem(error)) return error.message;
   const { file, places } = moduleOf(code);
   const line = lineIn(error, places);
   if (line !== undefined) return mistake(problemOf(error), file, line).message;

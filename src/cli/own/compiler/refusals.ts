@@ -36,7 +36,8 @@ function moduleProblem(node: ts.Node): string | null {
   if (node.kind === ts.SyntaxKind.ImportKeyword) return 'expected only import statements, found import()';
   if (ts.isMetaProperty(node) && node.keywordToken === ts.SyntaxKind.ImportKeyword)
     return `expected only import statements, found import.${node.name.text}`;
-  if (ts.isExternalModuleReference(node)) return 'expected import … from, found import … = require()';
+  if (ts.isExternalModuleReference(node) && !node.parent.isTypeOnly)
+    return 'expected import … from, found import … = require()';
   if (ts.isExportAssignment(node) && node.isExportEquals) return 'expected export default, found export =';
   const isStray = ts.isReturnStatement(node) && !ts.findAncestor(node, ts.isFunctionLike);
   return isStray ? 'expected return inside a function, found it outside' : null;
