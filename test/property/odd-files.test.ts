@@ -6,6 +6,7 @@ import { runScenario } from '../../src/runtime/run.ts';
 import { checkHandIn } from '../../src/scenarios/challenges/hand-in.ts';
 import { challenges } from '../../src/scenarios/challenges.ts';
 import { fold } from '../../src/scenarios/link-fold.ts';
+import { writtenOut } from '../../src/scenarios/network-links.ts';
 import { isSession, validateScenario, validateSession } from '../../src/scenarios/validate.ts';
 import { workloadRows } from '../../src/scenarios/workload.ts';
 import { changesOf, inherited, placesIn, samples, withValue } from '../support/mutations.ts';
@@ -66,7 +67,7 @@ async function outcomeOf(file: object, text: string, name: string): Promise<stri
   if (!scenario.ok) return 'refused';
   const short = { ...scenario.value, until: { quiet: true, ms: 25 } };
   const rows = workloadRows({ ...short, workload: { ...short.workload, count: 1 } }, null);
-  const events: string[] = [];
+  const events = [JSON.stringify(writtenOut(short.network))];
   const onEvent = ({ kind, at }: { kind: string; at: number }) => void events.push(`${kind} ${at}`);
   await runScenario(short, rows.ok ? rows.value : [], { hashes: false, onEvent });
   return events.join();
