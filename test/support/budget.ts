@@ -27,8 +27,8 @@ const runs = {
   branches: 15,
   /** Sessions on an engine that forgets parts of its history. */
   forgetting: 5,
-  /** Traces of each protocol that are judged again with other names for the replicas. */
-  renamed: 3,
+  /** Traces that are judged again with other names for the replicas. */
+  renamed: 15,
 };
 
 export function runsOf(suite: keyof typeof runs): number {

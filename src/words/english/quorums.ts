@@ -18,7 +18,7 @@ export interface Cluster {
   };
 }
 
-export const byWorkWords =
+const byWorkWords =
   'Miners count by their work, not by their number. Honest ones must do more than half of it, and blocks ' +
   'must arrive soon.';
 

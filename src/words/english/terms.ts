@@ -1,5 +1,5 @@
 /** Short explanations of technical terms, shown where a text first uses them (term.tsx). */
-import { byWorkWords, type Cluster } from './quorums.ts';
+import type { Cluster } from './quorums.ts';
 
 /** Terms as they appear in texts, singular or plural. The last two depend on the cluster. */
 const MEANINGS: readonly (readonly [RegExp, string | ((cluster: Cluster) => string)])[] = [
@@ -18,7 +18,7 @@ function quorumMeaning({ replicas, members, cluster: { model, quorum } }: Cluste
 }
 
 function faultsMeaning({ replicas, members, cluster: { model, tolerated, byWork } }: Cluster): string {
-  if (byWork) return byWorkWords;
+  if (byWork) return 'A limit for faulty replicas. It does not apply to miners, who count by their work.';
   const fail = model === 'crash' ? 'crash' : 'fail or lie';
   if (members)
     return `How many votes the members may have that ${fail}: here ${members.faults} of ${members.total}.`;

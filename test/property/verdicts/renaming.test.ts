@@ -6,7 +6,6 @@
 import { expect, it } from 'vitest';
 import type { Endpoint, ReplicaId } from '../../../src/kernel/ids.ts';
 import type { Envelope, SimCommand, TraceEvent } from '../../../src/kernel/trace.ts';
-import { builtIn } from '../../../src/protocols/registry.ts';
 import { type Assembly, assemble } from '../../../src/runtime/assemble.ts';
 import { drive } from '../../../src/runtime/drive.ts';
 import { known } from '../../../src/runtime/known.ts';
@@ -15,7 +14,7 @@ import { drawScenario } from '../../../src/scenarios/draw.ts';
 import type { KnownProtocol, ScenarioCommand } from '../../../src/scenarios/types.ts';
 import { workloadRows } from '../../../src/scenarios/workload.ts';
 import { createMonitor } from '../../../src/sim/monitor.ts';
-import { seedsOf } from '../../support/budget.ts';
+import { casesOf, protocolIds } from '../../support/budget.ts';
 
 /** By replica: its new number. */
 type Names = readonly ReplicaId[];
@@ -104,9 +103,9 @@ async function recorded(protocol: string, seed: number) {
   return { assembly, events };
 }
 
-it.each(Object.keys(builtIn))('a run of %s has the same verdicts under other names', async (protocol) => {
+it.each(protocolIds)('a run of %s has the same verdicts under other names', async (protocol) => {
   const seen: string[] = [];
-  for (const seed of seedsOf('renamed')) {
+  for (const [, seed] of casesOf('renamed').filter(([id]) => id === protocol)) {
     const { assembly, events } = await recorded(protocol, seed);
     const same = Array.from({ length: assembly.plan.replicas }, (_, replica) => replica);
     // With a fiftieth of the bound, time limits run out, and must do so at the same event.
