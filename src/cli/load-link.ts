@@ -57,7 +57,9 @@ export function loadedFrom(file: Scenario | SessionFile, known: Known): Checked<
   const find: FindScenario = (id, edition) => findScenario(id, known, edition);
   const scenario = sessionScenario(file, known, find, catalogueIds);
   if (!scenario.ok) return scenario;
-  const { commands, edition = 1 } = file.session;
-  const corrected = correctedSince(edition, scenario.value);
-  return accept({ scenario: scenario.value, hasActs: commands.length > 0, corrected });
+  const { scenario: given, commands, edition = 1 } = file.session;
+  const hasActs = commands.length > 0;
+  const isCatalogued = !hasActs && typeof given === 'string' && find(given)?.seed === scenario.value.seed;
+  const corrected = correctedSince(edition, scenario.value, isCatalogued);
+  return accept({ scenario: scenario.value, hasActs, corrected });
 }

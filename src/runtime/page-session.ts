@@ -63,13 +63,14 @@ export function openSession(source: SessionSource): PageSession | Problem {
 }
 
 /**
- * The corrections by which the opened session may run differently from what its author saw. Empty when it has
- * no acts, notes or cursor to mislead.
+ * The corrections by which the opened session may run differently from what its author saw. A session without
+ * an edition may be written by hand. It gets none unless it has acts, notes or a cursor to mislead.
  */
 export function correctionsFor(session: PageSession, cursor: number | undefined): readonly string[] {
-  const { edition, scenario, interventions, notes } = session;
-  if (cursor === undefined && interventions.length + notes.length === 0) return [];
-  return correctedSince(edition, { ...scenario, commands: [...scenario.commands, ...interventions] });
+  const { edition, scenario, fromCatalogue, seed, interventions, notes } = session;
+  if (edition === 1 && cursor === undefined && interventions.length + notes.length === 0) return [];
+  const run = { ...scenario, commands: [...scenario.commands, ...interventions] };
+  return correctedSince(edition, run, fromCatalogue && seed === scenario.seed && interventions.length === 0);
 }
 
 /** Moves a session to the current edition, because a changed session runs by today's rules. */

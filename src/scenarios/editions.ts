@@ -16,6 +16,10 @@ interface Edition {
   readonly before: Readonly<Record<string, unknown>>;
   /** Whether the run needs something that this edition added. Then no older session can have made it. */
   readonly added: (run: Scenario) => boolean;
+  /**
+   * The scenarios of the catalogue whose trace or verdicts changed. Absent: any that a correction concerns.
+   */
+  readonly changed?: readonly string[];
   /** Corrections that can change a run. */
   readonly corrected: readonly Correction[];
 }
@@ -118,6 +122,56 @@ const editions: readonly Edition[] = [
       },
     ],
   },
+  {
+    before: {},
+    added: () => false,
+    changed: ['bug-classic-quorum', 'bug-any-candidate', 'bug-change-too-early'],
+    corrected: [
+      {
+        what: 'how miners come to one chain, and what becomes of undone payments',
+        concerns: ({ protocol }) => protocol.id === 'nakamoto',
+      },
+      {
+        what: 'that Tendermint passes requests on, and keeps proposals that come early',
+        concerns: (run) =>
+          run.protocol.id === 'tendermint' && (run.commands.length > 0 || hasBadLinks(run) || hasJitter(run)),
+      },
+      {
+        what: 'how Streamlet catches up on a long fork',
+        concerns: (run) => run.protocol.id === 'streamlet' && hasBadLinks(run),
+      },
+      {
+        what: 'the verdicts of Raft after a lost or damaged disk',
+        concerns: ({ protocol, commands }) =>
+          protocol.id === 'raft' && commands.some(does('lose-disk', 'corrupt')),
+      },
+      {
+        what: 'how long Raft may take to elect a leader',
+        concerns: (run) => run.protocol.id === 'raft',
+      },
+      {
+        what: 'when a run is quiet, and which replicas must answer or catch up',
+        concerns: (run) => run.commands.some(({ do: verb }) => verb !== 'submit') || hasBadLinks(run),
+      },
+      {
+        what: 'that a change of members is ordered although too few of them are up',
+        concerns: ({ commands }) => commands.some(does('members')),
+      },
+      {
+        what: 'which messages a composed lie or spam changes',
+        concerns: ({ commands }) => commands.some(does('alter')) || commands.some(tells('tell', 'spam')),
+      },
+      {
+        what: 'where some regions are, and how far from each other',
+        // Four of Google's codes were taken for Amazon's, and names of JavaScript's objects were dropped.
+        concerns: ({ network: { regions = [] } }) =>
+          regions.some(
+            ({ name, city = '' }) =>
+              name in Object || /^(us[-_ ](east1|west[12])|me[-_ ]central1)$/i.test(city),
+          ),
+      },
+    ],
+  },
 ];
 
 /** The edition of this version, which new links and sessions name. */
@@ -131,13 +185,16 @@ export function asOfEdition<S extends Pick<Scenario, 'id'>>(scenario: S, edition
   }, scenario);
 }
 
-/** Describes the corrections since an edition that can change this run. */
-export function correctedSince(edition: number, run: Scenario): readonly string[] {
+/**
+ * Describes the corrections since an edition that can change this run.
+ * @param isCatalogued true for a scenario of the catalogue with its own seed and no further commands
+ */
+export function correctedSince(edition: number, run: Scenario, isCatalogued = false): readonly string[] {
   const later = editions.slice(edition - 1);
   if (later.some(({ added }) => added(run))) return [];
-  return later.flatMap(({ corrected }) =>
-    corrected.filter(({ concerns }) => concerns(run)).map(({ what }) => what),
-  );
+  return later
+    .filter(({ changed }) => !isCatalogued || (changed?.includes(run.id) ?? true))
+    .flatMap(({ corrected }) => corrected.filter(({ concerns }) => concerns(run)).map(({ what }) => what));
 }
 
 /** Whether there can be more than one request. */
@@ -145,10 +202,23 @@ function hasQueue({ workload: { source, commands } }: Scenario): boolean {
   return source !== 'inline' || commands.length > 1;
 }
 
+function hasBadLinks({ network: { lossRate, links, topology }, commands }: Scenario): boolean {
+  const isChanged = commands.some(does('partition', 'cut', 'link', 'drop'));
+  return isChanged || lossRate > 0 || links.length > 0 || topology !== undefined;
+}
+
+/** Whether messages can overtake each other. */
+function hasJitter({ network: { delayMs, regions } }: Scenario): boolean {
+  return delayMs.min < delayMs.max || regions !== undefined;
+}
+
 function does(...verbs: readonly ScenarioCommand['do'][]): (command: ScenarioCommand) => boolean {
   return (command) => verbs.includes(command.do);
 }
 
 function tells(...lies: readonly string[]): (command: ScenarioCommand) => boolean {
-  return (command) => command.do === 'behave' && lies.includes(command.as);
+  return (command) => {
+    const act = command.do === 'operator' ? command.each : command;
+    return act.do === 'behave' && lies.includes(act.as);
+  };
 }

@@ -1,6 +1,6 @@
 /**
  * Reads and writes links. A scenario of the catalogue without added commands has a readable link such as
- * `#/protocol/scenario?edition=2&seed=7`. Any other session is compressed into `#3.<data>` (link-fold.ts).
+ * `#/protocol/scenario?edition=3&seed=7`. Any other session is compressed into `#3.<data>` (link-fold.ts).
  * The rest of the query belongs to the page and says what it shows. Nothing here throws, whatever a link
  * contains.
  */

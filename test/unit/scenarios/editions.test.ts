@@ -2,8 +2,12 @@
  * Sessions say what they were made with; the page says what was corrected since, where that concerns them.
  */
 import { describe, expect, it } from 'vitest';
+import { loadedFrom } from '../../../src/cli/load-link.ts';
+import { known } from '../../../src/runtime/known.ts';
 import { SeatedEngine } from '../../../src/runtime/seated-engine.ts';
 import { EDITION } from '../../../src/scenarios/editions.ts';
+import { parseFile } from '../../../src/scenarios/validate.ts';
+import { sim } from '../../support/fake-cli.ts';
 
 const notes = [{ cursor: 3, text: 'Why?' }];
 const crash = { atMs: 0, do: 'crash', replica: 3 };
@@ -83,4 +87,27 @@ describe('an edition', () => {
       problem: expect.stringContaining(`${EDITION + 1}`),
     });
   });
+});
+
+describe('page and command line say the same of a session of the second release', () => {
+  it.each([
+    ['whose verdicts have changed', { scenario: 'bug-classic-quorum' }, true],
+    ['whose run is the same', { scenario: 'primary-crash' }, false],
+    ['with another seed', { scenario: 'primary-crash', seed: 1 }, true],
+    ['with an act', { scenario: 'primary-crash', commands: [crash] }, true],
+    ['that no correction concerns', { scenario: 'first-light', seed: 1 }, false],
+  ])('%s', async (_what, given, isTold) => {
+    const session = { commands: [], edition: 2, ...given };
+    const { corrected = [] } = await opened(session);
+    const file = parseFile(JSON.stringify({ version: 1, session }), known);
+    expect(corrected.length > 0).toBe(isTold);
+    expect(file.ok && loadedFrom(file.value, known)).toMatchObject({ value: { corrected } });
+  });
+});
+
+it('the command line names corrections on standard error alone', async () => {
+  const file = JSON.stringify({ version: 1, session: { scenario: 'long-crash', commands: [] } });
+  const { out, err } = await sim(['run', 'old.json', '--json'], { 'old.json': file });
+  expect(err).toContain('how it catches up');
+  expect(JSON.parse(out)).toMatchObject({ scenario: 'long-crash' });
 });
