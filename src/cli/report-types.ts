@@ -99,7 +99,16 @@ export interface Report {
     readonly tolerated: boolean;
     /** Each way in which the run has left the protocol's assumptions. */
     readonly beyond: readonly {
-      readonly kind: 'liar' | 'lost-disk' | 'damage' | 'count' | 'size' | 'work' | 'cut' | 'delay';
+      readonly kind:
+        | 'liar'
+        | 'lost-disk'
+        | 'damage'
+        | 'count'
+        | 'size'
+        | 'work'
+        | 'cut'
+        | 'delay'
+        | 'absence';
       readonly replicas: readonly number[];
     }[];
     /** The percentage of the work that liars and miners without their chain do. Absent: replicas vote. */

@@ -22,6 +22,8 @@ export interface Faults {
   readonly wasCut: boolean;
   /** A message could take longer than a protocol with work assumes. */
   readonly wasSlow: boolean;
+  /** Replicas ran while all were down that had executed further. */
+  readonly wasAbsent: boolean;
 }
 
 export const noFaults: Faults = {
@@ -32,6 +34,7 @@ export const noFaults: Faults = {
   speeds: [],
   wasCut: false,
   wasSlow: false,
+  wasAbsent: false,
 };
 
 /**
@@ -39,7 +42,7 @@ export const noFaults: Faults = {
  * are no more than f, but the scenario set f too high. `work`: they do half of the work or more.
  */
 export interface Beyond {
-  readonly kind: 'liar' | 'lost-disk' | 'damage' | 'count' | 'size' | 'work' | 'cut' | 'delay';
+  readonly kind: 'liar' | 'lost-disk' | 'damage' | 'count' | 'size' | 'work' | 'cut' | 'delay' | 'absence';
   readonly replicas: readonly ReplicaId[];
 }
 
@@ -108,6 +111,7 @@ function byWork({ weights }: Electorate, { down, lied, damaged, diskless, speeds
   const beyond = [...some('work', work >= 50 ? against : []), ...some('damage', damaged)];
   if (network.wasCut) beyond.push({ kind: 'cut', replicas: [] });
   if (network.wasSlow) beyond.push({ kind: 'delay', replicas: [] });
+  if (network.wasAbsent) beyond.push({ kind: 'absence', replicas: [] });
   return { beyond, work };
 }
 

@@ -64,11 +64,15 @@ function outcomeOf(batch: Batch, seed: number, report: RunReport): Outcome {
     seed,
     violated,
     isStalled: !batch.colluders && violated.length === 0 && isStalled(batch, report),
-    isFork: all.some(({ property }) => property === 'agreement'),
+    isFork: isFork(report),
     broken: (violated[0] ?? all[0])?.property ?? null,
     changes: effectiveChanges(report),
     ...(tolerance?.tolerated === false && { beyond: tolerance.because }),
   };
+}
+
+function isFork({ verdicts }: RunReport): boolean {
+  return verdicts.some(({ property, verdict }) => property === 'agreement' && verdict === 'violated');
 }
 
 function isFailure(
@@ -95,11 +99,14 @@ function effectiveChanges({ members = [], commits }: RunReport): number {
   return inForce.filter((weights, i) => i > 0 && weights !== inForce[i - 1]).length;
 }
 
-function isStalled({ liars }: Batch, { verdicts, endedBecause, replicas }: RunReport): boolean {
+function isStalled({ liars }: Batch, report: RunReport): boolean {
+  const { verdicts, endedBecause, replicas, tolerance } = report;
   const progress = verdicts.find(({ property }) => property === 'progress');
   // The protocol does not promise progress.
   if (progress === undefined) return false;
   if (progress.verdict !== 'holds' || endedBecause === 'limit') return true;
+  // Only miners undo a fork. Otherwise one side may never have executed as much as the other.
+  if (isFork(report) && tolerance?.work === undefined) return false;
   // A liar can keep the network busy for ever, long after the last request was answered.
   return endedBecause === 'time' && !liars && replicas.every(({ behaviour }) => behaviour === 'honest');
 }

@@ -34,7 +34,7 @@ import { lookUp, store } from './table.ts';
 import { type Decided, onCommit, onRecover, onRestore } from './timeline.ts';
 import { afterArm } from './timers.ts';
 import type { Execution, Voted, WorldConfig } from './trace-world.ts';
-import { applyCommand, restand, type WorldState } from './world-state.ts';
+import { applyCommand, isChainAbsent, restand, type WorldState } from './world-state.ts';
 
 /** What the current event shows of correct replicas. */
 export interface Judged {
@@ -65,6 +65,7 @@ export function begin(config: WorldConfig, state: WorldState, judged: Judged, ev
     case 'command':
       if (event.refused !== null) return 0;
       applyCommand(state, event.command, config);
+      if (config.cluster.work !== undefined) state.wasAbsent ||= isChainAbsent(state);
       return sign.command;
     case 'client': {
       const { action } = event;

@@ -3,14 +3,22 @@
 import type { Snapshot } from '../kernel/application.ts';
 import type { ReplicaId, Slot, TimeUs } from '../kernel/ids.ts';
 import type { SimCommand } from '../kernel/trace.ts';
-import { afterDamage, afterLie, afterLostDisk, honest, isCorrect, type Standing } from './correct.ts';
+import {
+  afterDamage,
+  afterLie,
+  afterLostDisk,
+  honest,
+  isCorrect,
+  isHonest,
+  type Standing,
+} from './correct.ts';
 import { isLoss, type Links, linksAfter, linksOf } from './links.ts';
 import { afterAsking, type Membership } from './membership.ts';
 import { isRouted } from './network-config.ts';
 import type { Results } from './results.ts';
 import { copyVotes, forget, noVotes, type SentVotes } from './sent-votes.ts';
 import type { Owner, Table } from './table.ts';
-import { copyTimeline, newTimeline, onLostDisk, type Timeline } from './timeline.ts';
+import { copyTimeline, executedSlot, newTimeline, onLostDisk, type Timeline } from './timeline.ts';
 import { noTimers, type Timers } from './timers.ts';
 import type { Reached, WorldConfig } from './trace-world.ts';
 import { firstPromises, type Promises } from './transport/promises.ts';
@@ -33,6 +41,8 @@ export interface WorldState {
   links: Links;
   /** True if replicas could ever miss messages of each other. */
   wasCut: boolean;
+  /** As in `Faults`. */
+  wasAbsent: boolean;
   /** The longest delay that a link ever had, or that a person gave to a message. */
   slowest: TimeUs;
   /** Null in a network without topology and bandwidth. */
@@ -62,6 +72,7 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     snapshots: new Array<Snapshot | null | undefined>(replicas).fill(null),
     links: linksOf(network),
     wasCut: network.lossRate > 0 || network.links.some(isLoss),
+    wasAbsent: false,
     slowest: 0,
     promises: isRouted(network) ? firstPromises(network.neighbours) : null,
     membership: { history: [members], decided: 0, asked: [], trusted: {} },
@@ -134,6 +145,15 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
     default:
       return;
   }
+}
+
+/** True if replicas are up, and each lacks more than one slot that an honest one has executed. */
+export function isChainAbsent({ timeline, running, paused, standings }: WorldState): boolean {
+  const honestOnes = [...standings.keys()].filter((id) => isHonest(standings[id]));
+  const furthest = Math.max(0, ...honestOnes.map((id) => timeline.highest[id] ?? 0));
+  const up = honestOnes.filter((id) => running[id] && !paused[id]);
+  // The last block may still be on its way.
+  return up.length > 0 && up.every((id) => executedSlot(timeline, id) + 1 < furthest);
 }
 
 /** Gives a replica a new standing, and counts the change if it affects whether the replica is correct. */

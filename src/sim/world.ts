@@ -115,7 +115,7 @@ function withRoutes(world: FoldedWorld, state: RoutedState): FoldedWorld {
 }
 
 function faultsOf({ safeDelay }: WorldConfig, state: WorldState, world: FoldedWorld): Faults {
-  const { standings, speeds, wasCut, slowest } = state;
+  const { standings, speeds, wasCut, wasAbsent, slowest } = state;
   const ids = [...standings.keys()];
   return {
     down: ids.filter((id) => !world.isUp(id)),
@@ -124,6 +124,7 @@ function faultsOf({ safeDelay }: WorldConfig, state: WorldState, world: FoldedWo
     diskless: ids.filter((id) => standings[id]?.forgotten !== null),
     speeds,
     wasCut,
+    wasAbsent,
     wasSlow: Math.max(slowest, world.longestDelay()) > safeDelay,
   };
 }

@@ -28,6 +28,7 @@ function beyondWords({ kind, replicas }: Beyond, { protocol = 'The protocol' }: 
     work: `${protocol} needs honest miners to do more than half of the work.`,
     cut: `The network was cut or lost messages. ${timely}`,
     delay: `Messages were slow compared with the time for a block. ${timely}`,
+    absence: `Miners went on while all were down that had the longest chain. ${timely}`,
   }[kind];
 }
 

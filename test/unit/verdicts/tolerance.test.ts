@@ -52,6 +52,26 @@ describe('beyond the protocol', () => {
   });
 });
 
+it.each([
+  ['alone', 20_000, ['absence']],
+  ['to one that has the chain', 22_000, []],
+])('a miner that comes back %s', async (_, atMs, kinds) => {
+  const acts = [
+    crash(0),
+    crash(1),
+    crash(2),
+    { do: 'recover', replica: 0, atMs: 21_000 },
+    { ...crash(3), atMs },
+  ];
+  const protocol = { id: 'nakamoto', replicas: 4, options: { own: { confirmations: 1, always: true } } };
+  const { tolerance } = await reportOf('nakamoto', acts, {
+    protocol,
+    until: { ms: 23_000, violated: 'progress' },
+  });
+  expect(tolerance?.beyond.map(({ kind }) => kind)).toEqual(kinds);
+  says(tolerance?.because ?? '');
+});
+
 it('a lost disk gives a term of Raft two leaders, and the report blames the disk', async () => {
   const report = await reportOf(
     'raft',
