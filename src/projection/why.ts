@@ -100,7 +100,9 @@ function nextOf(frame: Frame, now: TimeUs, { ended, timers, waits }: Known): Nex
   const stuck = waits.flatMap(({ who }) =>
     typeof who === 'number' && replicas[who]?.status === 'up' ? [who] : [],
   );
-  const timer = timers.find(({ idle }) => !idle) ?? timers[0] ?? null;
+  // What no message asks for and no replica owes, such as a leader, may come with an idle timer.
+  const needsTime = waits.some(({ for: what }) => 'part' in what && (what.asked ?? what.by) === undefined);
+  const timer = timers.find(({ idle, next }) => (needsTime ? next : !idle)) ?? timers[0] ?? null;
   return { kind: 'timer', timer, stuck, faulty, hasIdle: inFlight.length > 0 };
 }
 

@@ -11,13 +11,15 @@ import { whyRule } from '../../src/runtime/why-rule.ts';
 import { findScenario } from '../../src/scenarios/catalog.ts';
 import { plantedBugs } from '../../src/scenarios/planted-bugs.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
-import { runsOf } from '../support/budget.ts';
+import { protocolIds, runsOf } from '../support/budget.ts';
 import { type Alterations, checkExplanations } from '../support/explanations/check.ts';
 import { drawnFor } from '../support/explanations/drawn.ts';
 import { scenarioFrom } from '../support/pages.ts';
 
-const ids = Object.keys(protocols);
-const seeds = Array.from({ length: Math.ceil(runsOf('explanations') / ids.length) }, (_, seed) => seed);
+const seeds = Array.from(
+  { length: Math.ceil(runsOf('explanations') / protocolIds.length) },
+  (_, seed) => seed,
+);
 
 /** R3 crashes, R2 lies and R1 is cut off from R0, so that somebody waits for each reason. */
 function troubled(id: string): Scenario {
@@ -57,6 +59,13 @@ const fullWindow = scenarioFrom({
   workload: { count: 24, clients: 8, everyMs: 0 },
 });
 
+/** The primary proposes a slot that is beyond the window of the others. */
+const beyondWindow = scenarioFrom({
+  protocol: { id: 'pbft', replicas: 4, options: { checkpointInterval: 2 } },
+  workload: { count: 1 },
+  commands: [{ atMs: 0, do: 'behave', replica: 0, as: 'sequence-jump', by: 4 }],
+});
+
 const listed = (id: string) => findScenario(id, known) as Scenario;
 
 const everywhere = [
@@ -93,7 +102,7 @@ const forms: Readonly<Record<string, Forms>> = {
       'checkpoint-vote',
       'stable',
     ],
-    rare: [listed('lie-pp-to-some'), fullWindow],
+    rare: [listed('lie-pp-to-some'), fullWindow, beyondWindow],
   },
   streamlet: {
     waits: ['PROPOSE', 'VOTE', 'notarised', 'parent'],
@@ -130,7 +139,7 @@ function blaming(why: Missing['why']): (answer: Why) => Why {
   });
 }
 
-describe.each(ids)('the explanations of %s', (id) => {
+describe.each(protocolIds)('the explanations of %s', (id) => {
   it('are true in drawn runs, and each form is checked', {
     timeout: 60_000 + 10_000 * seeds.length,
   }, async () => {

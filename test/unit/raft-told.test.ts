@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { happeningOf } from '../../src/cli/traces/happening.ts';
 import { stylesOf } from '../../src/kernel/present.ts';
+import { whyAt } from '../../src/projection/why.ts';
 import { verdictsAt } from '../../src/runtime/verdicts-at.ts';
 import type { ScenarioCommand } from '../../src/scenarios/types.ts';
 import { pageSession, runTo, scenarioFrom } from '../support/pages.ts';
@@ -37,6 +38,14 @@ describe('a pre-vote', () => {
   });
 });
 
+describe('a request that waits for a leader', () => {
+  it('waits for an election timer, not for the next try of its client', async () => {
+    const frame = (await runOf(false, [], 10)).frame(9);
+    const next = { kind: 'timer', timer: { who: 0, name: 'election' } };
+    expect(whyAt(frame, frame.at, null).next).toMatchObject(next);
+  });
+});
+
 describe('a leader that hears nobody', () => {
   it('is named as the reason why a request waits, not the followers that store its entry', async () => {
     const cuts = [1, 2].map((from): ScenarioCommand => ({ atMs: 1000, do: 'cut', from, to: 0 }));
@@ -48,5 +57,7 @@ describe('a leader that hears nobody', () => {
     expect(leader).toEqual({ subject, needs: 2, type: 'APPENDED', from: [0] });
     expect(follower).toEqual({ subject, part: 'commit', by: 0 });
     expect(progress).toMatchObject({ replicas: [0], because: expect.stringMatching(/R0: slot 3.*APPENDED/) });
+    await run.extend(() => run.assembly.engine.state.monitor.firstViolation() !== null);
+    expect(run.frame(run.length).broken?.replicas).toEqual([0]);
   });
 });

@@ -51,7 +51,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     variant: {
       is: ({ trial }) => trial,
       type: 'PRE-VOTE',
-      says: 'Says whether the sender would vote for the receiver. It binds nobody.',
+      says: 'The sender tells whether it would vote for the receiver. That binds nobody.',
     },
   }),
   unsigned('APPEND-ENTRIES', content, {

@@ -57,7 +57,8 @@ export const noOpWords = 'empty entry (no-op)';
 
 /** The word below the glyph: the mode if it is not normal, otherwise the phase of the focus slot. */
 export function phaseWord(glyph: ReplicaGlyph, slot: Slot): string {
-  if (glyph.change !== null) return `to ${glyph.viewWord ?? 'view'} ${glyph.change.target}`;
+  // A replica that only asks whether it could change is still in its old view.
+  if (glyph.change?.target === glyph.view) return `to ${glyph.viewWord ?? 'view'} ${glyph.view}`;
   if (glyph.mode !== 'normal') return glyph.mode;
   const { phase, isNoOp } = glyph.slots.find((entry) => entry.slot === slot) ?? {};
   // Votes may arrive before the proposal. Until then the replica has nothing to vote for and waits.

@@ -180,7 +180,7 @@ function phases(frame: Frame): string {
 /** The phase in a form that fits after "is". */
 function stateOf(glyph: ReplicaGlyph, slot: number): string {
   const word = phaseWord(glyph, slot);
-  if (glyph.change !== null) return `changing ${word}`;
+  if (glyph.change?.target === glyph.view) return `changing ${word}`;
   return word === glyph.mode ? `in ${word}` : word;
 }
 

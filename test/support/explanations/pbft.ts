@@ -29,9 +29,12 @@ function numbersOf(witness: Witness) {
 }
 
 export function pbftOracle(witness: Witness): Oracle {
+  const { high } = numbersOf(witness);
   const wanted = new Set<number>();
   return {
-    hear(moment) {
+    hear(moment, _refusal, fresh) {
+      // Above the window, a replica keeps only the highest CHECKPOINT of each signer.
+      for (const one of fresh) if (one.phase === 'CHECKPOINT' && one.slot > high()) witness.doubt(one);
       for (const one of [moment.message, ...check.sentIn(moment, 'VIEW-CHANGE')])
         if (one?.type === 'VIEW-CHANGE') wanted.add(one.view);
     },
@@ -214,16 +217,10 @@ function changeRules(witness: Witness, wanted: ReadonlySet<number>): Oracle['rul
 }
 
 function checkpointRules(witness: Witness): Oracle['rules'] {
-  const { quorum, at, low, high } = numbersOf(witness);
+  const { quorum, at, low } = numbersOf(witness);
   return {
-    // Above the window, a replica keeps only the highest CHECKPOINT of each signer.
     'checkpoint-vote': (because, moment) =>
-      check.countIn(
-        witness,
-        because,
-        { place: at('CHECKPOINT', because.slot) },
-        because.slot > high() ? { ...moment, message: null } : moment,
-      ),
+      check.countIn(witness, because, { place: at('CHECKPOINT', because.slot) }, moment),
     checkpoint: ({ slot }) => ({ 'it has executed the slot': slot === witness.executed }),
     'checkpoint-late': ({ slot }) => ({ 'it is stable': slot === low() }),
     stable: (because) =>

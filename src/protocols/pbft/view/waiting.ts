@@ -74,16 +74,25 @@ function slotNeeds(state: PbftState, entry: SlotState, config: Config): Waiting 
   return { subject, needs, type: 'PREPARE', from, proposal: { type: 'PRE-PREPARE', from: replica } };
 }
 
-/** The request has no slot: either the primary has not proposed it, or the window is full. */
-function requestNeeds(state: PbftState, { request }: Asked, config: Config): Waiting {
+/**
+ * The request has no slot: the primary has not proposed it, or has to wait for the window, or is ahead of it.
+ */
+function requestNeeds(state: PbftState, { request, digest }: Asked, config: Config): Waiting {
   const { stable, slots, lastExec } = state;
   const { checkpointInterval, windowSlots } = config.options;
   const { client, timestamp } = request;
-  if (slots.length < windowSlots)
+  const isEarly = state.aside[primaryOf(state.view, config.replicas)]?.some(
+    ({ message }) =>
+      message.type === 'PRE-PREPARE' && message.view === state.view && message.digest === digest,
+  );
+  if (slots.length < windowSlots && !isEarly)
     return fromPrimary('PRE-PREPARE', { request: timestamp, client }, state, config);
   const slot = stable.slot + checkpointInterval;
   const [open] = openSlots(state);
-  if (open !== undefined && lastExec < slot) return slotNeeds(state, open, config);
+  if (lastExec < slot)
+    return open
+      ? slotNeeds(state, open, config)
+      : fromPrimary('PRE-PREPARE', { slot: lastExec + 1 }, state, config);
   const votes = state.checkpoints.find((one) => one.slot === slot)?.votes;
   // Only votes for the same state count together.
   const groups = votes?.groups.map(({ digest }) => signersOf(votes, digest)) ?? [];
