@@ -58,7 +58,7 @@ export const raft = defineProtocol({
     'Clients sign their requests, as in all protocols here. Replicas sign nothing and trust each other.',
     'Heartbeats have a type of their own, and their answers tell the leader what to send again.',
     'A follower passes a request on to the leader. In the paper, it names the leader to the client.',
-    'Pre-votes travel as REQUEST-VOTE and VOTE with the flag trial. Lies, goals and totals go by these types.',
+    'Pre-votes travel as REQUEST-VOTE and VOTE with the flag trial. Lies, goals and totals count them so.',
     'A snapshot is sent in one piece.',
     'Replicas that are no members still get the log. Reads go through the log.',
   ],

@@ -122,10 +122,14 @@ function plainSentence(event: ReplicaEvent, wording: Wording): string {
       return `R${replica} starts.`;
     case 'recover':
       return `R${replica} starts again from what its disk holds.`;
-    case 'timer':
-      return `R${replica}’s ${input.timer} timer fires${sendsWords(event, wording) ?? ', and nothing is sent'}.`;
-    case 'message':
-      return `R${replica} takes in ${what(event, wording)}${sendsWords(event, wording) ?? '; no rule fires'}.`;
+    case 'timer': {
+      const sends = sendsWords(event, wording) ?? ', and nothing is sent';
+      return `R${replica}’s ${input.timer} timer fires${sends}.`;
+    }
+    case 'message': {
+      const sends = sendsWords(event, wording) ?? '; no rule fires';
+      return `R${replica} takes in ${what(event, wording)}${sends}.`;
+    }
   }
 }
 
