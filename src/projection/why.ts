@@ -171,6 +171,8 @@ function isAwaited({ summary, atSender }: Flight, waiting: Waiting, own: Replica
   const type = 'needs' in waiting ? waiting.type : 'message' in waiting ? waiting.message : null;
   if (summary.type !== type || atSender === true || 'request' in waiting.subject) return false;
   const { [own.viewWord ?? 'view']: view = own.view, slot, block, value = block } = waiting.subject;
+  // A malformed message has no place.
+  if ((summary.view ?? summary.slot) === null) return false;
   const isRefusal = 'needs' in waiting && summary.hollow && summary.digest === null;
   const isThere = (summary.view ?? view) === view && summary.slot === (slot ?? summary.slot);
   return (

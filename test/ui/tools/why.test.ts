@@ -76,6 +76,16 @@ describe('why', () => {
     says([...new Set(missing)].join('; '));
   });
 
+  it('does not await a vote of another slot, or a malformed one', async () => {
+    const { frame } = (await opened('first-light', 10)).at;
+    const coming = (change: object) => {
+      const inFlight = frame.inFlight.map((one) => ({ ...one, summary: { ...one.summary, ...change } }));
+      const { waits } = whyAt({ ...frame, inFlight }, frame.at, null);
+      return waits.some(({ missing }) => missing.some(({ why }) => why === 'coming'));
+    };
+    expect([{}, { slot: 2 }, { view: null, slot: null }].map(coming)).toEqual([true, false, false]);
+  });
+
   it('asks only the leader where the leader is awaited, and a timer that helps is not routine', async () => {
     const { engine, at } = await opened('raft-first', 18);
     const crashed = good(await engine.intervene(at.frame.cursor, { do: 'crash', replica: 2 }));
