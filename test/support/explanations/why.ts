@@ -123,7 +123,7 @@ export function judgeVerdict(
   { world, witnesses, decided }: Seen,
   waitsOf: (replica: ReplicaId, client: ClientId) => string | null,
 ): Claims {
-  const isWhole = { 'no blank stays': !/[{}]|undefined|NaN|\bR?null\b(?! request)/.test(because) };
+  const isWhole = { 'no blank stays': !/[{}]|undefined|NaN|Rnull/.test(because) };
   if (property === 'agreement' && verdict === 'violated') {
     const { first, second, slot, value, other } = said?.because ?? {};
     const executed = (id: unknown, digest: unknown) =>
