@@ -92,11 +92,12 @@ function sourceOf(text: string, find: FindPlace): Checked<Source> {
   return refuse(`expected at most ${tableLimits.series} columns or keys with numbers, found ${count}`);
 }
 
-/** The only series that could hold delays. Beside other numbers, its name must say so. */
+/** The only series that could hold delays. Its name must say so, unless it is alone and says nothing. */
 function obviousAmong(series: readonly Series[]): Series | undefined {
   const [one, other] = series.filter(({ heading }) => !hasRole(heading, 'other'));
   if (one === undefined || other !== undefined) return undefined;
-  return series.length === 1 || namesDelays(one.heading) ? one : undefined;
+  const isNeutral = series.length === 1 && /^(|column \d+|values?|time)$/i.test(one.name);
+  return isNeutral || namesDelays(one.heading) ? one : undefined;
 }
 
 function readingOf(

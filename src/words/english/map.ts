@@ -108,6 +108,7 @@ export const mapWords = {
     repeated: 'These pairs have several delays, and the median counts',
     zero: 'These delays are zero, and count as missing',
     slow: 'These delays exceed one second for one way, and count as missing',
+    fast: 'Check the unit and the choice of round trips, because these delays beat light in fibre',
     unread: 'These parts hold no delay between two places, and are left out',
   },
   more: (count: number) => `and ${grouped(count)} more`,

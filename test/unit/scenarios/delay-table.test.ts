@@ -39,6 +39,14 @@ describe('a round trip of 225 ms from Frankfurt to Tokyo', () => {
     ',Frankfurt,Tokyo\nFrankfurt,0\nTokyo,225,0',
     'One-way delays in µs, East US\n,Frankfurt,Tokyo\nFrankfurt,-,112500',
     '# One-way delays\n\nAll in seconds.\n\n||Tokyo|\n|-|-|\n|Frankfurt|0.1125|',
+    'from,to,ms\nFrankfurt,Tokyo,225\nFrankfurt,Paris,8.321\nParis,Tokyo,230',
+    'from,to,rtt/s\nFrankfurt,Tokyo,0.225',
+    'from,to,half_rtt\nFrankfurt,Tokyo,112.5',
+    'from,to,value\nFrankfurt,Tokyo,225',
+    'Measured by us\nfrom,to,delay\nFrankfurt,Tokyo,225',
+    'Averaged over sixty seconds\n,Frankfurt,Tokyo\nFrankfurt,,225',
+    'The first half of May\n,Frankfurt,Tokyo\nFrankfurt,,225',
+    'Round trips (not one-way)\n,Frankfurt,Tokyo\nFrankfurt,,225',
     'Region(s),Frankfurt,Tokyo\nFrankfurt,,225',
     '[ms],Frankfurt,Tokyo\nFrankfurt,,225',
     '| ms | Frankfurt | Tokyo |\n| --- | :---: | :---: |\n| **Frankfurt** | | 225 |\n| **Tokyo** | 228 | |',
@@ -75,6 +83,8 @@ it.each([
   ['from,to,ms,ms\nParis,Tokyo,1,200', ['ms', 'ms, column 4']],
   [json({ km: { Paris: { Tokyo: 200 } } }), ['']],
   ['from,to,pings\nParis,Tokyo,200', ['pings']],
+  ['from,to,attempts\nParis,Tokyo,200', ['attempts']],
+  ['Gbps,Paris,Tokyo\nParis,,200', ['Gbps']],
   ['from,to,stat,ms\nParis,Tokyo,p1,1\nParis,Tokyo,p50,200', ['ms p1', 'ms p50']],
   [json({ Paris: { Tokyo: { p10: 1, p50: 200 } } }), ['p10', 'p50']],
   [
@@ -121,6 +131,14 @@ it.each([
 it('says that a triangle is mirrored, and that two triangles differ', () => {
   expect(read(',Paris,Tokyo\nParis,,200').notices).toEqual({ mirrored: ['Paris – Tokyo'] });
   expect(read(',Paris,Tokyo\nParis,,200\nTokyo,9,').notices).toEqual({ uneven: ['Paris – Tokyo'] });
+});
+
+it('says that a delay beats light, as seconds do that are taken for milliseconds', () => {
+  const text = 'from,to,latency\nParis,Tokyo,0.225';
+  expect([read(text).notices['fast'], read(text, { unit: 's' }).notices['fast']]).toEqual([
+    ['Paris – Tokyo'],
+    undefined,
+  ]);
 });
 
 it('lets the user overrule the header, with a notice', () => {

@@ -5,8 +5,11 @@ import { type DelayUnit, unitNamed } from './headings.ts';
 import type { Entry } from './source.ts';
 
 const microseconds: Readonly<Record<DelayUnit, number>> = { s: 1e6, ms: 1e3, µs: 1, ns: 1e-3 };
-/** Few pings take 10 s. So in a table of numbers like "225.125" ms, the point is the decimal mark. */
-const absurdUs = 10e6;
+/**
+ * By decimal mark, the delay that rules it out: "8.321" ms is not 8321 ms. Tables do write a failed ping as
+ * "3,000", so a comma needs more evidence.
+ */
+const absurdUs: Readonly<Record<DecimalMark, number>> = { ',': 2e6, '.': 10e6 };
 
 export function isBlank(cell: Written): boolean {
   return /^([-–—?x*.]*|#?n[./]?a\.?|nan|null|none|nil|inf|timeout|-1(\.0+)?)$/i.test(String(cell));
@@ -35,10 +38,11 @@ export function markOf(entries: readonly Entry[], chosen: DelayUnit | undefined)
   const marked = entries.filter(({ delay }) => typeof delay === 'string' && /[.,]/.test(delay));
   const isAbsurd = (entry: Entry, mark: DecimalMark) => {
     const read = microsecondsIn(entry, chosen, mark);
-    return read.ok && read.value >= absurdUs && !microsecondsIn(entry, chosen, null).ok;
+    return read.ok && read.value > absurdUs[mark] && !microsecondsIn(entry, chosen, null).ok;
   };
   const shown = decimalMarkOf(new Set(marked.map(({ delay }) => delay)));
-  if (shown !== null || 2 * marked.length < entries.length) return shown;
+  const hasFewCommas = 2 * marked.length < entries.length && marked.some(({ delay }) => /,/.test(`${delay}`));
+  if (shown !== null || hasFewCommas) return shown;
   const first = marked.slice(0, 1_000);
   const [mark = null, other] = (['.', ','] as const).filter((one) => !first.some((e) => isAbsurd(e, one)));
   return other === undefined ? mark : null;

@@ -15,6 +15,10 @@ const spellings: Readonly<Record<DelayUnit, RegExp>> = {
   ns: /^(ns|nsecs?|nanos(econds?)?)$/,
 };
 
+const quantities =
+  'loss|hops|km|miles|distance|jitter|mdev|std|stddev|stdev|dev|sd|deviation|variance' +
+  '|bandwidth|throughput|[kmg]bps|[kmg]bits?|bytes|cost|price';
+
 const roles = {
   from: /\b(from|source|src|sender|sending|origin)\b/,
   to: /\b(to|destination|dest|dst|target|receiver|receiving)\b/,
@@ -23,10 +27,11 @@ const roles = {
   metric: /\b(metric|stat|statistic|percentile|measure|type|protocol)\b/,
   unit: /^units?$/,
   delay: /\b(delays?|latency|latencies|ping|rtt|owd|trip|way|avg|average|mean|median|min|max|p \d+)\b/,
+  /** What else people measure between two places. */
+  quantity: new RegExp(`\\b(${quantities})\\b`),
   other: new RegExp(
-    '\\b(pings|count|samples|probes|packets|n|num|id|index|sent|received|loss|lost|hops|ttl' +
-      '|km|miles|distance|timestamp|date|year|jitter|mdev|std|stddev|stdev|dev|sd|deviation|variance' +
-      '|bandwidth|throughput|[kmg]bps|[kmg]bits?|bytes|cost|price|latitude|longitude)\\b',
+    '\\b(pings|count|samples|probes|packets|n|num|id|index|sent|received|lost|ttl' +
+      `|timestamp|date|year|latitude|longitude|${quantities})\\b`,
   ),
 } as const;
 
@@ -47,24 +52,32 @@ export function measureOf(headings: readonly string[]): Measure {
   return { unit: headings.map(unitIn).find(Boolean), ways: headings.map(waysIn).find(Boolean) };
 }
 
-/**
- * A unit stands in brackets, after "in", or at an end. "US", "us-east-1", "Region(s)" and "every 5 s" name
- * none.
- */
+/** A unit stands alone, in brackets, after "in" or after a word for delays. "ms" may stand anywhere. */
+const unitWords = new RegExp(
+  `(?<=^|[_.([]|(?:${roles.delay.source}|time)\\W{1,3})\\p{L}+(?=$|[_)\\],.])` +
+    '|(?<=\\bin )\\p{L}+(?![\\p{L}-])|\\bms\\b',
+  'giu',
+);
+
+/** "US", "us-east-1", "Region(s)", "every 5 s" and "measured by us" name no unit. */
 function unitIn(heading: string): DelayUnit | undefined {
   const text = heading
     .replace(/(region|location|site|zone|host|server|node)\(s\)/gi, '$1')
     .replace(/(?<=[a-z])[A-Z](?![A-Z])/g, (capital) => `_${capital.toLowerCase()}`);
-  const words = text.matchAll(/(?<=^|[_.([]|\D )\p{L}+(?=$|[_)\],.])|(?<=\bin )\p{L}+(?![\p{L}-])/gu);
-  return [...words]
+  return [...text.matchAll(unitWords)]
     .map(([word]) => (/^(US|NS|S)$/.test(word) ? undefined : unitNamed(word)))
     .findLast(Boolean);
 }
 
+/** The first mention counts: "Round trips (not one-way)". */
 function waysIn(heading: string): 1 | 2 | undefined {
-  const words = wordsIn(heading);
-  if (/\b(one ?way|owd|half)\b|\brtt 2\b/.test(words)) return 1;
-  return /\b(rtt|round ?trips?)\b/.test(words) ? 2 : undefined;
+  const words = wordsIn(heading).replace(
+    /half (of )?(the |an? )?(rtt|round ?trip)|rtt (2|half)\b/,
+    'one way',
+  );
+  const found = /\b(?:(one ?ways?|owd)|rtt|round ?trips?)\b/.exec(words);
+  if (found === null) return undefined;
+  return found[1] === undefined ? 2 : 1;
 }
 
 function wordsIn(heading: string): string {

@@ -2,7 +2,7 @@
 import { accept, type Checked } from '../../problem.ts';
 import type { TextRow, TextTable } from '../../text-table.ts';
 import { isBlank, looksNumeric } from './cells.ts';
-import { measureOf } from './headings.ts';
+import { hasRole, measureOf } from './headings.ts';
 import { linesOf, titleIn, tooLong, tooShort } from './list.ts';
 import type { Entry, FindPlace, Source } from './source.ts';
 
@@ -34,7 +34,8 @@ export function matrixIn(table: TextTable, find: FindPlace): Checked<Source> | n
       return column === side || (to === '' && delay === '') ? [] : [{ from, to, delay, measure, where }];
     }),
   );
-  return accept({ series: [{ name: '', heading: '', entries: () => entries }], unread: linesOf(remarks) });
+  const name = hasRole(corner, 'quantity') && !hasRole(corner, 'delay') ? corner : '';
+  return accept({ series: [{ name, heading: name, entries: () => entries }], unread: linesOf(remarks) });
 }
 
 /** The row above the delays with the most places. A title may name one too, but has fewer cells. */

@@ -1,5 +1,6 @@
 /** Turns the entries of a series into one delay for every pair of cities, and notes what it leaves out. */
-import { insideCityMs } from '../../distance.ts';
+import { cityNamed } from '../../cities.ts';
+import { insideCityMs, kilometres, microsecondsPerKm } from '../../distance.ts';
 import { type DelayTable, type FindPlace, grouped, type Notice } from './source.ts';
 
 /** A one-way delay between two known places, by their names in the file. */
@@ -62,6 +63,10 @@ export function completed(all: readonly string[], delays: Delays) {
   const table: DelayTable = { cities, delaysMs: cities.map((a) => cities.map((b) => ms(between(a, b)))) };
   const notices: readonly Notice[] = [
     { kind: 'incomplete', about: dropped },
+    {
+      kind: 'fast',
+      about: pairs.filter(([a, b]) => beatsLight(a, b, between(a, b) ?? 0)).map((pair) => pair.join(' – ')),
+    },
     { kind: 'mirrored', about: named((there, back) => there === undefined || back === undefined) },
     { kind: 'uneven', about: named((there, back) => !!there && !!back && isUneven(there, back)) },
   ];
@@ -80,6 +85,14 @@ function withoutGaps(all: readonly string[], isGap: (a: string, b: string) => bo
     for (const other of others) gaps.get(other)?.delete(city);
   }
   return { cities: [...gaps.keys()], dropped };
+}
+
+/** A place of the table may lie this far from the city that stands for it. */
+const nearbyKm = 500;
+
+/** Such a table has another unit, or holds one-way delays that were halved as round trips. */
+function beatsLight(a: string, b: string, us: number): boolean {
+  return us < (kilometres(cityNamed(a), cityNamed(b)) - 2 * nearbyKm) * microsecondsPerKm;
 }
 
 /** Such a table may hold two kinds of numbers, one in each triangle. */

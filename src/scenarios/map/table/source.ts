@@ -21,7 +21,7 @@ export interface Entry {
 /** Numbers that could be the delays: a matrix, a column of a list, or a key of JSON. */
 export interface Series {
   readonly name: string;
-  /** The name of its column or key; empty for a matrix. */
+  /** The name of its column or key; for a matrix, what its corner measures if that is no delay. */
   readonly heading: string;
   entries(): readonly Entry[];
 }
@@ -43,6 +43,7 @@ export interface Notice {
     | 'repeated'
     | 'zero'
     | 'slow'
+    | 'fast'
     | 'mirrored'
     | 'uneven'
     | 'unread'
