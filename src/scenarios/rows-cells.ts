@@ -46,6 +46,12 @@ export function isBlank(cell: TableCell): boolean {
   return /^[<(#]?(|[-–—−]+|\.|n\.?\/?a\.?|nan|nil|null|none|undefined|\\N)[>)]?$/i.test(wordOf(cell));
 }
 
+/** The label of a line that adds up the others. "Total Energies" is a payee. */
+export function isTotal(cell: TableCell): boolean {
+  const total = /^(grand |sub-?)?(totals?|sum)( (debits?|credits?|amount|(voting )?power|stake))?:?$/i;
+  return total.test(wordOf(cell));
+}
+
 export function writtenOf(cell: TableCell): Written {
   return typeof cell === 'number' ? cell : textOf(cell);
 }

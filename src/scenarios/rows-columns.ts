@@ -8,8 +8,7 @@ import type { Table } from './rows-table.ts';
 
 /**
  * The name of the column for each field, or a value for all rows. A bank statement has `in` and `out` instead
- * of
- * `kind` and an amount.
+ * of `kind` and an amount.
  */
 export type Columns = Readonly<Record<string, string>>;
 

@@ -1,29 +1,35 @@
 /** Tells rows from what only looks like one: a title, a total, or a row whose amount a comma has split. */
 import type { Declaration } from '../kernel/operation.ts';
+import { readDecimal } from './numbers.ts';
 import { show } from './problem.ts';
-import { textOf, wordOf } from './rows-cells.ts';
+import { isTotal, textOf, unitsOfAll, wordOf } from './rows-cells.ts';
 import { fieldsOf, type Matched } from './rows-columns.ts';
 import type { ReadRecord } from './rows-record.ts';
 import type { Table, TableRecord } from './rows-table.ts';
 
-/**
- * Whether a record above the header is a row, even a wrong one. A label such as "Balance:" starts a title.
- */
+/** Whether a record above the header is a row, even a wrong one. */
 export function isRow(
   record: TableRecord,
+  { records }: Table,
   read: (record: TableRecord) => ReadRecord,
-  { operations }: Declaration,
+  { operations, assets }: Declaration,
 ): boolean {
   // A row that was pasted in can have another delimiter, and is then one cell.
-  const words = record.cells.flatMap((cell) =>
-    wordOf(cell)
-      .toLowerCase()
-      .split(/[,;|\t]/)
-      .map(textOf),
-  );
-  const isNamed = operations.some(({ name }) => words.includes(name));
-  if (isNamed && words.some((word) => /\d/.test(word)) && words.filter(Boolean).length > 2) return true;
-  if (words[0]?.endsWith(':') === true || totalIn(record) !== null) return false;
+  const words = record.cells
+    .flatMap((cell) => wordOf(cell).split(/[,;|\t]/))
+    .map((word) => textOf(word).toLowerCase())
+    .filter(Boolean);
+  if (words[0]?.endsWith(':') === true) return false;
+  const numbers = words.filter((word) => readDecimal(word, { mark: '.', units: unitsOfAll(assets) }).ok);
+  const names = (all: readonly { readonly name: string }[]) =>
+    all.some(({ name }) => words.includes(name.toLowerCase()));
+  if (names(operations) && numbers.length > 0 && words.length > 2) return true;
+  if (names(assets) && numbers.length > 1) return true;
+  // "Account number,12345" reads as a payment, but has a label where payments have a date.
+  const hasDigit = (one: TableRecord) => /\d/.test(String(one.cells[0] ?? ''));
+  const isDated = records.length > 0 && records.every(hasDigit);
+  const isLabel = textOf(record.cells[0] ?? '') !== '' && !hasDigit(record) && isDated;
+  if (isLabel || /balance/.test(words[0] ?? '') || isTotal(words[0] ?? '')) return false;
   const row = read(record);
   return 'value' in row || row.isUnclear === true;
 }
@@ -38,26 +44,24 @@ export function shapeChecker(
     [...fieldsOf(application).flatMap((field) => (field.kind === kind ? field.name : [])), ...more]
       .map((field) => sources[field])
       .filter((source) => typeof source === 'number');
-  const [amounts, ids] = [splitsAtCommas ? columnsOf('amount', 'in', 'out') : [], columnsOf('name')];
-  /** An id can be any text, and a column without a name is not read, so neither would refuse the rest. */
+  const amounts = splitsAtCommas ? columnsOf('amount', 'in', 'out') : [];
+  const labels = [...columnsOf('name'), ...columnsOf('nonce')];
+  const units = unitsOfAll(application.assets);
+  /** An id, a nonce and a column without a name would all take the rest of an amount without a word. */
   const isRest = (text: string, column: number): boolean =>
-    ids.includes(column)
-      ? /^(\d{3}\.\d{2,}|000|[\d.]+')$/.test(text)
+    labels.includes(column)
+      ? /^(\d{3}\.\d{2,}|000|\d[\d.]*('| ?\p{Sc}| \p{L}+))$/u.test(text)
       : names[column]?.trim() === '' && /^\d/.test(text);
   return (record) => {
-    const total = typeof sources.kind === 'number' ? null : totalIn(record);
-    if (total !== null) return `expected a payment, found a line of totals, ${show(total)}`;
+    const first = record.cells.map(wordOf).find(Boolean) ?? '';
+    if (typeof sources.kind !== 'number' && (isTotal(first) || /^(closing )?balance:?$/i.test(first)))
+      return `expected a payment, found a line of totals, ${show(first)}`;
     for (const column of amounts) {
       const [left, right] = [String(record.cells[column] ?? ''), String(record.cells[column + 1] ?? '')];
-      if (/\d$/.test(left) && !left.includes('.') && isRest(right, column + 1))
-        return `expected quotes around an amount with a comma, found ${show(`${left.trim()},${right}`)}`;
+      const joined = `${left.trim()},${right}`;
+      if (isRest(right, column + 1) && readDecimal(textOf(joined), { mark: '.', units }).ok)
+        return `expected quotes around an amount with a comma, found ${show(joined)}`;
     }
     return null;
   };
-}
-
-/** The first word of a record that adds up the others. Null for any other record. */
-function totalIn({ cells }: TableRecord): string | null {
-  const word = cells.map(wordOf).find(Boolean) ?? '';
-  return /^((grand |sub-?)?totals?|sum|((opening|closing) )?balance):?$/i.test(word) ? word : null;
 }

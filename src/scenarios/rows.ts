@@ -92,7 +92,7 @@ function readTable(table: Table, application: Declaration, columns: Columns): Ch
   const rows: Row[] = [];
   const bad = badRows();
   let isUnclear = false;
-  for (const { at } of table.above.filter((record) => isRow(record, read, application)))
+  for (const { at } of table.above.filter((record) => isRow(record, table, read, application)))
     bad.add(() => `${place(at)}: expected the header before all rows, found it at ${place(table.header)}`);
   const faultOf = shapeChecker(table, matched, application);
   for (const record of records) {

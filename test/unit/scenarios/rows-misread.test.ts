@@ -36,9 +36,19 @@ describe('quotes and commas', () => {
     [head, 'deposit,1,,USD,1,250.00'],
     [head, 'transfer,1,2,USD,$2,000'],
     [head, 'deposit,1,,USD,1,250.00,x'],
+    [head, 'deposit,1,,USD,1,250.00 USD'],
+    [head, 'deposit,1,,USD,12,50 $'],
+    ['kind,account,to,asset,amount,nonce', 'transfer,1,2,USD,1,000'],
     ['kind,account,asset,amount,', 'deposit,1,USD,25,50'],
   ])('an amount that a comma splits is refused: %s, %s', (...lines) => {
     expect(read('amount', lines)).toBe('line 2');
+  });
+
+  it.each([
+    [head, 'deposit,1,,USD,5000,101.01'],
+    ['kind,account,asset,amount,', 'deposit,1,USD,5000,2026-05-01'],
+  ])('cells that make no number together are two cells: %s, %s', (...lines) => {
+    expect(read('amount', lines)).toEqual(['5000']);
   });
 
   it('a long cell of quotes and spaces is refused like any other', () => {
@@ -150,13 +160,21 @@ describe('a statement', () => {
     expect(kinds(names, 'May,,100', 'Total,,100')).toBe('line 3');
     expect(kinds('May,,100', names, 'May,,5')).toBe('line 1');
     expect(kinds('Account:,12345,', 'Opening balance,,7', names, 'May,,5')).toEqual(['deposit']);
+    expect(kinds(names, 'May,20,', 'Total debits,20,')).toBe('line 3');
+    expect(kinds('1 May,,100', names, '2 May,,5')).toBe('line 1');
+  });
+
+  it('may have labelled numbers above its header, and an opening balance below it', () => {
+    expect(kinds('Account number,12345', 'Statement,2026,', names, '1 May,,5')).toEqual(['deposit']);
+    expect(kinds(names, 'Opening balance,,100', '1 May,5,')).toEqual(['deposit', 'transfer']);
   });
 });
 
-it.each(['deposit,1,,USD,500,', 'deposit,1,USD,500', 'Transfer;1;2;EUR;5'])(
+it.each(['deposit,1,,USD,500,', 'deposit,1,USD,500', 'Transfer;1;2;EUR;5', 'depsit,1,,USD,500,'])(
   '%s above the header is refused',
   (row) => {
     expect(read('amount', ['Deposit, May 2026', row, head, 'deposit,1,,USD,5,'])).toBe('line 2');
+    expect(read('amount', ['Report,Deposit,2026-05-01', row, head])).toBe('line 2');
   },
 );
 
