@@ -26,7 +26,7 @@ interface Column {
 }
 
 /** The words of a header, the surest first. */
-const powerTitles = [/power|weight|\bvotes\b/, /stake|tokens|bonded|amount|balance/];
+const powerTitles = [/power|weight/, /\bvotes\b|stake|tokens|bonded|amount|balance/];
 const nameTitles = [/moniker|\bname\b/, /^(validator|operator)s?$/, /address/];
 /** Columns of numbers that are not the power, even if their title has such a word. */
 const otherTitles = /^(#|no|nr)\W*$|rank|cumul|self|change|commission|priority|uptime/;

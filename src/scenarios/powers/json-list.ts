@@ -7,6 +7,7 @@ import { readJson } from '../json.ts';
 import { limits } from '../limits.ts';
 import type { Written } from '../numbers.ts';
 import { accept, type Checked, type Path, pointer, refuse, show } from '../problem.ts';
+import { isTotal } from '../rows-cells.ts';
 import type { List } from './columns.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -29,25 +30,22 @@ function listIn(value: unknown, path: Path, around: Entry): Checked<List> {
     const expected = `a list of 1 to ${limits.powerLines} validators`;
     return refuse(`expected ${expected}, found ${show(value)}, at ${pointer(path)}`);
   }
-  const rows = entries.map((cells) => ({ where: pointer([...path, cells[0]]), cells }));
-  return accept({ header: ['name', 'power'], rows, notices: [] });
+  const all = entries.map((cells) => ({ where: pointer([...path, cells[0]]), cells }));
+  const rows = all.filter(({ cells }) => !isTotal(cells[0]));
+  const notices = all.filter((row) => isTotal(row.cells[0])).map(({ where }) => `${where} is no validator`);
+  return accept({ header: ['name', 'power'], rows, notices });
 }
 
 function listOf(items: readonly unknown[], path: Path, { total, pagination }: Entry): List {
   const all = items.map((item, at) => ({ where: pointer([...path, at]), entry: flat(item) }));
-  const active = all.filter(({ entry }) => entry.jailed !== true && !/unbond/i.test(String(entry.status)));
-  const keys = Object.keys(all[0]?.entry ?? {});
-  const rows = active.map(({ where, entry }) => ({ where, cells: keys.map((key) => cellOf(entry[key])) }));
+  // Some answers leave out `jailed` where it is false.
+  const keys = Object.keys({ ...all[0]?.entry, ...all.find(({ entry }) => entry.jailed)?.entry });
+  const rows = all.map(({ where, entry }) => ({ where, cells: keys.map((key) => cellOf(entry[key])) }));
   const paging = isRecord(pagination) ? pagination : {};
   const hasMore = Number(total ?? paging.total) > items.length || Boolean(paging.next_key);
-  const notices = [
-    ...(hasMore
-      ? [`the answer has more pages, so its ${items.length} validators are not all of the chain`]
-      : []),
-    ...(active.length < all.length
-      ? [`left out as jailed or not bonded: ${all.length - active.length}`]
-      : []),
-  ];
+  const notices = hasMore
+    ? [`the answer has more pages, so its ${items.length} validators are not all of the chain`]
+    : [];
   return { header: Array.isArray(items[0]) ? null : keys, rows, notices };
 }
 
@@ -62,5 +60,5 @@ function isCell(value: unknown): value is Written {
 }
 
 function cellOf(value: unknown): Written {
-  return isCell(value) ? value : '';
+  return isCell(value) ? value : value === true ? 'true' : '';
 }

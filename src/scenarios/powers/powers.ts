@@ -25,15 +25,16 @@ interface Validator {
 }
 
 export function readPowers(text: string): Checked<Powers> {
-  const list = isJson(text) ? jsonList(text) : textList(text);
-  if (!list.ok) return list;
-  const { header, rows } = list.value;
+  const read = isJson(text) ? jsonList(text) : textList(text);
+  if (!read.ok) return read;
+  const list = voting(read.value);
+  const { header, rows } = list;
   if (rows.length === 0) return refuse('expected a validator that votes, found none, at the end of the list');
-  const columns = columnsOf(list.value);
+  const columns = columnsOf(list);
   if (!columns.ok) return columns;
-  const validators = validatorsOf(list.value, columns.value, isJson(text));
+  const validators = validatorsOf(list, columns.value, isJson(text));
   if (!validators.ok) return validators;
-  const notices = [...list.value.notices];
+  const notices = [...list.notices];
   if (!columns.value.isSure)
     notices.push(`the powers are read from ${columnName(header, columns.value.power)}`);
   const kept = heaviest(validators.value, notices);
@@ -55,6 +56,16 @@ export function operatorsNamed(names: readonly string[]): readonly Operator[] {
     .map((name) => ({ name, replicas: [...trimmed.keys()].filter((id) => trimmed[id] === name) }));
 }
 
+/** Leaves out the validators that the list calls jailed or not bonded. */
+function voting({ header, rows, notices }: List): List {
+  const isOut = (cell: Written, column: number) =>
+    /^(jailed (true|yes)|status .*(jailed|unbond|inactive).*)$/i.test(`${header?.[column]} ${cell}`);
+  const active = rows.filter(({ cells }) => !cells.some(isOut));
+  const left = rows.length - active.length;
+  const notice = left > 0 ? [`left out as jailed or not bonded: ${left}`] : [];
+  return { header, rows: active, notices: [...notices, ...notice] };
+}
+
 /** Any unit will do if all powers have the same, because only their proportions count. */
 function validatorsOf(
   { rows }: List,
@@ -66,7 +77,7 @@ function validatorsOf(
     return typeof cell === 'string' ? bare(cell) : cell;
   });
   const units = String(written[0]).match(/%$|(?<=\s)\p{L}+$/u) ?? [];
-  const notation = { mark: isPlain ? '.' : decimalMarkOf(written), units } as const;
+  const notation = { mark: decimalMarkOf(written) ?? (isPlain ? '.' : null), units } as const;
   const expected = 'a voting power of at least 0';
   const validators: Validator[] = [];
   for (const [row, { where, cells }] of rows.entries()) {

@@ -89,6 +89,36 @@ it('reads lines that a person typed, with spaces in the names', () => {
   });
 });
 
+it.each([
+  'Total voting power,7\nA,3\nB,4',
+  'name,power\nA,3\nB,4\n,7',
+  'name,power,status\nA,3,active\nC,9,Jailed\nB,4,active',
+  JSON.stringify({ total: 7, A: 3, B: 4 }),
+  JSON.stringify([
+    { name: 'A', power: 3 },
+    { name: 'C', power: 9, jailed: true },
+    { name: 'B', power: 4 },
+  ]),
+])('leaves out, with a notice, what does not vote in %j', (text) => {
+  expect(read(text)).toMatchObject({ weights: [3, 4], notices: [expect.any(String)] });
+});
+
+it.each(['- A: 1250000\n- B: 900000', JSON.stringify({ A: '1.250.000', B: '900.000' })])(
+  'reads %j',
+  (text) => {
+    expect(read(text)).toMatchObject({ names: ['A', 'B'], weights: [1_250_000, 900_000] });
+  },
+);
+
+it.each([
+  'A 1,250\nB 2,500',
+  'A,1.2M\nB,900\nC,500',
+  'A,N/A\nB,900\nC,500',
+  'name,stake,votes\nA,900,3\nB,500,4',
+])('guesses no power in %j', (text) => {
+  expect(() => read(text)).toThrow(/at line [12]$/);
+});
+
 it('keeps the heaviest 128 in their order, and says so', () => {
   const powers = Array.from({ length: 180 }, (_, at) => at + 1);
   const { weights, notices } = read(powers.map((power) => `V${power},${power}`).join('\n'));
