@@ -90,20 +90,23 @@ export async function beginRun(
       if (goes) tableMaker?.end();
     },
     report() {
-      const { notPromised, viewWord = 'view' } = assembly.manifest;
       const { operators } = scenario.protocol;
       const report = {
-        ...reportOf(engine, replicasOf(assembly)),
-        ...(notPromised && { notPromised }),
+        ...reportSoFar(assembly),
         ...(operators && { operators }),
         refusals: refusals.told(assembly),
         ...(refusals.warnings.length > 0 && { warnings: refusals.warnings }),
-        tolerance: toleranceOf(assembly),
-        viewWord,
       };
       return hashes ? report : { ...report, traceHash: '' };
     },
   };
+}
+
+/** The part of the report that needs nobody to have watched the events. */
+export function reportSoFar(assembly: Assembly): RunReport {
+  const { notPromised, viewWord = 'view' } = assembly.manifest;
+  const report = reportOf(assembly.engine, replicasOf(assembly));
+  return { ...report, ...(notPromised && { notPromised }), tolerance: toleranceOf(assembly), viewWord };
 }
 
 function toleranceOf({ engine, manifest }: Assembly): Tolerance {

@@ -26,6 +26,7 @@ import { Witness } from './witness.ts';
 import { World } from './world.ts';
 
 export interface Checked {
+  readonly assembly: Assembly;
   /** How often each form of explanation was compared. */
   readonly forms: Map<string, number>;
   /** By form and claim: the first explanation of which the claim is false. */
@@ -67,7 +68,7 @@ export async function checkExplanations(scenario: Scenario, altered: Alterations
 class Checker implements Checked {
   readonly forms = new Map<string, number>();
   readonly falsehoods = new Map<string, string>();
-  private readonly assembly: Assembly;
+  readonly assembly: Assembly;
   private readonly altered: Alterations;
   private readonly seen: Seen & { readonly decided: readonly Map<number, (string | null)[]>[] };
   private readonly oracles: readonly Oracle[];
