@@ -36,7 +36,8 @@ export function readFields(
   const faults = texts.faults.trim() === '' ? undefined : number('faults', 0, bounds.replicasMost - 1);
   const least = fewestReplicas(cluster, faults !== undefined);
   const replicas = number('replicas', least, bounds.replicasMost);
-  if (problems.replicas !== undefined) problems.replicas += ` One fault takes ${cluster.least} replicas.`;
+  if (problems.replicas !== undefined && cluster.least > 1)
+    problems.replicas += ` One fault takes ${cluster.least} replicas.`;
   const seed = number('seed', 0, Number.MAX_SAFE_INTEGER);
   const min = number('delayLeast', bounds.delayLeastMs, bounds.delayMostMs, false);
   const max = number('delayMost', bounds.delayLeastMs, bounds.delayMostMs, false);

@@ -93,7 +93,8 @@ function Fields({ info, open, folded, onRestarted }: FieldsProps) {
   return (
     <form className="hdr-fields" aria-label="Settings of the run" onSubmit={onSubmit}>
       {field('replicas', 'n', 'n, replicas', 32)}
-      {field('faults', 'f', 'f, faults', faultsWidth, undefined, isOpen ? tolerated : '?')}
+      {info.cluster.byWork !== true &&
+        field('faults', 'f', 'f, faults', faultsWidth, undefined, isOpen ? tolerated : '?')}
       {field('seed', 'seed', 'seed', 56)}
       <span className="hdr-pair">
         {field('delayLeast', 'delay', 'shortest delay, ms', 36)}

@@ -44,6 +44,12 @@ describe('the fields of the header', () => {
     expect(result).toHaveProperty(`problems.${field}`, expect.stringContaining(words));
   });
 
+  it('name the size for one fault only where a fault takes more than one replica', () => {
+    const problem = (least: number) =>
+      JSON.stringify(readFields({ ...open, replicas: '0' }, open, { least }));
+    expect([problem(4).includes('fault'), problem(1).includes('fault')]).toEqual([true, false]);
+  });
+
   it('set f for a cluster that is too small, and give it back to the protocol', () => {
     expect(read({ replicas: '3', faults: '1' })).toEqual({ changes: { replicas: 3, faults: 1 } });
     const small = { ...open, replicas: '3', faults: '1' };

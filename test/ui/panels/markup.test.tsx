@@ -6,6 +6,7 @@ import { HeaderBar } from '../../../src/ui/controls/header.tsx';
 import { LinkForm } from '../../../src/ui/controls/link-form.tsx';
 import { LinkMatrix } from '../../../src/ui/controls/link-matrix.tsx';
 import { NoticeArea } from '../../../src/ui/controls/notice.tsx';
+import { RunFields } from '../../../src/ui/controls/run-fields.tsx';
 import { CertificateCard } from '../../../src/ui/panels/certificate-card.tsx';
 import { MessageCard } from '../../../src/ui/panels/message-card.tsx';
 import { ReplicaHead } from '../../../src/ui/panels/replica-head.tsx';
@@ -228,6 +229,13 @@ describe('controls', () => {
     for (const label of ['n, replicas', 'seed', 'shortest delay, ms', 'load: requests']) {
       expect(html).toContain(`aria-label="${label}"`);
     }
+  });
+
+  it('has a field for f only where replicas vote', async () => {
+    const voting = await runInfo();
+    const mining = await runInfo({ cluster: { ...voting.cluster, byWork: true } });
+    expect(await markup(<RunFields />, { info: voting })).toContain('aria-label="f, faults"');
+    expect(await markup(<RunFields />, { info: mining })).not.toContain('aria-label="f, faults"');
   });
 
   it('tells the story in its own words', async () => {
