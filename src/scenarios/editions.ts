@@ -132,7 +132,7 @@ const editions: readonly Edition[] = [
         concerns: ({ protocol }) => protocol.id === 'nakamoto',
       },
       {
-        what: 'that Tendermint passes requests on, and keeps proposals that come early',
+        what: 'how Tendermint relays requests and treats early proposals',
         concerns: (run) =>
           run.protocol.id === 'tendermint' && (run.commands.length > 0 || hasBadLinks(run) || hasJitter(run)),
       },
@@ -154,7 +154,7 @@ const editions: readonly Edition[] = [
         concerns: (run) => run.commands.some(({ do: verb }) => verb !== 'submit') || hasBadLinks(run),
       },
       {
-        what: 'that a change of members is ordered although too few of them are up',
+        what: 'changes of members while some are down',
         concerns: ({ commands }) => commands.some(does('members')),
       },
       {
