@@ -70,7 +70,7 @@ export function warnOfChange(command: SimCommand, world: TraceWorld): string | n
   const { quorum, total, weights } = electorateOf(world.cluster, members);
   const up = weightOf(members, [...weights.keys()].filter(world.isUp));
   if (up >= quorum) return null;
-  const votes = `${quorum} of ${total} votes are needed, and members with ${up} are up`;
+  const votes = `${quorum} of ${total} votes are needed, and the members that are up have ${up}`;
   return `once this change counts, nothing is decided until more members run: ${votes}`;
 }
 

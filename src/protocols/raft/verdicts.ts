@@ -53,7 +53,7 @@ const disk = (facts: Facts, replica: ReplicaId): string => `${replica}.${disksLo
 const place = (facts: Facts, replica: ReplicaId, slot: Slot): string => `${slot} at ${disk(facts, replica)}`;
 const lacking = 'R{replica} leads term {term}, but lacks what was committed at slot {slot}: {value}.';
 const named = (digest: Digest | null, term: View): string =>
-  `${digest === null ? 'no request' : `value ${digest.slice(0, 8)}`} of term ${term}`;
+  `${digest === null ? 'an empty entry' : `value ${digest.slice(0, 8)}`} of term ${term}`;
 
 /** Notes what the replica wrote to its log, and returns the slots with the terms of their entries. */
 function writtenIn(facts: Facts, { replica, effects }: ReplicaEvent): ReadonlyMap<Slot, View> {

@@ -90,7 +90,8 @@ function execute(memory: Memory, { replica }: ReplicaEvent, world: TraceWorld): 
 
 function liarsWord({ client, timestamp, voters }: Omit<Owed, 'slot'>, fact: string): Finding {
   const what = `${client} accepted a result of its request ${timestamp}`;
-  return { replicas: voters, because: `${what} from ${replicaNames(voters)} alone, which lie; ${fact}.` };
+  const liars = `${replicaNames(voters)} alone, which ${voters.length === 1 ? 'lies' : 'lie'}`;
+  return { replicas: voters, because: `${what} from ${liars}; ${fact}.` };
 }
 
 function contradiction({ client, timestamp, receipt, replica }: Result, accepted: Hex): Finding {

@@ -93,7 +93,8 @@ function incomplete({ log, dossier }: Memory, replica: ReplicaId, world: TraceWo
     const members = world.membersAt(commit.slot);
     if (weightOf(members, convicted) > members.faults) continue;
     const fork = `R${conflict.replica} and R${replica} decided different values at slot ${commit.slot}`;
-    const because = `${fork}, but signed statements convict only ${replicaNames(convicted)}.`;
+    const who = convicted.length === 0 ? 'nobody' : `only ${replicaNames(convicted)}`;
+    const because = `${fork}, but signed statements convict ${who}.`;
     return { replicas: [conflict.replica, replica], because };
   }
   return null;

@@ -40,6 +40,7 @@ function hindranceAmong(members: Electorate, world: TraceWorld, group: Group): s
   const excess = connected < quorum ? null : excessOf(members, world, group);
   if (connected >= enough || excess !== null) return excess;
   const needed = connected < quorum ? quorum : enough;
+  if (needed === 1) return 'no correct replica is up and connected, without loss, with the client';
   const who = areEqual(members)
     ? `fewer than ${needed} correct replicas`
     : `correct members with fewer than ${needed} votes`;
@@ -68,9 +69,10 @@ function excessOf(members: Electorate, world: TraceWorld, group: Group): string 
   const votes = weightOf(members, unreliableBeside(world, group));
   if (votes <= members.faults)
     return lied > liarsTolerated(world.cluster, members.total) ? `${lied} lied, ${untolerated}` : null;
-  const who = areEqual(members) ? `${votes} replicas` : `members with ${votes} votes`;
+  const many = areEqual(members) ? `${votes} replicas` : `members with ${votes} votes`;
+  const who = votes === 1 ? '1 replica is' : `${many} are`;
   const are = votes === weightOf(members, wrong) ? 'not correct' : 'not correct or only partly connected';
-  return `${who} are ${are}, more than f = ${members.faults}`;
+  return `${who} ${are}, more than f = ${members.faults}`;
 }
 
 /** To the group, a replica that is only partly connected looks like a liar that withholds messages. */

@@ -88,7 +88,8 @@ function overdue(patience: Patience, { waiting }: Memory, event: TraceEvent): Vi
     if (event.at <= request.until) continue;
     const [members = []] = request.groups;
     const waited = milliseconds(event.at - request.sentAt);
-    const there = `${replicaNames(members)} were up and connected long enough`;
+    const were = members.length === 1 ? 'was' : 'were';
+    const there = `${replicaNames(members)} ${were} up and connected long enough`;
     const reason = explanation(members, request, patience.explain);
     const because =
       `${requestName(request)} has waited ${waited} although ` +

@@ -13,12 +13,15 @@ export function faultyCount(faulty: Faulty): string {
 
 /** Null while the protocol tolerates the faults. */
 export function tooManyFaulty(faulty: Faulty): string | null {
-  return faulty.beyond?.map((beyond) => beyondWords(beyond, faulty)).join(' ') ?? null;
+  const { beyond, protocol = 'The protocol' } = faulty;
+  if (beyond === undefined) return null;
+  const isLate = beyond.some(({ kind }) => ['cut', 'delay', 'absence'].includes(kind));
+  const sentences = beyond.map((one) => beyondWords(one, protocol)).join(' ');
+  return isLate ? `${sentences} ${protocol} assumes that every block arrives soon.` : sentences;
 }
 
-function beyondWords({ kind, replicas }: Beyond, { protocol = 'The protocol' }: Faulty): string {
+function beyondWords({ kind, replicas }: Beyond, protocol: string): string {
   const have = `${seatNames(replicas)} ${replicas.length === 1 ? 'has' : 'have'}`;
-  const timely = `${protocol} assumes that every block arrives soon.`;
   return {
     liar: `${have} lied. ${protocol} tolerates no liar.`,
     'lost-disk': `${have} lost a disk. ${protocol} tolerates no lost disk.`,
@@ -26,9 +29,9 @@ function beyondWords({ kind, replicas }: Beyond, { protocol = 'The protocol' }: 
     count: `${protocol} does not tolerate that many.`,
     size: `${protocol} does not tolerate that many in so small a cluster.`,
     work: `${protocol} needs honest miners to do more than half of the work.`,
-    cut: `The network was cut or lost messages. ${timely}`,
-    delay: `Messages were slow compared with the time for a block. ${timely}`,
-    absence: `Miners went on while all were down that had the longest chain. ${timely}`,
+    cut: 'The network was cut or lost messages.',
+    delay: 'Messages were slow compared with the time for a block.',
+    absence: 'Miners went on while all were down that had the longest chain.',
   }[kind];
 }
 

@@ -30,8 +30,9 @@ export function clusterWords({ replicas, cluster, members }: Cluster): string {
   if (members !== undefined) return `${electorateWords(members)} Faulty replicas ${fault}.`;
   const reply = replies === 1 ? 'the first reply' : repliesWords(replies, replies);
   const decide = quorum === 1 ? 'Nobody votes' : `${quorum} votes decide`;
+  const who = replicas === 1 ? '1 replica tolerates' : `${replicas} replicas tolerate`;
   return (
-    `In this run ${replicas} replicas tolerate ${tolerated} faulty ${tolerated === 1 ? 'one' : 'ones'}. ` +
+    `In this run ${who} ${tolerated} faulty ${tolerated === 1 ? 'one' : 'ones'}. ` +
     `Faulty replicas ${fault}. ${decide}, and a client accepts ${reply}.`
   );
 }

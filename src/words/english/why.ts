@@ -49,8 +49,9 @@ function quietWords({ timer, stuck, faulty, hasIdle }: Of<'timer'>, waits: boole
 /** Begins with a space; empty while the protocol tolerates the faults. */
 function overWords(faulty: Of<'timer'>['faulty']): string {
   const { now, limit } = faulty;
+  const are = weightOf(faulty, now) === 1 ? 'is' : 'are';
   if (faulty.beyond?.[0]?.kind === 'count')
-    return ` ${faultyCount(faulty)} are faulty (${seatNames(now)}), f = ${limit}.`;
+    return ` ${faultyCount(faulty)} ${are} faulty (${seatNames(now)}), f = ${limit}.`;
   const beyond = tooManyFaulty(faulty);
   return beyond === null ? '' : ` ${beyond}`;
 }

@@ -64,6 +64,12 @@ describe('why', () => {
     expect(why.timers.slice(busy).every(({ idle }) => idle)).toBe(true);
   });
 
+  it('counts one faulty replica in the singular', async () => {
+    const frame = await stuckAfter({ do: 'crash', replica: 2 }, { do: 'crash', replica: 3 });
+    const faulty = { now: [3], limit: 0, beyond: [{ kind: 'count', replicas: [3] }] } as const;
+    says(whyWords(whyAt({ ...frame, faulty }, frame.at, null)));
+  });
+
   it('says who is cut off, who lies and whose vote is still coming', async () => {
     const engine = new SeatedEngine(null);
     let at = good(await engine.open({ kind: 'catalogue', id: 'first-light' }, 'inline'));

@@ -5,9 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { reportAsJson, reportAsText } from '../../../src/cli/format.ts';
 import { builtIn } from '../../../src/protocols/registry.ts';
 import { SeatedEngine } from '../../../src/runtime/seated-engine.ts';
-import { faultyNow } from '../../../src/words/words.ts';
+import { clusterWords, faultyNow } from '../../../src/words/words.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 import { type Act, runSource } from '../../support/lie-runs.ts';
+import { good } from '../../support/pages.ts';
 
 const says = goldenWords('tolerance');
 
@@ -44,6 +45,13 @@ describe('beyond the protocol', () => {
     ['nakamoto', 'a cut that has healed', [cut, { do: 'heal', atMs: 2 }], ['cut'], 0],
     ['nakamoto', 'a client that is cut off', [{ ...cut, from: 'c0' }], [], 0],
     ['nakamoto', 'a slow link', [{ do: 'link', from: 0, to: 1, delayMs: 251 }], ['delay'], 0],
+    [
+      'nakamoto',
+      'a slow and a cut link',
+      [{ do: 'link', from: 1, to: 0, delayMs: 251 }, cut],
+      ['cut', 'delay'],
+      0,
+    ],
   ])('%s, %s', async (id, _, acts, kinds, work) => {
     const { tolerance } = JSON.parse(reportAsJson(await reportOf(id, acts), 1));
     expect(tolerance.beyond.map(({ kind }: { kind: string }) => kind)).toEqual(kinds);
@@ -70,6 +78,25 @@ it.each([
   });
   expect(tolerance?.beyond.map(({ kind }) => kind)).toEqual(kinds);
   says(tolerance?.because ?? '');
+});
+
+describe('a sentence about one replica is in the singular', () => {
+  const alone = { protocol: { id: 'raft', replicas: 1 }, until: { ms: 2_000 } };
+
+  it.each<[string, string, Act]>([
+    ['progress', 'pending', crash(0)],
+    ['client-sound', 'violated', { do: 'behave', replica: 0, as: 'garbage-replies' }],
+  ])('%s', async (id, state, act) => {
+    const { verdicts } = await reportOf('raft', [act], alone);
+    const found = verdicts.find(({ property }) => property === id);
+    expect(found?.verdict).toBe(state);
+    says(found?.because);
+  });
+
+  it('the size of the cluster', () => {
+    const cluster = { model: 'crash', least: 3, tolerated: 0, quorum: 1, replies: 1 } as const;
+    says(clusterWords({ replicas: 1, cluster }));
+  });
 });
 
 it('a lost disk gives a term of Raft two leaders, and the report blames the disk', async () => {
@@ -107,6 +134,17 @@ it.each([
   expect(report.refusals).toEqual([]);
   expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
   expect(report.tolerance?.beyond).toEqual(beyond);
+});
+
+it('a fork on too small a quorum can convict nobody', async () => {
+  const engine = new SeatedEngine(null);
+  await engine.open({ kind: 'catalogue', id: 'bug-classic-quorum' }, 'inline');
+  const moved = good(await engine.move(0, { kind: 'event', target: 300 }));
+  const evidence = (await engine.verdicts(moved.frame.cursor)).find(
+    ({ property }) => property === 'evidence',
+  );
+  expect(evidence?.verdict).toBe('violated');
+  says(evidence?.because);
 });
 
 it('the page counts the work of a lying miner', async () => {
