@@ -5,7 +5,10 @@ import { stylesOf } from '../../src/kernel/present.ts';
 import { whyAt } from '../../src/projection/why.ts';
 import { verdictsAt } from '../../src/runtime/verdicts-at.ts';
 import type { ScenarioCommand } from '../../src/scenarios/types.ts';
+import { goldenWords } from '../support/golden-words.ts';
 import { pageSession, runTo, scenarioFrom } from '../support/pages.ts';
+
+const says = goldenWords('raft-told');
 
 function runOf(preVote: boolean, commands: readonly ScenarioCommand[], events: number) {
   const protocol = { id: 'raft', replicas: 3, options: { own: { random: false, preVote } } };
@@ -35,6 +38,14 @@ describe('a pre-vote', () => {
       'PRE-VOTE 1',
       'VOTE 1',
     ]);
+  });
+});
+
+describe('a new leader', () => {
+  it('does not call its empty entry a request', async () => {
+    const run = await runOf(false, [], 20);
+    const lines = Array.from({ length: 20 }, (_, cursor) => run.frame(cursor).line);
+    says(lines.find((line) => line?.rule?.id === 'raft/append')?.sentence);
   });
 });
 

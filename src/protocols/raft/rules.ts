@@ -83,7 +83,7 @@ export const rules = defineRules(
     },
     append: {
       ...rule('append', '5.3', 'stored'),
-      sentence: 'R{self} leads term {term}. It appends {entries:request} from slot {slot} on.',
+      sentence: 'R{self} fills {entries:slot} of its log in term {term}, from slot {slot} on.',
       code: ['leader', '  log += waiting; send each replica what it lacks'],
     },
     store: {
