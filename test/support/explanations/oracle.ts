@@ -95,7 +95,9 @@ export function countIn(
 ): Claims {
   const own = witness.statements(place, 'seen').filter((one) => one.signer === signer);
   const values = own.map((one) => one.digest).filter((one) => one === (digest ?? one));
-  const isAlone = message?.type === place.phase || message?.type === 'ECHO';
+  const isAlone =
+    message?.type === 'ECHO' ||
+    (message?.type === place.phase && (message.slot ?? place.slot) === place.slot);
   const fits = (value: Digest | null): boolean =>
     count <= weightOf(members, witness.signers(place, value, 'seen')) &&
     count >= weightOf(members, isAlone ? witness.signers(place, value, 'held') : [signer]);

@@ -29,7 +29,7 @@ function numbersOf(witness: Witness) {
 }
 
 export function pbftOracle(witness: Witness): Oracle {
-  const { high } = numbersOf(witness);
+  const { high, at } = numbersOf(witness);
   const wanted = new Set<number>();
   return {
     hear(moment, _refusal, fresh) {
@@ -37,6 +37,15 @@ export function pbftOracle(witness: Witness): Oracle {
       for (const one of fresh) if (one.phase === 'CHECKPOINT' && one.slot > high()) witness.doubt(one);
       for (const one of [moment.message, ...check.sentIn(moment, 'VIEW-CHANGE')])
         if (one?.type === 'VIEW-CHANGE') wanted.add(one.view);
+    },
+    perform(effect) {
+      if (effect.kind !== 'broadcast' || effect.message.type !== 'CHECKPOINT') return;
+      // A replica signs again when its damaged state is mended. Only its first CHECKPOINT counts.
+      const all = witness.statements(
+        at('CHECKPOINT', (effect.message as Message & check.Values).slot),
+        'held',
+      );
+      for (const one of all.filter(({ signer }) => signer === witness.self).slice(1)) witness.doubt(one);
     },
     // The votes in a certificate prove something, but are not counted one by one.
     holds: (statement, message) => statement.message === message,

@@ -151,8 +151,12 @@ function rulesOf(witness: Witness, { members, quorum, proposer, at }: Numbers): 
         .statements({ phase: type, view: round, slot }, 'seen')
         .some((one) => one.signer === signer),
     }),
-    evidence: ({ type, round, signer }, { isRepeated }) =>
-      isRepeated ? {} : check.hasContradicted(witness, signer, at(type, round)),
+    evidence({ type, round, signer }, moment) {
+      // A replica that lost its disk can contradict itself. It counts its own vote before it sends it.
+      if (signer === witness.self)
+        for (const own of check.sentIn(moment, type)) witness.hear(own, () => false);
+      return moment.isRepeated ? {} : check.hasContradicted(witness, signer, at(type, round));
+    },
     timeout: ({ timer }, { event: { input } }) => ({
       'this timer has fired': input.kind === 'timer' && input.timer === timer,
     }),
