@@ -19,6 +19,10 @@ export function explainer(
     const own = reasonOf(replica);
     const by = own !== null && 'part' in own.waiting ? own.waiting.by : undefined;
     const reason = (by === undefined ? null : reasonOf(by)) ?? own;
-    return reason && { replica: reason.replica, clause: replicaWaits(reason.replica, reason.waiting) };
+    if (reason === null) return null;
+    const { replica: self, waiting } = reason;
+    const { leaders } = manifest.glyph(stateOf(self)?.protocol, { replicas, faults, options, self });
+    const role = self !== replica && leaders.includes(self) ? 'the leader ' : '';
+    return { replica: self, clause: `${role}${replicaWaits(self, waiting)}` };
   };
 }

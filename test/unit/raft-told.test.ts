@@ -67,7 +67,7 @@ describe('a leader that hears nobody', () => {
     const [leader, follower] = run.frame(149).replicas.map(({ waiting }) => waiting);
     expect(leader).toEqual({ subject, needs: 2, type: 'APPENDED', from: [0] });
     expect(follower).toEqual({ subject, part: 'commit', by: 0 });
-    expect(progress).toMatchObject({ replicas: [0], because: expect.stringMatching(/R0: slot 3.*APPENDED/) });
+    expect(progress).toMatchObject({ replicas: [0], because: expect.stringMatching(/leader R0.*APPENDED/) });
     await run.extend(() => run.assembly.engine.state.monitor.firstViolation() !== null);
     expect(run.frame(run.length).broken?.replicas).toEqual([0]);
   });
