@@ -22,6 +22,7 @@ const TOOLS = {
     'src',
   ],
   vitest: ['node_modules/vitest/vitest.mjs', 'run'],
+  'test:changed': ['node_modules/vitest/vitest.mjs', 'run', '--changed'],
   vite: ['node_modules/vite/bin/vite.js'],
   playwright: ['node_modules/@playwright/test/cli.js', 'test'],
 };

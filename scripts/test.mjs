@@ -11,6 +11,7 @@ import { findBrowser, NO_BROWSER } from './find-browser.mjs';
 import { ensureQueueServer } from './find-queue-server.mjs';
 import { readFlags } from './flags.mjs';
 import { fromRoot, run, runTool } from './run.mjs';
+import { playwrightCounts, slowest, vitestCounts } from './test-reports.mjs';
 
 const VITEST_REPORT = fromRoot('node_modules/.cache/test/vitest.json');
 const PLAYWRIGHT_REPORT = fromRoot('node_modules/.cache/test/playwright.json');
@@ -87,7 +88,7 @@ async function step(name, work) {
  * @template Report
  * @param {string} name
  * @param {string} report path of the JSON it writes
- * @param {(report: Report) => { passed: number, failed: number, skipped: number, flaky?: number }} count
+ * @param {(report: Report) => import('./test-reports.mjs').Counts} count
  * @param {() => Promise<number>} work
  */
 async function tests(name, report, count, work) {
@@ -96,7 +97,7 @@ async function tests(name, report, count, work) {
   const { code, seconds } = await timed(name, work);
   const counts = existsSync(report)
     ? count(JSON.parse(readFileSync(report, 'utf8')))
-    : { passed: 0, failed: 0, skipped: 0 };
+    : { passed: 0, failed: 0, skipped: 0, flaky: 0, files: [] };
   const failures = counts.failed === 0 && code !== 0 ? 1 : counts.failed;
   passed += counts.passed;
   failed += failures;
@@ -105,6 +106,7 @@ async function tests(name, report, count, work) {
   const verdict = failures === 0 ? 'ok    ' : 'FAILED';
   summary.push(
     `${verdict}  ${name}: ${counts.passed} passed${flaky}, ${failures} failed${skipped} (${seconds} s)`,
+    ...slowest(counts.files).map((line) => `          ${line}`),
   );
 }
 
@@ -126,26 +128,4 @@ async function timed(name, work) {
   const start = performance.now();
   const code = await work();
   return { code, seconds: ((performance.now() - start) / 1000).toFixed(1) };
-}
-
-/**
- * A test file that cannot be loaded has no failed tests, so it counts as one failure.
- * @param {{ numPassedTests: number, numFailedTests: number, numPendingTests: number, numTodoTests: number,
- *   testResults: { status: string, assertionResults: { status: string }[] }[] }} report
- */
-function vitestCounts(report) {
-  const unloaded = report.testResults.filter(
-    (file) => file.status === 'failed' && file.assertionResults.every((test) => test.status !== 'failed'),
-  );
-  return {
-    passed: report.numPassedTests,
-    failed: report.numFailedTests + unloaded.length,
-    skipped: report.numPendingTests + report.numTodoTests,
-  };
-}
-
-/** @param {{ stats: { expected: number, unexpected: number, flaky: number, skipped: number } }} report */
-function playwrightCounts({ stats }) {
-  const { expected, unexpected: failed, flaky, skipped } = stats;
-  return { passed: expected + flaky, failed, skipped, flaky };
 }
