@@ -45,6 +45,10 @@ export function follow(
   const moment = { event, message: message as Moment['message'], from, isRepeated: fresh.length === 0 };
   oracle.hear?.(moment, refusal, fresh);
   for (const effect of effects) {
+    // A message that was kept for later and is refused now does not count, unless it only repeats one that
+    // does.
+    if (effect.kind === 'refuse' && effect.kept !== undefined && effect.why !== 'duplicate')
+      for (const one of witness.manifest.evidence?.statements(effect.kept) ?? []) witness.doubt(one);
     if (effect.kind === 'cite' || effect.kind === 'refuse') judge(effect, moment);
     else {
       witness.perform(effect);
