@@ -125,7 +125,22 @@ const editions: readonly Edition[] = [
   {
     before: {},
     added: () => false,
-    changed: ['bug-classic-quorum', 'bug-any-candidate', 'bug-change-too-early'],
+    changed: [
+      'bug-classic-quorum',
+      'bug-any-candidate',
+      'bug-change-too-early',
+      // These change only after their violation, where the page goes on.
+      'cut-longest-chain',
+      'tendermint-amnesia',
+      'tendermint-fork',
+      'nine-keys-one-firm',
+      'bug-no-lock',
+      'bug-polka-unchecked',
+      'bug-new-value-always',
+      'bug-short-precommit-quorum',
+      'bug-first-vote-only',
+      'bug-lock-forgotten',
+    ],
     corrected: [
       {
         what: 'how miners come to one chain, and what becomes of undone payments',
