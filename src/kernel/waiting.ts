@@ -41,7 +41,7 @@ export interface OneMessage {
 }
 
 /**
- * `{ subject: { slot: 3 }, part: 'request', asked: 'FETCH' }`: "slot 3 needs its request: FETCH sent".
+ * `{ subject: { slot: 3 }, part: 'state', asked: 'FETCH' }`: "slot 3 needs its state: FETCH sent".
  * `{ subject: { slot: 3 }, part: 'commit', by: 0 }`: "slot 3 needs its commit by R0".
  */
 export interface Part {

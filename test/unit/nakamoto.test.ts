@@ -1,5 +1,6 @@
 /** The longest chain: how blocks come, which chain wins, and what a longer one undoes. */
 import { describe, expect, it } from 'vitest';
+import type { Effect } from '../../src/kernel/effect.ts';
 import type { TraceEvent } from '../../src/kernel/trace.ts';
 import { nakamoto } from '../../src/protocols/nakamoto/index.ts';
 import {
@@ -58,6 +59,20 @@ describe('a miner', () => {
     replica.hear(1, a);
     expect(whyOf(blockOn({ ...a, height: 5 }, 1))).toEqual([]);
     expect(replica.state.tip.length).toBe(1);
+  });
+
+  it('names the block with the wrong height, if that came before its parent or is on its disk', () => {
+    const wrong = { ...blockOn(a, 1), height: 5 };
+    const digestAt = digestsOf(wrong);
+    for (wrong.nonce = 0; !hasWork(digestAt(wrong.nonce)); ) wrong.nonce++;
+    const refusals = (effects: readonly Effect[]) => effects.filter(({ kind }) => kind === 'refuse');
+    const [early, late] = [new LoneReplica(nakamoto), new LoneReplica(nakamoto)];
+    const named = [{ why: 'wrong-height', kept: wrong }];
+    expect(refusals(early.hear(1, wrong, a))).toMatchObject(named);
+    expect(refusals(early.take({ kind: 'recover', stable: early.disk }))).toMatchObject(named);
+    expect(refusals(late.hear(1, a, wrong))).toEqual([
+      { kind: 'refuse', why: 'wrong-height', because: { height: 5, length: 2 } },
+    ]);
   });
 });
 

@@ -222,7 +222,7 @@ describe('what a replica waits for', () => {
       viewChange(2),
     ];
     give(body, 1, newView({ changes, proposals: [proposal(1, 1, message.digest)] }));
-    expect(waits(body)).toEqual({ subject: { slot: 1 }, part: 'request', asked: 'FETCH' });
+    expect(waits(body)).toEqual({ subject: { slot: 1 }, part: 'request' });
     const state = host(3);
     give(state, 1, {
       type: 'CHECKPOINT-CERTIFICATE',

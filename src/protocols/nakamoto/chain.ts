@@ -11,7 +11,7 @@ import { connect, keepOrphan } from '../shared/chain/orphans.ts';
 import { atPlace, blockAt, chainAbove, placeOf, withBlock } from '../shared/chain/tree.ts';
 import { at, listOf, membersOf, withMember } from '../shared/chunked.ts';
 import { keepReply, sendReply } from '../shared/requests.ts';
-import { type Done, persist, recheck } from '../shared/turn.ts';
+import { type Done, persist, recheck, takeKept } from '../shared/turn.ts';
 import { dropExecuted, keepEarlier } from './mempool.ts';
 import { type Block, blockDigest } from './messages.ts';
 import { mine } from './mining.ts';
@@ -44,7 +44,12 @@ export function takeBlock(turn: Turn, block: Block, from: Endpoint): Done {
   };
   persist(turn, `block/${digest}`, block);
   const place = { view, digest };
-  if (!connect(chain, turn, place)) keepOrphan(chain, turn, { ...place, parent, leader }, from);
+  if (!connect(chain, turn, place)) return keepOrphan(chain, turn, { ...place, parent, leader }, from);
+  const length = blockAt(turn.state.tree, view, digest)?.length ?? 0;
+  if (length === 0 || length === view || from === turn.ctx.self) return;
+  // This is the message that came, so it is refused here and not as a block that was kept.
+  turn.agenda.shift();
+  refuse(turn, 'wrong-height', { height: view, length });
 }
 
 /** Decides whether a block with all its ancestors makes the longest chain. The first one stays at a tie. */
@@ -53,7 +58,10 @@ function judgeLength(turn: Turn, { view, digest }: Pick<BlockState, 'view' | 'di
   invariant(block !== null, `expected block ${digest} in the tree`);
   const { length } = block;
   const { self } = turn.ctx;
-  if (length !== view) return refuse(turn, 'wrong-height', { height: view, length });
+  if (length !== view)
+    return takeKept(turn, chain.messageOf(block), () =>
+      refuse(turn, 'wrong-height', { height: view, length }),
+    );
   const { tip } = turn.state;
   if (length <= tip.length) return cite(turn, 'beside', { self, digest, height: view, length: tip.length });
   turn.state = { ...turn.state, tip: placeOf(block) };

@@ -11,7 +11,7 @@ import {
 import { proposerAmong } from '../../../src/protocols/shared/members/rotation.ts';
 import { nil } from '../../../src/protocols/tendermint/messages.ts';
 import * as check from './oracle.ts';
-import type { Witness } from './witness.ts';
+import type { Place, Witness } from './witness.ts';
 
 /** The messages of one signer that a replica keeps for later slots and rounds. */
 const laterMost = 32;
@@ -91,6 +91,14 @@ function waitsOf(witness: Witness, { members, quorum, proposer, at }: Numbers): 
   };
 }
 
+function isSignedAgain(witness: Witness, { message }: check.Moment, signer: number, place: Place): boolean {
+  const carried = message === null ? [] : (witness.manifest.evidence?.statements(message) ?? []);
+  const signatures = [...witness.statements(place, 'seen'), ...carried]
+    .filter((one) => one.signer === signer && one.phase === place.phase && one.view === place.view)
+    .map((one) => (one.message as { readonly signature?: string }).signature);
+  return new Set(signatures).size > 1;
+}
+
 function rulesOf(witness: Witness, { members, quorum, proposer, at }: Numbers): check.Oracle['rules'] {
   const quorumOf = (type: string) => (because: check.Values) =>
     check.quorumIn(
@@ -155,6 +163,8 @@ function rulesOf(witness: Witness, { members, quorum, proposer, at }: Numbers): 
       // A replica that lost its disk can contradict itself. It counts its own vote before it sends it.
       if (signer === witness.self)
         for (const own of check.sentIn(moment, type)) witness.hear(own, () => false);
+      // Two PROPOSALs of one value can differ in their valid rounds.
+      if (type === 'PROPOSAL' && isSignedAgain(witness, moment, signer, at(type, round))) return {};
       return moment.isRepeated ? {} : check.hasContradicted(witness, signer, at(type, round));
     },
     timeout: ({ timer }, { event: { input } }) => ({

@@ -65,7 +65,8 @@ function slotNeeds(state: PbftState, entry: SlotState, config: Config): Waiting 
   const { slot, proposal } = entry;
   const subject = { slot };
   if (proposal === null) return fromPrimary('PRE-PREPARE', subject, state, config);
-  if (!isPrePrepared(entry)) return { subject, part: 'request', asked: 'FETCH' };
+  // A new process has not asked for the request yet, so no FETCH is named.
+  if (!isPrePrepared(entry)) return { subject, part: 'request' };
   const needs = quorumOf(config);
   const { digest, replica } = proposal;
   if (phaseOf(entry) !== 'pre-prepared')
