@@ -4,7 +4,7 @@
  */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { App } from './app/shell/app.tsx';
+import { App } from './app/screens/sandbox/sandbox.tsx';
 import { keepOffline } from './app/shell/offline.ts';
 import { PageContext } from './app/store/hooks/use-store.ts';
 import { SENTENCES, tellOfOneThread, tellOnce } from './app/store/state/circumstances.ts';

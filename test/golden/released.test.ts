@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
-import { openAddress } from '../../src/app/shell/open-address.ts';
+import { openAddress } from '../../src/app/screens/sandbox/open-address.ts';
 import { readRecord, type SessionRecord, sourceOf } from '../../src/app/storage/record.ts';
 import { catalogueIds, findScenario } from '../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../src/assembly/known.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { hashNow } from '../../../src/app/routes/view-state.ts';
-import { openAddress } from '../../../src/app/shell/open-address.ts';
+import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 

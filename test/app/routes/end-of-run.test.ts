@@ -1,7 +1,7 @@
 /** The end of a run is a state: the guide and every move say so, and nothing leaps. On the real engine. */
 
 import { expect, it } from 'vitest';
-import { openAddress } from '../../../src/app/shell/open-address.ts';
+import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { isOver } from '../../../src/app/store/playback/move-shown.ts';
 import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import { createEngine } from '../../../src/engine/engine.ts';

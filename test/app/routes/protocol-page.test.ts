@@ -1,7 +1,7 @@
 /** The lasting address of each protocol, and the book of its rules. */
 
 import { describe, expect, it } from 'vitest';
-import { openAddress } from '../../../src/app/shell/open-address.ts';
+import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { catalogueIds } from '../../../src/assembly/catalogue/catalogue.ts';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';

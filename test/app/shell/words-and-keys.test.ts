@@ -3,7 +3,7 @@
  * means.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { actOf } from '../../../src/app/shell/keys.ts';
+import { actOf } from '../../../src/app/screens/sandbox/keys.ts';
 import { identicon } from '../../../src/app/stage/glyphs/identicon.ts';
 import { rootMarks } from '../../../src/app/stage/glyphs/root-mark.ts';
 import { durations, timeLeft, waypoints } from '../../../src/app/store/playback/pacing.ts';

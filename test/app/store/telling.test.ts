@@ -5,7 +5,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import { isUnchanged, isVariant } from '../../../src/app/routes/session-link.ts';
-import { openAddress } from '../../../src/app/shell/open-address.ts';
+import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { SENTENCES, tellOfOneThread } from '../../../src/app/store/state/circumstances.ts';
 import { DEFAULT_PREFERENCES, readPreferences } from '../../../src/app/store/state/preferences.ts';
 import { guideAt } from '../../../src/course/guide/ui/steps.ts';

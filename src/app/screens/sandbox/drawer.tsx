@@ -4,41 +4,41 @@
  */
 import { X } from 'lucide-react';
 import { Suspense, useEffect, useRef } from 'react';
-import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
-import type { UiState } from '../store/state/state.ts';
-import { hasTool } from '../store/state/state.ts';
-import type { Drawer as DrawerName } from '../store/state/tools.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import type { UiState } from '../../store/state/state.ts';
+import { hasTool } from '../../store/state/state.ts';
+import type { Drawer as DrawerName } from '../../store/state/tools.ts';
 import './drawer.css';
-import { lazyPart } from '../widgets/lazy-part.tsx';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 
 const TableTwin = lazyPart(
-  () => import('../stage/table-twin.tsx'),
+  () => import('../../stage/table-twin.tsx'),
   (module) => module.TableTwin,
 );
 
 const BODIES = {
   why: lazyPart(
-    () => import('../tools/why/why-panel.tsx'),
+    () => import('../../tools/why/why-panel.tsx'),
     (module) => module.WhyPanel,
   ),
   branches: lazyPart(
-    () => import('../tools/branches/branches-panel.tsx'),
+    () => import('../../tools/branches/branches-panel.tsx'),
     (module) => module.BranchesPanel,
   ),
   compose: lazyPart(
-    () => import('../controls/lies/compose-panel.tsx'),
+    () => import('../../controls/lies/compose-panel.tsx'),
     (module) => module.ComposePanel,
   ),
   mailbox: lazyPart(
-    () => import('../tools/mailbox/mailbox-panel.tsx'),
+    () => import('../../tools/mailbox/mailbox-panel.tsx'),
     (module) => module.MailboxPanel,
   ),
   members: lazyPart(
-    () => import('../tools/members/members-panel.tsx'),
+    () => import('../../tools/members/members-panel.tsx'),
     (module) => module.MembersPanel,
   ),
   search: lazyPart(
-    () => import('../tools/search/search-panel.tsx'),
+    () => import('../../tools/search/search-panel.tsx'),
     (module) => module.SearchPanel,
   ),
 } as const;

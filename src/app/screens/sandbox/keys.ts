@@ -9,10 +9,10 @@ import {
   returnToCue,
   swapPictures,
   toggleLecture,
-} from '../../course/lessons/ui/teaching-keys.ts';
-import { showsTable, type UiState, type UiStore } from '../store/state/state.ts';
-import type { Cover } from '../store/state/tools.ts';
-import { copyText } from '../widgets/copy.ts';
+} from '../../../course/lessons/ui/teaching-keys.ts';
+import { showsTable, type UiState, type UiStore } from '../../store/state/state.ts';
+import type { Cover } from '../../store/state/tools.ts';
+import { copyText } from '../../widgets/copy.ts';
 
 type Act = (store: UiStore) => void;
 
@@ -216,7 +216,7 @@ const TOO_LARGE = 'This session is too large for a link: save it as a file.';
 
 async function copyLink(store: UiStore): Promise<void> {
   const { notify } = store.getState().actions;
-  const link = import('../routes/view-state.ts').then(({ linkNow }) => linkNow(store));
+  const link = import('../../routes/view-state.ts').then(({ linkNow }) => linkNow(store));
   // Also false if the code that writes links could not be loaded.
   const isCopied = await copyText(link.then((text) => text ?? Promise.reject(new Error(TOO_LARGE)))).catch(
     () => false,

@@ -1,14 +1,14 @@
 /** The story panel with its tabs: events, protocol, lessons, challenges and notes. */
 import { Tabs } from 'radix-ui';
-import { ChallengesTab } from '../../course/challenges/ui/challenges-tab.tsx';
-import { LessonsTab } from '../../course/lessons/ui/lessons-tab.tsx';
-import { NotesTab } from '../../course/lessons/ui/notes-tab.tsx';
-import { usePage, useUi } from '../store/hooks/use-store.ts';
-import type { StoryTab } from '../store/state/teaching.ts';
-import { FeedPanel } from '../story/feed.tsx';
-import { ProtocolTab } from '../story/protocol-tab.tsx';
-import '../widgets/shared.css';
-import '../../course/lessons/ui/lessons.css';
+import { ChallengesTab } from '../../../course/challenges/ui/challenges-tab.tsx';
+import { LessonsTab } from '../../../course/lessons/ui/lessons-tab.tsx';
+import { NotesTab } from '../../../course/lessons/ui/notes-tab.tsx';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import type { StoryTab } from '../../store/state/teaching.ts';
+import { FeedPanel } from '../../story/feed.tsx';
+import { ProtocolTab } from '../../story/protocol-tab.tsx';
+import '../../widgets/shared.css';
+import '../../../course/lessons/ui/lessons.css';
 
 const TABS: readonly { readonly id: StoryTab; readonly title: string }[] = [
   { id: 'events', title: 'Events' },

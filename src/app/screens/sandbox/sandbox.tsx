@@ -4,38 +4,38 @@
  */
 
 import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react';
-import { DropZone } from '../controls/files/files.tsx';
-import { NoticeArea } from '../controls/header/notice.tsx';
-import { Transport } from '../controls/transport/transport.tsx';
-import { SkipToStage, STAGE_ID } from '../parts/skip-to-stage.tsx';
-import { labCovers } from '../routes/labs.ts';
-import { LiveSentence } from '../stage/live-sentence.tsx';
-import { StageFoot } from '../stage/stage-foot.tsx';
-import { VerdictBar } from '../stage/verdict-bar.tsx';
-import { useFirstScreenEnd } from '../store/hooks/use-first-screen.ts';
-import { useLectureZoom } from '../store/hooks/use-lecture.ts';
-import { usePage, useUi } from '../store/hooks/use-store.ts';
-import { useApplyTheme } from '../store/hooks/use-theme.ts';
-import { hasTool } from '../store/state/state.ts';
-import { isInLesson, type Lecture } from '../store/state/teaching.ts';
-import { isLabCover } from '../store/state/tools.ts';
-import { Stages } from '../tools/branches/stages.tsx';
-import { lazyPart } from '../widgets/lazy-part.tsx';
-import { PartBoundary } from '../widgets/part-boundary.tsx';
+import { DropZone } from '../../controls/files/files.tsx';
+import { NoticeArea } from '../../controls/header/notice.tsx';
+import { Transport } from '../../controls/transport/transport.tsx';
+import { SkipToStage, STAGE_ID } from '../../parts/skip-to-stage.tsx';
+import { labCovers } from '../../routes/labs.ts';
+import { LiveSentence } from '../../stage/live-sentence.tsx';
+import { StageFoot } from '../../stage/stage-foot.tsx';
+import { VerdictBar } from '../../stage/verdict-bar.tsx';
+import { useFirstScreenEnd } from '../../store/hooks/use-first-screen.ts';
+import { useLectureZoom } from '../../store/hooks/use-lecture.ts';
+import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useApplyTheme } from '../../store/hooks/use-theme.ts';
+import { hasTool } from '../../store/state/state.ts';
+import { isInLesson, type Lecture } from '../../store/state/teaching.ts';
+import { isLabCover } from '../../store/state/tools.ts';
+import { Stages } from '../../tools/branches/stages.tsx';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { PartBoundary } from '../../widgets/part-boundary.tsx';
+import { LabPage } from '../labs/lab-screen.tsx';
 import { DockedPanel } from './docked-panel.tsx';
 import { ToolDock } from './drawer.tsx';
 import { listenForKeys } from './keys.ts';
-import { LabPage } from './lab-page.tsx';
 import { useAddress } from './use-address.ts';
-import { usePreparedWorkers } from './use-prepared.ts';
 
 // The header's fields and menus load after the first picture. Until then `HeaderName` keeps their place.
 const HeaderBar = lazyPart(
-  () => import('../controls/header/header.tsx'),
+  () => import('../../controls/header/header.tsx'),
   (module) => module.HeaderBar,
 );
 const FaultMenu = lazyPart(
-  () => import('../controls/faults/faults.tsx'),
+  () => import('../../controls/faults/faults.tsx'),
   (module) => module.FaultMenu,
 );
 const StoryPanel = lazyPart(
@@ -43,32 +43,32 @@ const StoryPanel = lazyPart(
   (module) => module.StoryPanel,
 );
 const GuideBar = lazyPart(
-  () => import('../../course/guide/ui/guide-bar.tsx'),
+  () => import('../../../course/guide/ui/guide-bar.tsx'),
   (module) => module.GuideBar,
 );
 const NoteStrip = lazyPart(
-  () => import('../../course/lessons/ui/note-strip.tsx'),
+  () => import('../../../course/lessons/ui/note-strip.tsx'),
   (module) => module.NoteStrip,
 );
 const LectureSentence = lazyPart(
-  () => import('../../course/lessons/ui/lecture.tsx'),
+  () => import('../../../course/lessons/ui/lecture.tsx'),
   (module) => module.LectureSentence,
 );
 const LectureBar = lazyPart(
-  () => import('../../course/lessons/ui/lecture.tsx'),
+  () => import('../../../course/lessons/ui/lecture.tsx'),
   (module) => module.LectureBar,
 );
 const Inspector = lazyPart(
-  () => import('../inspector/inspector.tsx'),
+  () => import('../../inspector/inspector.tsx'),
   (module) => module.Inspector,
 );
 const Timeline = lazyPart(
-  () => import('../timeline/timeline.tsx'),
+  () => import('../../timeline/timeline.tsx'),
   (module) => module.Timeline,
 );
 
 const ChangeStory = lazyPart(
-  () => import('../tools/view-change/change-story.tsx'),
+  () => import('../../tools/view-change/change-story.tsx'),
   (module) => module.ChangeStory,
 );
 

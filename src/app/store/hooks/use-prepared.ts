@@ -2,7 +2,7 @@
  * Starts the replicas' workers when the user first reaches for the page, so that the first Round is quick.
  */
 import { useEffect } from 'react';
-import { usePage, useUi } from '../store/hooks/use-store.ts';
+import { usePage, useUi } from './use-store.ts';
 
 const signs = ['pointermove', 'pointerdown', 'keydown'] as const;
 

@@ -12,10 +12,10 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react';
-import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
-import { SIZE_LIMITS } from '../store/state/preferences.ts';
-import { onArrows } from '../widgets/arrows.ts';
-import { useMedia } from '../widgets/use-media.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { SIZE_LIMITS } from '../../store/state/preferences.ts';
+import { onArrows } from '../../widgets/arrows.ts';
+import { useMedia } from '../../widgets/use-media.ts';
 
 type Dock = keyof typeof SIZE_LIMITS;
 

@@ -3,15 +3,15 @@
  * replaces the open session.
  */
 
-import type { CatalogueEntry } from '../../session/run/sources.ts';
-import { takeBeside } from '../routes/beside-link.ts';
-import { nearest } from '../routes/nearest.ts';
-import { routes } from '../routes/routes.ts';
-import { type Address, isUnchanged, readHash } from '../routes/session-link.ts';
-import { applyPlace } from '../routes/view-state.ts';
-import type { Page } from '../store/hooks/use-store.ts';
-import { OPENING } from '../store/state/first-screen.ts';
-import type { Notice, UiStore } from '../store/state/state.ts';
+import type { CatalogueEntry } from '../../../session/run/sources.ts';
+import { takeBeside } from '../../routes/beside-link.ts';
+import { nearest } from '../../routes/nearest.ts';
+import { routes } from '../../routes/routes.ts';
+import { type Address, isUnchanged, readHash } from '../../routes/session-link.ts';
+import { applyPlace } from '../../routes/view-state.ts';
+import type { Page } from '../../store/hooks/use-store.ts';
+import { OPENING } from '../../store/state/first-screen.ts';
+import type { Notice, UiStore } from '../../store/state/state.ts';
 
 type Opener = Pick<Page, 'store' | 'engine'>;
 
@@ -64,7 +64,7 @@ async function openLesson(page: Opener, link: Read<'lesson'>): Promise<void> {
   if (!link.ok) return fail(link.problem);
   const { lesson, step, n, seed } = link.value;
   const ref = { lesson, ...(n !== undefined && { replicas: n }), ...(seed !== undefined && { seed }) };
-  const { openStep } = await import('../../course/lessons/ui/lesson-actions.ts');
+  const { openStep } = await import('../../../course/lessons/ui/lesson-actions.ts');
   const problem = await openStep(page, ref, step);
   if (problem !== null) return fail(problem);
   page.store.getState().actions.notify('address', null);
@@ -74,7 +74,7 @@ async function openChallenge(page: Opener, link: Read<'challenge'>): Promise<voi
   const fail = (why: string) => refuse(page.store, { text: `The challenge could not be opened: ${why}.` });
   if (!link.ok) return fail(link.problem);
   const { id, seed } = link.value;
-  const { beginChallenge } = await import('../../course/challenges/ui/challenge-actions.ts');
+  const { beginChallenge } = await import('../../../course/challenges/ui/challenge-actions.ts');
   const found = (await page.engine.challenges()).find((challenge) => challenge.id === id);
   if (found === undefined) return fail(`expected a challenge, found "${id}"`);
   const problem = await beginChallenge(page, found, seed);

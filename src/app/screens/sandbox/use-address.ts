@@ -4,11 +4,11 @@
  */
 
 import { useEffect } from 'react';
-import { labIn } from '../routes/labs.ts';
-import { type Page, usePage } from '../store/hooks/use-store.ts';
-import { SENTENCES, tellOnce } from '../store/state/circumstances.ts';
-import { OPENING } from '../store/state/first-screen.ts';
-import type { UiState, UiStore } from '../store/state/state.ts';
+import { labIn } from '../../routes/labs.ts';
+import { type Page, usePage } from '../../store/hooks/use-store.ts';
+import { SENTENCES, tellOnce } from '../../store/state/circumstances.ts';
+import { OPENING } from '../../store/state/first-screen.ts';
+import type { UiState, UiStore } from '../../store/state/state.ts';
 
 /** Delay after the last change, ms. Browsers refuse more than a few hundred changes in half a minute. */
 const WRITE_AFTER_MS = 300;
@@ -48,7 +48,7 @@ function writeAddress(store: UiStore, onWrite: (hash: string) => void): () => vo
   let timer: ReturnType<typeof setTimeout> | undefined;
   const write = async () => {
     const state = store.getState();
-    const hash = await import('../routes/view-state.ts')
+    const hash = await import('../../routes/view-state.ts')
       .then(({ hashNow }) => hashNow(state))
       .catch(() => undefined);
     // The code that writes links has not loaded yet. The next change tries again.
