@@ -143,6 +143,7 @@ export const IMPORT_TABLE = [
     ],
     packages: ['birpc'],
   },
+  { files: 'app/screens', rooms: [...OF_APP, 'app', 'course/*/ui'], packages: PAGE_PACKAGES },
   { files: 'app/shell', rooms: [...OF_APP, 'app', 'course/*/ui'], packages: PAGE_PACKAGES },
   {
     files: 'app',

@@ -1,7 +1,10 @@
 /** Opens a run that a lab has made. Back leads to that page again. */
+
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { usePage } from '../store/hooks/use-store.ts';
 import { OPENING } from '../store/state/first-screen.ts';
+import { SANDBOX } from './screens.ts';
+import { hashNow } from './view-state.ts';
 
 /** @returns a function that resolves to false if the run was refused; a notice then gives the reason */
 export function useOpener(): (runWith: (protocol: string) => ScenarioSource) => Promise<boolean> {
@@ -11,11 +14,7 @@ export function useOpener(): (runWith: (protocol: string) => ScenarioSource) => 
     const catalogue = await engine.catalogue();
     const protocol = catalogue.find(({ id }) => id === OPENING.id)?.protocol ?? '';
     if (!(await actions.open({ kind: 'json', value: runWith(protocol) }))) return false;
-    // The address of the run is written by itself.
-    history.pushState(null, '', '#');
-    store.setState({ lab: null });
-    actions.showControls(false);
-    actions.setPanel('feed', true);
+    location.hash = (await hashNow(store.getState())) ?? SANDBOX;
     return true;
   };
 }

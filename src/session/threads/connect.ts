@@ -41,29 +41,45 @@ interface Connection<Calls extends object> {
 
 export function connect<Calls extends object>(program: Program): Connection<Calls> {
   const { name, startWorker, loadHere, callbacks = {}, deserialize = (message) => message } = program;
-  const { port, close } = openPort(startWorker, loadHere, (problem) => {
-    calls.$rejectPendingCalls(({ reject }) => reject(new Error(`${name} stopped: ${problem}`)));
-  });
+  const fail = (problem: string) =>
+    void calls.$rejectPendingCalls(({ reject }) => reject(new Error(`${name} stopped: ${problem}`)));
+  let receive: Listener | null = null;
+  let line: Line | null = null;
+  const port: Port = {
+    post(message) {
+      // The first call starts the program.
+      line ??= openLine(startWorker, loadHere, (answer) => receive?.(answer), fail);
+      line.post(message);
+    },
+    on(listener) {
+      receive = listener;
+    },
+  };
   // A long simulation is no fault, so a call has no time limit.
   const calls = createBirpc<Calls, object>(callbacks, { ...port, deserialize, timeout: -1 });
-  return { calls, close };
+  return { calls, close: () => line?.close() };
+}
+
+interface Line {
+  readonly post: Listener;
+  close(): void;
 }
 
 /** The page's end. If the worker fails before its first message, the page's thread takes over its calls. */
-function openPort(
+function openLine(
   startWorker: Program['startWorker'],
   loadHere: Program['loadHere'],
+  receive: Listener,
   fail: (problem: string) => void,
-): { readonly port: Port; close(): void } {
-  let receive: Listener | null = null;
-  const serveHere = () => onThisThread(loadHere, (message) => receive?.(message), fail);
+): Line {
+  const serveHere = () => onThisThread(loadHere, receive, fail);
   const worker = tryToStart(startWorker);
   let send: Listener = worker === null ? serveHere() : (message) => worker.postMessage(message);
   /** Null once it is known who answers. */
   let unanswered: RpcMessage[] | null = worker === null ? null : [];
   worker?.addEventListener('message', ({ data }: MessageEvent<RpcMessage>) => {
     unanswered = null;
-    receive?.(data);
+    receive(data);
   });
   worker?.addEventListener('error', ({ message }) => {
     if (unanswered === null) return fail(message);
@@ -72,16 +88,13 @@ function openPort(
     for (const call of unanswered) send(call);
     unanswered = null;
   });
-  const port: Port = {
+  return {
     post(message) {
       unanswered?.push(message);
       send(message);
     },
-    on(listener) {
-      receive = listener;
-    },
+    close: () => worker?.terminate(),
   };
-  return { port, close: () => worker?.terminate() };
 }
 
 function tryToStart(startWorker: Program['startWorker']): Worker | null {

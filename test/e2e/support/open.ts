@@ -11,12 +11,12 @@ const prepared = new WeakSet<Page>();
 
 /** Opens the page at a hash, with all controls out as after a first run, and with reduced motion. */
 export function openPage(page: Page, hash = ''): Promise<void> {
-  return open(page, ofToday(hash), false);
+  return open(page, ofToday(hash) || '#/sandbox', false);
 }
 
 /** The same with the few controls that a newcomer finds. */
 export function openFirstScreen(page: Page, hash = ''): Promise<void> {
-  return open(page, ofToday(hash), true);
+  return open(page, ofToday(hash) || '#/sandbox', true);
 }
 
 async function open(page: Page, hash: string, fewControls: boolean): Promise<void> {

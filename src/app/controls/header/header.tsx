@@ -35,7 +35,6 @@ export function HeaderBar() {
   const few = useFewControls();
   return (
     <header className="area-header hdr">
-      <h1 className="hdr-name">Quorumscope</h1>
       <ScenarioPicker />
       <ProtocolPicker />
       {!few && (narrow ? <FoldedFields /> : <RunFields />)}

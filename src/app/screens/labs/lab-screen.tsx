@@ -1,11 +1,12 @@
 /** The page of a lab. It loads when it is first shown. */
 
-import { labUis } from '../../routes/labs.ts';
+import { labIn, labUis } from '../../routes/labs.ts';
+import { useHash } from '../../routes/use-route.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 
 const pages = new Map([...labUis].map(([path, { page }]) => [path, lazyPart(page, (Page) => Page)]));
 
-export function LabPage({ path }: { readonly path: string }) {
-  const Page = pages.get(path);
+export function LabScreen() {
+  const Page = pages.get(labIn(useHash()) ?? '');
   return Page && <Page />;
 }

@@ -16,14 +16,12 @@ import { useFirstScreenEnd } from '../../store/hooks/use-first-screen.ts';
 import { useLectureZoom } from '../../store/hooks/use-lecture.ts';
 import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
-import { useApplyTheme } from '../../store/hooks/use-theme.ts';
 import { hasTool } from '../../store/state/state.ts';
 import { isInLesson, type Lecture } from '../../store/state/teaching.ts';
 import { isLabCover } from '../../store/state/tools.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { PartBoundary } from '../../widgets/part-boundary.tsx';
-import { LabPage } from '../labs/lab-screen.tsx';
 import { DockedPanel } from './docked-panel.tsx';
 import { ToolDock } from './drawer.tsx';
 import { listenForKeys } from './keys.ts';
@@ -74,22 +72,11 @@ const ChangeStory = lazyPart(
 
 const labPanels = new Map(labCovers.map(({ id, panel }) => [id, lazyPart(panel, (Panel) => Panel)]));
 
-export function App() {
-  const lab = useUi((state) => state.lab);
-  useAddress();
-  useApplyTheme();
-  if (lab === null) return <Replicas />;
-  return (
-    <Lazy>
-      <LabPage path={lab} />
-    </Lazy>
-  );
-}
-
-function Replicas() {
+export function Sandbox() {
   const { store } = usePage();
   const faultMenu = useUi((state) => state.faultMenu);
   const lecture = useUi((state) => state.lecture);
+  useAddress();
   useFirstScreenEnd();
   usePreparedWorkers();
   useEffect(() => listenForKeys(store), [store]);
@@ -131,7 +118,7 @@ function Laboratory() {
         <Above />
         <div className="stage-place">
           <PartBoundary>
-            <Picture />
+            <Covered />
           </PartBoundary>
         </div>
         <StageFoot />
@@ -154,7 +141,7 @@ function Laboratory() {
 }
 
 /** The stage, or what covers it. */
-function Picture() {
+function Covered() {
   const cover = useUi((state) => state.cover);
   if (cover === null) return <Stages />;
   const Panel = labPanels.get(cover) ?? ChangeStory;
@@ -195,7 +182,7 @@ function LectureHall({ lecture }: { readonly lecture: Lecture }) {
             </Lazy>
           </div>
         ) : (
-          <Picture />
+          <Covered />
         )}
         <LiveSentence />
       </main>

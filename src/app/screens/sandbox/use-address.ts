@@ -4,7 +4,7 @@
  */
 
 import { useEffect } from 'react';
-import { labIn } from '../../routes/labs.ts';
+import { SANDBOX, screenOf } from '../../routes/screens.ts';
 import { type Page, usePage } from '../../store/hooks/use-store.ts';
 import { SENTENCES, tellOnce } from '../../store/state/circumstances.ts';
 import { OPENING } from '../../store/state/first-screen.ts';
@@ -13,22 +13,19 @@ import type { UiState, UiStore } from '../../store/state/state.ts';
 /** Delay after the last change, ms. Browsers refuse more than a few hundred changes in half a minute. */
 const WRITE_AFTER_MS = 300;
 
+/** The address that each store wrote last. Coming back to it opens nothing. */
+const written = new WeakMap<UiStore, string>();
+
 export function useAddress(): void {
   const page = usePage();
   useEffect(() => {
-    let written: string | null = null;
     const follow = () => {
       const { hash } = location;
-      const lab = labIn(hash);
-      page.store.setState({ lab });
-      // An empty hash was written as '#'.
-      if (lab !== null || (hash || '#') === written) return;
+      if (!isHere(hash) || hash === written.get(page.store)) return;
       open(page, hash).catch(() => tellOnce(page.store, SENTENCES.notLoaded));
     };
     follow();
-    const stopWriting = writeAddress(page.store, (hash) => {
-      written = hash;
-    });
+    const stopWriting = writeAddress(page.store, (hash) => written.set(page.store, hash));
     window.addEventListener('hashchange', follow);
     return () => {
       stopWriting();
@@ -38,9 +35,12 @@ export function useAddress(): void {
 }
 
 async function open(page: Page, hash: string): Promise<void> {
-  // A first visit has no address, and does not wait for the routes.
-  if (hash === '' && page.store.getState().info === null) await page.store.getState().actions.open(OPENING);
-  else await (await import('./open-address.ts')).openAddress(page, hash);
+  if (hash !== SANDBOX) await (await import('./open-address.ts')).openAddress(page, hash);
+  else if (page.store.getState().info === null) await page.store.getState().actions.open(OPENING);
+}
+
+function isHere(hash: string): boolean {
+  return ['sandbox', 'lesson', 'challenge', 'protocol'].includes(screenOf(hash));
 }
 
 /** Writes the address after changes in the store. Returns a function that stops it. */
@@ -53,15 +53,15 @@ function writeAddress(store: UiStore, onWrite: (hash: string) => void): () => vo
       .catch(() => undefined);
     // The code that writes links has not loaded yet. The next change tries again.
     if (hash === undefined) return;
-    // Encoding takes a moment. A newer change writes its own address, and so does a lab's page, of which the
-    // address tells before the store does.
-    if (store.getState().info !== state.info || labIn(location.hash) !== null) return;
+    // Encoding takes a moment. A newer change writes its own address, and so does another screen, of which
+    // the address tells before the store does.
+    if (store.getState().info !== state.info || !isHere(location.hash)) return;
     // If the session is too large for a link, the address is emptied; the old one would open another session
     // after a reload.
     if (hash === null) tellOnce(store, SENTENCES.tooLarge);
-    onWrite(hash ?? '#');
+    onWrite(hash ?? SANDBOX);
     try {
-      history.replaceState(null, '', hash ?? '#');
+      history.replaceState(null, '', hash ?? SANDBOX);
     } catch {
       // The browser refuses frequent changes, or changes inside a frame. The next change tries again.
     }

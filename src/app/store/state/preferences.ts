@@ -2,6 +2,8 @@
  * The visitor's preferences, stored in this browser: theme, panel sizes, letter keys, guide, visible
  * controls. If storage is absent, full or forbidden, the defaults apply without a message.
  */
+import type { StoreApi } from 'zustand/vanilla';
+
 export interface Preferences {
   readonly theme: 'system' | 'light' | 'dark';
   readonly letterKeys: boolean;
@@ -41,6 +43,19 @@ export function savePreferences(preferences: Preferences): void {
   } catch {
     // Private window or full disk: the choice lasts for this visit.
   }
+}
+
+/** A preference that changes in one of the stores changes in all of them. */
+export function sharePreferences(
+  stores: readonly Pick<StoreApi<Preferences>, 'subscribe' | 'setState'>[],
+): void {
+  // Object.keys forgets the type of the keys.
+  const keys = Object.keys(DEFAULT_PREFERENCES) as (keyof Preferences)[];
+  for (const store of stores)
+    store.subscribe((now, before) => {
+      for (const key of keys.filter((one) => now[one] !== before[one]))
+        for (const other of stores) if (other !== store) other.setState({ [key]: now[key] });
+    });
 }
 
 /** Reads stored preferences. Invalid fields get their defaults. */

@@ -101,8 +101,6 @@ export interface UiState extends ToolState, TeachingState {
   readonly guide: boolean;
   /** True while most controls are hidden on the first screen (first-screen.ts). */
   readonly fewControls: boolean;
-  /** What is shown instead of the replicas, such as the page of contracts. */
-  readonly lab: string | null;
 }
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
@@ -203,6 +201,5 @@ export function initialState(kept: Preferences): UiState {
     faultMenu: null,
     guide: kept.guide,
     fewControls: kept.fewControls,
-    lab: null,
   };
 }

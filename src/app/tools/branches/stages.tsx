@@ -3,7 +3,7 @@
  * other branch, which only follows.
  */
 import { Suspense } from 'react';
-import { Stage } from '../../stage/stage.tsx';
+import { Picture } from '../../picture/picture.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import './stages.css';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
@@ -37,7 +37,7 @@ export function Stages() {
         </Suspense>
       )}
       <div className="stages-seat">
-        <Stage />
+        <Picture />
         {beside && (
           <Suspense fallback={null}>
             <HereOverlay />

@@ -1,0 +1,25 @@
+/** A row of cards. Each is one link, with a small figure of what is behind it. */
+import { Check } from 'lucide-react';
+import type { Entry } from '../routes/entry.ts';
+import './cards.css';
+
+export function Cards({ entries }: { readonly entries: readonly Entry[] }) {
+  return (
+    <ul className="cards">
+      {entries.map(({ hash, title, says, figure, done }) => (
+        <li key={hash}>
+          <a className="card" href={hash}>
+            {figure !== undefined && (
+              <svg className="card-figure" viewBox="0 0 200 72" aria-hidden="true">
+                {figure}
+              </svg>
+            )}
+            <strong>{title}</strong>
+            <span>{says}</span>
+            {done === true && <Check className="card-done" size={20} role="img" aria-label="done" />}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,27 @@
+/** The link from a run in a lesson, a challenge or a lab to the same moment in the sandbox. */
+import { useEffect, useState } from 'react';
+import { NOWHERE } from '../routes/place.ts';
+import { SANDBOX } from '../routes/screens.ts';
+import { hashOf } from '../routes/session-link.ts';
+import { useUi } from '../store/hooks/use-store.ts';
+
+export function ToSandbox() {
+  const session = useUi((state) => state.info?.session);
+  const catalogue = useUi((state) => state.catalogue);
+  const at = useUi((state) => state.landed?.cursor ?? null);
+  const [hash, setHash] = useState<string | null>(SANDBOX);
+  useEffect(() => {
+    let isCurrent = session !== undefined;
+    if (isCurrent)
+      void hashOf({ session, catalogue, place: { ...NOWHERE, at } }).then((now) => isCurrent && setHash(now));
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, catalogue, at]);
+  if (hash === null) return <span className="hint">This run is too large for a link.</span>;
+  return (
+    <a className="to-sandbox" href={hash}>
+      Open this moment in the sandbox
+    </a>
+  );
+}

@@ -1,0 +1,13 @@
+/** A place that cards and the search lead to: a lesson, a challenge, a lab, a protocol. */
+import type { ReactNode } from 'react';
+
+export interface Entry {
+  readonly hash: string;
+  readonly title: string;
+  /** One short sentence. */
+  readonly says: string;
+  /** The shapes of a small figure, in a box of 200 by 72. The classes are those of cards.css. */
+  readonly figure?: ReactNode;
+  /** Absent where nothing can be finished. */
+  readonly done?: boolean;
+}

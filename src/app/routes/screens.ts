@@ -1,0 +1,43 @@
+/** Which screen an address shows. Each screen reads the rest of its address itself. */
+import { labIn } from './labs.ts';
+
+/** The links of the bar, in their order. Each has the address `#/ID`. */
+export const DOORS = {
+  learn: 'Learn',
+  challenges: 'Challenges',
+  labs: 'Labs',
+  sandbox: 'Sandbox',
+  teach: 'Teach',
+} as const;
+
+export type Door = keyof typeof DOORS;
+export type Screen = Door | 'home' | 'lesson' | 'challenge' | 'lab' | 'protocol';
+
+/** Opens the sandbox with the session that waits there. */
+export const SANDBOX = '#/sandbox';
+
+/** A name alone, as in `#/raft`, is a protocol's page. That page passes any other name on to the sandbox. */
+export function screenOf(hash: string): Screen {
+  if (/^#?\/?$/.test(hash)) return 'home';
+  if (labIn(hash) !== null) return 'lab';
+  const [, first = '', rest = ''] = /^#\/([^/?]+)\/?(.*)$/.exec(hash) ?? [];
+  if (isDoor(first)) return first;
+  if ((first === 'lesson' || first === 'challenge') && rest !== '') return first;
+  return first !== '' && rest === '' ? 'protocol' : 'sandbox';
+}
+
+/** The link of the bar that is marked on a screen. */
+export function doorOf(screen: Screen): Door | null {
+  const behind = {
+    home: null,
+    protocol: 'learn',
+    lesson: 'learn',
+    challenge: 'challenges',
+    lab: 'labs',
+  } as const;
+  return isDoor(screen) ? screen : behind[screen];
+}
+
+function isDoor(name: string): name is Door {
+  return Object.hasOwn(DOORS, name);
+}

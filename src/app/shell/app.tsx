@@ -1,0 +1,45 @@
+/**
+ * The bar, and below it the screen that the address names. The sandbox has a store and an engine of its own,
+ * so its session waits unchanged while other screens play their runs.
+ */
+import { Suspense, useEffect } from 'react';
+import { Bar } from '../bar/bar.tsx';
+import { type Screen, screenOf } from '../routes/screens.ts';
+import { useHash } from '../routes/use-route.ts';
+import { type Page, PageContext, usePage } from '../store/hooks/use-store.ts';
+import { useApplyTheme } from '../store/hooks/use-theme.ts';
+import { SCREENS } from './screens.ts';
+
+export interface Pages {
+  readonly sandbox: Page;
+  /** Of every other screen. */
+  readonly player: Page;
+}
+
+export function App({ sandbox, player }: Pages) {
+  const screen = screenOf(useHash());
+  return (
+    <PageContext.Provider value={SCREENS[screen] === SCREENS.sandbox ? sandbox : player}>
+      <Bar screen={screen} sandbox={sandbox} />
+      <Shown key={screen} screen={screen} />
+    </PageContext.Provider>
+  );
+}
+
+function Shown({ screen }: { readonly screen: Screen }) {
+  const { store, engine } = usePage();
+  const Content = SCREENS[screen];
+  useApplyTheme();
+  useEffect(() => {
+    if (store.getState().catalogue.length === 0)
+      void engine.catalogue().then((catalogue) => store.setState({ catalogue }));
+    return () => store.getState().actions.pause();
+  }, [store, engine]);
+  return (
+    <div className="screen" data-screen={screen}>
+      <Suspense fallback={<p className="panel-wait">Loading …</p>}>
+        <Content />
+      </Suspense>
+    </div>
+  );
+}

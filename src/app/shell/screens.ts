@@ -1,0 +1,40 @@
+/** The screens. Each loads when it is first shown. */
+import type { ComponentType } from 'react';
+import type { Screen } from '../routes/screens.ts';
+import { lazyPart } from '../widgets/lazy-part.tsx';
+
+const Sandbox = lazyPart(
+  () => import('../screens/sandbox/sandbox.tsx'),
+  (module) => module.Sandbox,
+);
+
+export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
+  home: lazyPart(
+    () => import('../screens/home/home.tsx'),
+    (module) => module.Home,
+  ),
+  learn: lazyPart(
+    () => import('../../course/lessons/ui/learn-screen.tsx'),
+    (module) => module.LearnScreen,
+  ),
+  lesson: Sandbox,
+  protocol: Sandbox,
+  challenges: lazyPart(
+    () => import('../../course/challenges/ui/challenges-screen.tsx'),
+    (module) => module.ChallengesScreen,
+  ),
+  challenge: Sandbox,
+  labs: lazyPart(
+    () => import('../screens/labs/labs-screen.tsx'),
+    (module) => module.LabsScreen,
+  ),
+  lab: lazyPart(
+    () => import('../screens/labs/lab-screen.tsx'),
+    (module) => module.LabScreen,
+  ),
+  sandbox: Sandbox,
+  teach: lazyPart(
+    () => import('../../course/lessons/ui/teach-screen.tsx'),
+    (module) => module.TeachScreen,
+  ),
+};
