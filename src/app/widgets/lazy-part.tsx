@@ -1,22 +1,34 @@
 /**
- * A part of the page that loads when it is first needed. If loading fails, the part shows a message and the
- * rest goes on. "Try again" reloads the whole page, because its files belong together, but only if the server
- * answers.
+ * A part of the page that loads when it is first needed. It does not use Suspense, because React holds a
+ * fallback for 300 ms. If loading fails, the part shows a message and the rest goes on. "Try again" reloads
+ * the whole page, because its files belong together, but only if the server answers.
  */
-import { type ComponentType, createElement, lazy, type ReactNode, useState } from 'react';
+import { type ComponentType, createElement, type ReactNode, useState, useSyncExternalStore } from 'react';
 import { PartBoundary } from './part-boundary.tsx';
 
+/** `waiting` stands in the part's place until it is loaded. */
 export function lazyPart<M, P extends object>(
   load: () => Promise<M>,
   pick: (module: M) => (props: P) => ReactNode,
+  waiting: ReactNode = null,
 ): ComponentType<P> {
-  const Part = lazy<ComponentType<P>>(() =>
-    load().then(
-      (module) => ({ default: pick(module) }),
-      () => ({ default: NotLoaded }),
-    ),
-  );
-  return (props: P) => <PartBoundary>{createElement(Part, props)}</PartBoundary>;
+  let Loaded: ComponentType<P> | null = null;
+  let loading: Promise<void> | undefined;
+  const loaded = () => Loaded;
+  const subscribe = (changed: () => void) => {
+    loading ??= load()
+      .then(pick)
+      .catch(() => NotLoaded)
+      .then((Part) => {
+        Loaded = Part;
+      });
+    void loading.then(changed);
+    return () => undefined;
+  };
+  return function LazyPart(props: P) {
+    const Part = useSyncExternalStore(subscribe, loaded, loaded);
+    return Part === null ? waiting : <PartBoundary>{createElement(Part, props)}</PartBoundary>;
+  };
 }
 
 function NotLoaded() {
