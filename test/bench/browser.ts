@@ -65,7 +65,7 @@ export async function measureBrowser(root: string, isQuick: boolean): Promise<re
       note(`${name}: script per frame`, scriptPerFrame, 'ms', flown.mean > 1_000 ? '<= 4' : '<= 2');
     }
     note(
-      'a Round of 64 replicas, from press to arrival, with motion',
+      'Deliver with 64 replicas, from press to arrival, with motion',
       await roundOf64(ground),
       'ms',
       '~ 900',

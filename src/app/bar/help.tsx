@@ -7,7 +7,7 @@ import { DropDown } from '../widgets/drop-down.tsx';
 const keys: readonly (readonly [readonly string[], string])[] = [
   [['Space'], 'play or pause'],
   [['→', '←'], 'one event forward or back'],
-  [['Shift →', 'Shift ←'], 'one Round forward or back'],
+  [['Shift →', 'Shift ←'], 'deliver what is on its way, or take that back'],
   [['c', 'v'], 'next commit, next view change (with Shift: back)'],
   [['u'], 'run to the chosen goal (with Shift: back to it)'],
   [['n'], 'next difference, or next event found (with Shift: back)'],

@@ -28,10 +28,10 @@ describe('a Round', () => {
     const { actions, round } = await page('first-light');
     await actions.move({ kind: 'answer' });
     await round(true);
-    expect(await round()).toMatch(/^Round 4: /);
+    expect(await round()).toMatch(/^Delivery 4: /);
     await actions.move({ kind: 'start' });
     for (let steps = 0; steps < 4; steps += 1) await actions.move({ kind: 'step' });
-    expect(await round()).toMatch(/^Round 3: /);
+    expect(await round()).toMatch(/^Delivery 3: /);
     await actions.intervene({ do: 'crash', replica: 3 });
     expect(await round()).toMatch(/R3 is crashed/);
   });
@@ -41,7 +41,7 @@ describe('a Round', () => {
       const { round } = await page(id);
       for (let rounds = 1; rounds <= 15; rounds += 1) {
         const said = await round();
-        expect(said, id).toMatch(new RegExp(`^Round ${rounds}: `));
+        expect(said, id).toMatch(new RegExp(`^Delivery ${rounds}: `));
         expect(ends(said), said).toBe(1);
       }
     }
@@ -126,9 +126,9 @@ describe('a step', () => {
     const sentence = frame?.line?.sentence;
     expect(spoken()).toBe(sentence);
     expect(saidAtRest(spoken(), frame, 'every event')).toBe(sentence);
-    expect(saidAtRest('Round 1: x.', frame, 'every event')).toBe(`${sentence} Round 1: x.`);
-    expect(saidAtRest('Round 1: x.', frame, 'summary')).toBe('Round 1: x.');
-    expect(saidAtRest('Round 1: x.', frame, 'off')).toBe('');
+    expect(saidAtRest('Delivery 1: x.', frame, 'every event')).toBe(`${sentence} Delivery 1: x.`);
+    expect(saidAtRest('Delivery 1: x.', frame, 'summary')).toBe('Delivery 1: x.');
+    expect(saidAtRest('Delivery 1: x.', frame, 'off')).toBe('');
   });
 });
 

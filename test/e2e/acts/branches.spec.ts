@@ -32,7 +32,7 @@ test(
       for (let commits = 0; commits < 3; commits += 1)
         await moved(page, () => button(page, 'On until commit').click());
       for (let rounds = 0; rounds < 3; rounds += 1)
-        await moved(page, () => button(page, 'Back one round').click());
+        await moved(page, () => button(page, 'Back one delivery').click());
       await clickOn(page, 3, 'right');
       await page
         .getByRole('dialog', { name: 'Faults of R3' })

@@ -63,7 +63,7 @@ test(
       await expect.poll(async () => (await transport.boundingBox())?.height).toBe(before);
       expect(await transport.evaluate((region) => region.scrollWidth - region.clientWidth)).toBe(0);
       // Nothing but the words of the verdict gives way.
-      for (const name of ['Step', 'Round', 'Play']) {
+      for (const name of ['Step', 'Deliver', 'Play']) {
         const act = transport.getByRole('button', { name, exact: true });
         expect(await act.evaluate((one) => one.scrollWidth - one.clientWidth)).toBeLessThanOrEqual(0);
       }

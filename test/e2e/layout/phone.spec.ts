@@ -21,15 +21,15 @@ test(
       await expect(
         page.locator('.transport-dock').getByRole('button', { name: 'Step' }).last(),
       ).toBeVisible();
-      await expect(page.getByRole('button', { name: 'Round' })).toHaveCount(1);
+      await expect(page.getByRole('button', { name: 'Deliver' })).toHaveCount(1);
       await guide(page).getByRole('button', { name: 'Leave the guide' }).click();
       await expect(
-        page.locator('.transport-dock').getByRole('button', { name: 'Round', exact: true }),
+        page.locator('.transport-dock').getByRole('button', { name: 'Deliver', exact: true }),
       ).toBeVisible();
     },
     'the first screen holds the sentence, the whole ring, the line below it and the dock': async (page) => {
       await openPage(page);
-      await expect(guide(page).getByRole('button', { name: 'Round' })).toBeInViewport({ ratio: 1 });
+      await expect(guide(page).getByRole('button', { name: 'Deliver' })).toBeInViewport({ ratio: 1 });
       await expect(guide(page).getByRole('button', { name: 'Or take a lesson' })).toBeInViewport({
         ratio: 1,
       });
@@ -73,7 +73,7 @@ test(
         [390, 844],
       ] as const) {
         await resize(page, width, height);
-        for (const name of ['Back one step', 'Step', 'Round', 'Play', /^Faults/]) {
+        for (const name of ['Back one step', 'Step', 'Deliver', 'Play', /^Faults/]) {
           const box = await stillBox(dock.getByRole('button', { name, exact: true }));
           expect(box.height, String(name)).toBeGreaterThanOrEqual(44);
           expect(box.width, String(name)).toBeGreaterThanOrEqual(44);

@@ -89,7 +89,7 @@ test(
       await menu.getByRole('button', { name: /^Partition/ }).click();
       await expect(menu.getByRole('button', { name: 'Partition', exact: true })).toBeInViewport({ ratio: 1 });
       await page.keyboard.press('Escape');
-      for (const name of ['Step', 'Round', 'Play', /^Faults/]) {
+      for (const name of ['Step', 'Deliver', 'Play', /^Faults/]) {
         const act = page
           .getByRole('region', { name: 'Transport' })
           .getByRole('button', { name, exact: true });

@@ -63,7 +63,7 @@ test(
       await expect(page.getByText('day.csv: 2 rows taken')).toBeVisible();
       await expect(page.getByText('Row 2 pays its own account')).toBeVisible();
       await expect(guide(page)).toContainText(/2 rows.*day\.csv/);
-      const next = guide(page).getByRole('button', { name: 'Round' });
+      const next = guide(page).getByRole('button', { name: 'Deliver' });
       expect(await next.evaluate(isOnTop)).toBe(true);
       await next.click();
       await page.getByRole('button', { name: /^Undo: The rows of day\.csv become the load/ }).click();

@@ -48,9 +48,9 @@ export function moveByKey(page: Page, key: string): Promise<void> {
   return moved(page, () => page.keyboard.press(key));
 }
 
-/** Presses the transport's Round; on the first screen the guide has the only one. */
+/** Presses the transport's Deliver. */
 export function round(page: Page): Promise<void> {
-  return moved(page, () => button(page, 'Round').last().click());
+  return moved(page, () => button(page, 'Deliver').last().click());
 }
 
 /** Crashes a replica by keys. */

@@ -115,7 +115,7 @@ function Moves() {
       {!opening && (
         <Twin
           kind="round"
-          word="Round"
+          word="Deliver"
           back={ChevronsLeft}
           on={ChevronsRight}
           keys={['Shift ←', 'Shift →']}
@@ -139,7 +139,7 @@ function Twin({ kind, word, back: Back, on: On, keys }: TwinProps) {
   const { move } = useActions();
   const atStart = useIsAtStart();
   const ready = useUi((state) => state.info !== null);
-  const lower = word.toLowerCase();
+  const lower = kind === 'round' ? 'delivery' : 'step';
   return (
     <span className="twin">
       <button

@@ -51,7 +51,7 @@ export function spokenArrival(before: Frame, moved: Moved, move: { readonly kind
   return move.kind === 'round' ? roundSpoken(before, moved) : farSpoken(before, moved);
 }
 
-/** "Round 3: 9 PREPAREs arrived; at slot 1 R0 to R3 are prepared; 12 COMMITs are on the way." */
+/** "Delivery 3: 9 PREPAREs arrived; at slot 1 R0 to R3 are prepared; 12 COMMITs are on the way." */
 function roundSpoken(before: Frame, moved: Moved): string {
   const { frame: after, info, round } = moved;
   const clauses = [
@@ -61,7 +61,7 @@ function roundSpoken(before: Frame, moved: Moved): string {
     stateWords(after),
   ].filter((part) => part !== '');
   const whole = `${clauses.join('; ')}.`;
-  return round === undefined ? sentenceCase(whole) : `Round ${grouped(round)}: ${whole}`;
+  return round === undefined ? sentenceCase(whole) : `Delivery ${grouped(round)}: ${whole}`;
 }
 
 /** "From event 2 (20 ms) to event 30 (100 ms): slot 1 was committed; 9 PREPAREs … arrived; …" */
