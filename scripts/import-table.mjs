@@ -55,6 +55,8 @@ const OF_APP = [
   'explore/*/text',
   'explore (types)',
   'course/*/model (types)',
+  'protocols/about.ts',
+  'protocols/*/about.ts',
   'labs/labs.ts',
   'labs/*/ui/index.ts',
 ];
@@ -76,6 +78,8 @@ export const IMPORT_TABLE = [
   { files: 'core/run', rooms: ['core'], packages: [] },
   { files: 'protocols/registry.ts', rooms: ['protocols/*/pack.ts'], packages: [], alone: true },
   { files: 'protocols/pack.ts', rooms: ['core (types)'], packages: [], alone: true },
+  { files: 'protocols/about.ts', rooms: [], packages: [], alone: true },
+  { files: 'protocols/*/about.ts', rooms: ['protocols/about.ts'], packages: [], alone: true },
   { files: 'protocols/kit', rooms: ['core/kernel', 'core/replica'], packages: ['xstate'] },
   { files: 'protocols/*/pack.ts', rooms: ['protocols/pack.ts'], packages: [] },
   { files: 'protocols/*/scenarios', rooms: ['core/scenario'], packages: [] },

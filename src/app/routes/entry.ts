@@ -8,6 +8,8 @@ export interface Entry {
   readonly says: string;
   /** The shapes of a small figure, in a box of 200 by 72. The classes are those of cards.css. */
   readonly figure?: ReactNode;
+  /** The id of the protocol that it is about. That protocol's page lists it. */
+  readonly protocol?: string;
   /** Absent where nothing can be finished. */
   readonly done?: boolean;
 }

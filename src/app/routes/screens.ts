@@ -1,5 +1,7 @@
 /** Which screen an address shows. Each screen reads the rest of its address itself. */
+
 import { labIn } from './labs.ts';
+import { protocolIn } from './protocols.ts';
 
 /** The links of the bar, in their order. Each has the address `#/ID`. */
 export const DOORS = {
@@ -11,19 +13,20 @@ export const DOORS = {
 } as const;
 
 export type Door = keyof typeof DOORS;
-export type Screen = Door | 'home' | 'lesson' | 'challenge' | 'lab' | 'protocol';
+export type Screen = Door | 'home' | 'lesson' | 'challenge' | 'lab' | 'protocol' | 'terms';
 
 /** Opens the sandbox with the session that waits there. */
 export const SANDBOX = '#/sandbox';
 
-/** A name alone, as in `#/raft`, is a protocol's page. That page passes any other name on to the sandbox. */
+/** The sandbox gets every address that no other screen has, and says what is wrong with a bad one. */
 export function screenOf(hash: string): Screen {
   if (/^#?\/?$/.test(hash)) return 'home';
   if (labIn(hash) !== null) return 'lab';
   const [, first = '', rest = ''] = /^#\/([^/?]+)\/?(.*)$/.exec(hash) ?? [];
   if (isDoor(first)) return first;
   if ((first === 'lesson' || first === 'challenge') && rest !== '') return first;
-  return first !== '' && rest === '' ? 'protocol' : 'sandbox';
+  if (first === 'terms') return first;
+  return protocolIn(hash) === null ? 'sandbox' : 'protocol';
 }
 
 /** The link of the bar that is marked on a screen. */
@@ -31,6 +34,7 @@ export function doorOf(screen: Screen): Door | null {
   const behind = {
     home: null,
     protocol: 'learn',
+    terms: 'learn',
     lesson: 'learn',
     challenge: 'challenges',
     lab: 'labs',

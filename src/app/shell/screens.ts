@@ -19,6 +19,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
   ),
   lesson: Sandbox,
   protocol: Sandbox,
+  terms: Sandbox,
   challenges: lazyPart(
     () => import('../../course/challenges/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,

@@ -1,0 +1,17 @@
+/** The protocols that have a page. The page finds each `about.ts` by its folder, and loads no protocol. */
+import type { About } from '../../protocols/about.ts';
+
+const files = import.meta.glob<About>('../../protocols/*/about.ts', { eager: true, import: 'about' });
+
+/** By id, in the order of the packs. */
+export const abouts: ReadonlyMap<string, About> = new Map(
+  Object.entries(files)
+    .sort(([, a], [, b]) => a.order - b.order)
+    .map(([file, about]) => [file.split('/').at(-2) ?? '', about]),
+);
+
+/** The protocol that an address names alone, as `#/ID` does; null for any other address. */
+export function protocolIn(hash: string): string | null {
+  const [, id = ''] = /^#\/([^/?]+)\/?$/.exec(hash) ?? [];
+  return abouts.has(id) ? id : null;
+}

@@ -1,0 +1,13 @@
+/** What Home and a protocol's page say of it. Each pack has an `about.ts`, which loads without its code. */
+
+export interface About {
+  /** Both as in the pack. */
+  readonly title: string;
+  readonly order: number;
+  /** Its idea in one short sentence. */
+  readonly says: string;
+  /** The drawing on its card. */
+  readonly figure: 'votes' | 'logs' | 'lock' | 'chain' | 'fork';
+  /** How it differs from its neighbours. */
+  readonly differs: readonly string[];
+}

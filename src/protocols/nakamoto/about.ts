@@ -1,0 +1,14 @@
+/** Nakamoto on Home and on its own page. */
+import type { About } from '../about.ts';
+
+export const about: About = {
+  title: 'Nakamoto',
+  order: 5,
+  says: 'Nobody votes. The longest chain wins, and a payment is never quite final.',
+  figure: 'fork',
+  differs: [
+    'The other protocols know their members and count votes. Nakamoto counts work, so anybody may join.',
+    'A decision of PBFT or Tendermint is final. Here each further block only makes an undoing less likely.',
+    'When the network is cut in half, the others stop. Nakamoto goes on, and undoes one side later.',
+  ],
+};

@@ -1,0 +1,14 @@
+/** PBFT on Home and on its own page. */
+import type { About } from '../about.ts';
+
+export const about: About = {
+  title: 'PBFT',
+  order: 1,
+  says: 'A leader proposes, and all vote twice. Fewer than a third may lie.',
+  figure: 'votes',
+  differs: [
+    'Raft trusts its leader and votes once. PBFT trusts nobody, so it needs 3f + 1 replicas, not 2f + 1.',
+    'Tendermint changes its leader for every slot. PBFT keeps one until it fails.',
+    'A new leader of PBFT proves what it takes over. Tendermint uses locks for that.',
+  ],
+};

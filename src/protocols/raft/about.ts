@@ -1,0 +1,14 @@
+/** Raft on Home and on its own page. */
+import type { About } from '../about.ts';
+
+export const about: About = {
+  title: 'Raft',
+  order: 3,
+  says: 'An elected leader copies its log to a majority. Replicas may crash, but not lie.',
+  figure: 'logs',
+  differs: [
+    'PBFT and Tendermint need four replicas to survive one liar. Raft needs three to survive one crash.',
+    'One liar can break Raft, because its replicas believe what they are told.',
+    'The leaders of PBFT take turns. Raft elects one whose log has every committed entry.',
+  ],
+};

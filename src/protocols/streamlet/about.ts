@@ -1,0 +1,14 @@
+/** Streamlet on Home and on its own page. */
+import type { About } from '../about.ts';
+
+export const about: About = {
+  title: 'Streamlet',
+  order: 2,
+  says: 'All vote once for each block. Three blocks in a row make one final.',
+  figure: 'chain',
+  differs: [
+    'PBFT votes twice for each slot. In Streamlet, a vote for a block also confirms the blocks before it.',
+    'Streamlet has no view change: a shared clock names the next leader.',
+    'Nakamoto also extends the longest chain, but it can undo a block. A final block of Streamlet stays.',
+  ],
+};
