@@ -103,7 +103,11 @@ export const IMPORT_TABLE = [
     packages: ['birpc'],
   },
   { files: 'explore', rooms: ['core', 'assembly', 'session'], packages: ['birpc'] },
-  { files: 'course/*/ui', rooms: ['course/*', 'app', ...OF_PAGE], packages: PAGE_PACKAGES },
+  {
+    files: 'course/*/ui',
+    rooms: ['course/*', 'course/path', 'course/frame', 'course/challenges/model', 'app', ...OF_PAGE],
+    packages: PAGE_PACKAGES,
+  },
   { files: 'course', rooms: ['core', 'assembly', 'session'], packages: ['valibot'] },
   { files: 'labs/registry.ts', rooms: ['labs/*/index.ts'], packages: [], alone: true },
   { files: 'labs/labs.ts', rooms: ['labs/registry.ts', 'labs/lab.ts'], packages: [], alone: true },

@@ -14,14 +14,14 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.Home,
   ),
   learn: lazyPart(
-    () => import('../../course/lessons/ui/learn-screen.tsx'),
+    () => import('../../course/path/ui/learn-screen.tsx'),
     (module) => module.LearnScreen,
   ),
   lesson: Sandbox,
   protocol: Sandbox,
   terms: Sandbox,
   challenges: lazyPart(
-    () => import('../../course/challenges/ui/challenges-screen.tsx'),
+    () => import('../../course/path/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,
   ),
   challenge: Sandbox,
@@ -35,7 +35,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
   ),
   sandbox: Sandbox,
   teach: lazyPart(
-    () => import('../../course/lessons/ui/teach-screen.tsx'),
+    () => import('../../course/path/ui/teach-screen.tsx'),
     (module) => module.TeachScreen,
   ),
 };

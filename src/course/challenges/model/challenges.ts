@@ -1,12 +1,15 @@
 /** All challenges, in the recommended order. */
 import type { Challenge } from './types.ts';
 
+const protocol = 'pbft';
 const scenario = 'proving-ground';
 
 export const challenges: readonly Challenge[] = [
   {
     id: 'stop-progress',
     title: 'Stop progress without breaking safety',
+    says: 'Make the clients wait for ever.',
+    protocol,
     about: [
       'Four replicas, none of them lies. Make the clients wait for ever.',
       'You may crash two replicas, cut links and delay messages. No verdict on safety may be violated.',
@@ -24,6 +27,8 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'name-the-liar',
     title: 'Name the liar from the evidence',
+    says: 'Compare what the replicas were told.',
+    protocol,
     about: [
       'One of four replicas lies, and the picture does not say which: you see what replicas can know.',
       'Find two signed statements that contradict each other, and name the replica that signed both.',
@@ -42,6 +47,8 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'break-with-one',
     title: 'Break agreement with one liar',
+    says: 'Try three lies. Does one of them work?',
+    protocol,
     about: [
       'You control one of four replicas. Make two honest replicas decide different requests at one slot.',
       'You may send each replica another message, cut links, and delay or drop ' +
@@ -60,6 +67,8 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'fork-with-two',
     title: 'Fork four replicas with two',
+    says: 'Make two honest replicas pay differently.',
+    protocol,
     about: [
       'You control two of four replicas. Make the two honest ones decide different requests at one slot.',
       'Then read what happened to account 1, and who is convicted.',

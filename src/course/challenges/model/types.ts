@@ -8,6 +8,9 @@ import type { ScenarioCommand } from '../../../core/scenario/types.ts';
 export interface Challenge {
   readonly id: string;
   readonly title: string;
+  /** One short sentence for its card. */
+  readonly says: string;
+  readonly protocol: string;
   /** The task and its rules, in sentences. */
   readonly about: readonly string[];
   /** The id of a scenario of the catalogue. */

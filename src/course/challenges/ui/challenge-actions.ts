@@ -7,8 +7,8 @@ import type { Page } from '../../../app/store/hooks/use-store.ts';
 import type { OpenChallenge } from '../../../app/store/state/teaching.ts';
 import { download } from '../../../app/widgets/download.ts';
 import type { ScenarioCommand } from '../../../core/scenario/types.ts';
+import { noteSolved } from '../../path/ui/challenge-progress.ts';
 import type { Attempt, Challenge, HandIn, Predictions } from '../model/types.ts';
-import { noteSolved } from './progress.ts';
 
 type Stage = Pick<Page, 'store' | 'engine'>;
 

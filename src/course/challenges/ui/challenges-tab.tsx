@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
+import { solvedChallenges } from '../../path/ui/challenge-progress.ts';
 import { beginChallenge } from './challenge-actions.ts';
 import { ChallengeView } from './challenge-view.tsx';
-import { solvedChallenges } from './progress.ts';
 import './challenges.css';
 
 export function ChallengesTab() {

@@ -5,8 +5,8 @@
 
 import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { type OpenLesson, runOf } from '../../../app/store/state/teaching.ts';
+import { noteOutcome } from '../../path/ui/lesson-progress.ts';
 import type { LessonAnswer, LessonRef } from '../model/picture.ts';
-import { noteOutcome } from './progress.ts';
 
 type Stage = Pick<Page, 'store' | 'engine'>;
 

@@ -1,8 +1,8 @@
 /** After the last step: the result, the same lesson with more replicas, or free play from here. */
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import type { OpenLesson } from '../../../app/store/state/teaching.ts';
+import { progressOf } from '../../path/ui/lesson-progress.ts';
 import { openStep, playFreely } from './lesson-actions.ts';
-import { progressOf } from './progress.ts';
 
 /** Seven replicas tolerate two faults. */
 const MORE_REPLICAS = 7;

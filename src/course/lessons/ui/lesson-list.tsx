@@ -2,9 +2,9 @@
 import { useCallback, useState } from 'react';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { progressOf } from '../../path/ui/lesson-progress.ts';
 import type { LessonEntry } from '../model/picture.ts';
 import { openStep } from './lesson-actions.ts';
-import { progressOf } from './progress.ts';
 
 export function LessonList() {
   const lessons = useAsk('lessons', (asked) => asked.lessons()).value ?? [];

@@ -1,6 +1,6 @@
 /** One dot per step of the lesson. Shape and colour show the outcome. */
 import type { OpenLesson } from '../../../app/store/state/teaching.ts';
-import { type Outcome, progressOf } from './progress.ts';
+import { type Outcome, progressOf } from '../../path/ui/lesson-progress.ts';
 
 interface StepDotsProps {
   readonly lesson: OpenLesson;

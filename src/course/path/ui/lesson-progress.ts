@@ -2,7 +2,7 @@
  * Remembers the visitor's progress in each lesson in this browser. If storage is absent, full or forbidden,
  * it lasts only for this visit, without a message.
  */
-import type { LessonRef } from '../model/picture.ts';
+import type { LessonRef } from '../model/path.ts';
 
 /** `seen` means that the step was run without a prediction. */
 export type Outcome = 'right' | 'wrong' | 'seen';
