@@ -1,6 +1,28 @@
 /** The picture of a run: the ring shows who talks, and the board what each one holds. It fills its box. */
+import type { ReactNode } from 'react';
+import { type Gestures, GesturesContext } from '../stage/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
+import './picture.css';
 
-export function Picture() {
-  return <Stage />;
+interface PictureProps extends Gestures {
+  /** False shows the ring alone. */
+  readonly board?: boolean;
+  /** Lies over the ring, in a box of the ring's size. */
+  readonly children?: ReactNode;
+}
+
+export function Picture({ board = true, children, ...gestures }: PictureProps) {
+  return (
+    <GesturesContext.Provider value={gestures}>
+      <div className="picture" data-in-view>
+        <div className="picture-parts">
+          <div className="picture-ring">
+            <Stage />
+            {children}
+          </div>
+          {board && <div className="picture-board" />}
+        </div>
+      </div>
+    </GesturesContext.Provider>
+  );
 }

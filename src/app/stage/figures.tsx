@@ -10,6 +10,7 @@ import { type Letters, lettersOf, valueKey } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { ROUNDS } from '../theme/tokens.ts';
 import { CLIENTS_SHOWN, type Layout } from '../widgets/geometry/geometry.ts';
+import { useGestures } from './gestures.ts';
 import { ClientView } from './glyphs/client.tsx';
 import { ReplicaGlyphView } from './glyphs/replica.tsx';
 import { rootMarks } from './glyphs/root-mark.ts';
@@ -27,6 +28,7 @@ export function Figures({ frame, layout, walking }: FiguresProps) {
   const selection = useUi((state) => state.selection);
   const answer = useUi(answerOnStage);
   const pinned = useUi((state) => state.pinnedSlot);
+  const { marked } = useGestures();
   const slot = focusSlot(frame, pinned);
   const marks = rootMarks(frame);
   const selected = selection?.kind === 'replica' ? selection.replica : null;
@@ -60,7 +62,7 @@ export function Figures({ frame, layout, walking }: FiguresProps) {
           layout={layout}
           slot={slot}
           mark={marks[replica.id] ?? { kind: 'none' }}
-          selected={replica.id === selected || replica.id === answer}
+          selected={marked?.includes(replica.id) ?? (replica.id === selected || replica.id === answer)}
           tabbable={!walking && replica.id === (selected ?? 0)}
           blocked={blocked}
           letter={letterAt(letters, replica, slot)}

@@ -17,9 +17,10 @@ import type { Selection, UiActions, UiStore } from '../store/state/state.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { type Link, linkAt, linkKey } from '../widgets/geometry/link-words.ts';
+import { useGestures } from './gestures.ts';
 import { useStroke } from './links/use-stroke.ts';
 import type { MessageLayer, Target } from './messages/message-layer.ts';
-import { pointAt } from './point-at.ts';
+import { useReplicaClick } from './point-at.ts';
 
 const LONG_PRESS_MS = 500;
 
@@ -39,6 +40,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
   const [link, setLink] = useState<Link | null>(null);
   const [menu, setMenu] = useState<OpenMessageMenu | null>(null);
   const stroke = useStroke(layout);
+  const { editable = false } = useGestures();
+  const onReplica = useReplicaClick();
 
   const pointOf = (event: ReactMouseEvent): Point => {
     const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
@@ -62,7 +65,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     onPointerMove(event: ReactPointerEvent) {
       if (stroke.extend(pointOf(event))) return;
       const target = under(event);
-      showLink(target === null && figureOf(event.target) === null ? linkAt(layout, pointOf(event)) : null);
+      const isEmpty = target === null && figureOf(event.target) === null;
+      showLink(editable && isEmpty ? linkAt(layout, pointOf(event)) : null);
     },
     onPointerUp() {
       endPress();
@@ -83,7 +87,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       showLink(null);
     },
   };
-  const press = pressHandlers({ under, pointOf, openMessage, pressed, held, stroke });
+  const press = pressHandlers({ under, pointOf, openMessage, pressed, held, stroke, editable, onReplica });
   return { handlers: { ...move, ...press(actions, store) }, link, menu, setMenu, stroke: stroke.shown };
 }
 
@@ -95,6 +99,8 @@ interface PressTools {
   /** True from the opening of a menu by a long press until the finger is lifted. */
   readonly held: RefObject<boolean>;
   readonly stroke: ReturnType<typeof useStroke>;
+  readonly editable: boolean;
+  readonly onReplica: ReturnType<typeof useReplicaClick>;
 }
 
 interface ClientPoint {
@@ -103,9 +109,10 @@ interface ClientPoint {
 }
 
 const pressHandlers =
-  ({ under, pointOf, openMessage, pressed, held, stroke }: PressTools) =>
+  ({ under, pointOf, openMessage, pressed, held, stroke, editable, onReplica }: PressTools) =>
   (actions: UiActions, store: UiStore) => ({
     onPointerDown(event: ReactPointerEvent) {
+      if (!editable) return;
       const target = under(event);
       if (target !== null && store.getState().playing) actions.pause();
       const figure = figureOf(event.target);
@@ -123,15 +130,16 @@ const pressHandlers =
     },
     onClick(event: ReactMouseEvent) {
       if (stroke.wasDrawn()) return;
-      const target = under(event);
-      const selection: Selection | null =
-        target === null ? (figureOf(event.target)?.selection ?? null) : { kind: 'message', id: target.id };
-      if (selection !== null) pointAt(store, selection);
+      const target = editable ? under(event) : null;
+      const figure = figureOf(event.target);
+      if (target !== null) actions.select({ kind: 'message', id: target.id });
+      else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
+      else if (figure !== null) actions.select(figure.selection);
     },
     onContextMenu(event: ReactMouseEvent) {
       const target = under(event);
       const figure = figureOf(event.target);
-      if (target === null && figure?.replica === undefined) return;
+      if (!editable || (target === null && figure?.replica === undefined)) return;
       event.preventDefault();
       if (target !== null) openMessage(target.id, event);
       else if (figure?.replica !== undefined) actions.openFaultMenu(figure.replica, figure.element);
@@ -139,7 +147,8 @@ const pressHandlers =
     onKeyDown(event: KeyboardEvent) {
       const figure = figureOf(event.target);
       if (figure === null || (event.key !== 'Enter' && event.key !== ' ')) return;
-      pointAt(store, figure.selection);
+      if (figure.replica === undefined) actions.select(figure.selection);
+      else onReplica(figure.replica, figure.element);
       event.preventDefault();
     },
   });

@@ -1,10 +1,10 @@
 /** The second stage: the same components, drawing the frame of the other branch once it has loaded. */
-import { useMemo } from 'react';
-import { Stage } from '../../stage/stage.tsx';
+import { type ReactNode, useMemo } from 'react';
+import { Picture } from '../../picture/picture.tsx';
 import { PageContext, usePage } from '../../store/hooks/use-store.ts';
 import { useBesideFrame, useOtherStore } from './other-store.ts';
 
-export function BesideStage() {
+export function BesideStage({ children }: { readonly children?: ReactNode }) {
   const page = usePage();
   const frame = useBesideFrame();
   const store = useOtherStore(frame);
@@ -12,7 +12,7 @@ export function BesideStage() {
   if (frame === null) return null;
   return (
     <PageContext.Provider value={other}>
-      <Stage />
+      <Picture>{children}</Picture>
     </PageContext.Provider>
   );
 }

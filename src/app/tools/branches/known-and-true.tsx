@@ -3,7 +3,7 @@
  * belong to the left stage; the right one follows, and the reader chooses its replica.
  */
 import { X } from 'lucide-react';
-import { Stage } from '../../stage/stage.tsx';
+import { Picture } from '../../picture/picture.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { BesideStage } from './beside-stage.tsx';
 import './branches.css';
@@ -13,7 +13,7 @@ export function KnownAndTrue({ viewer }: { readonly viewer: number }) {
     <div className="stages is-pair" data-figure="what is true and what one replica knows">
       <Head viewer={viewer} />
       <section className="stages-seat" aria-label="As it is">
-        <Stage />
+        <Picture editable />
         <p className="pair-name">
           <strong>As it is</strong>
         </p>

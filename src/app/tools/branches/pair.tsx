@@ -109,8 +109,11 @@ export function OtherStage() {
   if (branch === undefined) return null;
   return (
     <section className="stages-seat" aria-label={`${sentenceCase(branchName(branch))}, for comparison`}>
-      <BesideStage />
-      {frame !== null && here !== null && <Overlay side="there" branch={branch} frame={frame} other={here} />}
+      <BesideStage>
+        {frame !== null && here !== null && (
+          <Overlay side="there" branch={branch} frame={frame} other={here} />
+        )}
+      </BesideStage>
     </section>
   );
 }

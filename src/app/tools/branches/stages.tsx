@@ -37,12 +37,7 @@ export function Stages() {
         </Suspense>
       )}
       <div className="stages-seat">
-        <Picture />
-        {beside && (
-          <Suspense fallback={null}>
-            <HereOverlay />
-          </Suspense>
-        )}
+        <Picture editable>{beside && <HereOverlay />}</Picture>
       </div>
       {beside && (
         <Suspense fallback={<div className="stages-seat" />}>

@@ -1,0 +1,23 @@
+/**
+ * What pointer and keys do on the ring. Without any of these, a visitor only looks: a click selects a replica
+ * or answers a lesson.
+ */
+import { createContext, useContext } from 'react';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+
+export interface Gestures {
+  /** The sandbox: replicas and messages have menus, and a stroke cuts links. */
+  readonly editable?: boolean | undefined;
+  /** Takes the place of what a click or Enter on a replica does. `anchor` is the replica's circle. */
+  readonly onReplica?: ((replica: ReplicaId, anchor: Element) => void) | undefined;
+  /** The replicas that are drawn as chosen. Absent: the selected one. */
+  readonly marked?: readonly ReplicaId[] | undefined;
+  /** The replicas that the visitor plays. Their role ends in "(you)". */
+  readonly yours?: readonly ReplicaId[] | undefined;
+}
+
+export const GesturesContext = createContext<Gestures>({});
+
+export function useGestures(): Gestures {
+  return useContext(GesturesContext);
+}
