@@ -16,6 +16,8 @@ import { MessageMark } from '../widgets/marks.tsx';
 import { BranchChip } from './branch-chip.tsx';
 import { groupWords } from './links/partition-band.tsx';
 import { LocalViewSwitch } from './local-view-switch.tsx';
+import './stage-foot.css';
+import './phone.css';
 
 export function StageFoot() {
   const frame = useUi((state) => state.frame);

@@ -25,7 +25,6 @@ import { useStagePointer } from './use-stage-pointer.ts';
 import { useWalk } from './walk.ts';
 import './stage.css';
 import './asked.css';
-import './phone.css';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 
 const ValuesKey = lazyPart(

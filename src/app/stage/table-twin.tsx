@@ -20,6 +20,7 @@ import { messagesTable, replicasTable } from './csv.ts';
 import { BADGE_WORDS, badgesOf } from './glyphs/badges.tsx';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
 import { SPEECH_LEVELS, setSpeechLevel, useSpeechLevel } from './speech-level.ts';
+import './table-twin.css';
 
 const MESSAGES_SHOWN = 200;
 
