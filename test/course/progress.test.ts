@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runOf } from '../../src/app/store/state/teaching.ts';
-import { nextCue, noteAt } from '../../src/course/lessons/ui/note-actions.ts';
+import { nextCue, noteAt } from '../../src/course/lecture/ui/note-actions.ts';
 import { noteOutcome, progressOf, readProgress } from '../../src/course/path/ui/lesson-progress.ts';
 
 describe('progress', () => {

@@ -13,7 +13,8 @@ import {
   returnToCue,
   toggleReveal,
   walkCue,
-} from '../../../src/course/lessons/ui/lecture-actions.ts';
+} from '../../../src/course/lecture/ui/lecture-actions.ts';
+import { saveNotes } from '../../../src/course/lecture/ui/note-actions.ts';
 import {
   closeLesson,
   openStep,
@@ -22,7 +23,6 @@ import {
   returnToPlay,
   runStep,
 } from '../../../src/course/lessons/ui/lesson-actions.ts';
-import { saveNotes } from '../../../src/course/lessons/ui/note-actions.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 
 function newPage() {

@@ -9,7 +9,7 @@ import {
   returnToCue,
   swapPictures,
   toggleLecture,
-} from '../../../course/lessons/ui/teaching-keys.ts';
+} from '../../../course/lecture/ui/teaching-keys.ts';
 import { showsTable, type UiState, type UiStore } from '../../store/state/state.ts';
 import type { Cover } from '../../store/state/tools.ts';
 import { copyText } from '../../widgets/copy.ts';

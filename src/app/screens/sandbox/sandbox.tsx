@@ -45,15 +45,15 @@ const GuideBar = lazyPart(
   (module) => module.GuideBar,
 );
 const NoteStrip = lazyPart(
-  () => import('../../../course/lessons/ui/note-strip.tsx'),
+  () => import('../../../course/lecture/ui/note-strip.tsx'),
   (module) => module.NoteStrip,
 );
 const LectureSentence = lazyPart(
-  () => import('../../../course/lessons/ui/lecture.tsx'),
+  () => import('../../../course/lecture/ui/lecture.tsx'),
   (module) => module.LectureSentence,
 );
 const LectureBar = lazyPart(
-  () => import('../../../course/lessons/ui/lecture.tsx'),
+  () => import('../../../course/lecture/ui/lecture.tsx'),
   (module) => module.LectureBar,
 );
 const Inspector = lazyPart(

@@ -1,8 +1,8 @@
 /** The story panel with its tabs: events, protocol, lessons, challenges and notes. */
 import { Tabs } from 'radix-ui';
 import { ChallengesTab } from '../../../course/challenges/ui/challenges-tab.tsx';
+import { NotesTab } from '../../../course/lecture/ui/notes-tab.tsx';
 import { LessonsTab } from '../../../course/lessons/ui/lessons-tab.tsx';
-import { NotesTab } from '../../../course/lessons/ui/notes-tab.tsx';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { StoryTab } from '../../store/state/teaching.ts';
 import { FeedPanel } from '../../story/feed.tsx';
