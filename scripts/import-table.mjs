@@ -59,6 +59,7 @@ const OF_APP = [
   'protocols/*/about.ts',
   'labs/labs.ts',
   'labs/*/ui/index.ts',
+  'labs/*/ui/entry.tsx',
 ];
 const PAGE_PACKAGES = ['react', 'd3', 'radix-ui', 'lucide-react', 'valibot'];
 

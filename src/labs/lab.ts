@@ -12,9 +12,7 @@ export interface Lab {
   readonly id: string;
   /** The page is at `#/PATH` instead. Its `ui/index.ts` says the same. */
   readonly path?: string;
-  /** The name of the link to its page. */
-  readonly title: string;
-  /** Labs are listed by this number, the smallest first. */
+  /** The catalogue and the ledger list the labs by this number, the smallest first. */
   readonly order: number;
   /** What it adds to the catalogue. */
   readonly scenarios?: readonly ScenarioSource[];

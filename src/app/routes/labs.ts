@@ -11,8 +11,6 @@ type Icon = ComponentType<{ readonly size: number; readonly 'aria-hidden': 'true
 export interface LabUi {
   /** Only where its `index.ts` names a path. */
   readonly path?: string;
-  /** With an icon, the header links to the lab. */
-  readonly icon?: Icon;
   readonly page: () => Promise<() => ReactNode>;
   /** A link above the verdicts of the open run. `bugs` are the rules that were removed from its protocol. */
   readonly besideVerdicts?: (run: { readonly protocol: string; readonly bugs: readonly string[] }) => {

@@ -1,4 +1,4 @@
 /** The page of the search for attacks. The search itself is in src/explore/attack. */
 import type { Lab } from '../lab.ts';
 
-export const attack: Lab = { id: 'attack', title: 'Find an attack', order: 60 };
+export const attack: Lab = { id: 'attack', order: 60 };

@@ -1,4 +1,4 @@
 /** One cut of the network under several protocols: consistent, or available? */
 import type { Lab } from '../lab.ts';
 
-export const cut: Lab = { id: 'cut', title: 'What a cut costs', order: 30 };
+export const cut: Lab = { id: 'cut', order: 30 };

@@ -1,4 +1,4 @@
 /** Replicas in cities, and what the distances between them cost a payment. */
 import type { Lab } from '../lab.ts';
 
-export const map: Lab = { id: 'map', title: 'Replicas on a map', order: 40 };
+export const map: Lab = { id: 'map', order: 40 };

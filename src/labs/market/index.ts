@@ -8,7 +8,6 @@ import { haltedMarket, lyingOracles } from './scenarios/wrong-prices.ts';
 export const market: Lab = {
   id: 'market',
   path: 'contracts',
-  title: 'Contracts',
   order: 10,
   ledger: marketModule,
   hasNarrator: true,

@@ -1,4 +1,4 @@
 /** Races between miners: how many blocks make a payment safe? */
 import type { Lab } from '../lab.ts';
 
-export const mining: Lab = { id: 'mining', title: 'Races between miners', order: 50 };
+export const mining: Lab = { id: 'mining', order: 50 };

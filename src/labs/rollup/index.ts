@@ -4,7 +4,6 @@ import type { Lab } from '../lab.ts';
 import { rollupModule } from './model/ledger.ts';
 export const rollup: Lab = {
   id: 'rollup',
-  title: 'Rollup',
   order: 20,
   ledger: rollupModule,
   hasCommand: true,

@@ -12,6 +12,9 @@ export const ENTRIES = ['src/main.tsx', 'src/cli/program.ts', 'src/cli/simulate.
 
 /** What several labs share. It stays when they are deleted. */
 const FOR_LABS = [
+  'src/app/lab/choice.tsx',
+  'src/app/lab/fold.tsx',
+  'src/app/lab/lab-page.tsx',
   'src/app/parts/lab-head.tsx',
   'src/app/routes/use-opener.ts',
   'src/app/routes/use-route.ts',

@@ -8,7 +8,6 @@ import { useState } from 'react';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { HelpButton } from '../../bar/help.tsx';
 import { ShareButton } from '../../bar/share.tsx';
-import { LabIcons, LabLinks, linkedLabs } from '../../parts/lab-links.tsx';
 import { ThemeButton } from '../../parts/theme-button.tsx';
 import { coversOf } from '../../routes/labs.ts';
 import { RecentButton } from '../../storage/recent.tsx';
@@ -59,7 +58,6 @@ function Tools({ phone }: { readonly phone: boolean }) {
   return (
     <>
       <CoverButtons />
-      <LabIcons />
       <TransferButton />
       <FileButtons />
       <RecentButton />
@@ -73,7 +71,7 @@ function MoreTools() {
   return (
     <DropDown
       button={{
-        label: `More: ${['protocol', ...linkedLabs, 'transfer', 'files', 'recent', 'theme'].join(', ')}`,
+        label: `More: ${['protocol', 'transfer', 'files', 'recent', 'theme'].join(', ')}`,
         title: 'More',
         face: <Ellipsis size={16} aria-hidden="true" />,
       }}
@@ -81,7 +79,6 @@ function MoreTools() {
       className="hdr-more"
     >
       <ProtocolPicker />
-      <LabLinks />
       <TransferButton />
       <FileButtons />
       <RecentButton />

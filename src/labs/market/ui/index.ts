@@ -1,10 +1,9 @@
 /** What this lab adds to the page. The first visit loads this file, so the rest comes with `import()`. */
-import { Handshake, Scale } from 'lucide-react';
+import { Scale } from 'lucide-react';
 import type { LabUi } from '../../../app/routes/labs.ts';
 
 export const ui: LabUi = {
   path: 'contracts',
-  icon: Handshake,
   page: async () => (await import('./contracts/contracts-page.tsx')).ContractsPage,
   cover: {
     title: 'Market',

@@ -1,0 +1,47 @@
+/** A control of a lab: one of several values. A few short ones stand side by side, others in a list. */
+import { useId } from 'react';
+
+interface ChoiceProps<Value> {
+  readonly label: string;
+  /** A value from the address that the options lack is added to them. */
+  readonly value: Value;
+  readonly options: readonly Value[];
+  readonly textOf?: (option: Value) => string;
+  readonly onChange: (option: Value) => void;
+}
+
+/** So many letters fit side by side, if each option takes the room of three more. */
+const ROW = 38;
+
+export function Choice<Value extends string | number>(props: ChoiceProps<Value>) {
+  const { label, value, options, textOf = String, onChange } = props;
+  const id = useId();
+  const all = [...new Set([...options, value])];
+  if (all.reduce((letters, option) => letters + textOf(option).length + 3, 0) > ROW) {
+    return (
+      <div className="lab-choice">
+        <label htmlFor={id}>{label}</label>
+        <select id={id} value={value} onChange={({ target }) => onChange(all[target.selectedIndex] ?? value)}>
+          {all.map((option) => (
+            <option key={option} value={option}>
+              {textOf(option)}
+            </option>
+          ))}
+        </select>
+      </div>
+    );
+  }
+  return (
+    <div className="lab-choice" role="radiogroup" aria-labelledby={id}>
+      <span id={id}>{label}</span>
+      <div className="lab-options">
+        {all.map((option) => (
+          <label key={option}>
+            <input type="radio" name={id} checked={option === value} onChange={() => onChange(option)} />
+            {textOf(option)}
+          </label>
+        ))}
+      </div>
+    </div>
+  );
+}

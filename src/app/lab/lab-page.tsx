@@ -1,0 +1,75 @@
+/**
+ * The template of a lab: its question, one figure, at most three controls and one conclusion. They fill the
+ * first screen. Everything else is folded below.
+ */
+import type { ReactNode } from 'react';
+import { Crumbs } from '../parts/crumbs.tsx';
+import type { LabEntry } from '../routes/lab-entries.ts';
+import '../widgets/shared.css';
+import './lab.css';
+
+interface LabPageProps {
+  /** Its name stands in the crumbs, its question is the title, and its sentence sets the scene. */
+  readonly entry: Pick<LabEntry, 'name' | 'title' | 'says'>;
+  /** A link at the end of the crumbs, to another page of the lab. */
+  readonly link?: ReactNode;
+  /** At most three, such as a `Choice`. */
+  readonly controls: ReactNode;
+  /** A `Conclusion`. */
+  readonly conclusion: ReactNode;
+  /** Some `Fold`s. */
+  readonly details?: ReactNode;
+  /** The figure, such as a `Player`. Its box is a column of a fixed size, which it fills with `flex: 1`. */
+  readonly children: ReactNode;
+}
+
+export function LabPage({ entry, link, controls, conclusion, details, children }: LabPageProps) {
+  return (
+    <main className="lab">
+      <div className="lab-first">
+        <header className="lab-title">
+          <Crumbs door="labs" here={entry.name}>
+            {link}
+          </Crumbs>
+          <h1 data-in-view>{entry.title}</h1>
+        </header>
+        <div className="lab-figure" data-in-view>
+          {children}
+        </div>
+        <div className="lab-side">
+          <p className="lab-says">{entry.says}</p>
+          <div className="lab-controls">{controls}</div>
+          {conclusion}
+        </div>
+      </div>
+      <div className="lab-details">{details}</div>
+    </main>
+  );
+}
+
+interface ConclusionProps {
+  /** The answer to the lab's question, in one short sentence. */
+  readonly says: string;
+  /** The answer is that a promise is broken. */
+  readonly isBroken?: boolean;
+  /** The answer is being computed. */
+  readonly isBusy?: boolean;
+  /** The reason, in a sentence or two. */
+  readonly children?: ReactNode;
+}
+
+export function Conclusion({ says, isBroken = false, isBusy = false, children }: ConclusionProps) {
+  return (
+    <section
+      className={isBroken ? 'lab-conclusion is-broken' : 'lab-conclusion'}
+      aria-label="Conclusion"
+      aria-busy={isBusy}
+      data-in-view
+    >
+      <p className="lab-answer" role="status">
+        {says}
+      </p>
+      {children}
+    </section>
+  );
+}

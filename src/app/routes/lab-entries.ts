@@ -1,0 +1,14 @@
+/** What cards and the search say of the labs. Each has a small `ui/entry.tsx`, which loads nothing else. */
+import type { Entry } from './entry.ts';
+
+/** Its title is the lab's question. */
+export interface LabEntry extends Entry {
+  /** What the crumbs call the lab. */
+  readonly name: string;
+  /** Cards are listed by this number, the smallest first. */
+  readonly order: number;
+}
+
+const files = import.meta.glob<LabEntry>('../../labs/*/ui/entry.tsx', { eager: true, import: 'entry' });
+
+export const labEntries: readonly LabEntry[] = Object.values(files).sort((a, b) => a.order - b.order);
