@@ -17,14 +17,20 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     () => import('../../course/path/ui/learn-screen.tsx'),
     (module) => module.LearnScreen,
   ),
-  lesson: Sandbox,
+  lesson: lazyPart(
+    () => import('../../course/lessons/ui/lesson-screen.tsx'),
+    (module) => module.LessonScreen,
+  ),
   protocol: Sandbox,
   terms: Sandbox,
   challenges: lazyPart(
     () => import('../../course/path/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,
   ),
-  challenge: Sandbox,
+  challenge: lazyPart(
+    () => import('../../course/challenges/ui/challenge-screen.tsx'),
+    (module) => module.ChallengeScreen,
+  ),
   labs: lazyPart(
     () => import('../screens/labs/labs-screen.tsx'),
     (module) => module.LabsScreen,

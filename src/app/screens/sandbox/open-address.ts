@@ -1,12 +1,11 @@
 /**
- * Opens what an address names: a lesson, a challenge, a protocol's page or a session. A bad link never
+ * Opens what an address names: a protocol's page or a session. A bad link never
  * replaces the open session.
  */
 
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { takeBeside } from '../../routes/beside-link.ts';
 import { nearest } from '../../routes/nearest.ts';
-import { routes } from '../../routes/routes.ts';
 import { type Address, isUnchanged, readHash } from '../../routes/session-link.ts';
 import { applyPlace } from '../../routes/view-state.ts';
 import type { Page } from '../../store/hooks/use-store.ts';
@@ -17,10 +16,6 @@ type Opener = Pick<Page, 'store' | 'engine'>;
 
 /** Opens what a hash names. A problem is reported, and a valid session stays open or is opened. */
 export async function openAddress({ store, engine }: Opener, hash: string) {
-  const lesson = routes.lesson.read(hash);
-  if (lesson !== null) return openLesson({ store, engine }, lesson);
-  const challenge = routes.challenge.read(hash);
-  if (challenge !== null) return openChallenge({ store, engine }, challenge);
   const catalogue = await engine.catalogue();
   const asked = await readHash(hash, catalogue);
   if (asked === null) await openAsked({ store, engine }, { source: OPENING });
@@ -55,32 +50,6 @@ async function openProtocol(
   // Before the run, so that a phone does not scroll down to the panel.
   actions.setPanel('feed', true);
   await openAsked(page, { ...asked, source: { kind: 'catalogue', id } });
-}
-
-type Read<Name extends keyof typeof routes> = NonNullable<ReturnType<(typeof routes)[Name]['read']>>;
-
-async function openLesson(page: Opener, link: Read<'lesson'>): Promise<void> {
-  const fail = (why: string) => refuse(page.store, { text: `The lesson could not be opened: ${why}.` });
-  if (!link.ok) return fail(link.problem);
-  const { lesson, step, n, seed } = link.value;
-  const ref = { lesson, ...(n !== undefined && { replicas: n }), ...(seed !== undefined && { seed }) };
-  const { openStep } = await import('../../../course/lessons/ui/lesson-actions.ts');
-  const problem = await openStep(page, ref, step);
-  if (problem !== null) return fail(problem);
-  page.store.getState().actions.notify('address', null);
-}
-
-async function openChallenge(page: Opener, link: Read<'challenge'>): Promise<void> {
-  const fail = (why: string) => refuse(page.store, { text: `The challenge could not be opened: ${why}.` });
-  if (!link.ok) return fail(link.problem);
-  const { id, seed } = link.value;
-  const { beginChallenge } = await import('../../../course/challenges/ui/challenge-actions.ts');
-  const found = (await page.engine.challenges()).find((challenge) => challenge.id === id);
-  if (found === undefined) return fail(`expected a challenge, found "${id}"`);
-  const problem = await beginChallenge(page, found, seed);
-  if (problem !== null) return fail(problem);
-  page.store.getState().actions.setPanel('feed', true);
-  page.store.getState().actions.notify('address', null);
 }
 
 async function openAsked(

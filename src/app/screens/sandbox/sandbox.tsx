@@ -13,12 +13,9 @@ import { LiveSentence } from '../../stage/live-sentence.tsx';
 import { StageFoot } from '../../stage/stage-foot.tsx';
 import { VerdictBar } from '../../stage/verdict-bar.tsx';
 import { useFirstScreenEnd } from '../../store/hooks/use-first-screen.ts';
-import { useLectureZoom } from '../../store/hooks/use-lecture.ts';
 import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { hasTool } from '../../store/state/state.ts';
-import { isInLesson, type Lecture } from '../../store/state/teaching.ts';
-import { isLabCover } from '../../store/state/tools.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { PartBoundary } from '../../widgets/part-boundary.tsx';
@@ -40,21 +37,13 @@ const StoryPanel = lazyPart(
   () => import('./story-panel.tsx'),
   (module) => module.StoryPanel,
 );
-const GuideBar = lazyPart(
-  () => import('../../../course/guide/ui/guide-bar.tsx'),
-  (module) => module.GuideBar,
-);
 const NoteStrip = lazyPart(
   () => import('../../../course/lecture/ui/note-strip.tsx'),
   (module) => module.NoteStrip,
 );
-const LectureSentence = lazyPart(
+const LectureHall = lazyPart(
   () => import('../../../course/lecture/ui/lecture.tsx'),
-  (module) => module.LectureSentence,
-);
-const LectureBar = lazyPart(
-  () => import('../../../course/lecture/ui/lecture.tsx'),
-  (module) => module.LectureBar,
+  (module) => module.LectureHall,
 );
 const Inspector = lazyPart(
   () => import('../../inspector/inspector.tsx'),
@@ -82,7 +71,13 @@ export function Sandbox() {
   useEffect(() => listenForKeys(store), [store]);
   return (
     <DropZone>
-      {lecture === null ? <Laboratory /> : <LectureHall lecture={lecture} />}
+      {lecture === null ? (
+        <Laboratory />
+      ) : (
+        <LectureHall lecture={lecture}>
+          <Covered />
+        </LectureHall>
+      )}
       <Suspense fallback={null}>
         {faultMenu !== null && <FaultMenu replica={faultMenu.replica} anchor={faultMenu.anchor} />}
       </Suspense>
@@ -108,7 +103,7 @@ function Laboratory() {
         <HeaderBar />
       </Suspense>
       <NoticeArea />
-      <DockedPanel name="feed" title="Story" rail="Story, lessons, notes" edge="left">
+      <DockedPanel name="feed" title="Story" rail="Story, notes" edge="left">
         <Lazy>
           <StoryPanel />
         </Lazy>
@@ -152,45 +147,10 @@ function Covered() {
   );
 }
 
-/**
- * At most one sentence above the stage: a note at the playhead, otherwise the guide, except in a lesson. The
- * guide speaks of messages, which a lab's cover hides.
- */
+/** The note at the playhead. */
 function Above() {
   const hasNote = useUi(({ info, cursor }) => info?.notes.some((note) => note.cursor === cursor) ?? false);
-  const inLesson = useUi(({ lesson, info }) => isInLesson(lesson, info?.session));
-  const guided = useUi((state) => state.guide && !isLabCover(state.cover)) && !inLesson;
-  return <Suspense fallback={null}>{hasNote ? <NoteStrip /> : guided && <GuideBar />}</Suspense>;
-}
-
-/** The page during a lecture: one sentence, the picture, and the lecturer's controls. */
-function LectureHall({ lecture }: { readonly lecture: Lecture }) {
-  // React's types know no custom properties.
-  const cover = useUi((state) => state.cover);
-  const zoom = { '--lecture-zoom': useLectureZoom() } as CSSProperties;
-  return (
-    <div className="page is-lecture" style={zoom}>
-      <Suspense fallback={null}>
-        <LectureSentence lecture={lecture} />
-      </Suspense>
-      <NoticeArea />
-      <main className="area-stage">
-        {lecture.diagram && cover === null ? (
-          <div className="lecture-diagram">
-            <Lazy>
-              <Timeline />
-            </Lazy>
-          </div>
-        ) : (
-          <Covered />
-        )}
-        <LiveSentence />
-      </main>
-      <Suspense fallback={null}>
-        <LectureBar lecture={lecture} />
-      </Suspense>
-    </div>
-  );
+  return hasNote && <NoteStrip />;
 }
 
 function HeaderName() {

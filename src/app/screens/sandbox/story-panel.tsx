@@ -1,20 +1,16 @@
-/** The story panel with its tabs: events, protocol, lessons, challenges and notes. */
+/** The story panel with its tabs: events, protocol and notes. */
 import { Tabs } from 'radix-ui';
-import { ChallengesTab } from '../../../course/challenges/ui/challenges-tab.tsx';
 import { NotesTab } from '../../../course/lecture/ui/notes-tab.tsx';
-import { LessonsTab } from '../../../course/lessons/ui/lessons-tab.tsx';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { StoryTab } from '../../store/state/teaching.ts';
 import { FeedPanel } from '../../story/feed.tsx';
 import { ProtocolTab } from '../../story/protocol-tab.tsx';
 import '../../widgets/shared.css';
-import '../../../course/lessons/ui/lessons.css';
+import './story-panel.css';
 
 const TABS: readonly { readonly id: StoryTab; readonly title: string }[] = [
   { id: 'events', title: 'Events' },
   { id: 'protocol', title: 'Protocol' },
-  { id: 'lessons', title: 'Lessons' },
-  { id: 'challenges', title: 'Challenges' },
   { id: 'notes', title: 'Notes' },
 ];
 
@@ -41,12 +37,6 @@ export function StoryPanel() {
       </Tabs.Content>
       <Tabs.Content value="protocol" className="tale-body">
         <ProtocolTab />
-      </Tabs.Content>
-      <Tabs.Content value="lessons" className="tale-body">
-        <LessonsTab />
-      </Tabs.Content>
-      <Tabs.Content value="challenges" className="tale-body">
-        <ChallengesTab />
       </Tabs.Content>
       <Tabs.Content value="notes" className="tale-body">
         <NotesTab />

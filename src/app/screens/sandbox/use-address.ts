@@ -40,7 +40,7 @@ async function open(page: Page, hash: string): Promise<void> {
 }
 
 function isHere(hash: string): boolean {
-  return ['sandbox', 'lesson', 'challenge', 'protocol'].includes(screenOf(hash));
+  return ['sandbox', 'protocol'].includes(screenOf(hash));
 }
 
 /** Writes the address after changes in the store. Returns a function that stops it. */
@@ -87,7 +87,6 @@ const KEPT = [
   'tab',
   'pinnedSlot',
   'swapped',
-  'lesson',
   'drawer',
 ] as const;
 

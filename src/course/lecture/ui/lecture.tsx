@@ -11,11 +11,16 @@ import {
   type LucideIcon,
   X,
 } from 'lucide-react';
+import type { CSSProperties, ReactNode } from 'react';
+import { NoticeArea } from '../../../app/controls/header/notice.tsx';
 import { inMs } from '../../../app/format/names.ts';
+import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
 import { useEnding } from '../../../app/store/hooks/use-ending.ts';
+import { useLectureZoom } from '../../../app/store/hooks/use-lecture.ts';
 import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import type { Lecture } from '../../../app/store/state/teaching.ts';
 import { isInLesson } from '../../../app/store/state/teaching.ts';
+import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import type { Note } from '../../../core/scenario/types.ts';
 import { focusSlot, lastSlot } from '../../../session/frames/focus.ts';
 import { endLecture, swapPicture, toggleReveal, walkCue } from './lecture-actions.ts';
@@ -24,7 +29,41 @@ import './lecture.css';
 
 const NONE: readonly Note[] = [];
 
-export function LectureSentence({ lecture }: { readonly lecture: Lecture }) {
+const Timeline = lazyPart(
+  () => import('../../../app/timeline/timeline.tsx'),
+  (module) => module.Timeline,
+);
+
+interface HallProps {
+  readonly lecture: Lecture;
+  /** The picture. */
+  readonly children: ReactNode;
+}
+
+export function LectureHall({ lecture, children }: HallProps) {
+  const cover = useUi((state) => state.cover);
+  // React's types know no custom properties.
+  const zoom = { '--lecture-zoom': useLectureZoom() } as CSSProperties;
+  return (
+    <div className="page is-lecture" style={zoom}>
+      <LectureSentence lecture={lecture} />
+      <NoticeArea />
+      <main className="area-stage">
+        {lecture.diagram && cover === null ? (
+          <div className="lecture-diagram">
+            <Timeline />
+          </div>
+        ) : (
+          children
+        )}
+        <LiveSentence />
+      </main>
+      <LectureBar lecture={lecture} />
+    </div>
+  );
+}
+
+function LectureSentence({ lecture }: { readonly lecture: Lecture }) {
   const sentence = useSentence(lecture);
   return (
     <section className="lecture-sentence" aria-label="Lecture">
@@ -52,7 +91,7 @@ function useSentence({ revealed, cue }: Lecture): string {
   return `${spoken || line || title}\n${ending}`.trim();
 }
 
-export function LectureBar({ lecture }: { readonly lecture: Lecture }) {
+function LectureBar({ lecture }: { readonly lecture: Lecture }) {
   const page = usePage();
   const { move } = useActions();
   const notes = useUi((state) => state.info?.notes ?? NONE);

@@ -6,6 +6,7 @@ import type { Note } from '../../../core/scenario/types.ts';
 import { beginLecture } from './lecture-actions.ts';
 import { saveNotes } from './note-actions.ts';
 import { NoteForm } from './note-form.tsx';
+import './notes.css';
 
 const NONE: readonly Note[] = [];
 
