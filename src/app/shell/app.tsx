@@ -3,11 +3,11 @@
  * so its session waits unchanged while other screens play their runs.
  */
 import { Suspense, useEffect } from 'react';
-import { Bar } from '../bar/bar.tsx';
 import { type Screen, screenOf } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { type Page, PageContext, usePage } from '../store/hooks/use-store.ts';
 import { useApplyTheme } from '../store/hooks/use-theme.ts';
+import { Bar } from './bar/bar.tsx';
 import { SCREENS } from './screens.ts';
 
 export interface Pages {

@@ -3,8 +3,6 @@
  * windows the parameters fold into a panel behind one button.
  */
 
-import { ArrowLeftRight, Ellipsis, SlidersHorizontal } from 'lucide-react';
-import { useState } from 'react';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { HelpButton } from '../../bar/help.tsx';
 import { ShareButton } from '../../bar/share.tsx';
@@ -21,6 +19,8 @@ import { FOLDED_FIELDS } from './notice.tsx';
 import { ProtocolPicker } from './protocol-picker.tsx';
 import { RunFields } from './run-fields.tsx';
 import { ScenarioPicker } from './scenario.tsx';
+import { ArrowLeftRight, Ellipsis, SlidersHorizontal } from 'lucide-react';
+import { useState } from 'react';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
 import './header.css';

@@ -4,11 +4,11 @@
  */
 
 import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react';
-import { DropZone } from '../../controls/files/files.tsx';
 import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage, STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { labCovers } from '../../routes/labs.ts';
+import { DropZone } from '../../shell/bar/files.tsx';
 import { LiveSentence } from '../../stage/live-sentence.tsx';
 import { StageFoot } from '../../stage/stage-foot.tsx';
 import { VerdictBar } from '../../stage/verdict-bar.tsx';

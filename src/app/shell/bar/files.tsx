@@ -78,7 +78,7 @@ function useTakeFiles() {
   const { store } = usePage();
   return (files: FileList | null) => {
     const all = Array.from(files ?? []);
-    void import('./take-files.ts').then(
+    void import('../../controls/files/take-files.ts').then(
       ({ takeFiles }) => takeFiles(store, all),
       () => tellOnce(store, SENTENCES.notLoaded),
     );

@@ -4,16 +4,16 @@
  */
 import { Check, Link } from 'lucide-react';
 import { Suspense, useEffect, useId, useState } from 'react';
-import { LINK_LIMITS } from '../../core/scenario/links/limits.ts';
-import { linkNow } from '../routes/view-state.ts';
-import { usePage, useUi } from '../store/hooks/use-store.ts';
-import { COPY_REFUSED, copyText } from '../widgets/copy.ts';
-import { DropDown } from '../widgets/drop-down.tsx';
-import { lazyPart } from '../widgets/lazy-part.tsx';
+import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
+import { linkNow } from '../../routes/view-state.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
+import { DropDown } from '../../widgets/drop-down.tsx';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { markdownNow } from './markdown.ts';
 
 const FigureButtons = lazyPart(
-  () => import('../parts/export/figure-buttons.tsx'),
+  () => import('../../parts/export/figure-buttons.tsx'),
   (module) => module.FigureButtons,
 );
 

@@ -1,6 +1,6 @@
 /** Writes a link as Markdown, for notes and issues. */
-import { inMs } from '../format/names.ts';
-import type { UiState } from '../store/state/state.ts';
+import { inMs } from '../../format/names.ts';
+import type { UiState } from '../../store/state/state.ts';
 
 /** `[The primary crashes: t = 430 ms, event 184](link)` */
 export function markdownNow(

@@ -1,6 +1,6 @@
 /** The bar of every screen: the way home, five labelled links, one search and one menu. */
-import { DOORS, doorOf, type Screen } from '../routes/screens.ts';
-import type { Page } from '../store/hooks/use-store.ts';
+import { DOORS, doorOf, type Screen } from '../../routes/screens.ts';
+import type { Page } from '../../store/hooks/use-store.ts';
 import './bar.css';
 
 export function Bar({ screen }: { readonly screen: Screen; readonly sandbox: Page }) {

@@ -1,7 +1,7 @@
 /** The list of keys, the switches for single letters and for the guide, and the link to the licences. */
 import { CircleQuestionMark } from 'lucide-react';
-import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { DropDown } from '../widgets/drop-down.tsx';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { DropDown } from '../../widgets/drop-down.tsx';
 
 /** Labels of the keys and what they do; keys.ts handles them. */
 const keys: readonly (readonly [readonly string[], string])[] = [
