@@ -22,7 +22,10 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.LessonScreen,
   ),
   protocol: Sandbox,
-  terms: Sandbox,
+  terms: lazyPart(
+    () => import('../screens/terms/terms-screen.tsx'),
+    (module) => module.TermsScreen,
+  ),
   challenges: lazyPart(
     () => import('../../course/path/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,

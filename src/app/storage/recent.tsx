@@ -1,61 +1,47 @@
 /** The list of saved sessions: open one, delete one, or delete all. */
-import { History, Trash2 } from 'lucide-react';
+import { Trash2 } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
 import { applyPlace } from '../routes/view-state.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import type { UiStore } from '../store/state/state.ts';
-import { DropDown } from '../widgets/drop-down.tsx';
 import { TROUBLES } from './autosave.ts';
 import { createSessions, type Kept } from './database.ts';
 import { limits } from './limits.ts';
 import { type SessionRecord, sourceOf } from './record.ts';
 
-export function RecentButton() {
-  const ready = useUi((state) => state.info !== null);
-  const [open, setOpen] = useState(false);
-  return (
-    <DropDown
-      button={{
-        label: 'Recent sessions',
-        title: 'Recent sessions',
-        face: <History size={16} aria-hidden="true" />,
-      }}
-      label="Recent sessions"
-      disabled={!ready}
-      open={open}
-      onOpenChange={setOpen}
-    >
-      <RecentList onOpened={() => setOpen(false)} />
-    </DropDown>
-  );
-}
-
 const sessions = createSessions();
 
-function RecentList({ onOpened }: { readonly onOpened: () => void }) {
+interface RecentProps {
+  /** Shows the screen on which the session will open. */
+  readonly before: () => Promise<void>;
+  readonly onOpened: () => void;
+}
+
+export function RecentList({ before, onOpened }: RecentProps) {
   const { store } = usePage();
   const [kept, setKept] = useState<Kept<readonly SessionRecord[]> | null>(null);
   const list = useCallback(async () => setKept(await sessions.list()), []);
   useEffect(() => void list(), [list]);
   const open = useUi((state) => JSON.stringify(state.info?.session));
   const onOpen = async (record: SessionRecord) => {
+    await before();
     if (await openRecord(store, record)) onOpened();
   };
   if (kept === null) return <p className="hint">Looking …</p>;
   if ('trouble' in kept) return <p className="hint">{TROUBLES[kept.trouble]}</p>;
   return (
-    <div className="hdr-share">
+    <div className="menu-part">
       <h2 className="pop-title">Recent sessions</h2>
       <p className="hint">
         {kept.value.length === 0
           ? 'None yet: a session is kept as soon as something happens in it.'
           : `Kept in this browser alone, the last ${limits.sessions}.`}
       </p>
-      <ul className="hdr-recent">
+      <ul className="menu-sessions">
         {kept.value.map((record) => (
           <li key={record.id}>
             <button type="button" className="button quiet" onClick={() => void onOpen(record)}>
-              <span className="hdr-title">{record.title}</span>
+              <strong>{record.title}</strong>
               <span className="hint">
                 {record.words}
                 <br />

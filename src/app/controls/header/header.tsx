@@ -1,36 +1,27 @@
 /**
- * The top of the page: scenario, protocol, the run's parameters, and the buttons for files and links. In most
+ * The top of the page: scenario, protocol, the run's parameters and a transfer. In most
  * windows the parameters fold into a panel behind one button.
  */
 
+import { ArrowLeftRight, SlidersHorizontal } from 'lucide-react';
+import { useState } from 'react';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
-import { HelpButton } from '../../bar/help.tsx';
-import { ShareButton } from '../../bar/share.tsx';
-import { ThemeButton } from '../../parts/theme-button.tsx';
 import { coversOf } from '../../routes/labs.ts';
-import { RecentButton } from '../../storage/recent.tsx';
 import { useFewControls } from '../../store/hooks/use-first-screen.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
-import { FileButtons } from '../files/files.tsx';
 import { OperationForm } from '../operations/operation-form.tsx';
 import { FOLDED_FIELDS } from './notice.tsx';
 import { ProtocolPicker } from './protocol-picker.tsx';
 import { RunFields } from './run-fields.tsx';
 import { ScenarioPicker } from './scenario.tsx';
-import { ArrowLeftRight, Ellipsis, SlidersHorizontal } from 'lucide-react';
-import { useState } from 'react';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
 import './header.css';
 
-/** On a phone the tools would need two rows, so all but two are behind one button. */
-const PHONE = '(max-width: 480px)';
-
 export function HeaderBar() {
   const narrow = useMedia(FOLDED_FIELDS);
-  const phone = useMedia(PHONE);
   const few = useFewControls();
   return (
     <header className="area-header hdr">
@@ -38,52 +29,10 @@ export function HeaderBar() {
       <ProtocolPicker />
       {!few && (narrow ? <FoldedFields /> : <RunFields />)}
       <div className="hdr-tools">
-        {!few && <Tools phone={phone} />}
-        <HelpButton />
+        <CoverButtons />
+        <TransferButton />
       </div>
     </header>
-  );
-}
-
-function Tools({ phone }: { readonly phone: boolean }) {
-  if (phone) {
-    return (
-      <>
-        <CoverButtons />
-        <ShareButton />
-        <MoreTools />
-      </>
-    );
-  }
-  return (
-    <>
-      <CoverButtons />
-      <TransferButton />
-      <FileButtons />
-      <RecentButton />
-      <ShareButton />
-      <ThemeButton />
-    </>
-  );
-}
-
-function MoreTools() {
-  return (
-    <DropDown
-      button={{
-        label: `More: ${['protocol', 'transfer', 'files', 'recent', 'theme'].join(', ')}`,
-        title: 'More',
-        face: <Ellipsis size={16} aria-hidden="true" />,
-      }}
-      label="More"
-      className="hdr-more"
-    >
-      <ProtocolPicker />
-      <TransferButton />
-      <FileButtons />
-      <RecentButton />
-      <ThemeButton />
-    </DropDown>
   );
 }
 

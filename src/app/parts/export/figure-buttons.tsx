@@ -34,7 +34,7 @@ export function FigureButtons() {
   if (figure === undefined) return null;
   const hasColumn = columnDrawingOf(figure) !== null;
   return (
-    <div className="hdr-share">
+    <div className="menu-part">
       <h2 className="pop-title">Figures</h2>
       <label className="hint" htmlFor={id}>
         What is on the page now, in print colours. Open the timeline or the Inspector to find theirs here.

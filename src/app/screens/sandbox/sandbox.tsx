@@ -8,7 +8,6 @@ import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage, STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { labCovers } from '../../routes/labs.ts';
-import { DropZone } from '../../shell/bar/files.tsx';
 import { LiveSentence } from '../../stage/live-sentence.tsx';
 import { StageFoot } from '../../stage/stage-foot.tsx';
 import { VerdictBar } from '../../stage/verdict-bar.tsx';
@@ -70,7 +69,7 @@ export function Sandbox() {
   usePreparedWorkers();
   useEffect(() => listenForKeys(store), [store]);
   return (
-    <DropZone>
+    <>
       {lecture === null ? (
         <Laboratory />
       ) : (
@@ -81,7 +80,7 @@ export function Sandbox() {
       <Suspense fallback={null}>
         {faultMenu !== null && <FaultMenu replica={faultMenu.replica} anchor={faultMenu.anchor} />}
       </Suspense>
-    </DropZone>
+    </>
   );
 }
 

@@ -1,9 +1,22 @@
 /** The bar of every screen: the way home, five labelled links, one search and one menu. */
+import { Ellipsis, Search as SearchIcon } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
 import { DOORS, doorOf, type Screen } from '../../routes/screens.ts';
-import type { Page } from '../../store/hooks/use-store.ts';
+import { type Page, useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { FilePicker } from './files.tsx';
 import './bar.css';
 
-export function Bar({ screen }: { readonly screen: Screen; readonly sandbox: Page }) {
+const Search = lazyPart(
+  () => import('../search/search.tsx'),
+  (module) => module.Search,
+);
+const Menu = lazyPart(
+  () => import('./menu.tsx'),
+  (module) => module.Menu,
+);
+
+export function Bar({ screen, sandbox }: { readonly screen: Screen; readonly sandbox: Page }) {
   return (
     <header className="top-bar">
       <a className="top-name" href="#/">
@@ -16,6 +29,72 @@ export function Bar({ screen }: { readonly screen: Screen; readonly sandbox: Pag
           </a>
         ))}
       </nav>
+      <SearchButton />
+      <MenuButton sandbox={sandbox} />
     </header>
+  );
+}
+
+function SearchButton() {
+  const { store } = usePage();
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const isTaken = event.target instanceof Element && event.target.closest(TAKES_LETTERS) !== null;
+      if (event.key !== '/' || event.ctrlKey || event.metaKey || isTaken || !store.getState().letterKeys)
+        return;
+      event.preventDefault();
+      setOpen(true);
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, [store]);
+  return (
+    <>
+      <button
+        type="button"
+        className="button top-search"
+        aria-haspopup="dialog"
+        onClick={() => setOpen(true)}
+      >
+        <SearchIcon size={14} aria-hidden="true" /> Search <kbd aria-hidden="true">/</kbd>
+      </button>
+      {isOpen && <Search onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+const TAKES_LETTERS =
+  'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [role=dialog]';
+
+/** The key "?" of the sandbox opens the menu too, at its list of keys. */
+function MenuButton({ sandbox }: { readonly sandbox: Page }) {
+  const [isOpen, setOpen] = useState(false);
+  const showsKeys = useUi((state) => state.panels.keys);
+  const { setPanel } = useActions();
+  const button = useRef<HTMLButtonElement>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const isShown = isOpen || showsKeys;
+  const close = () => {
+    setOpen(false);
+    if (showsKeys) setPanel('keys', false);
+  };
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className="button quiet top-menu"
+        aria-haspopup="dialog"
+        aria-expanded={isShown}
+        onClick={isShown ? close : () => setOpen(true)}
+      >
+        <Ellipsis size={16} aria-hidden="true" /> Menu
+      </button>
+      <FilePicker ref={picker} store={sandbox.store} />
+      {isShown && (
+        <Menu {...{ button, picker, sandbox }} first={showsKeys ? 'keys' : 'list'} onClose={close} />
+      )}
+    </>
   );
 }

@@ -1,25 +1,20 @@
 /**
- * Buttons to open and save files, which can also be dropped anywhere on the page. A scenario or session
+ * Takes the files that are picked, or dropped anywhere on the page, to the sandbox. A scenario or session
  * (JSON) is opened; rows (CSV or JSON) become the load of the open scenario.
  */
-import { Download, FolderOpen } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { RunInfo } from '../../../session/open/run-info.ts';
-import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { type Ref, useEffect, useState } from 'react';
+import { SANDBOX, screenOf } from '../../routes/screens.ts';
 import { SENTENCES, tellOnce } from '../../store/state/circumstances.ts';
-import { download, fileName } from '../../widgets/download.ts';
+import type { UiStore } from '../../store/state/state.ts';
 
-export function FileButtons() {
-  const info = useUi((state) => state.info);
-  const picker = useRef<HTMLInputElement>(null);
-  const take = useTakeFiles();
-  const save = () => {
-    if (info !== null) saveSession(info);
-  };
+/** The menu clicks the hidden field. */
+export function FilePicker({ ref, store }: { readonly ref: Ref<HTMLInputElement>; readonly store: UiStore }) {
+  const [isOver, setOver] = useState(false);
+  useEffect(() => listenForFiles(setOver, (files) => take(store, files)), [store]);
   return (
-    <div className="hdr-files">
+    <>
       <input
-        ref={picker}
+        ref={ref}
         type="file"
         className="visually-hidden"
         tabIndex={-1}
@@ -27,62 +22,39 @@ export function FileButtons() {
         aria-label="Scenario, session or command file"
         accept=".json,.csv,.tsv,.txt,application/json,text/csv"
         onChange={(change) => {
-          take(change.target.files);
+          take(store, change.target.files);
           change.target.value = '';
         }}
       />
-      <button
-        type="button"
-        className="button quiet icon"
-        aria-label="Open a file: scenario, session, or commands as CSV or JSON"
-        title="Open a file (scenario, session, commands); or drop it on the page"
-        onClick={() => picker.current?.click()}
-      >
-        <FolderOpen size={16} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="button quiet icon"
-        aria-label="Save the session as a file"
-        title="Save the session as a file"
-        disabled={info === null}
-        onClick={save}
-      >
-        <Download size={16} aria-hidden="true" />
-      </button>
-    </div>
-  );
-}
-
-/** Accepts files dropped anywhere on its children, and shows a hint while a file is over the page. */
-export function DropZone({ children }: { readonly children?: ReactNode }) {
-  const [over, setOver] = useState(false);
-  const take = useTakeFiles();
-  const latest = useRef(take);
-  latest.current = take;
-  useEffect(() => listenForFiles(setOver, (files) => latest.current(files)), []);
-  return (
-    <>
-      {children}
-      {over && (
-        <div className="hdr-drop" aria-hidden="true">
-          <p>Drop a scenario, a session, or commands as CSV or JSON</p>
-        </div>
+      {isOver && (
+        <p className="top-drop" aria-hidden="true">
+          Drop a scenario, a session, or commands as CSV or JSON
+        </p>
       )}
     </>
   );
 }
 
-/** Loads the code that reads files. Problems appear beside the file buttons. */
-function useTakeFiles() {
-  const { store } = usePage();
-  return (files: FileList | null) => {
-    const all = Array.from(files ?? []);
-    void import('../../controls/files/take-files.ts').then(
-      ({ takeFiles }) => takeFiles(store, all),
-      () => tellOnce(store, SENTENCES.notLoaded),
-    );
-  };
+/** Shows the sandbox. Resolves once it has a session, which would otherwise replace what is opened next. */
+export function toSandbox(store: UiStore): Promise<void> {
+  if (screenOf(location.hash) !== 'sandbox') location.hash = SANDBOX;
+  return new Promise((resolve) => {
+    const check = () => {
+      if (store.getState().info === null) return;
+      stop();
+      resolve();
+    };
+    const stop = store.subscribe(check);
+    check();
+  });
+}
+
+function take(store: UiStore, files: FileList | null): void {
+  const all = Array.from(files ?? []);
+  void Promise.all([import('../../controls/files/take-files.ts'), toSandbox(store)]).then(
+    ([{ takeFiles }]) => takeFiles(store, all),
+    () => tellOnce(store, SENTENCES.notLoaded),
+  );
 }
 
 function listenForFiles(
@@ -112,9 +84,4 @@ function listenForFiles(
     window.removeEventListener('dragleave', onLeave);
     window.removeEventListener('drop', onDrop);
   };
-}
-
-function saveSession({ scenario, seed, session }: RunInfo): void {
-  const name = fileName(scenario.id, `seed ${seed}`);
-  download(`${name}.json`, `${JSON.stringify(session, null, 2)}\n`, 'application/json');
 }

@@ -1,7 +1,4 @@
-/** The list of keys, the switches for single letters and for the guide, and the link to the licences. */
-import { CircleQuestionMark } from 'lucide-react';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { DropDown } from '../../widgets/drop-down.tsx';
 
 /** Labels of the keys and what they do; keys.ts handles them. */
 const keys: readonly (readonly [readonly string[], string])[] = [
@@ -34,20 +31,12 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['?'], 'this list'],
 ];
 
-export function HelpButton() {
-  const open = useUi((state) => state.panels.keys);
+export function Keys() {
   const letterKeys = useUi((state) => state.letterKeys);
-  const guide = useUi((state) => state.guide);
-  const { setPanel, setLetterKeys, setGuide } = useActions();
+  const { setLetterKeys } = useActions();
   return (
-    <DropDown
-      button={{ label: 'Keys', title: 'Keys (?)', face: <CircleQuestionMark size={16} aria-hidden="true" /> }}
-      label="Keys"
-      className="hdr-keys"
-      open={open}
-      onOpenChange={(next) => setPanel('keys', next)}
-    >
-      <h2 className="pop-title">Keys</h2>
+    <>
+      <h2 className="pop-title">Keys of the sandbox</h2>
       <dl>
         {keys.map(([caps, meaning]) => (
           <div key={meaning}>
@@ -64,13 +53,6 @@ export function HelpButton() {
         />
         letters and digits act as keys
       </label>
-      <label className="check">
-        <input type="checkbox" checked={guide} onChange={(change) => setGuide(change.target.checked)} />
-        the guide stands above the stage
-      </label>
-      <a href="licenses.md" target="_blank" rel="noopener">
-        Licences of the libraries in this page
-      </a>
-    </DropDown>
+    </>
   );
 }

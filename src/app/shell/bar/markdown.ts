@@ -7,7 +7,10 @@ export function markdownNow(
   { info, frame }: Pick<UiState, 'info'> & { readonly frame: { at: number; cursor: number } | null },
   link: string,
 ): string {
-  const title = (info?.scenario.title ?? 'Session').replace(/[[\]\\]/g, '\\$&');
   const place = frame === null ? '' : `: t = ${inMs(frame.at)}, event ${frame.cursor}`;
-  return `[${title}${place}](${link.replaceAll('(', '%28').replaceAll(')', '%29')})`;
+  return markdownOf(`${info?.scenario.title ?? 'Session'}${place}`, link);
+}
+
+export function markdownOf(title: string, link: string): string {
+  return `[${title.replace(/[[\]\\]/g, '\\$&')}](${link.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

@@ -2,57 +2,44 @@
  * A link to the current moment, plain or as Markdown, with a warning if it is too long for some programs.
  * Below it the page's figures can be saved as files.
  */
-import { Check, Link } from 'lucide-react';
-import { Suspense, useEffect, useId, useState } from 'react';
+
+import { Check } from 'lucide-react';
+import { useEffect, useId, useState } from 'react';
 import { LINK_LIMITS } from '../../../core/scenario/links/limits.ts';
+import { FigureButtons } from '../../parts/export/figure-buttons.tsx';
+import { screenOf } from '../../routes/screens.ts';
 import { linkNow } from '../../routes/view-state.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { COPY_REFUSED, copyText } from '../../widgets/copy.ts';
-import { DropDown } from '../../widgets/drop-down.tsx';
-import { lazyPart } from '../../widgets/lazy-part.tsx';
-import { markdownNow } from './markdown.ts';
+import { markdownNow, markdownOf } from './markdown.ts';
 
-const FigureButtons = lazyPart(
-  () => import('../../parts/export/figure-buttons.tsx'),
-  (module) => module.FigureButtons,
-);
-
-export function ShareButton() {
-  const ready = useUi((state) => state.info !== null);
+export function Share() {
   return (
-    <div className="hdr-files">
-      <DropDown
-        button={{
-          label: 'Share this session as a link',
-          title: 'Share (s)',
-          face: <Link size={16} aria-hidden="true" />,
-        }}
-        label="Share"
-        disabled={!ready}
-      >
-        <ShareBody />
-        <Suspense fallback={null}>
-          <FigureButtons />
-        </Suspense>
-      </DropDown>
-    </div>
+    <>
+      <ShareLink />
+      <FigureButtons />
+    </>
   );
 }
 
 type Copied = 'no' | 'link' | 'markdown' | 'refused';
 
-function ShareBody() {
+function ShareLink() {
   const { store } = usePage();
   const [copied, setCopied] = useState<Copied>('no');
   const id = useId();
-  const link = useLink();
+  const isSession = screenOf(location.hash) === 'sandbox';
+  const link = useLink(isSession);
+  const markdown = () =>
+    isSession ? markdownNow(store.getState(), link ?? '') : markdownOf(document.title, location.href);
   const copy = async (text: string, as: Copied) => setCopied((await copyText(text)) ? as : 'refused');
   return (
-    <div className="hdr-share">
-      <h2 className="pop-title">Share this moment</h2>
+    <div className="menu-part">
+      <h2 className="pop-title">Share this {isSession ? 'moment' : 'page'}</h2>
       <label className="hint" htmlFor={id}>
-        The link holds scenario, seed, every intervention, the branch beside this one, the playhead, the
-        selection and what is open.
+        {isSession
+          ? 'The link holds the run with all your acts, the playhead, and what is open.'
+          : 'The link opens this screen.'}
       </label>
       <div className="ctl-row">
         <input
@@ -74,7 +61,7 @@ function ShareBody() {
           type="button"
           className="button"
           disabled={!link}
-          onClick={() => void copy(markdownNow(store.getState(), link ?? ''), 'markdown')}
+          onClick={() => void copy(markdown(), 'markdown')}
         >
           {copied === 'markdown' ? <Check size={14} aria-hidden="true" /> : null} Copy as Markdown
         </button>
@@ -94,7 +81,7 @@ function tooLong(length: number): string {
 }
 
 /** The link to the current moment: empty while it is being written, null if the session is too large. */
-function useLink(): string | null {
+function useLink(isSession: boolean): string | null {
   const { store } = usePage();
   const info = useUi((state) => state.info);
   const cursor = useUi((state) => state.cursor);
@@ -102,12 +89,10 @@ function useLink(): string | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: run and playhead are read from the store.
   useEffect(() => {
     let stale = false;
-    linkNow(store).then((text) => {
-      if (!stale) setLink(text);
-    });
+    if (isSession) void linkNow(store).then((text) => stale || setLink(text));
     return () => {
       stale = true;
     };
-  }, [store, info, cursor]);
-  return link;
+  }, [store, info, cursor, isSession]);
+  return isSession ? link : location.href;
 }

@@ -1,0 +1,126 @@
+/**
+ * The bar's menu: share, files, recent sessions, keys and theme. A choice with more to say replaces the list.
+ */
+import { CircleQuestionMark, Download, FolderOpen, History, Link } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import { type RefObject, useRef, useState } from 'react';
+import type { RunInfo } from '../../../session/open/run-info.ts';
+import { screenOf } from '../../routes/screens.ts';
+import { RecentList } from '../../storage/recent.tsx';
+import { type Page, PageContext, useActions, useUi } from '../../store/hooks/use-store.ts';
+import { download, fileName } from '../../widgets/download.ts';
+import { toSandbox } from './files.tsx';
+import { Keys } from './help.tsx';
+import { Share } from './share.tsx';
+import '../../widgets/shared.css';
+import '../../widgets/controls.css';
+import './menu.css';
+
+const NAMES = { list: 'Menu', share: 'Share', recent: 'Recent sessions', keys: 'Keys' } as const;
+type View = keyof typeof NAMES;
+
+interface MenuProps {
+  readonly button: RefObject<HTMLButtonElement | null>;
+  readonly picker: RefObject<HTMLInputElement | null>;
+  readonly sandbox: Page;
+  readonly first: View;
+  readonly onClose: () => void;
+}
+
+export function Menu({ button, picker, sandbox, first, onClose }: MenuProps) {
+  const [view, setView] = useState(first);
+  const panel = useRef<HTMLDivElement>(null);
+  const [opener] = useState(document.activeElement);
+  const show = (next: View) => {
+    // The pressed button disappears.
+    panel.current?.focus();
+    setView(next);
+  };
+  return (
+    <Popover.Root open onOpenChange={onClose}>
+      <Popover.Anchor virtualRef={button} />
+      <Popover.Portal>
+        <Popover.Content
+          ref={panel}
+          className={`pop menu-${view}`}
+          align="end"
+          sideOffset={4}
+          collisionPadding={8}
+          aria-label={NAMES[view]}
+          onInteractOutside={(event) =>
+            event.target instanceof Node && button.current?.contains(event.target) && event.preventDefault()
+          }
+          onCloseAutoFocus={() =>
+            document.activeElement === document.body && opener instanceof HTMLElement && opener.focus()
+          }
+        >
+          {view === 'list' && (
+            <List show={show} onOpenFile={() => picker.current?.click()} onClose={onClose} />
+          )}
+          {view === 'share' && <Share />}
+          {view === 'keys' && <Keys />}
+          {view === 'recent' && (
+            <PageContext.Provider value={sandbox}>
+              <RecentList before={() => toSandbox(sandbox.store)} onOpened={onClose} />
+            </PageContext.Provider>
+          )}
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+interface ListProps {
+  readonly show: (view: View) => void;
+  readonly onOpenFile: () => void;
+  readonly onClose: () => void;
+}
+
+function List({ show, onOpenFile, onClose }: ListProps) {
+  const info = useUi((state) => (screenOf(location.hash) === 'sandbox' ? state.info : null));
+  const last = (act: () => void) => () => {
+    act();
+    onClose();
+  };
+  const items = [
+    { title: 'Share a link or a figure', Icon: Link, act: () => show('share') },
+    { title: 'Open a file', Icon: FolderOpen, act: last(onOpenFile) },
+    ...(info ? [{ title: 'Save the session as a file', Icon: Download, act: last(() => save(info)) }] : []),
+    { title: NAMES.recent, Icon: History, act: () => show('recent') },
+    { title: NAMES.keys, Icon: CircleQuestionMark, act: () => show('keys') },
+  ];
+  return (
+    <>
+      {items.map(({ title, Icon, act }) => (
+        <button key={title} type="button" className="button quiet" onClick={act}>
+          <Icon size={16} aria-hidden="true" /> {title}
+        </button>
+      ))}
+      <Themes />
+      <a href="licenses.md" target="_blank" rel="noopener">
+        Licences of the libraries in this page
+      </a>
+    </>
+  );
+}
+
+function Themes() {
+  const chosen = useUi((state) => state.theme);
+  const { setTheme } = useActions();
+  return (
+    <fieldset>
+      <legend className="beside">Theme</legend>
+      {(['system', 'light', 'dark'] as const).map((theme) => (
+        <label key={theme} className="check">
+          <input type="radio" name="theme" checked={theme === chosen} onChange={() => setTheme(theme)} />
+          {theme}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function save({ scenario, seed, session }: RunInfo): void {
+  const name = fileName(scenario.id, `seed ${seed}`);
+  download(`${name}.json`, `${JSON.stringify(session, null, 2)}\n`, 'application/json');
+}

@@ -1,0 +1,46 @@
+/** Everything that the search finds: lessons, challenges, labs, protocols, terms and scenarios. */
+import type { CatalogueEntry } from '../../../session/run/sources.ts';
+import { find } from '../../format/find.ts';
+import { protocolEntries } from '../../parts/protocol-entries.tsx';
+import type { Entry } from '../../routes/entry.ts';
+import { GLOSSARY, termHash } from '../../screens/terms/glossary.ts';
+
+export interface Found extends Entry {
+  readonly kind: 'lesson' | 'challenge' | 'lab' | 'protocol' | 'term' | 'scenario';
+  /** Further words by which it is found. */
+  readonly also?: string;
+}
+
+/** Scenarios come last, because they are many. With nothing typed, they and the terms are left out. */
+export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[]): readonly Found[] {
+  const screens = [...as('protocol', protocolEntries)];
+  if (typed.trim() === '') return screens;
+  const terms = as(
+    'term',
+    GLOSSARY.map((term) => ({ ...term, hash: termHash(term) })),
+  );
+  const textOf = ({ kind, hash, says, protocol = '', also = '' }: Found) =>
+    [kind, hash, says, protocol, also].join(' ');
+  return [[...screens, ...terms], as('scenario', catalogue.map(entryOf))].flatMap((all) =>
+    find(all, typed, textOf),
+  );
+}
+
+function as(kind: Found['kind'], entries: readonly Omit<Found, 'kind'>[]): readonly Found[] {
+  return entries.map((entry) => ({ ...entry, kind }));
+}
+
+function entryOf({
+  id,
+  title,
+  story,
+  protocol,
+  protocolTitle = protocol,
+}: CatalogueEntry): Omit<Found, 'kind'> {
+  return {
+    hash: `#/${protocol}/${id}`,
+    title,
+    says: `${protocolTitle}. ${story[0] ?? ''}`,
+    also: story.join(' '),
+  };
+}

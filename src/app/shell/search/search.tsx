@@ -1,0 +1,99 @@
+/** The search of the bar: one field, and below it what fits. The arrows choose, and Enter opens. */
+import { type KeyboardEvent, useEffect, useId, useState } from 'react';
+import type { CatalogueEntry } from '../../../session/run/sources.ts';
+import { useEngine } from '../../store/hooks/use-store.ts';
+import { type Found, placesAbout } from './places.ts';
+import './search.css';
+
+const MAX_TYPED = 200;
+const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
+
+export function Search({ onClose }: { readonly onClose: () => void }) {
+  const [typed, setTyped] = useState('');
+  const [chosen, setChosen] = useState(0);
+  const id = useId();
+  const found = placesAbout(typed, useCatalogue());
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    const step = STEPS[event.key];
+    if (step !== undefined) setChosen((chosen + step + found.length) % Math.max(1, found.length));
+    else if (event.key === 'Enter') document.getElementById(`${id}${chosen}`)?.click();
+    else return;
+    event.preventDefault();
+  };
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself.
+    <dialog
+      ref={showModal}
+      className="finder"
+      aria-label="Search"
+      onClose={onClose}
+      onClick={({ target, currentTarget }) => target instanceof HTMLInputElement || currentTarget.close()}
+    >
+      <input
+        role="combobox"
+        aria-label="Lesson, lab, protocol, scenario or term"
+        aria-expanded={found.length > 0}
+        aria-controls={id}
+        aria-activedescendant={found.length > 0 ? `${id}${chosen}` : undefined}
+        placeholder="Lesson, lab, protocol, scenario or term"
+        maxLength={MAX_TYPED}
+        value={typed}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          setChosen(0);
+        }}
+        onKeyDown={onKeyDown}
+      />
+      <div id={id} role="listbox" aria-label="Found" hidden={found.length === 0}>
+        {found.map((place, index) => (
+          <Option key={place.hash} id={`${id}${index}`} place={place} isChosen={index === chosen} />
+        ))}
+      </div>
+      <p role="status" className={found.length === 0 ? undefined : 'visually-hidden'}>
+        {found.length === 0
+          ? `Nothing has the words “${typed}”. Try fewer of them.`
+          : `${found.length} found.`}
+      </p>
+    </dialog>
+  );
+}
+
+function Option({
+  id,
+  place,
+  isChosen,
+}: {
+  readonly id: string;
+  readonly place: Found;
+  readonly isChosen: boolean;
+}) {
+  return (
+    <a
+      id={id}
+      ref={isChosen ? bringIntoView : null}
+      role="option"
+      aria-selected={isChosen}
+      href={place.hash}
+      tabIndex={-1}
+    >
+      <strong>{place.title}</strong>
+      <small>{place.kind}</small>
+      <span>{place.says}</span>
+    </a>
+  );
+}
+
+function useCatalogue(): readonly CatalogueEntry[] {
+  const engine = useEngine();
+  const [catalogue, setCatalogue] = useState<readonly CatalogueEntry[]>([]);
+  useEffect(() => void engine.catalogue().then(setCatalogue), [engine]);
+  return catalogue;
+}
+
+function showModal(dialog: HTMLDialogElement | null): void {
+  if (dialog?.open === false) dialog.showModal();
+}
+
+function bringIntoView(option: HTMLElement | null): void {
+  option?.scrollIntoView({ block: 'nearest' });
+}
