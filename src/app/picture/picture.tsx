@@ -1,5 +1,6 @@
 /** The picture of a run: the ring shows who talks, and the board what each one holds. It fills its box. */
 import type { ReactNode } from 'react';
+import { Board } from '../board/board.tsx';
 import { type Gestures, GesturesContext } from '../stage/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
 import './picture.css';
@@ -20,7 +21,11 @@ export function Picture({ board = true, children, ...gestures }: PictureProps) {
             <Stage />
             {children}
           </div>
-          {board && <div className="picture-board" />}
+          {board && (
+            <div className="picture-board">
+              <Board />
+            </div>
+          )}
         </div>
       </div>
     </GesturesContext.Provider>

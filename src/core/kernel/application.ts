@@ -31,8 +31,19 @@ export interface Application {
   describeOperation(operation: Hex): string;
   /** The records of a state, for the page. */
   describe(state: Snapshot): ApplicationView;
+  /** One balance, for the page: "75 USD". */
+  balance(state: Snapshot, holding: Holding): string;
+  /** The first balance that differs between two states; null for none. */
+  differing(one: Snapshot, other: Snapshot): Holding | null;
   /** The Merkle proof of one account's record, or of its absence, for the page. */
   prove(state: Snapshot, account: number): AccountProof;
+}
+
+/** What one account has of one asset. */
+export interface Holding {
+  readonly account: number;
+  /** Absent: the first asset. */
+  readonly asset?: string;
 }
 
 export interface OperationReading {

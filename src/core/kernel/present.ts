@@ -98,6 +98,8 @@ export interface ReplicaGlyph {
   readonly weights?: readonly number[];
   /** The open slots in ascending order, drawn as window squares and rings. */
   readonly slots: readonly SlotGlyph[];
+  /** The value that the replica is locked on, and the view in which it locked. Absent: it has no lock. */
+  readonly lock?: { readonly digest: Digest; readonly view: View };
   /** The ring of a view change, which replaces the slot's ring: "to view 1, 2/3". */
   readonly change: { readonly target: View; readonly ring: Ring } | null;
 }

@@ -2,6 +2,7 @@
  * A protocol is a pure value: `step` maps (state, input) to (state, effects). Its manifest describes it to
  * the rest of the program, as data and small pure functions.
  */
+import type { BoardView } from './board.ts';
 import type { ChangeTeller } from './change-story.ts';
 import type { ClusterRules } from './cluster.ts';
 import type { StepContext } from './context.ts';
@@ -128,6 +129,8 @@ export interface Manifest<S = unknown> {
   /** The replica as the stage draws it. */
   glyph(state: S, config: PropertyConfig & { readonly self: ReplicaId }): ReplicaGlyph;
   readonly describe: Describe<S>;
+  /** What the board beside the ring shows. Absent: a table of the variables of `describe`. */
+  readonly board?: BoardView<S>;
   /** The replicas against which this one holds contradicting statements; absent: it keeps none. */
   convicted?(state: S): readonly ReplicaId[];
   /** How the protocol changes views, for the page; absent when view changes need no messages. */

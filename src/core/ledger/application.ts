@@ -7,7 +7,13 @@ import { spellAmount } from '../kernel/assets.ts';
 import type { Digest } from '../kernel/ids.ts';
 import { type Code, listOf, type NamedResult, type Result } from './codes.ts';
 import { damaged, damageNote } from './corrupt.ts';
-import { describeOperation, describeState, readOperation } from './describe.ts';
+import {
+  describeBalance,
+  describeOperation,
+  describeState,
+  differingBalance,
+  readOperation,
+} from './describe.ts';
 import { executeSlot } from './execute.ts';
 import { genesisTrie } from './genesis.ts';
 import type { LedgerGenesis, SignatureVerifier } from './keys.ts';
@@ -53,6 +59,8 @@ export function createLedger(
     readOperation: (operation) => readOperation(transactions, operation),
     describeOperation: (operation) => describeOperation(transactions, operation),
     describe: (state) => describeState(trieOf(state), records),
+    balance: (state, holding) => describeBalance(trieOf(state), holding),
+    differing: (one, other) => differingBalance(trieOf(one), trieOf(other)),
     prove: (state, account) => proveAccount(trieOf(state), account),
   };
 }

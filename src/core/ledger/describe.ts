@@ -1,14 +1,14 @@
 /** Describes the state and operations of the ledger for people. */
 import { decimalText, readableAmount } from '../kernel/amount.ts';
-import type { ApplicationView, OperationReading, StateRecord } from '../kernel/application.ts';
-import { assets } from '../kernel/assets.ts';
+import type { ApplicationView, Holding, OperationReading, StateRecord } from '../kernel/application.ts';
+import { assets, spellAmount, usd } from '../kernel/assets.ts';
 import { wordsOf, writtenOf } from './fields.ts';
-import { balanceOf, decodeAccount } from './state/account.ts';
+import { balanceOf, decodeAccount, readAccount } from './state/account.ts';
 import { accountOfKey } from './state/state-keys.ts';
 import { type StateView, viewOf } from './state/view.ts';
 import type { Transactions } from './transaction.ts';
 import { entries, type Leaf, type Trie } from './trie/trie.ts';
-import type { Change } from './trie/trie-difference.ts';
+import { type Change, difference } from './trie/trie-difference.ts';
 
 /** A kind of record that the page shows as a table. */
 export interface RecordKind {
@@ -39,6 +39,21 @@ export function describeState(trie: Trie, kinds: readonly RecordKind[]): Applica
     records: leaves.flatMap((entry) => rowsOf(entry, state)),
   }));
   return { root: trie.hash, tables };
+}
+
+/** "75 USD", "75.10 USD" */
+export function describeBalance(trie: Trie, { account, asset }: Holding): string {
+  const { number } = assets.find(({ name }) => name === asset) ?? usd;
+  return spellAmount(balanceOf(readAccount(viewOf(trie), account), number), number).replace(/\.00(?= )/, '');
+}
+
+export function differingBalance(one: Trie, other: Trie): Holding | null {
+  for (const account of accountsOf(difference(one, other).changes)) {
+    const [ours, theirs] = [readAccount(viewOf(one), account), readAccount(viewOf(other), account)];
+    const asset = assets.find(({ number }) => balanceOf(ours, number) !== balanceOf(theirs, number));
+    if (asset !== undefined) return { account, asset: asset.name };
+  }
+  return null;
 }
 
 /** Null for bytes that are no transaction. */

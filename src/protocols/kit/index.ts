@@ -191,6 +191,7 @@ export { remembered } from './collections/remember.ts';
 
 // The view. It is what the page shows of a replica.
 
+export type { BoardEntry, BoardVariable, BoardView, BoardVotes } from '../../core/kernel/board.ts';
 export type {
   ChangeCell,
   ChangeChoice,

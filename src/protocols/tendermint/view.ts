@@ -44,6 +44,7 @@ export function glyphOf(state: State, config: DescribeContext): ReplicaGlyph {
     armed: [stepOf(state)],
     slots: [slot - 1, slot].filter((one) => one > 0).map((one) => slotGlyph(state, one, config)),
     change: null,
+    ...(state.lockedRound >= 0 && { lock: { digest: state.lockedValue, view: state.lockedRound } }),
     ...weighed(validatorsOf(state)),
   };
 }

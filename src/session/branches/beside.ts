@@ -4,6 +4,7 @@
  */
 
 import type { TimeUs } from '../../core/kernel/ids.ts';
+import { withBoard } from '../board/board-of.ts';
 import { spread, type WayBeside } from '../frames/way.ts';
 import { limits } from '../limits.ts';
 import { cursorAt } from '../playback/moves.ts';
@@ -28,7 +29,7 @@ export async function wayBeside(
   await other.extend(() => isFar() || other.length - begun >= limits.eventsBeside);
   const first = placeBeside(open, other, Math.min(from, to));
   const last = at > timeAt(open, to) ? cursorAt(other, at) : placeBeside(open, other, to);
-  const frames = spread(first, last, max).map((cursor) => other.frame(cursor));
+  const frames = spread(first, last, max).map((cursor) => withBoard(other, other.frame(cursor)));
   return { frames, behind: !isFar() && other.ended === null };
 }
 

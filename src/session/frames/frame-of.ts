@@ -33,7 +33,7 @@ export interface FrameSource {
   /** A replica's state at the picture's cursor; null while it is down. */
   stateOf(replica: ReplicaId): { readonly protocol: unknown; readonly application: Snapshot } | null;
   /** What a crashed replica would know after recovery; null when its disk holds nothing. */
-  onDisk?(replica: ReplicaId): ReplicaGlyph | null;
+  onDisk?(replica: ReplicaId): { readonly protocol: unknown } | null;
   /** What has gone wrong up to the cursor. */
   readonly faults: Faults;
   readonly members: MembersFrame;
@@ -213,7 +213,8 @@ function onDiskOf(
   id: ReplicaId,
   source: FrameSource,
 ): Pick<ReplicaFrame, 'onDisk'> {
-  const glyph = status === 'crashed' ? (source.onDisk?.(id) ?? null) : null;
+  const state = status === 'crashed' ? (source.onDisk?.(id) ?? null) : null;
+  const glyph = state && source.manifest.glyph(state.protocol, { ...source.config, self: id });
   return glyph === null ? {} : { onDisk: withViewWord(glyph, source) };
 }
 

@@ -21,6 +21,7 @@ import type { DelayUs, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
 import type { Waiting } from '../../core/kernel/waiting.ts';
+import type { Board } from './board.ts';
 
 export interface Frame {
   readonly cursor: number;
@@ -58,6 +59,8 @@ export interface Frame {
   readonly blocked: readonly ReplicaId[];
   /** The latest violation at or before this moment; absent: none. */
   readonly broken?: Broken;
+  /** What each replica holds. Every frame that goes to the page has it. */
+  readonly board?: Board;
 }
 
 /** The members by the slots that honest replicas have executed. A single replica may know less, or more. */

@@ -11,6 +11,7 @@ import type { MessageSummary } from '../../core/kernel/present.ts';
 import { memberChangeWords } from '../../core/text/member-changes.ts';
 import type { ContestedValue } from '../frames/frame.ts';
 import { valuesInWords } from './text/alarms.ts';
+import { ValueNames } from './value-names.ts';
 
 /** The most contested slots listed at one moment. The newest ones are kept. */
 const SLOTS_LISTED = 64;
@@ -46,6 +47,7 @@ export class ValueLog {
   private contested: Slot[] = [];
   /** True when messages name a view but no slot. Two values of one view then compete. */
   private byView = false;
+  private names = new ValueNames();
 
   /** @param carried the requests in the message */
   see(
@@ -66,6 +68,19 @@ export class ValueLog {
     const operations = carried().map(({ operation }) => operation);
     seen.push({ digest, cursor, operations: operations.length > 0 || hollow ? operations : null });
     if (seen.length === 2) this.contested.push(slot);
+    for (const value of seen) if (seen.length > 1 || !hollow) this.names.add(value, cursor);
+  }
+
+  letterOf(digest: Digest, cursor: number): string | null {
+    return this.names.letterOf(digest, cursor);
+  }
+
+  keyOf(digests: readonly Digest[], cursor: number, read: ReadOperation) {
+    return this.names.keyOf(digests, cursor, read);
+  }
+
+  firstOperation(cursor: number): Hex | null {
+    return this.names.firstOperation(cursor);
   }
 
   /** 0 for A, 1 for B, …; −1 for an unknown value, or for the only value of a view without slots. */
@@ -107,6 +122,7 @@ export class ValueLog {
   upTo(cursor: number): ValueLog {
     const copy = new ValueLog();
     copy.byView = this.byView;
+    copy.names = this.names.upTo(cursor);
     this.owner = {};
     for (const [number, page] of this.pages) {
       if (page.last <= cursor) copy.pages.set(number, page);

@@ -5,8 +5,8 @@
 
 import type { Assembly } from '../../assembly/assemble.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import type { ReplicaGlyph } from '../../core/kernel/present.ts';
 import type { CommandEvent } from '../../core/kernel/trace.ts';
+import type { ReplicaState } from '../../core/replica/replica.ts';
 import { damagedDisk } from '../../core/run/disk-damage.ts';
 import { ReplicaProcess } from '../../core/run/replica-process.ts';
 import { damageOf } from '../../core/sim/faults.ts';
@@ -18,18 +18,18 @@ interface RecordedRun {
 }
 
 /** @returns null when the replica lost its disk, or did not crash before the cursor */
-export function glyphOnDisk(run: RecordedRun, replica: ReplicaId, cursor: number): ReplicaGlyph | null {
+export function stateOnDisk(run: RecordedRun, replica: ReplicaId, cursor: number): ReplicaState | null {
   const last = run.recording.log.commands.slice().findLast((one) => one.index < cursor && hits(one, replica));
   if (last === undefined || last.command.do === 'lose-disk') return null;
   const found = known.get(last);
   if (found !== undefined) return found;
-  const glyph = readDisk(run, replica, last);
-  known.set(last, glyph);
-  return glyph;
+  const state = readDisk(run, replica, last);
+  known.set(last, state);
+  return state;
 }
 
 /** Cached by the last fault, because every frame asks for it while the replica is down. */
-const known = new WeakMap<CommandEvent, ReplicaGlyph | null>();
+const known = new WeakMap<CommandEvent, ReplicaState | null>();
 
 /** True if the command ended the replica's process, or changed its disk. */
 function hits({ command, refused }: CommandEvent, replica: ReplicaId): boolean {
@@ -41,14 +41,11 @@ function readDisk(
   { recording, assembly }: RecordedRun,
   replica: ReplicaId,
   { index, at }: CommandEvent,
-): ReplicaGlyph | null {
-  const { manifest, plan } = assembly;
+): ReplicaState | null {
   const runner = new ReplicaProcess(assembly, replica);
   runner.saved = { state: null, disk: diskAt(recording, replica, index + 1, assembly), behaviour: null };
   runner.control({ do: 'recover', replica });
-  const state = runner.shown(at);
-  const { replicas, faults, options } = plan;
-  return state && manifest.glyph(state.protocol, { replicas, faults, options, self: replica });
+  return runner.shown(at);
 }
 
 function diskAt(

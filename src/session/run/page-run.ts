@@ -31,7 +31,7 @@ import { messageOf, messageWords } from './command-words.ts';
 import { markOf } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
 import type { Narrator } from './narrator.ts';
-import { glyphOnDisk } from './on-disk.ts';
+import { stateOnDisk } from './on-disk.ts';
 import { isSameRun, type PageSession } from './page-session.ts';
 
 export class PageRun {
@@ -219,7 +219,7 @@ export class PageRun {
       config: { replicas, faults, options },
       wording,
       stateOf: (replica) => recording.stateAt(replica, cursor),
-      onDisk: (replica) => glyphOnDisk(this, replica, cursor),
+      onDisk: (replica) => stateOnDisk(this, replica, cursor),
       faults: recording.log.standingAt(cursor)?.faults ?? noFaults,
       members: membersAtCursor(this, cursor),
       contested: recording.log.values.contestedAt(cursor, application.readOperation),

@@ -1,0 +1,39 @@
+/** The widths of texts on the board. A board is SVG, so that it can be saved, and SVG lays out no text. */
+
+/** The room for one kind of board, in CSS px. Its drawing begins at 0, 0. */
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+  /** The size of text that suits the whole box. A crowded board may use a smaller one, down to MIN_FONT. */
+  readonly font: number;
+}
+
+export const MIN_FONT = 10;
+
+const MEASURED_AT = 100;
+/** Browsers round the widths of small letters. */
+const SLACK = 1.03;
+const MAX_KEPT = 2000;
+const widths = new Map<string, number>();
+let pen: CanvasRenderingContext2D | null | undefined;
+
+export function textWidth(text: string, font: number, isBold = false): number {
+  const key = `${isBold ? 600 : 400} ${text}`;
+  if (widths.size > MAX_KEPT) widths.clear();
+  const width = widths.get(key) ?? measured(text, isBold);
+  widths.set(key, width);
+  return (width * font * SLACK) / MEASURED_AT;
+}
+
+export function widest(texts: readonly string[], font: number, isBold = false): number {
+  return Math.max(0, ...texts.map((text) => textWidth(text, font, isBold)));
+}
+
+/** Without a browser, an estimate. */
+function measured(text: string, isBold: boolean): number {
+  pen ??= typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
+  if (pen === null) return text.length * MEASURED_AT * (isBold ? 0.66 : 0.58);
+  pen.font = `${isBold ? 600 : 400} ${MEASURED_AT}px ${getComputedStyle(document.body).fontFamily}`;
+  // The page gives all digits the width of a zero.
+  return pen.measureText(text.replace(/\d/g, '0')).width;
+}

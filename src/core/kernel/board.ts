@@ -1,0 +1,62 @@
+/** How a protocol chooses and fills its board, as plain data. The page draws it. */
+import type { Digest, ReplicaId, RuleId, Slot, View } from './ids.ts';
+import type { Weighed } from './members.ts';
+import type { DescribeContext } from './present.ts';
+
+/** The picture of what each replica holds. It stands beside the ring. */
+export interface BoardView<State> {
+  /**
+   * 'table': a column for each variable. 'logs': those columns, and a cell for each slot. 'tree': the blocks
+   * of `describe().tree`.
+   */
+  readonly kind: 'table' | 'logs' | 'tree';
+  /** Default: "What each replica holds". */
+  readonly title?: string;
+  /** The columns. Default: none beside logs; in a table, the short variables of `describe`. */
+  variables?(state: State, ctx: DescribeContext): readonly BoardVariable[];
+  /** The log, in ascending order. Default: the slots of `glyph`. */
+  entries?(state: State, ctx: DescribeContext): readonly BoardEntry[];
+  /** The rules by which a replica gives up entries of its log. The board then shows them struck through. */
+  readonly dropsBy?: readonly RuleId[];
+}
+
+/** One variable of one replica. */
+export interface BoardVariable {
+  /** The head of its column: "term". */
+  readonly name: string;
+  /** A few characters: "3", "R1", "round 0". Empty if it is not set. */
+  readonly text: string;
+  /** What the variable means, in one sentence. */
+  readonly meaning: string;
+  /** The value that it holds. The board puts the value's letter before the text. */
+  readonly value?: Digest;
+  /** 'lock' draws a padlock, and 'final' a black cell. */
+  readonly mark?: 'lock' | 'final';
+  /** The votes that it rests on, or collects. */
+  readonly votes?: BoardVotes;
+  /** It is of no interest now. A column is left out while this is true at every replica. */
+  readonly isIdle?: boolean;
+}
+
+/** One slot in the log of one replica. */
+export interface BoardEntry {
+  readonly slot: Slot;
+  /** Null for a no-op. */
+  readonly value: Digest | null;
+  /** The view in which the replica took the value. Absent: it does not matter. */
+  readonly view?: View;
+  /** The paper's word for how far the entry came: "prepared". */
+  readonly phase: string;
+  /** 'held': it may still be replaced. 'backed': a quorum voted for it. 'final': it is committed. */
+  readonly stage: 'held' | 'backed' | 'final';
+  /** The votes that it collects; once it is final, those that it rests on. */
+  readonly votes?: BoardVotes;
+}
+
+/** Votes of one type for one value, as a replica has counted them. */
+export interface BoardVotes extends Weighed {
+  /** "COMMIT" */
+  readonly type: string;
+  readonly from: readonly ReplicaId[];
+  readonly needed: number;
+}

@@ -1,0 +1,17 @@
+/** Adds the board to a frame that goes to the page. Searches and lessons read frames without one. */
+
+import type { Board } from '../frames/board.ts';
+import type { Frame } from '../frames/frame.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { groupedRows, rowsOf } from './rows.ts';
+import { type BoardSource, sourceOf } from './source.ts';
+
+export function withBoard(run: PageRun, frame: Frame): Frame {
+  return { ...frame, board: boardOf(sourceOf(run, frame)) };
+}
+
+function boardOf(source: BoardSource): Board {
+  const { rows, account } = rowsOf(source);
+  const title = source.run.assembly.manifest.board?.title ?? 'What each replica holds';
+  return { kind: 'tree', title, rows: groupedRows(rows), account, key: [], note: '' };
+}

@@ -1,0 +1,88 @@
+/** The parts of a row that all boards share: who the replica is, and the state that it has reached. */
+import type { Application, Holding } from '../../core/kernel/application.ts';
+import type { BoardBase, BoardRow, RowEnd } from '../frames/board.ts';
+import type { BoardSource, Held, Holder } from './source.ts';
+
+/** From this number of replicas on, equal rows become one. */
+const GROUPED_FROM = 16;
+
+/** One row for each holder, in their order. */
+export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'> {
+  const { run, frame, holders } = source;
+  const { application } = run.assembly;
+  const rivals = holders.map((holder) => rivalOf(holder, source));
+  const holding = differingIn(holders, rivals, application) ?? firstPayer(source);
+  const furthest = Math.max(0, ...holders.map(({ held }) => held?.glyph.executedSlot ?? 0));
+  const rows = holders.map(({ id, held }, index): BoardRow => {
+    const { status = 'up', behaviour, corrupted } = frame.replicas[id] ?? {};
+    const lies = behaviour !== 'honest';
+    const breaks = frame.broken?.kind === 'always' && !lies && !corrupted;
+    const end: RowEnd | null = held && {
+      root: application.root(held.application),
+      balance: holding && application.balance(held.application, holding),
+      behind: furthest - held.glyph.executedSlot,
+      differs: rivals[index] === null ? 'no' : breaks ? 'broken' : 'yes',
+    };
+    const leads = status !== 'crashed' && held?.glyph.leaders.includes(id) === true && !held.glyph.change;
+    return { replicas: [id], leads, lies, status: status === 'crashed' ? 'down' : status, end };
+  });
+  return { rows, account: holding && `account ${holding.account}` };
+}
+
+/** In a large cluster, rows that are equal but for their replicas become one. */
+export function groupedRows<Row extends BoardRow>(rows: readonly Row[]): readonly Row[] {
+  if (rows.length < GROUPED_FROM) return rows;
+  const groups = new Map<string, Row>();
+  for (const row of rows) {
+    const key = JSON.stringify({ ...row, replicas: null });
+    groups.set(key, { ...row, replicas: [...(groups.get(key)?.replicas ?? []), ...row.replicas] });
+  }
+  return [...groups.values()];
+}
+
+/**
+ * Another state after the same slot, if at least as many sound replicas hold it. So a replica that is behind
+ * has none, and neither has a sound one because of a liar or of a damaged one.
+ */
+function rivalOf({ held }: Holder, { run, frame, holders }: BoardSource): Held | null {
+  if (held === null) return null;
+  const { root } = run.assembly.application;
+  const camps = new Map<string, { readonly held: Held; readonly size: number }>();
+  for (const { id, held: other } of holders) {
+    if (other?.glyph.executedSlot !== held.glyph.executedSlot) continue;
+    const { behaviour, corrupted } = frame.replicas[id] ?? {};
+    const counts = behaviour === 'honest' && !corrupted ? 1 : 0;
+    const key = root(other.application);
+    camps.set(key, { held: other, size: (camps.get(key)?.size ?? 0) + counts });
+  }
+  const own = camps.get(root(held.application));
+  const rival = [...camps.values()].find(
+    (camp) => camp !== own && (camp.size >= (own?.size ?? 0) || (camp.size > 0 && frame.broken)),
+  );
+  return rival?.held ?? null;
+}
+
+/** Where states differ, the story is about a balance that shows it. */
+function differingIn(
+  holders: readonly Holder[],
+  rivals: readonly (Held | null)[],
+  application: Application,
+): Holding | null {
+  const index = rivals.findIndex((rival) => rival !== null);
+  const [ours, theirs] = [holders[index]?.held, rivals[index]];
+  return ours && theirs ? application.differing(ours.application, theirs.application) : null;
+}
+
+/** Otherwise it is about the account that pays first. A local view names it once the replica has paid. */
+function firstPayer({ run, frame, holders }: BoardSource): Holding | null {
+  const { application } = run.assembly;
+  if (frame.viewer !== undefined) {
+    const held = holders[0]?.held;
+    return held ? application.differing(application.genesis, held.application) : null;
+  }
+  const operation = run.recording.log.values.firstOperation(frame.cursor);
+  const read = operation === null ? null : application.readOperation(operation);
+  if (read === null) return null;
+  const { asset } = read.row as { readonly asset?: unknown };
+  return { account: read.account, ...(typeof asset === 'string' && { asset }) };
+}

@@ -1,0 +1,42 @@
+/** What every kind of board is made from: the replicas that it may show, with their states at one moment. */
+import type { Snapshot } from '../../core/kernel/application.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { DescribeContext, ReplicaGlyph } from '../../core/kernel/present.ts';
+import type { Frame } from '../frames/frame.ts';
+import { stateOnDisk } from '../run/on-disk.ts';
+import type { PageRun } from '../run/page-run.ts';
+
+export interface BoardSource {
+  readonly run: PageRun;
+  /** In a local view, it is reduced to what its viewer knows. */
+  readonly frame: Frame;
+  /** All replicas, or only the viewer. */
+  readonly holders: readonly Holder[];
+}
+
+export interface Holder {
+  readonly id: ReplicaId;
+  readonly ctx: DescribeContext;
+  /** Null if the replica is down and its disk is lost. */
+  readonly held: Held | null;
+}
+
+/** A replica's memory or, while it is down, what it would read from its disk. */
+export interface Held {
+  readonly protocol: unknown;
+  readonly application: Snapshot;
+  readonly glyph: ReplicaGlyph;
+}
+
+export function sourceOf(run: PageRun, frame: Frame): BoardSource {
+  const { cursor, viewer } = frame;
+  const { replicas, faults, options } = run.assembly.plan;
+  const shown = frame.replicas.filter(({ id }) => viewer === undefined || id === viewer);
+  const holders = shown.map(({ id, status, glyph: inMemory, onDisk }): Holder => {
+    const state = status === 'crashed' ? stateOnDisk(run, id, cursor) : run.recording.stateAt(id, cursor);
+    const glyph = inMemory ?? onDisk;
+    const held = state && glyph && { protocol: state.protocol, application: state.application, glyph };
+    return { id, ctx: { self: id, replicas, faults, options }, held: held ?? null };
+  });
+  return { run, frame, holders };
+}

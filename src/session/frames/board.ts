@@ -1,0 +1,128 @@
+/**
+ * The board of one moment: what each replica holds, as the page draws it. In a local view it has only the
+ * viewer's row.
+ */
+import type { BoardVotes } from '../../core/kernel/board.ts';
+import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
+
+export type Board = GridBoard | TreeBoard;
+
+/** What all kinds of board have. */
+export interface BoardBase {
+  /** "What each replica holds" */
+  readonly title: string;
+  readonly rows: readonly BoardRow[];
+  /** Whose balance ends each row: "account 1". Null if the run has no payment yet. */
+  readonly account: string | null;
+  /** What the letters on the board pay. */
+  readonly key: readonly BoardValue[];
+  /** How to read the marks that are on the board now: "Black: committed." May be empty. */
+  readonly note: string;
+}
+
+/** One replica, or several that hold the same. */
+export interface BoardRow {
+  readonly replicas: readonly ReplicaId[];
+  /** It leads its view, as it believes. */
+  readonly leads: boolean;
+  readonly lies: boolean;
+  /** The row of a replica that is down shows its disk. */
+  readonly status: 'up' | 'down' | 'paused';
+  /** Null if the replica is down and its disk is lost. */
+  readonly end: RowEnd | null;
+}
+
+/** The state that a replica's executed slots have led to. */
+export interface RowEnd {
+  readonly root: Digest;
+  /** "75 USD"; null without {@link BoardBase.account}. */
+  readonly balance: string | null;
+  /** The number of slots that another replica has executed and this one has not. */
+  readonly behind: number;
+  /** Another replica has another state after the same slot. `broken`: this breaks a promise. */
+  readonly differs: 'no' | 'yes' | 'broken';
+}
+
+export interface BoardValue {
+  readonly letter: string;
+  /** "25 USD to account 2". No two values have the same words. */
+  readonly words: string;
+  /** A replica has given it up, and none holds it any more. */
+  readonly isLost?: true;
+}
+
+export interface TreeBoard extends BoardBase {
+  readonly kind: 'tree';
+}
+
+/** Logs and tables: a cell for each row and column. */
+export interface GridBoard extends BoardBase {
+  readonly kind: 'logs' | 'table';
+  /** The variables, then the slots in ascending order. */
+  readonly columns: readonly BoardColumn[];
+  readonly rows: readonly GridRow[];
+  /** The slot that must stay in view when not all fit. */
+  readonly focus: Slot;
+  /** The last slot that any replica holds. */
+  readonly lastSlot: Slot;
+  readonly brackets: readonly Bracket[];
+}
+
+export interface BoardColumn {
+  /** "term", "slot 3" */
+  readonly name: string;
+  /** Absent for a variable. */
+  readonly slot?: Slot;
+}
+
+export interface GridRow extends BoardRow {
+  /** By column. */
+  readonly cells: readonly BoardCell[];
+}
+
+export interface BoardCell {
+  /** `plain`: text without a box. `saved`: executed, and deleted from the log. */
+  readonly form: 'empty' | 'plain' | 'held' | 'backed' | 'final' | 'saved';
+  /** The letter of its value, or "no-op". */
+  readonly letter?: string;
+  /** "term 2", "prepared" */
+  readonly text: string;
+  /** Its value is not the first one of its slot. */
+  readonly isRival?: true;
+  readonly isLock?: true;
+  /** Its final value contradicts that of another honest replica. */
+  readonly isBroken?: true;
+  /** The letter of the value that the replica held here before. */
+  readonly lost?: string;
+  /** The votes that it has, while it needs more. */
+  readonly count?: VoteCount;
+}
+
+export interface VoteCount {
+  readonly type: string;
+  readonly has: number;
+  /** Null while a lesson asks for it. Only the page sets null. */
+  readonly needed: number | null;
+}
+
+/** The replicas that hold the same in one column. */
+export interface Bracket {
+  /** The name of the column. */
+  readonly column: string;
+  readonly replicas: readonly ReplicaId[];
+  /** "B is on 3 of 5" */
+  readonly text: string;
+}
+
+/** Why a part of the board is as it is. */
+export interface BoardWhy {
+  /** "R1, slot 2: B is prepared" */
+  readonly title: string;
+  /** What a variable means, or what a value pays. */
+  readonly meaning: string | null;
+  /** The event that made it so, with its time: "At 30 ms: R1 …". Null if it has always been so. */
+  readonly event: string | null;
+  readonly rule: { readonly title: string; readonly source: string } | null;
+  /** The votes that it rests on, or has so far. */
+  readonly votes: BoardVotes | null;
+}
