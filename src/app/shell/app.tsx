@@ -2,7 +2,7 @@
  * The bar, and below it the screen that the address names. The sandbox has a store and an engine of its own,
  * so its session waits unchanged while other screens play their runs.
  */
-import { Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { type Screen, screenOf } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { type Page, PageContext, usePage } from '../store/hooks/use-store.ts';
@@ -19,7 +19,7 @@ export interface Pages {
 export function App({ sandbox, player }: Pages) {
   const screen = screenOf(useHash());
   return (
-    <PageContext.Provider value={SCREENS[screen] === SCREENS.sandbox ? sandbox : player}>
+    <PageContext.Provider value={screen === 'sandbox' ? sandbox : player}>
       <Bar screen={screen} sandbox={sandbox} />
       <Shown key={screen} screen={screen} />
     </PageContext.Provider>
@@ -37,9 +37,7 @@ function Shown({ screen }: { readonly screen: Screen }) {
   }, [store, engine]);
   return (
     <div className="screen" data-screen={screen}>
-      <Suspense fallback={<p className="panel-wait">Loading …</p>}>
-        <Content />
-      </Suspense>
+      <Content />
     </div>
   );
 }

@@ -3,11 +3,6 @@ import type { ComponentType } from 'react';
 import type { Screen } from '../routes/screens.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 
-const Sandbox = lazyPart(
-  () => import('../screens/sandbox/sandbox.tsx'),
-  (module) => module.Sandbox,
-);
-
 export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
   home: lazyPart(
     () => import('../screens/home/home.tsx'),
@@ -21,7 +16,10 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     () => import('../../course/lessons/ui/lesson-screen.tsx'),
     (module) => module.LessonScreen,
   ),
-  protocol: Sandbox,
+  protocol: lazyPart(
+    () => import('../screens/protocol/protocol-screen.tsx'),
+    (module) => module.ProtocolScreen,
+  ),
   terms: lazyPart(
     () => import('../screens/terms/terms-screen.tsx'),
     (module) => module.TermsScreen,
@@ -42,7 +40,10 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     () => import('../screens/labs/lab-screen.tsx'),
     (module) => module.LabScreen,
   ),
-  sandbox: Sandbox,
+  sandbox: lazyPart(
+    () => import('../screens/sandbox/sandbox.tsx'),
+    (module) => module.Sandbox,
+  ),
   teach: lazyPart(
     () => import('../../course/path/ui/teach-screen.tsx'),
     (module) => module.TeachScreen,

@@ -2,72 +2,96 @@
  * The protocol to read beside its run: the idea, the figures it works with, messages, pseudo-code with the
  * paper's sections, and statecharts. A rule that can be removed leads to a run that shows why it exists.
  */
+
 import { useEffect, useState } from 'react';
+import type { MessageStyle } from '../../core/kernel/present.ts';
 import type { RuleBook } from '../../session/inspection/rule-book.ts';
 import { clusterWords } from '../format/quorums.ts';
-import { usePage } from '../store/hooks/use-store.ts';
+import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
 import './protocol-tab.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 
-export function ProtocolTab() {
+/** Of the open run's protocol; null until the engine has answered. */
+export function useRuleBook(): RuleBook | null {
   const { engine } = usePage();
-  const info = useCluster();
-  const id = info?.protocol.id;
+  const id = useUi((state) => state.info?.protocol.id);
   const [book, setBook] = useState<RuleBook | null>(null);
   useEffect(() => {
     let isCurrent = id !== undefined;
-    void engine.ruleBook().then((found) => isCurrent && setBook(found));
+    if (isCurrent) void engine.ruleBook().then((found) => isCurrent && setBook(found));
     return () => {
       isCurrent = false;
     };
   }, [engine, id]);
+  return book;
+}
+
+export function ProtocolTab() {
+  const info = useCluster();
+  const book = useRuleBook();
   if (info === null || book === null) return null;
   const { title, paper, messages, charts = [], simplified } = info.protocol;
   return (
     <article className="proto" aria-label={`${title}, explained`}>
-      <h3>{title}</h3>
-      <p className="hint">{paper}</p>
-      <p>{clusterWords(info)}</p>
-      <ol className="proto-idea">
-        {book.idea.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
-        ))}
-      </ol>
-      <h3>Messages</h3>
-      <ul className="proto-messages">
-        {messages
-          .filter(({ amongLiars }) => amongLiars !== true)
-          .map((style) => (
-            <li key={style.type}>
-              <MessageMark style={style} />
-              <span>
-                <strong>{style.type}</strong> {style.says}
-              </span>
-            </li>
+      <section>
+        <h3>The idea of {title}</h3>
+        <p className="hint">{paper}</p>
+        <p>{clusterWords(info)}</p>
+        <ol className="proto-idea">
+          {book.idea.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
           ))}
-      </ul>
-      <h3>Rules</h3>
-      {book.listings.map((listing) => (
-        <Listing key={listing.title} listing={listing} protocol={info.protocol.id} />
-      ))}
-      <h3>Statecharts</h3>
-      {charts.map((graph) => (
-        <figure key={graph.of} className="proto-chart">
-          <figcaption className="hint">
-            {graph.of === 'slot' ? 'Each slot of the log' : 'A whole replica'}
-          </figcaption>
-          <ChartView graph={graph} label={`${title}: ${graph.of}`} lit={NONE} taken={NONE} />
-        </figure>
-      ))}
-      <h3>What is simplified here</h3>
-      <ul>
-        {simplified.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
+        </ol>
+      </section>
+      <section>
+        <h3>Messages</h3>
+        <Messages styles={messages} />
+      </section>
+      <section className="proto-wide proto-rules">
+        <h3>Rules</h3>
+        {book.listings.map((listing) => (
+          <Listing key={listing.title} listing={listing} protocol={info.protocol.id} />
         ))}
-      </ul>
+      </section>
+      <section className="proto-wide">
+        <h3>Statecharts</h3>
+        {charts.map((graph) => (
+          <figure key={graph.of} className="proto-chart">
+            <figcaption className="hint">
+              {graph.of === 'slot' ? 'Each slot of the log' : 'A whole replica'}
+            </figcaption>
+            <ChartView graph={graph} label={`${title}: ${graph.of}`} lit={NONE} taken={NONE} />
+          </figure>
+        ))}
+      </section>
+      <section className="proto-wide">
+        <h3>What is simplified here</h3>
+        <ul>
+          {simplified.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      </section>
     </article>
+  );
+}
+
+function Messages({ styles }: { readonly styles: readonly MessageStyle[] }) {
+  return (
+    <ul className="proto-messages">
+      {styles
+        .filter(({ amongLiars }) => amongLiars !== true)
+        .map((style) => (
+          <li key={style.type}>
+            <MessageMark style={style} />
+            <span>
+              <strong>{style.type}</strong> {style.says}
+            </span>
+          </li>
+        ))}
+    </ul>
   );
 }
 

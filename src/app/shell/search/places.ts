@@ -1,8 +1,11 @@
 /** Everything that the search finds: lessons, challenges, labs, protocols, terms and scenarios. */
+
+import { challengeEntries, lessonEntries } from '../../../course/path/ui/entries.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { find } from '../../format/find.ts';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';
 import type { Entry } from '../../routes/entry.ts';
+import { labEntries } from '../../routes/lab-entries.ts';
 import { GLOSSARY, termHash } from '../../screens/terms/glossary.ts';
 
 export interface Found extends Entry {
@@ -13,7 +16,15 @@ export interface Found extends Entry {
 
 /** Scenarios come last, because they are many. With nothing typed, they and the terms are left out. */
 export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[]): readonly Found[] {
-  const screens = [...as('protocol', protocolEntries)];
+  const screens = [
+    ...as('lesson', lessonEntries()),
+    ...as('challenge', challengeEntries()),
+    ...as(
+      'lab',
+      labEntries.map((lab) => ({ ...lab, also: lab.name })),
+    ),
+    ...as('protocol', protocolEntries),
+  ];
   if (typed.trim() === '') return screens;
   const terms = as(
     'term',

@@ -1,0 +1,37 @@
+/** The run on Home. It is simulated like every other run, and begins again a moment after its end. */
+import { Pause, Play } from 'lucide-react';
+import { useEffect } from 'react';
+import type { SessionSource } from '../../../session/run/sources.ts';
+import { Picture } from '../../picture/picture.tsx';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useReducedMotion } from '../../store/hooks/use-theme.ts';
+
+export const HOME_RUN: SessionSource = { kind: 'catalogue', id: 'equivocating-primary' };
+
+const REST_MS = 2500;
+
+export function LiveRun() {
+  const protocol = useUi((state) => state.info?.protocol.title);
+  const playing = useUi((state) => state.playing);
+  const hasEnded = useUi((state) => state.stopped !== null && !state.playing);
+  const actions = useActions();
+  const repeats = !useReducedMotion() && hasEnded;
+  useEffect(() => {
+    if (!repeats) return;
+    const timer = setTimeout(() => void actions.open(HOME_RUN).then(actions.play), REST_MS);
+    return () => clearTimeout(timer);
+  }, [repeats, actions]);
+  const play = hasEnded ? () => void actions.open(HOME_RUN).then(actions.play) : actions.play;
+  const Icon = playing ? Pause : Play;
+  return (
+    <>
+      <Picture board={false} />
+      <figcaption>
+        A real run of {protocol}, in your browser
+        <button type="button" className="button quiet" onClick={playing ? actions.pause : play}>
+          <Icon size={14} aria-hidden="true" /> {playing ? 'Pause' : 'Play'}
+        </button>
+      </figcaption>
+    </>
+  );
+}
