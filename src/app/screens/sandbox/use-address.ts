@@ -40,7 +40,7 @@ async function open(page: Page, hash: string): Promise<void> {
 }
 
 function isHere(hash: string): boolean {
-  return ['sandbox', 'protocol'].includes(screenOf(hash));
+  return screenOf(hash) === 'sandbox';
 }
 
 /** Writes the address after changes in the store. Returns a function that stops it. */
