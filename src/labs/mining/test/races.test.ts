@@ -1,6 +1,6 @@
 /** Races between miners: chance, the exact laws and the published numbers agree. */
 import { expect, it } from 'vitest';
-import { selfishByChance, selfishByLaw, undoneByChance, undoneByLaw, undoneByPaper } from '../ui/races.ts';
+import { selfishByChance, selfishByLaw, undoneByChance, undoneByLaw, undoneByPaper } from '../model/races.ts';
 
 it('a payment is undone as often as published', () => {
   const percent = (share: number) => Number((100 * share).toFixed(3));

@@ -2,8 +2,8 @@
 
 import { type ScaleLinear, scaleLinear } from 'd3';
 import { Axes } from '../../../app/widgets/axes.tsx';
+import type { Estimate } from '../model/races.ts';
 import { miningWords as words } from '../text/mining.ts';
-import type { Estimate } from './races.ts';
 
 export interface Dot {
   readonly x: number;

@@ -1,6 +1,6 @@
 /** Computes estimates one after the other, so that the page stays usable and shows them as they come. */
 import { useEffect, useState } from 'react';
-import type { Estimate } from './races.ts';
+import type { Estimate } from '../model/races.ts';
 
 /** @param name what the estimates belong to; with another name, they begin anew */
 export function useEstimates(
