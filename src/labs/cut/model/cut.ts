@@ -20,7 +20,7 @@ export const cutReplicas: readonly ReplicaId[] = [0, 1, 2, 3];
 export const payees = [2, 3] as const;
 
 /** The same cut with a replica on the other side; null if its side would be empty. */
-export function moved(cut: Cut, replica: ReplicaId): Cut | null {
+export function moved<Given extends Cut>(cut: Given, replica: ReplicaId): Given | null {
   const right = cutReplicas.filter((one) => cut.right.includes(one) !== (one === replica));
   return right.length === 0 || right.length === cutReplicas.length ? null : { ...cut, right };
 }
@@ -31,7 +31,7 @@ const opening: NonNullable<ScenarioSource['workload']>['opening'] = [
   { account: payees[1], asset: 'USD', amount: '1' },
 ];
 
-/** What a lost bitcoin counts as, in dollars. */
+/** What a lost bitcoin counts as, in USD. */
 export const bitcoinPrice = 60_000;
 
 /** How long a run goes on after the cut, so that everybody hears of everything. */

@@ -1,6 +1,7 @@
 /** What the page of a cut says: the question, what became of each payment, the verdicts, and the reason. */
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { grouped } from '../../../core/text/names.ts';
+import { cutReplicas } from '../model/cut.ts';
 import {
   availability,
   type CutPayment,
@@ -11,9 +12,9 @@ import {
 } from '../model/outcome.ts';
 
 export const cutWords = {
-  question: 'The network is cut. May both sides go on?',
-  setting: 'One bitcoin is paid on both sides.',
-  drawing: 'The cut',
+  protocol: 'Protocol',
+  all: 'All protocols on one time axis',
+  drawing: 'Move a replica across, or draw another seed',
   /** Below the replicas of one side. */
   pays: [
     (to: number) => `Account 1 pays its only bitcoin to account ${to}.`,
@@ -22,21 +23,23 @@ export const cutWords = {
   move: (replica: string) => `Move ${replica} to the other side`,
   split: 'Replicas',
   lasts: 'The cut lasts',
-  seed: (seed: number) => `Seed ${seed}`,
+  seed: (seed: number) => `Seed ${seed} decides all chance in these runs.`,
   nextSeed: 'Next seed',
   running: 'The runs are computed …',
   sides: ['Left', 'Right'],
-  mended: (at: TimeUs) => `mended after ${secondsText(at)}`,
+  lane: (client: number, payee: number) => `c${client} pays account ${payee}`,
+  states: { waits: 'waits', paid: 'told “paid”', refused: 'refused', undone: 'undone' },
+  part: (state: string, from: TimeUs) => `${state}, from ${secondsText(from)} on`,
+  mended: (at: TimeUs) => `the cut ends after ${secondsText(at)}`,
   consistent: 'Consistent?',
   available: 'Available?',
   lost: 'Lost',
-  yes: 'Yes',
-  no: 'No',
-  dollars: (amount: number) => `${grouped(amount)} dollars`,
+  answer: (holds: boolean) => (holds ? 'yes' : 'no'),
+  usd: (amount: number) => `${grouped(amount)} USD`,
   see: (at: TimeUs) => `See it at ${secondsText(at)}`,
-  price: (dollars: number) => `One bitcoin counts as ${grouped(dollars)} dollars.`,
+  price: (usd: number) => `One bitcoin counts as ${grouped(usd)} USD.`,
   mining: 'A miner can also undo a payment without a cut. How many blocks are enough?',
-  why: 'Why can nobody have both?',
+  why: 'CAP: why can nobody have both?',
   reasons: [
     'During the cut, no message gets across. So the right side cannot know whether the bitcoin was already ' +
       'spent on the left.',
@@ -44,8 +47,9 @@ export const cutWords = {
       'the answers were not consistent.',
     'If it waits until it knows, the answer is right. But the client gets none during the cut: the service ' +
       'was not available.',
-    'There is no third way, whatever the protocol. Gilbert and Lynch proved it in 2002. Without a cut, ' +
-      'both are possible.',
+    'There is no third way, whatever the protocol. This is the CAP theorem: Consistency and Availability ' +
+      'exclude each other during a Partition. Gilbert and Lynch proved it in 2002. Without a cut, both are ' +
+      'possible.',
   ],
 } as const;
 
@@ -59,14 +63,28 @@ export function consentWords(quorum: number, replicas: number): string {
   return quorum === 1 ? 'Every replica may go on alone.' : `${quorum} of ${replicas} replicas must agree.`;
 }
 
-/** What a client knows from this time on. `share` is the part of the axis that has to hold the words. */
-export function barWords(
-  state: 'waits' | 'paid' | 'refused' | 'undone',
-  from: TimeUs,
-  share: number,
-): string {
-  if (share < 0.1) return '';
-  return state === 'paid' && share > 0.3 ? `told “paid” after ${secondsText(from)}` : state;
+/** "3 | 1" */
+export function splitWords(right: number): string {
+  return `${cutReplicas.length - right} | ${right}`;
+}
+
+/** The answer to the lab's question, for one run. */
+export function answerWords(story: CutStory): string {
+  if (!consistency(story).holds) return consistencyWords(story);
+  return availabilityWords(story);
+}
+
+/** The side of CAP that a protocol took in this run. */
+export function capWords(story: CutStory, protocol: string): string {
+  const kept = [
+    ...(consistency(story).holds ? ['consistent'] : []),
+    ...(availability(story).holds ? ['available'] : []),
+  ];
+  const side = kept.length === 0 ? 'neither' : kept.length === 1 ? kept[0] : 'both, because one side refused';
+  return (
+    'CAP (Gilbert and Lynch 2002): in a cut, no protocol can promise to be consistent and available. ' +
+    `Here ${protocol} is ${side}.`
+  );
 }
 
 /** One payment as a sentence, for those who do not see the bars. */

@@ -1,44 +1,118 @@
-/** The page at `#/cut`: one cut under several protocols, and what it costs whom. */
-import { LabHead } from '../../../app/parts/lab-head.tsx';
+/** The page at `#/cut`: one cut under several protocols. The chosen one plays, and the others stand beside it. */
+import { useMemo } from 'react';
+import { Choice } from '../../../app/lab/choice.tsx';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
+import { Picture } from '../../../app/picture/picture.tsx';
+import { Player } from '../../../app/player/player.tsx';
 import { labUis } from '../../../app/routes/labs.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
+import type { Cut } from '../model/cut.ts';
+import { type CutRun, consistency } from '../model/outcome.ts';
 import type { service } from '../service.ts';
-import { cutWords } from '../text/cut.ts';
+import { answerWords, capWords, cutWords, splitWords } from '../text/cut.ts';
 import { Drawing } from './drawing.tsx';
-import { hashOfCut, route } from './route.ts';
+import { entry } from './entry.tsx';
+import { PlayedLanes } from './lanes.tsx';
+import { Protocols } from './protocols.tsx';
+import { durations, hashOfCut, route, type Shown } from './route.ts';
 import { Runs } from './runs.tsx';
 import './cut.css';
 
 export function CutPage() {
-  const cut = useRoute(route).value;
+  const { protocol, at, ...cut } = useRoute(route).value;
   const { value, problem, loading } = useAsk(hashOfCut(cut), (engine) =>
     labCalls<typeof service>(engine, 'cut').runs(cut),
   );
+  const runs = value ?? [];
+  // The question is what happens if both sides go on, so a run in which they do comes first.
+  const run =
+    runs.find((one) => one.protocol.id === protocol) ??
+    runs.find((one) => !consistency(one).holds) ??
+    runs[0];
+  const shown = { ...cut, protocol: run?.protocol.id };
+  const choose = (changes: Partial<Shown>): void => {
+    location.hash = hashOfCut({ ...shown, ...changes });
+  };
   return (
-    <div className="cut">
-      <LabHead title={cutWords.question} says={cutWords.setting} />
-      <main className="cut-main">
-        <Drawing cut={cut} />
-        <div aria-busy={loading}>
-          {problem !== null && <p className="problem">{problem}</p>}
-          {value === null ? <p className="panel-wait">{cutWords.running}</p> : <Runs runs={value} />}
-        </div>
-        <section className="cut-why">
-          <h2>{cutWords.why}</h2>
-          <ol>
-            {cutWords.reasons.map((reason) => (
-              <li key={reason}>{reason}</li>
-            ))}
-          </ol>
-          {labUis.has('mining') && (
-            <a className="link" href="#/mining">
-              {cutWords.mining}
-            </a>
-          )}
-        </section>
-      </main>
+    <LabPage
+      entry={entry}
+      controls={
+        <>
+          <Protocols runs={runs} chosen={run} onChange={(id) => choose({ protocol: id })} />
+          <CutChoices cut={cut} choose={choose} />
+        </>
+      }
+      conclusion={
+        <Conclusion
+          says={run === undefined ? (problem ?? cutWords.running) : answerWords(run)}
+          isBroken={run !== undefined && !consistency(run).holds}
+          isBusy={loading}
+        >
+          {run !== undefined && <p>{capWords(run, run.protocol.title)}</p>}
+        </Conclusion>
+      }
+      details={<Details runs={runs} shown={shown} />}
+    >
+      {run !== undefined && <Played run={run} at={at ?? run.mended.cursor} />}
+    </LabPage>
+  );
+}
+
+function Played({ run, at }: { readonly run: CutRun; readonly at: number }) {
+  const source = useMemo(() => ({ kind: 'json', value: run.session }) as const, [run]);
+  return (
+    <Player source={source} at={at} from={0}>
+      <Picture />
+      <PlayedLanes run={run} />
+    </Player>
+  );
+}
+
+function CutChoices({ cut, choose }: { readonly cut: Cut; readonly choose: (cut: Partial<Cut>) => void }) {
+  const rightOf = (text: string): readonly number[] => text.split(',').map(Number);
+  return (
+    <div className="cut-choices">
+      <Choice
+        label={cutWords.split}
+        value={cut.right.join()}
+        options={[
+          cut.right.length === 1 ? cut.right.join() : '3',
+          cut.right.length === 2 ? cut.right.join() : '2,3',
+        ]}
+        textOf={(text) => splitWords(rightOf(text).length)}
+        onChange={(text) => choose({ right: rightOf(text) })}
+      />
+      <Choice
+        label={cutWords.lasts}
+        value={cut.seconds}
+        options={durations}
+        textOf={(seconds) => `${seconds} s`}
+        onChange={(seconds) => choose({ seconds })}
+      />
     </div>
+  );
+}
+
+function Details({ runs, shown }: { readonly runs: readonly CutRun[]; readonly shown: Shown }) {
+  return (
+    <>
+      <Fold title={cutWords.why}>
+        <ol className="cut-why">
+          {cutWords.reasons.map((reason) => (
+            <li key={reason}>{reason}</li>
+          ))}
+        </ol>
+        {labUis.has('mining') && <a href="#/mining">{cutWords.mining}</a>}
+      </Fold>
+      <Fold title={cutWords.all}>
+        <Runs runs={runs} cut={shown} />
+      </Fold>
+      <Fold title={cutWords.drawing}>
+        <Drawing cut={shown} />
+      </Fold>
+    </>
   );
 }

@@ -6,7 +6,7 @@ export const entry: LabEntry = {
   order: 10,
   name: 'The cut',
   title: 'The network is cut. May both sides go on?',
-  says: 'The same money is paid on both sides.',
+  says: 'Account 1 has one bitcoin, and spends it on both sides.',
   figure: (
     <>
       <path className="thin" d="M52 18V54L78 36ZM148 18V54" />

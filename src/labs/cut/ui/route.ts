@@ -1,5 +1,6 @@
 /**
- * The cut that the address names: `#/cut?right=2,3&seconds=20&seed=42`. What cannot be read has its default.
+ * The cut that the address names: `#/cut?right=2,3&seconds=20&seed=42`. `protocol` names the run that plays,
+ * and `at` its moment. What cannot be read has its default.
  */
 import * as v from 'valibot';
 import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
@@ -13,17 +14,24 @@ const right = v.pipe(
   v.minLength(1),
   v.maxLength(cutReplicas.length - 1),
 );
-const seed = v.pipe(v.string(), v.nonEmpty(), v.transform(Number), v.safeInteger(), v.minValue(0));
+const whole = v.pipe(v.string(), v.nonEmpty(), v.transform(Number), v.safeInteger(), v.minValue(0));
 
 export const route = defineRoute(
   '/cut',
   v.object({
     right: v.fallback(right, [3]),
     seconds: numberAmong(durations, 20),
-    seed: v.fallback(seed, 42),
+    seed: v.fallback(whole, 42),
+    protocol: v.optional(v.string()),
+    at: v.fallback(v.optional(whole), undefined),
   }),
 );
 
-export function hashOfCut({ right, seconds, seed }: Cut): string {
-  return route.hash({ right: right.join(), seconds, seed });
+export interface Shown extends Cut {
+  readonly protocol?: string | undefined;
+  readonly at?: number | undefined;
+}
+
+export function hashOfCut({ right, seconds, seed, protocol, at }: Shown): string {
+  return route.hash({ right: right.join(), seconds, seed, protocol, at });
 }

@@ -53,7 +53,17 @@ export function undoneByLaw(power: number, confirmations: number): number {
   return 1 - sum;
 }
 
-/** The same as the paper of Bitcoin approximates it (Nakamoto 2008, §11). */
+/** The fewest confirmations after which fewer than one payment in a hundred is undone. */
+export function enoughBlocks(power: number): number {
+  let blocks = 1;
+  while (blocks < mostBlocks && undoneByLaw(power, blocks) >= 0.01) blocks++;
+  return blocks;
+}
+
+/** The numbers of the law overflow soon after this. */
+const mostBlocks = 500;
+
+/** The law as the paper of Bitcoin approximates it (Nakamoto 2008, §11). */
 export function undoneByPaper(power: number, confirmations: number): number {
   const odds = power / (1 - power);
   const expected = confirmations * odds;

@@ -1,19 +1,32 @@
 /** What the page of races between miners says. Parts of all work are in percent. */
+import { counted, grouped } from '../../../core/text/names.ts';
+
 export const miningWords = {
-  question: 'How many blocks are enough?',
-  setting: 'Somebody pays you, and mines another chain in secret, without that payment.',
   mining:
     'Miners race to find the next block of payments. A miner that computes more finds more blocks. ' +
     'Everybody believes the longest chain of blocks.',
-  attacker: 'The attacker does this part of all work:',
+  attacker: 'The attacker’s part of all work',
+  percent: (percent: number) => `${percent} %`,
+  wait: 'Blocks that the payee waits for',
+  races: 'The race that plays',
+  undoneIn: (undone: number, races: number) => `Undone in ${undone} of ${counted(races, 'real race')}`,
+  race: (number: number, isUndone: boolean | undefined) =>
+    isUndone === undefined
+      ? `Race ${number}`
+      : `Race ${number}: ${isUndone ? 'undone' : 'the payment stays'}`,
+  odds: (tries: number) => `Undone in ${grouped(tries)} races, if a tie wins`,
+  exact: 'Chance, the exact law, and the paper of Bitcoin',
+  ties:
+    'The law lets the attacker win at a tie. Real miners keep the chain that came first, so the real races ' +
+    'undo fewer payments.',
   undone: 'Payments that are undone',
   blocks: 'blocks from the payment on',
   chance: 'races by chance',
   law: 'exact law',
   paper: 'as the paper of Bitcoin approximates it',
-  enough: (percent: number, blocks: number) =>
-    `If an attacker does ${percent} % of all work, wait for ${blocks} blocks. ` +
-    'Then fewer than one payment in a hundred is undone.',
+  enough: (percent: number, blocks: number) => `Against ${percent} %, wait for ${blocks} blocks.`,
+  risk: (blocks: number, share: number) =>
+    `Then the risk is below 1 %. After ${counted(blocks, 'block')} it is ${riskWords(share)}.`,
   never:
     'The risk gets smaller with every block, and is never zero. ' +
     'With half of all work, an attacker always wins.',
@@ -28,17 +41,21 @@ export const miningWords = {
     'follows, hiding pays from a third of all work on.',
   following: { 100: 'all follow (upper line)', 50: 'half of them follow', 0: 'nobody follows (lower line)' },
   honest: 'what an honest miner gets',
-  watchUndone: 'Watch a miner take a payment back',
-  watchSelfish: 'Watch a selfish miner',
+  watchUndone: 'Watch a miner take a payment back in the sandbox',
+  watchSelfish: 'Watch a selfish miner in the sandbox',
   gap: 'Magnified: races minus the law, in percentage points',
   gapOf: (points: number) => (points === 0 ? '0' : `${points < 0 ? '−' : '+'}${Math.abs(points).toFixed(1)}`),
   dot: (share: number, low: number, high: number, law: number) =>
     `${inPercent(share)} by chance (${inPercent(low)} to ${inPercent(high)}), ${inPercent(law)} by the law`,
-  runs:
-    'Each dot stands for 100,000 tries. The bar below it is its confidence interval: it holds the true ' +
-    'value in 95 of 100 cases.',
+  runs: (tries: number) =>
+    `Each dot stands for ${grouped(tries)} tries. The bar below it is its confidence interval: it holds the ` +
+    'true value in 95 of 100 cases.',
 } as const;
 
 function inPercent(share: number): string {
   return `${(100 * share).toFixed(2)} %`;
+}
+
+function riskWords(share: number): string {
+  return share < 0.001 ? 'below 0.1 %' : `up to ${Number((100 * share).toPrecision(2))} %`;
 }

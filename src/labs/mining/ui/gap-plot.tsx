@@ -19,18 +19,15 @@ interface GapPlotProps {
   readonly x: ScaleLinear<number, number>;
 }
 
-const height = 88;
+const height = 68;
 
 export function GapPlot({ dots, x }: GapPlotProps) {
   const [left = 0, width = 0] = x.range();
   const gaps = dots.flatMap(({ estimate: { low, high }, law }) => [law - low, high - law]);
   const max = Math.ceil(200 * Math.max(0.001, ...gaps)) / 200;
-  const y = scaleLinear([-max, max], [height - 8, 28]);
+  const y = scaleLinear([-max, max], [height - 8, 8]);
   return (
     <svg role="img" aria-label={words.gap} width={width} height={height}>
-      <text x={left} y={14}>
-        {words.gap}
-      </text>
       <Axes
         x={{ scale: x, ticks: [], label: String }}
         y={{ scale: y, ticks: [-max, 0, max], label: (tick) => words.gapOf(100 * tick) }}

@@ -20,30 +20,34 @@ interface RacePlotProps {
   readonly xText: (x: number) => string;
   readonly lines: readonly RaceLine[];
   readonly dots: readonly Dot[];
+  /** Marks the dot at this x. Such a plot is small: it takes the room that is left, and magnifies nothing. */
+  readonly marked?: number;
 }
 
-const height = 220;
 const margin = { left: 48, right: 16, top: 12, bottom: 40 };
 
-export function RacePlot({ title, xName, x: range, xText, lines, dots }: RacePlotProps) {
+export function RacePlot({ title, xName, x: range, xText, lines, dots, marked }: RacePlotProps) {
   const box = useRef<HTMLDivElement>(null);
-  const width = useSize(box)?.width ?? 0;
+  const { width, height: room } = useSize(box) ?? { width: 0, height: 0 };
+  const isSmall = marked !== undefined;
+  const height = isSmall ? room : 220;
+  const ticks = height < 160 ? 2 : 4;
   const most = Math.max(...lines.flatMap(({ points }) => points.map(([, y]) => y)));
   const x = scaleLinear(range, [margin.left, width - margin.right]);
-  const y = scaleLinear([0, most], [height - margin.bottom, margin.top]).nice(4);
+  const y = scaleLinear([0, most], [height - margin.bottom, margin.top]).nice(ticks);
   const path = line<readonly [number, number]>(
     ([at]) => x(at),
     ([, value]) => y(value),
   );
   return (
-    <figure className="race">
+    <figure className={isSmall ? 'race is-small' : 'race'}>
       <figcaption>{title}</figcaption>
       <div ref={box}>
         {width > 0 && (
           <svg role="img" aria-label={title} width={width} height={height} data-figure={`plot: ${title}`}>
             <Axes
               x={{ scale: x, ticks: Math.min(12, width / 64), label: xText }}
-              y={{ scale: y, ticks: 4, label: (tick) => `${Math.round(100 * tick)} %` }}
+              y={{ scale: y, ticks, label: (tick) => `${Math.round(100 * tick)} %` }}
               xName={xName}
             />
             {lines.map(({ name, look, points }) => (
@@ -52,12 +56,14 @@ export function RacePlot({ title, xName, x: range, xText, lines, dots }: RacePlo
             {dots.map(({ x: at, estimate: { share, low, high }, law }) => (
               <g key={`${at} ${share}`} className="race-dot">
                 <title>{miningWords.dot(share, low, high, law)}</title>
-                <circle cx={x(at)} cy={y(share)} r="4" />
+                <circle cx={x(at)} cy={y(share)} r={isSmall ? 2.5 : 4} />
+                {at === marked && <circle className="is-marked" cx={x(at)} cy={y(share)} r="7" />}
               </g>
             ))}
           </svg>
         )}
-        {width > 0 && <GapPlot dots={dots} x={x} />}
+        {!isSmall && <p className="hint">{miningWords.gap}</p>}
+        {width > 0 && !isSmall && <GapPlot dots={dots} x={x} />}
       </div>
     </figure>
   );

@@ -1,0 +1,84 @@
+/** What the client on each side of the cut was told, along the time of a run. */
+import type { CSSProperties, ReactNode } from 'react';
+import { useActions, useUi } from '../../../app/store/hooks/use-store.ts';
+import { payees } from '../model/cut.ts';
+import type { CutMoment, CutPayment, CutRun } from '../model/outcome.ts';
+import { cutWords, paymentWords } from '../text/cut.ts';
+
+/** Share of the axis that stays free after the last event, for its label. */
+const ROOM = 0.2;
+
+/** The time at which a common axis of these runs ends. */
+export function axisEnd(runs: readonly CutRun[]): number {
+  const moments = runs.flatMap(({ payments, mended }) => [
+    mended,
+    ...payments.flatMap(({ answer, undone }) => [answer ?? [], undone ?? []].flat()),
+  ]);
+  return Math.max(...moments.map(({ at }) => at)) / (1 - ROOM);
+}
+
+/** The lanes of the run that plays, with its playhead. A click on a part goes to its beginning. */
+export function PlayedLanes({ run }: { readonly run: CutRun }) {
+  const now = useUi(({ frame }) => frame?.at ?? 0);
+  const { move } = useActions();
+  const end = axisEnd([run]);
+  return (
+    <Lanes run={run} end={end} onGo={(target) => void move({ kind: 'event', target })}>
+      <span className="cut-now" style={{ left: `${100 * Math.min(1, now / end)}%` }} />
+    </Lanes>
+  );
+}
+
+interface LanesProps {
+  readonly run: CutRun;
+  readonly end: number;
+  readonly onGo: (cursor: number) => void;
+  /** Lies over the axis. */
+  readonly children?: ReactNode;
+}
+
+export function Lanes({ run: { payments, mended }, end, onGo, children }: LanesProps) {
+  // React's types know no custom properties.
+  const axis = { '--mended': `${(100 * mended.at) / end}%` } as CSSProperties;
+  return (
+    <div className="cut-lanes" style={axis}>
+      {payments.map((payment, client) => (
+        <div key={payees[client]} className="cut-lane">
+          <span>{cutWords.lane(client, payees[client] ?? 0)}</span>
+          <p className="visually-hidden">{paymentWords(payment)}</p>
+          <div className="cut-bars">
+            {partsOf(payment).map(({ state, from }, i, parts) => (
+              <button
+                key={state}
+                type="button"
+                className={`is-${state}`}
+                style={{ flexGrow: (parts[i + 1]?.from.at ?? end) - from.at }}
+                title={cutWords.part(state, from.at)}
+                aria-label={cutWords.part(state, from.at)}
+                onClick={() => onGo(from.cursor)}
+              >
+                <span>{cutWords.states[state]}</span>
+              </button>
+            ))}
+          </div>
+        </div>
+      ))}
+      <p className="cut-axis">
+        <span className="cut-mended">{cutWords.mended(mended.at)}</span>
+        {children}
+      </p>
+    </div>
+  );
+}
+
+interface Part {
+  readonly state: keyof typeof cutWords.states;
+  readonly from: CutMoment;
+}
+
+function partsOf({ answer, undone }: CutPayment): readonly Part[] {
+  const parts: Part[] = [{ state: 'waits', from: { at: 0, cursor: 0 } }];
+  if (answer !== null) parts.push({ state: answer.paid ? 'paid' : 'refused', from: answer });
+  if (undone !== null) parts.push({ state: 'undone', from: undone });
+  return parts;
+}

@@ -1,0 +1,62 @@
+/** A race that real miners run: one of them hides a chain that pays the same bitcoin to somebody else. */
+import type { ScenarioSource } from '../../../core/scenario/schema.ts';
+
+export interface RealRace {
+  /** The attacker's part of all work, in percent. */
+  readonly attacker: number;
+  /** The confirmations after which the payment counts. */
+  readonly blocks: number;
+  readonly seed: number;
+}
+
+export interface RaceResult {
+  /** True if an honest miner counted the payment, and later the other one instead. */
+  readonly isUndone: boolean;
+  /** Opens this run in a player. */
+  readonly session: unknown;
+}
+
+/** The account that is paid in public, and the one that the secret chain pays. */
+export const payees = { public: 2, secret: 3 } as const;
+
+export const attackerId = 3;
+
+/** A race that is still open after this time counts as lost for the attacker. */
+export const raceSeconds = 60;
+
+export function raceScenario({ attacker, blocks, seed }: RealRace, protocol: string): ScenarioSource {
+  return {
+    version: 1,
+    id: 'race',
+    title: 'A secret chain races the public one',
+    story: [
+      `Account 1 pays its only bitcoin to account ${payees.public}.`,
+      `R${attackerId} does ${attacker} % of all work. Its secret chain pays account ${payees.secret} instead.`,
+    ],
+    seed,
+    protocol: {
+      id: protocol,
+      replicas: 4,
+      options: { clientRetryMs: 60_000, own: { confirmations: blocks, always: true } },
+    },
+    network: { delayMs: { min: 20, max: 20 }, links: [{ from: ['c1'], to: [0, 1, 2], cut: true }] },
+    workload: {
+      opening: [
+        { account: 1, asset: 'BTC', amount: '1' },
+        { account: payees.secret, asset: 'USD', amount: '1' },
+      ],
+      commands: [payTo(payees.public)],
+      clients: 2,
+    },
+    commands: [
+      { atMs: 0, do: 'behave', replica: attackerId, as: 'double-spend', percent: attacker },
+      { atMs: 0, do: 'submit', client: 1, row: payTo(payees.secret) },
+    ],
+    until: { quiet: false, ms: raceSeconds * 1000, violated: 'decide-stable' },
+  };
+}
+
+/** Both payments are the first one of account 1, so only one of them can count. */
+function payTo(to: number) {
+  return { kind: 'transfer', account: 1, to, asset: 'BTC', amount: '1', nonce: 0 } as const;
+}

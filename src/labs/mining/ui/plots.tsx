@@ -1,0 +1,120 @@
+/** The plots of the lab: what chance gives in many races, against the formulas. */
+import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { selfishByLaw, undoneByLaw, undoneByPaper } from '../model/races.ts';
+import { miningWords as words } from '../text/mining.ts';
+import type { Dot } from './gap-plot.tsx';
+import { RacePlot } from './race-plot.tsx';
+import { useAnswers } from './use-answers.ts';
+
+/** The races behind one dot. The small plot takes fewer, because a run plays beside it. */
+const tries = { small: 10_000, large: 100_000 } as const;
+
+const confirmations = Array.from({ length: 20 }, (_, i) => i + 1);
+const blocksAxis = { xName: words.blocks, x: [0.5, confirmations.length + 0.5], xText: String } as const;
+
+function useUndone(percent: number, runs: number): readonly Dot[] {
+  const power = percent / 100;
+  const { list } = useAnswers(`${percent}`, confirmations, (calls, one) => calls.undone(power, one, runs));
+  return list.map((estimate, i) => ({ x: i + 1, estimate, law: undoneByLaw(power, i + 1) }));
+}
+
+function lineOf(law: typeof undoneByLaw, percent: number) {
+  return confirmations.map((one) => [one, law(percent / 100, one)] as const);
+}
+
+/** The small plot beside the run. The dot of the chosen number of blocks is marked. */
+export function Odds({ percent, blocks }: { readonly percent: number; readonly blocks: number }) {
+  return (
+    <RacePlot
+      {...blocksAxis}
+      title={words.odds(tries.small)}
+      lines={[{ name: words.law, look: 'law', points: lineOf(undoneByLaw, percent) }]}
+      dots={useUndone(percent, tries.small)}
+      marked={blocks}
+    />
+  );
+}
+
+export function Undone({ percent }: { readonly percent: number }) {
+  return (
+    <section className="mining-race">
+      <RacePlot
+        {...blocksAxis}
+        title={words.undone}
+        lines={[
+          { name: words.law, look: 'law', points: lineOf(undoneByLaw, percent) },
+          { name: words.paper, look: 'paper', points: lineOf(undoneByPaper, percent) },
+        ]}
+        dots={useUndone(percent, tries.large)}
+      />
+      <div>
+        <p>{words.mining}</p>
+        <p>{words.never}</p>
+        <p>{words.ties}</p>
+        <ul className="mining-key">
+          <li className="is-chance">{words.chance}</li>
+          <li className="is-law">{words.law}</li>
+          <li className="is-paper">{words.paper}</li>
+        </ul>
+        <p className="hint">{words.runs(tries.large)}</p>
+        <Watch scenario="secret-chain" text={words.watchUndone} />
+      </div>
+    </section>
+  );
+}
+
+const miners = [5, 10, 15, 20, 25, 30, 35, 40, 45] as const;
+const followers = [0, 50, 100] as const;
+const races = followers.flatMap((follow) => miners.map((miner) => ({ follow, miner })));
+
+export function Selfish() {
+  const { list } = useAnswers('selfish', races, (calls, { miner, follow }) =>
+    calls.selfish(miner / 100, follow / 100, tries.large),
+  );
+  return (
+    <section className="mining-race">
+      <RacePlot
+        title={words.part}
+        xName={words.work}
+        x={[0, 46]}
+        xText={words.percent}
+        lines={[
+          ...followers.map((follow) => ({
+            name: `${follow}`,
+            look: `follow-${follow}` as const,
+            points: miners.map((miner) => [miner, selfishByLaw(miner / 100, follow / 100)] as const),
+          })),
+          { name: 'honest', look: 'paper', points: miners.map((miner) => [miner, miner / 100] as const) },
+        ]}
+        dots={list.map((estimate, i) => {
+          const { miner = 5, follow = 0 } = races[i] ?? {};
+          return {
+            x: miner,
+            estimate,
+            law: selfishByLaw(miner / 100, follow / 100),
+            shift: (follow - 50) / 6,
+          };
+        })}
+      />
+      <div>
+        <p>{words.hidden}</p>
+        <p>{words.tie}</p>
+        <ul className="mining-key">
+          {followers.toReversed().map((follow) => (
+            <li key={follow} className={`is-follow-${follow}`}>
+              {words.following[follow]}
+            </li>
+          ))}
+          <li className="is-paper">{words.honest}</li>
+        </ul>
+        <Watch scenario="selfish-miner" text={words.watchSelfish} />
+      </div>
+    </section>
+  );
+}
+
+/** The plots need no protocol. They link to its scenarios if the catalogue has them. */
+function Watch({ scenario, text }: { readonly scenario: string; readonly text: string }) {
+  const exists = useUi(({ catalogue }) => catalogue.some(({ id }) => id === scenario));
+  return exists && <a href={`#/${scenario}`}>{text}</a>;
+}
