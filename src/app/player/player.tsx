@@ -13,16 +13,18 @@ import './player.css';
 interface PlayerProps extends Played {
   /** Stands in the picture's place, and reads the same store. */
   readonly children?: ReactNode;
+  /** Where "Again" leads, in events. Absent: where the run opens. */
+  readonly from?: number;
 }
 
-export function Player({ children = <Picture />, ...played }: PlayerProps) {
+export function Player({ children = <Picture />, from, ...played }: PlayerProps) {
   const isOpen = usePlayed(played);
   return (
     <section className="player" aria-label="Run">
       <NoticeFor control="scenario" />
       {isOpen && <Caption />}
       <div className="player-picture">{isOpen && children}</div>
-      {isOpen && <PlayerButtons from={played.at ?? 0} />}
+      {isOpen && <PlayerButtons from={from ?? played.at ?? 0} />}
       <LiveSentence />
     </section>
   );

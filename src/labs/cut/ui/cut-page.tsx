@@ -1,4 +1,6 @@
-/** The page at `#/cut`: one cut under several protocols. The chosen one plays, and the others stand beside it. */
+/**
+ * The page at `#/cut`: one cut under several protocols. The chosen one plays, and the others stand beside it.
+ */
 import { useMemo } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Fold } from '../../../app/lab/fold.tsx';

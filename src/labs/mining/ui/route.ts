@@ -1,6 +1,6 @@
 /**
- * `#/mining?attacker=45&blocks=6&race=2` names the attacker's part of all work in percent, the blocks that the
- * payee waits for, and the race that plays. What cannot be read has its default.
+ * `#/mining?attacker=45&blocks=6&race=2` names the attacker's part of all work in percent, the blocks that
+ * the payee waits for, and the race that plays. What cannot be read has its default.
  */
 import * as v from 'valibot';
 import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
