@@ -149,6 +149,8 @@ export const IMPORT_TABLE = [
       'labs/labs.ts',
       'labs/*/service.ts',
       'labs/*/narrator.ts',
+      'labs/*/scenarios/captions.ts',
+      'protocols/*/scenarios/captions.ts',
     ],
     packages: ['birpc'],
   },

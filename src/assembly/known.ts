@@ -33,6 +33,7 @@ function knownOf({
   options = {},
   messages,
   notPromised,
+  rules,
 }: Manifest): KnownProtocol {
   const lies: Record<string, Readonly<Record<string, LieParameter>>> = {};
   for (const [name, { parameters }] of Object.entries(behaviours)) if (parameters) lies[name] = parameters;
@@ -42,6 +43,7 @@ function knownOf({
     behaviours: Object.keys(behaviours),
     lies,
     types,
+    rules: Object.keys(rules),
     bugs: Object.keys(bugs),
     options,
     mayStall: notPromised?.progress !== undefined,

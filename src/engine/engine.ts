@@ -21,6 +21,7 @@ import { OpenSession } from '../session/open/open-session.ts';
 import { playbackService } from '../session/playback/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 import { verdictService } from '../session/verdicts/service.ts';
+import { commentaryOf } from './captions.ts';
 import type { LabCaller } from './lab-calls.ts';
 import { labCaller, narratorsOf } from './labs.ts';
 
@@ -51,7 +52,7 @@ export interface Engine extends Remote<CallsOf<typeof services>>, LabCaller {}
 
 /** Without `startWorker`, all replicas run on the engine's thread. */
 export function createEngine(startWorker: StartWorker | null = null, keeping: Keeping = limits): Engine {
-  const session = new OpenSession(startWorker, keeping, narratorsOf);
+  const session = new OpenSession(startWorker, keeping, narratorsOf, commentaryOf);
   const engine: Record<string, unknown> = { ...labCaller(session) };
   for (const service of services as readonly Service[])
     for (const [name, call] of Object.entries(service(session))) {

@@ -1,7 +1,55 @@
-/** The sentence above the picture. */
-import { useUi } from '../store/hooks/use-store.ts';
+/**
+ * The sentences above the picture. They follow the frame on display, so they change when the messages arrive.
+ * While a caption is on the screen, moves stop at the scenario's turning points.
+ */
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { Told } from '../parts/term.tsx';
+import { usePage, useUi } from '../store/hooks/use-store.ts';
+import { useShownFrame } from '../store/hooks/veil.ts';
+import { readingTime } from '../store/playback/reading.ts';
+import { fitInto } from './caption/fit.ts';
+import { saidAt } from './caption/said.ts';
+import { type CaptionWords, captionWords } from './caption/words.ts';
+import './caption/caption.css';
 
 export function Caption() {
-  const sentence = useUi((state) => state.landed?.line?.sentence);
-  return <p className="caption">{sentence}</p>;
+  const frame = useShownFrame();
+  const info = useUi((state) => state.info);
+  const waits = useUi((state) => (state.playing ? readingTime(state) : 0));
+  useCaptioned();
+  const said = frame && info && saidAt(frame, info);
+  return (
+    <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
+      {said && <Words {...captionWords(said, frame, info)} />}
+      {waits > 0 && (
+        <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />
+      )}
+    </section>
+  );
+}
+
+function Words({ headline, rest }: CaptionWords) {
+  const ref = useRef<HTMLParagraphElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other words need another fit.
+  useLayoutEffect(() => {
+    const [text, box] = [ref.current, ref.current?.parentElement];
+    if (text === null || box == null) return;
+    // The observer also reports once at the start, before the browser paints.
+    const observer = new ResizeObserver(() => fitInto(box, text));
+    observer.observe(box);
+    return () => observer.disconnect();
+  }, [headline, rest]);
+  return (
+    <p ref={ref}>
+      <strong>{headline}</strong> <Told text={rest} />
+    </p>
+  );
+}
+
+function useCaptioned(): void {
+  const { store } = usePage();
+  useEffect(() => {
+    store.setState({ captioned: true });
+    return () => store.setState({ captioned: false });
+  }, [store]);
 }

@@ -18,6 +18,9 @@ export const limits = {
   sentences: 12,
   titleCharacters: 200,
   sentenceCharacters: 600,
+  /** Captions of a scenario, and characters of one. */
+  captions: 100,
+  captionCharacters: 300,
   idCharacters: 64,
   /** The name of an operator. That of a Cosmos validator has up to 70. */
   nameCharacters: 140,

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import type { Declaration } from '../kernel/operation.ts';
 import { sharedProperties } from '../kernel/verdicts/property.ts';
+import { commentaryEntries } from './captions.ts';
 import { commandSchemaOf } from './command-schema.ts';
 import { EDITION } from './edition.ts';
 import {
@@ -243,6 +244,7 @@ function buildSchemas(application: Declaration) {
     hidden,
     until: v.optional(until, {}),
     expect: v.optional(expectation, {}),
+    ...commentaryEntries,
     $schema,
   });
   /** A scenario inside a session is checked separately. */

@@ -15,7 +15,7 @@ import type { Opening } from './rows/row-schema.ts';
 export type { Row } from '../kernel/operation.ts';
 export type { Opening } from './rows/row-schema.ts';
 
-export interface Scenario {
+export interface Scenario extends Commentary {
   readonly version: 1;
   readonly id: string;
   readonly title: string;
@@ -60,6 +60,26 @@ export interface Scenario {
     readonly violated?: string;
   };
   readonly expect: Expectation;
+}
+
+/** What a scenario tells while it runs. */
+export interface Commentary {
+  /** In the order in which they appear. */
+  readonly captions?: readonly Caption[];
+  /** Appears when the run is over, if every caption has appeared. */
+  readonly conclusion?: string;
+}
+
+export interface Caption {
+  /** What happens: a word of captions.ts, the id of a rule that fires, or the type of a sent message. */
+  readonly on: string;
+  /** Absent: at any replica. */
+  readonly replica?: ReplicaId;
+  /** Only with `decided`. Absent: any slot. */
+  readonly slot?: number;
+  /** How often it must happen after the caption before. Absent: once. */
+  readonly times?: number;
+  readonly say: string;
 }
 
 /** A firm or person that runs replicas. They can fail together. */
@@ -227,6 +247,8 @@ export interface KnownProtocol {
   readonly lies?: Readonly<Record<string, Readonly<Record<string, LieParameter>>>>;
   /** Message types, including REQUEST and REPLY. Absent: unknown. */
   readonly types?: readonly string[];
+  /** The ids of its rules. Absent: unknown. */
+  readonly rules?: readonly string[];
   readonly bugs: readonly string[];
   /** Options that only this protocol has. Absent: none. */
   readonly options?: OwnOptions;

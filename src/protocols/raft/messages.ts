@@ -68,7 +68,7 @@ const installSnapshot = {
 };
 
 export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'value', none: 'no request' }, [
-  clientRequest({ says: 'A client asks the leader for an operation, signed.' }),
+  clientRequest({ says: 'A client asks for an operation, signed. Only a leader can put it into the log.' }),
   unsigned('REQUEST-VOTE', requestVote, {
     shape: 'diamond',
     hue: 'change',

@@ -7,6 +7,7 @@
 import { known } from '../../assembly/known.ts';
 import { manifestOf } from '../../assembly/manifest-of.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
+import { withoutCommentary } from '../../core/scenario/captions.ts';
 import { commandsFault } from '../../core/scenario/checks/cross-check.ts';
 import { changeFault, weightsFault } from '../../core/scenario/checks/members-check.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
@@ -25,7 +26,7 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
   const { scenario, rows, seed, interventions, notes, edition } = inCurrentEdition(open);
   const { replicas, options, operators } = scenario.protocol;
   const { own: _own, ...common } = options;
-  const { expect: _expect, commands: written, ...rest } = scenario;
+  const { expect: _expect, commands: written, ...rest } = withoutCommentary(scenario);
   const commands = singleCommands(written, scenario.protocol);
   const least = Object.hasOwn(known.protocols, id) ? (known.protocols[id]?.cluster.least ?? 0) : 0;
   const sized = { ...scenario.protocol, id, replicas: Math.max(replicas, least) };

@@ -61,6 +61,10 @@ export interface Frame {
   readonly broken?: Broken;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
+  /** The scenario's own caption for this moment, and the cursor at which it appeared. */
+  readonly caption?: { readonly text: string; readonly from: number };
+  /** The scenario's conclusion, from its last caption on. It holds once the run is over. */
+  readonly conclusion?: string;
 }
 
 /** The members by the slots that honest replicas have executed. A single replica may know less, or more. */

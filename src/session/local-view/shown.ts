@@ -18,8 +18,9 @@ import { localKnowledge } from './knowledge.ts';
 import { localFrame } from './local-frame.ts';
 import { unknownHere } from './text/unknown.ts';
 
-export function frameAt({ run, view }: OpenSession, cursor: number): Frame {
-  return view === null ? withBoard(run, run.frame(cursor)) : seenIn(view, run.frame(cursor));
+export function frameAt({ run, view, told }: OpenSession, cursor: number): Frame {
+  const frame = run.frame(cursor);
+  return view === null ? { ...withBoard(run, frame), ...told?.toldAt(frame) } : seenIn(view, frame);
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */

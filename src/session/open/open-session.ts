@@ -6,6 +6,8 @@
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { type StartWorker, WorkerHost } from '../../core/run/worker-host.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
+import { type CommentaryOf, commentaryFor } from '../captions/commentary.ts';
+import { TurningPoints } from '../captions/turning-points.ts';
 import { type Keeping, limits } from '../limits.ts';
 import type { NarratorsOf } from '../run/narrator.ts';
 import { PageRun } from '../run/page-run.ts';
@@ -28,14 +30,22 @@ export class OpenSession {
   host: HostKind = 'workers';
   private readonly keeping: Keeping;
   private readonly narratorsOf: NarratorsOf;
+  private readonly commentaryOf: CommentaryOf;
+  private readonly turningPoints = new WeakMap<PageRun, TurningPoints>();
   private viewer: ReplicaId | null = null;
   /** The runs whose hidden liar was named in a challenge. */
   private readonly named = new Set<string>();
 
-  constructor(startWorker: StartWorker | null, keeping: Keeping, narratorsOf: NarratorsOf) {
+  constructor(
+    startWorker: StartWorker | null,
+    keeping: Keeping,
+    narratorsOf: NarratorsOf,
+    commentaryOf: CommentaryOf = async () => ({}),
+  ) {
     this.workers = startWorker && new WorkerHost(startWorker);
     this.keeping = keeping;
     this.narratorsOf = narratorsOf;
+    this.commentaryOf = commentaryOf;
   }
 
   /** The run of the open branch. */
@@ -51,6 +61,11 @@ export class OpenSession {
     // The first leader's view would show the fewest messages.
     if (hidesLiar) this.viewer ??= run.firstView.leaders.includes(0) ? 1 : 0;
     return this.viewer === null ? null : { replica: this.viewer, run, hidesLiar };
+  }
+
+  /** What the scenario tells about the open run. Null in a local view, because no replica knows it. */
+  get told(): TurningPoints | null {
+    return this.view === null ? (this.turningPoints.get(this.run) ?? null) : null;
   }
 
   /** Null shows everything, unless a liar is hidden. */
@@ -84,8 +99,10 @@ export class OpenSession {
   ): Promise<PageRun> {
     const isLive = this.usesWorkers(session);
     if (!isLive) this.workers?.close();
+    const commentary = commentaryFor(session, this.commentaryOf);
     const run = await PageRun.begin(session, isLive ? this.workers : null, after, this.keeping);
     run.narrators = await this.narratorsOf(run.assembly.plan);
+    this.turningPoints.set(run, new TurningPoints(run, await commentary));
     return run;
   }
 }

@@ -12,6 +12,8 @@ export interface Move {
   readonly atMost?: number;
   /** The cursor up to which earlier parts of the same move have already searched. */
   readonly looked?: number;
+  /** A `round` also ends at a turning point of the scenario, so that no caption is skipped. */
+  readonly toCaption?: boolean;
 }
 
 /**

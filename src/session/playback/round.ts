@@ -78,7 +78,7 @@ export function anyActivity({ recording, length, assembly }: PageRun, cursor: nu
 }
 
 /** Activity: a non-routine message is sent or received, or a command is given. */
-function isActivity(event: TraceEvent, idleTypes: ReadonlySet<string>): boolean {
+export function isActivity(event: TraceEvent, idleTypes: ReadonlySet<string>): boolean {
   const taken = takenEnvelope(event);
   if (taken !== null && !idleTypes.has(taken.message.type)) return true;
   return event.kind === 'command' || event.sent.some(({ message }) => !idleTypes.has(message.type));

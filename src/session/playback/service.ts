@@ -9,7 +9,7 @@ import type { HostKind } from '../open/run-info.ts';
 import { PageRun } from '../run/page-run.ts';
 import { takenBetween } from '../timeline/search.ts';
 import type { Move } from './move.ts';
-import { moveFrom } from './moves.ts';
+import { type Arrival, moveFrom } from './moves.ts';
 import { roundNumber } from './round-number.ts';
 
 export const playbackService = (session: OpenSession) => ({
@@ -53,11 +53,21 @@ export const playbackService = (session: OpenSession) => ({
 async function movePlayhead(session: OpenSession, from: number, move: Move): Promise<Moved> {
   const { run, view } = session;
   run.takeWorkers();
-  const { cursor, stopped, unfinished } = await moveFrom(run, from, move);
+  const { cursor, stopped, unfinished } = await moveToCaption(session, from, move);
   if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;
   const taken = takenBetween(run.recording, from, cursor, view?.replica ?? null);
   const round = move.kind === 'round' ? roundNumber(run, cursor) : null;
   return { ...moved, taken, ...(round !== null && { round }) };
+}
+
+/** Ends a move at the first turning point on its way, if the move asks for that. */
+async function moveToCaption({ run, told }: OpenSession, from: number, move: Move): Promise<Arrival> {
+  const arrival = await moveFrom(run, from, move);
+  if (move.toCaption !== true || told === null) return arrival;
+  const to = arrival.cursor;
+  const passed = told.cursors().filter((at) => at > Math.min(from, to) && at < Math.max(from, to));
+  const cursor = passed.at(to < from ? -1 : 0);
+  return cursor === undefined ? arrival : { cursor, stopped: null };
 }

@@ -8,6 +8,7 @@ import { correctedSince } from '../../assembly/catalogue/editions.ts';
 import { known } from '../../assembly/known.ts';
 import { protocols } from '../../assembly/protocols.ts';
 import { workloadRows } from '../../assembly/workload.ts';
+import { withoutCommentary } from '../../core/scenario/captions.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
@@ -98,7 +99,7 @@ export function restartSession(open: PageSession, changes: RestartWith): PageSes
   const kept = _count === undefined ? {} : { count: _count };
   const checked = validateScenario(
     {
-      ...scenario,
+      ...withoutCommentary(scenario),
       ...(applicationBugs !== undefined && { applicationBugs }),
       ...(file !== undefined &&
         rows !== null && { story: storyWith(file.name, rows.value.length, scenario) }),
@@ -124,7 +125,7 @@ export function restartSession(open: PageSession, changes: RestartWith): PageSes
   );
   if (!checked.ok) return { problem: checked.problem };
   // A session stores the seed beside the scenario, so another seed does not change a catalogue scenario.
-  const same = isEqual({ ...checked.value, seed: scenario.seed }, scenario);
+  const same = isEqual({ ...checked.value, seed: scenario.seed }, withoutCommentary(scenario));
   const next = same ? scenario : checked.value;
   const acts = (bugs ?? applicationBugs ?? insert) === undefined ? [] : session.interventions;
   const begun = sessionOf(next, same && session.fromCatalogue, checked.value.seed);

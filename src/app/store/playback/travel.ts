@@ -21,12 +21,16 @@ import { framesBetween, hasEnded, longest, pause, roundPause } from './move-show
 import { durations, mergedWay, timeLeft } from './pacing.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import { Questions } from './questions.ts';
+import { untilRead } from './reading.ts';
 
 interface Way {
   readonly frames: readonly Frame[];
   /** Duration of each frame except the last, ms. */
   readonly lasting: readonly number[];
 }
+
+/** Playing that begins within this time after a run was opened has begun by itself, ms. */
+const FRESH_MS = 200;
 
 /** Playing moves by Rounds; at full speed it moves by long strides. */
 function playedAs({ round }: Moved): Move {
@@ -41,6 +45,7 @@ export class Travel {
   private readonly playback: Playback;
   private unfolded = false;
   private stopAsked = false;
+  private arrivedAt = 0;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -61,7 +66,7 @@ export class Travel {
     this.playback.finish();
     return this.questions.enqueue(async () => {
       const begun = performance.now();
-      const moved = await this.look(goal);
+      const moved = await this.look(this.withCaptions(goal));
       if (moved === null) return false;
       this.send('move');
       if (!(await this.show(moved, goal, begun))) return false;
@@ -114,6 +119,10 @@ export class Travel {
     this.store.setState({ mode, playing: mode === 'playing' });
   }
 
+  private withCaptions(move: Move): Move {
+    return move.kind === 'round' && this.store.getState().captioned ? { ...move, toCaption: true } : move;
+  }
+
   /** Searches in parts. Null after a problem or a stop, with the reason in a notice. */
   private async look(move: Move): Promise<Moved | null> {
     const { setState: set, getState: get } = this.store;
@@ -143,6 +152,7 @@ export class Travel {
     this.store.setState({ frame, info, reach, landed: frame, cursor, displayTime, stopped, ...more });
     const [verdicts] = await Promise.all([engine.verdicts(frame.cursor), this.beside.follow(moved)]);
     this.store.setState({ verdicts });
+    this.arrivedAt = performance.now();
   }
 
   /** Animates the way to `moved`, asked for at `since`. Resolves to true on arrival. */
@@ -208,11 +218,16 @@ export class Travel {
   private async playOn(): Promise<void> {
     const { engine, loop, reducedMotion } = this.dependencies;
     const stride = createStride(engine);
-    while (this.isPlaying) {
+    // A visitor who presses Play has read the caption, but not one who has just opened the run.
+    for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
+      if (!isRead && this.store.getState().frame?.caption !== undefined) await untilRead(loop, this.store);
+      if (!this.isPlaying) return;
       const { cursor, speed, info } = this.store.getState();
       const fastest = !Number.isFinite(speed);
       const moved = await this.questions.ask('transport', () =>
-        fastest ? stride(cursor, info?.length ?? 0) : engine.move(cursor, { kind: 'round' }),
+        fastest
+          ? stride(cursor, info?.length ?? 0)
+          : engine.move(cursor, this.withCaptions({ kind: 'round' })),
       );
       if (moved === null) return this.send('pause');
       if (fastest) await pause(loop, 0);

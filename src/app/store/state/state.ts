@@ -84,6 +84,8 @@ export interface UiState extends ToolState, TeachingState {
   /** The last announcement for the live region. */
   readonly spoken: string;
   readonly busy: boolean;
+  /** True while a caption is on the screen. Moves then stop at the scenario's turning points. */
+  readonly captioned: boolean;
   readonly selection: Selection | null;
   /** The slot that the visitor pinned; null follows the run. */
   readonly pinnedSlot: Slot | null;
@@ -187,6 +189,7 @@ export function initialState(kept: Preferences): UiState {
     stopped: null,
     spoken: '',
     busy: false,
+    captioned: false,
     selection: null,
     pinnedSlot: null,
     panels: { feed: false, inspector: false, timeline: false, table: false, keys: false },

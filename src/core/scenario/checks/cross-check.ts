@@ -2,6 +2,7 @@
 
 import { fewestReplicas } from '../../kernel/cluster.ts';
 import { ownFault } from '../../kernel/options.ts';
+import { captionsFault } from '../captions.ts';
 import { type Fault, firstFault, listed, type Path, show } from '../problem.ts';
 import { openingFault, rowFault } from '../rows/row-schema.ts';
 import type { Known, KnownProtocol, Scenario, ScenarioCommand } from '../types.ts';
@@ -17,7 +18,8 @@ export function crossFault(scenario: Scenario, known: Known): Fault | null {
     networkFault(scenario) ??
     workloadFault(scenario, known) ??
     commandsFault(scenario, known, scenario.commands, ['commands']) ??
-    hiddenFault(scenario, known)
+    hiddenFault(scenario, known) ??
+    captionsFault(scenario, known)
   );
 }
 

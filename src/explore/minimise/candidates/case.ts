@@ -3,6 +3,7 @@
  * commands of the scenario and of the session. The result becomes a session file again.
  */
 
+import { withoutCommentary } from '../../../core/scenario/captions.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import { builtinTransfers } from '../../../core/scenario/rows/builtin-transfers.ts';
@@ -49,7 +50,12 @@ export function sessionOf(of: Case, story: readonly string[], find: FindScenario
     return { version: 1, session: { scenario: scenario.id, seed, commands: own, edition: EDITION } };
   }
   const { verdicts } = scenario.expect;
-  const renamed = { ...scenario, title: titleOf(scenario.title), story, expect: { verdicts } };
+  const renamed = {
+    ...withoutCommentary(scenario),
+    title: titleOf(scenario.title),
+    story,
+    expect: { verdicts },
+  };
   return { version: 1, session: { scenario: renamed, seed, commands, edition: EDITION } };
 }
 

@@ -1,0 +1,75 @@
+/**
+ * Chooses what the caption says at a moment, as data: a broken promise, the scenario's own caption, its
+ * conclusion, or else what the frame itself shows. A local view has only the last.
+ */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { MessageStyle } from '../../../core/kernel/present.ts';
+import type { Waiting } from '../../../core/kernel/waiting.ts';
+import type { Broken, Flight, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import { type WhyTimer, whyAt } from '../../../session/frames/why.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
+import { isAllDone, isOver } from '../../store/playback/move-shown.ts';
+
+export type Said =
+  /** `own`: what the scenario says about it; null for nothing. */
+  | { readonly kind: 'broken'; readonly broken: Broken; readonly own: string | null }
+  | { readonly kind: 'own'; readonly text: string }
+  | { readonly kind: 'conclusion'; readonly text: string }
+  | { readonly kind: 'local'; readonly replica: ReplicaFrame }
+  /** The last event is a command. */
+  | { readonly kind: 'act'; readonly sentence: string }
+  | { readonly kind: 'start' }
+  | { readonly kind: 'done' }
+  /** The most frequent type on its way. `isNew`: no client has an answer yet. */
+  | {
+      readonly kind: 'messages';
+      readonly style: MessageStyle;
+      readonly count: number;
+      readonly isNew: boolean;
+    }
+  /** Only routine messages are on their way, or none. `timer` is the next one that matters. */
+  | { readonly kind: 'waiting'; readonly waits: Waits | null; readonly timer: WhyTimer | null };
+
+interface Waits {
+  readonly replica: ReplicaId;
+  readonly waiting: Waiting;
+}
+
+export function saidAt(frame: Frame, info: RunInfo): Said {
+  const { broken, caption, viewer, replicas } = frame;
+  const replica = viewer === undefined ? undefined : replicas[viewer];
+  if (replica !== undefined) return { kind: 'local', replica };
+  const conclusion = isOver(frame, info) ? frame.conclusion : undefined;
+  if (broken !== undefined) {
+    const own = caption !== undefined && caption.from > broken.event ? caption.text : conclusion;
+    return { kind: 'broken', broken, own: own ?? null };
+  }
+  if (caption !== undefined && (conclusion === undefined || caption.from === frame.cursor))
+    return { kind: 'own', text: caption.text };
+  return conclusion === undefined ? generalAt(frame, info) : { kind: 'conclusion', text: conclusion };
+}
+
+function generalAt(frame: Frame, info: RunInfo): Said {
+  const { line, at, clients, replicas } = frame;
+  if (line?.where === 'session') return { kind: 'act', sentence: line.sentence };
+  if (at === 0) return { kind: 'start' };
+  if (isAllDone(frame, info)) return { kind: 'done' };
+  const most = mostFrequent(frame.inFlight, info.protocol.messages);
+  if (most !== null)
+    return { kind: 'messages', ...most, isNew: clients.every(({ accepted }) => accepted === 0) };
+  const [waits = null] = replicas.flatMap(({ id, status, behaviour, waiting }) =>
+    status === 'up' && behaviour === 'honest' && waiting !== null ? [{ replica: id, waiting }] : [],
+  );
+  const { next } = whyAt(frame, at, null);
+  return { kind: 'waiting', waits, timer: next.kind === 'timer' ? next.timer : null };
+}
+
+/** Types that only pass messages on count only if nothing else is on its way. */
+function mostFrequent(flights: readonly Flight[], styles: readonly MessageStyle[]) {
+  const moving = flights.filter(({ idle, atSender }) => !idle && atSender !== true);
+  const counted = styles
+    .map((style) => ({ style, count: moving.filter(({ summary }) => summary.type === style.type).length }))
+    .filter(({ count }) => count > 0);
+  const rank = ({ small }: MessageStyle): number => (small === true ? 1 : 0);
+  return counted.sort((a, b) => rank(a.style) - rank(b.style) || b.count - a.count)[0] ?? null;
+}

@@ -1,0 +1,62 @@
+/**
+ * The captions of a scenario and its conclusion. A caption names something that happens in the run, never a
+ * time or the number of an event. Like title and story, captions have no effect on the run.
+ */
+import * as v from 'valibot';
+import { integer, list, matching, object, replica, text } from './fields.ts';
+import { limits } from './limits.ts';
+import { type Fault, firstFault, listed, show } from './problem.ts';
+import type { Commentary, Known, Scenario } from './types.ts';
+
+/** By the id of the scenario. */
+export type Commentaries = Readonly<Record<string, Commentary>>;
+
+/** What can happen under every protocol: first the words of captions alone, then the commands. */
+const HAPPENINGS: readonly string[] = [
+  ...['start', 'leader', 'decided', 'refused', 'answered', 'violated'],
+  ...['crash', 'recover', 'lose-disk', 'pause', 'resume', 'corrupt', 'behave', 'expire', 'submit', 'retry'],
+  ...['partition', 'heal', 'cut', 'mend', 'link', 'drop', 'deliver', 'duplicate', 'delay', 'alter'],
+];
+
+function sentences(description: string) {
+  return v.pipe(text(limits.captionCharacters, description), v.regex(/\S/, 'a text that is not empty'));
+}
+
+const caption = object({
+  on: matching(
+    /^[A-Za-z][A-Za-z0-9._/-]{0,99}$/,
+    'something that happens, such as "leader" or "crash"',
+    'What happens: start, leader, decided, refused, answered, violated, a command, a rule or a message type.',
+  ),
+  replica: v.exactOptional(replica),
+  slot: v.exactOptional(integer(1, Number.MAX_SAFE_INTEGER, 'The slot that is decided.')),
+  times: v.exactOptional(integer(1, limits.cursor, 'How often, since the caption before. Default: 1.')),
+  say: sentences('At most 35 words read well. The first sentence is the headline.'),
+});
+
+/** The keys of a scenario file. */
+export const commentaryEntries = {
+  captions: v.exactOptional(list(caption, limits.captions, 'Said at the turning points, in this order.')),
+  conclusion: v.exactOptional(sentences('Said when the run is over, if every caption has appeared.')),
+};
+
+/** The first caption that waits for something that cannot happen, or null. */
+export function captionsFault({ captions = [], protocol }: Scenario, known: Known): Fault | null {
+  const { rules = [], types = [] } = known.protocols[protocol.id] ?? {};
+  return firstFault(captions, ['captions'], ({ on, replica, slot }, index) => {
+    const names = on.includes('/') ? rules : /^[A-Z]/.test(on) ? types : HAPPENINGS;
+    if (![...HAPPENINGS, ...rules, ...types].includes(on))
+      return { path: ['on'], expected: `something that can happen (${listed(names)})`, found: show(on) };
+    if (on === 'start' && index > 0)
+      return { path: ['on'], expected: '"start" only in the first caption', found: 'it again' };
+    if (slot !== undefined && on !== 'decided')
+      return { path: ['slot'], expected: 'a slot only with "decided"', found: `one with ${show(on)}` };
+    const expected = `a replica from 0 to ${protocol.replicas - 1}`;
+    return (replica ?? 0) < protocol.replicas ? null : { path: ['replica'], expected, found: show(replica) };
+  });
+}
+
+/** For a scenario that was changed: what its author said may no longer be true. */
+export function withoutCommentary({ captions: _all, conclusion: _last, ...scenario }: Scenario): Scenario {
+  return scenario;
+}

@@ -1,0 +1,87 @@
+/**
+ * Finds the turning points of a run: the moments at which its scenario has a caption. Each caption is looked
+ * for after the one before it, so one that never happens also silences the rest. A caption appears when the
+ * instant of its event is complete, and stays until the next event that is not routine.
+ */
+import type { TimeUs } from '../../core/kernel/ids.ts';
+import type { Caption, Commentary } from '../../core/scenario/types.ts';
+import type { Frame } from '../frames/frame.ts';
+import { isActivity } from '../playback/round.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { happens } from './happens.ts';
+
+interface TurningPoint {
+  readonly text: string;
+  /** The first cursor that shows it. */
+  readonly from: number;
+  /** The first cursor that no longer does; null while that is not known. */
+  until: number | null;
+}
+
+export class TurningPoints {
+  private readonly run: PageRun;
+  private readonly captions: readonly Caption[];
+  private readonly conclusion: string | undefined;
+  private readonly found: TurningPoint[] = [];
+  /** The number of events that were examined. */
+  private read = 0;
+  /** How often the event of the next caption has happened. */
+  private count = 0;
+  /** The time of the instant whose end shows the next caption. */
+  private due: TimeUs | null;
+
+  constructor(run: PageRun, { captions = [], conclusion }: Commentary) {
+    this.run = run;
+    this.captions = captions;
+    this.conclusion = conclusion;
+    this.due = captions[0]?.on === 'start' ? 0 : null;
+  }
+
+  /** What the scenario says at this frame. */
+  toldAt({ cursor, broken }: Frame): Pick<Frame, 'caption' | 'conclusion'> {
+    const passed = this.cursors().filter((from) => from <= cursor).length;
+    const point = this.found[passed - 1];
+    const isShown = point !== undefined && cursor < (point.until ?? Number.POSITIVE_INFINITY);
+    const { conclusion } = this;
+    const isAsTold =
+      passed === this.captions.length && (broken === undefined || this.expects(broken.property));
+    return {
+      ...(isShown && { caption: { text: point.text, from: point.from } }),
+      ...(isAsTold && conclusion !== undefined && { conclusion }),
+    };
+  }
+
+  /** The cursors of the turning points in the events so far, ascending. */
+  cursors(): readonly number[] {
+    this.readOn();
+    return this.found.map(({ from }) => from);
+  }
+
+  private expects(property: string): boolean {
+    const { until, expect } = this.run.session.scenario;
+    return until.violated === property || expect.verdicts[property] === 'violated';
+  }
+
+  private readOn(): void {
+    const { run, found, captions } = this;
+    const idle = new Set(run.assembly.manifest.idleTypes);
+    const isOver = (): boolean => found.length === captions.length && found.at(-1)?.until !== null;
+    if (isOver()) return;
+    for (const event of run.recording.read(this.read)) {
+      if (this.due !== null && event.at > this.due) this.appear();
+      this.read = event.index + 1;
+      const [last, next] = [found.at(-1), captions[found.length]];
+      if (last?.until === null && isActivity(event, idle)) last.until = this.read;
+      if (isOver()) return;
+      if (next === undefined || this.due !== null || !happens(next, event, run.recording.log)) continue;
+      if (++this.count >= (next.times ?? 1)) this.due = event.at;
+    }
+    if (this.due !== null && run.ended !== null) this.appear();
+  }
+
+  private appear(): void {
+    this.found.push({ text: this.captions[this.found.length]?.say ?? '', from: this.read, until: null });
+    this.count = 0;
+    this.due = null;
+  }
+}
