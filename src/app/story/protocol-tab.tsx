@@ -10,6 +10,7 @@ import { clusterWords } from '../format/quorums.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
+import '../widgets/shared.css';
 import './protocol-tab.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 
@@ -29,33 +30,54 @@ export function useRuleBook(): RuleBook | null {
 }
 
 export function ProtocolTab() {
+  const title = useUi((state) => state.info?.protocol.title);
+  return (
+    <article className="proto" aria-label={`${title}, explained`}>
+      <Idea />
+      <Rules />
+    </article>
+  );
+}
+
+export function Idea() {
   const info = useCluster();
   const book = useRuleBook();
   if (info === null || book === null) return null;
-  const { title, paper, messages, charts = [], simplified } = info.protocol;
+  const { title, paper, messages } = info.protocol;
   return (
-    <article className="proto" aria-label={`${title}, explained`}>
+    <>
       <section>
         <h3>The idea of {title}</h3>
-        <p className="hint">{paper}</p>
-        <p>{clusterWords(info)}</p>
         <ol className="proto-idea">
           {book.idea.map((sentence) => (
             <li key={sentence}>{sentence}</li>
           ))}
         </ol>
+        <p>{clusterWords(info)}</p>
+        <p className="hint">{paper}</p>
       </section>
       <section>
         <h3>Messages</h3>
         <Messages styles={messages} />
       </section>
-      <section className="proto-wide proto-rules">
+    </>
+  );
+}
+
+export function Rules() {
+  const protocol = useUi((state) => state.info?.protocol);
+  const book = useRuleBook();
+  if (protocol === undefined || book === null) return null;
+  const { id, title, charts = [], simplified } = protocol;
+  return (
+    <>
+      <section className="proto-rules">
         <h3>Rules</h3>
         {book.listings.map((listing) => (
-          <Listing key={listing.title} listing={listing} protocol={info.protocol.id} />
+          <Listing key={listing.title} listing={listing} protocol={id} />
         ))}
       </section>
-      <section className="proto-wide">
+      <section>
         <h3>Statecharts</h3>
         {charts.map((graph) => (
           <figure key={graph.of} className="proto-chart">
@@ -66,7 +88,7 @@ export function ProtocolTab() {
           </figure>
         ))}
       </section>
-      <section className="proto-wide">
+      <section>
         <h3>What is simplified here</h3>
         <ul>
           {simplified.map((sentence) => (
@@ -74,7 +96,7 @@ export function ProtocolTab() {
           ))}
         </ul>
       </section>
-    </article>
+    </>
   );
 }
 
@@ -112,7 +134,7 @@ function Listing({
           {rules.map(({ title, source, without }) => (
             <span key={title} className="hint">
               {' '}
-              {source}
+              {source}.
               {without.map(({ why, scenario }) => (
                 <span key={why}>
                   {' '}

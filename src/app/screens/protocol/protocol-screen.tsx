@@ -12,7 +12,7 @@ import { Player } from '../../player/player.tsx';
 import { abouts, protocolIn } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
-import { ProtocolTab } from '../../story/protocol-tab.tsx';
+import { Idea, Rules } from '../../story/protocol-tab.tsx';
 import { Mischief } from './mischief.tsx';
 import '../../lab/lab.css';
 import './protocol.css';
@@ -53,7 +53,7 @@ function ProtocolPage({ id, about }: PageProps) {
           <h1>{about.title}</h1>
           <p className="lead">{about.says}</p>
         </header>
-        {source && <Player source={source} />}
+        {source && <Player source={source} autoplay />}
       </div>
       {isOpen && <Reading id={id} about={about} />}
     </main>
@@ -66,7 +66,17 @@ function Reading({ id, about }: PageProps) {
     <div className="reading">
       <section>
         <h2>How it works</h2>
-        <ProtocolTab />
+        <div className="proto">
+          <Idea />
+        </div>
+      </section>
+      <section>
+        <h2>How it differs</h2>
+        <ul className="protocol-list">
+          {about.differs.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
       </section>
       {lessons.length > 0 && (
         <section>
@@ -76,12 +86,10 @@ function Reading({ id, about }: PageProps) {
       )}
       <Mischief />
       <section>
-        <h2>How it differs</h2>
-        <ul className="protocol-list">
-          {about.differs.map((sentence) => (
-            <li key={sentence}>{sentence}</li>
-          ))}
-        </ul>
+        <h2>In detail</h2>
+        <div className="proto">
+          <Rules />
+        </div>
       </section>
     </div>
   );

@@ -1,0 +1,40 @@
+/** Which screen an address shows, and that the page's short list of protocols is that of the registry. */
+import { expect, it } from 'vitest';
+import { abouts } from '../../../src/app/routes/protocols.ts';
+import { DOORS, doorOf, screenOf } from '../../../src/app/routes/screens.ts';
+import { packs } from '../../../src/assembly/protocols.ts';
+import { labs, pathOf } from '../../../src/labs/labs.ts';
+
+it.each([
+  ['', 'home', null],
+  ['#', 'home', null],
+  ['#/', 'home', null],
+  ['#/learn', 'learn', 'learn'],
+  ['#/teach/', 'teach', 'teach'],
+  ['#/terms/quorum', 'terms', 'learn'],
+  ['#/lesson/one-decision/3?n=7', 'lesson', 'learn'],
+  ['#/challenge/any', 'challenge', 'challenges'],
+  ['#/pbft', 'protocol', 'learn'],
+  ['#/pbft?at=12', 'sandbox', 'sandbox'],
+  ['#/pbft/first-light', 'sandbox', 'sandbox'],
+  ['#/first-light', 'sandbox', 'sandbox'],
+  ['#/a-protocol-of-a-user', 'sandbox', 'sandbox'],
+  ['#3.abc?at=3', 'sandbox', 'sandbox'],
+  ['#/constructor', 'sandbox', 'sandbox'],
+])('"%s" shows %s', (hash, screen, door) => {
+  expect([screenOf(hash), doorOf(screenOf(hash))]).toEqual([screen, door]);
+});
+
+it('no lab, protocol or scenario has the name of a screen', () => {
+  const names = [
+    ...labs.flatMap((lab) => [pathOf(lab), ...(lab.scenarios ?? []).map(({ id }) => id)]),
+    ...packs.flatMap(({ definition, scenarios }) => [definition, ...scenarios].map(({ id }) => id)),
+  ];
+  expect(names.filter((name) => name in DOORS || name === 'terms')).toEqual([]);
+});
+
+it('each protocol of the registry has a page, under its title and in its order', () => {
+  expect([...abouts].map(([id, { title, order }]) => ({ id, title, order }))).toEqual(
+    packs.map(({ definition: { id, title }, order }) => ({ id, title, order })),
+  );
+});

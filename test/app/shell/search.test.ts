@@ -1,0 +1,42 @@
+/** The bar's search finds every place of the product by its title. */
+import { expect, it } from 'vitest';
+import { labEntries } from '../../../src/app/routes/lab-entries.ts';
+import { abouts } from '../../../src/app/routes/protocols.ts';
+import { screenOf } from '../../../src/app/routes/screens.ts';
+import { GLOSSARY } from '../../../src/app/screens/terms/glossary.ts';
+import { placesAbout } from '../../../src/app/shell/search/places.ts';
+import { challengeEntries, lessonEntries } from '../../../src/course/path/ui/entries.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
+
+const catalogue = await createEngine().catalogue();
+
+it.each([
+  ['lesson', 'lesson', lessonEntries()],
+  ['challenge', 'challenge', challengeEntries()],
+  ['lab', 'lab', labEntries],
+  ['protocol', 'protocol', [...abouts.values()]],
+  ['term', 'terms', GLOSSARY],
+  ['scenario', 'sandbox', catalogue],
+])('finds each %s, and leads to its screen', (kind, screen, all) => {
+  const screens = all.map(({ title }) => {
+    const found = placesAbout(title, catalogue).find((one) => one.kind === kind && one.title === title);
+    return found && screenOf(found.hash);
+  });
+  expect(screens).toEqual(all.map(() => screen));
+});
+
+it('puts the thing that has the typed name first, and knows other names', () => {
+  const first = (typed) => placesAbout(typed, catalogue)[0]?.hash;
+  expect(['pbft', 'VIEW', 'liveness', 'zzz'].map(first)).toEqual([
+    '#/pbft',
+    '#/terms/view',
+    '#/terms/progress',
+    undefined,
+  ]);
+});
+
+it('gives no two places one address', () => {
+  const hashes = placesAbout('?', catalogue).map(({ hash }) => hash);
+  expect(hashes.length).toBeGreaterThan(catalogue.length);
+  expect(new Set(hashes).size).toBe(hashes.length);
+});
