@@ -16,6 +16,8 @@ export interface Lab {
   readonly order: number;
   /** What it adds to the catalogue. */
   readonly scenarios?: readonly ScenarioSource[];
+  /** The ids of the few scenarios that the sandbox offers first. */
+  readonly featured?: readonly string[];
   /** True if its `cli/command.ts` exports a `command` for the command line. */
   readonly hasCommand?: true;
   /** What it adds to the ledger. The module has the lab's id. */

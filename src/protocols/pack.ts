@@ -8,6 +8,8 @@ export interface Pack<S = unknown> {
   readonly definition: Manifest<S>;
   /** In the order in which they are taught. The address `#/ID` opens the first. */
   readonly scenarios: readonly ScenarioSource[];
+  /** The ids of the few scenarios that the sandbox offers first. */
+  readonly featured?: readonly string[];
   /** One scenario for each planted bug of the definition. */
   readonly plantedBugs: readonly ScenarioSource[];
   /** Fits its timers to a network, such as the map's. Absent: the common timeouts are enough. */

@@ -11,5 +11,6 @@ export const market: Lab = {
   order: 10,
   ledger: marketModule,
   hasNarrator: true,
+  featured: ['trading-day'],
   scenarios: [tradingDay, haltedMarket, lyingOracles, ...applicationBugs, twoBrowsers],
 };

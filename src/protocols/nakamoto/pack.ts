@@ -13,6 +13,7 @@ export const nakamoto = definePack({
   order: 5,
   definition,
   scenarios: [nakamotoFirst, cutLongestChain, secretChain, selfishMiner],
+  featured: ['nakamoto-first', 'secret-chain'],
   plantedBugs: [bugWorkUnchecked],
   underCut: { own: { confirmations: 3, always: true }, remark: 'A payment counts after 3 blocks.' },
 });

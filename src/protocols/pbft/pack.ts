@@ -84,6 +84,7 @@ export const pbft = definePack({
     twin,
     forkTwoColluders,
   ],
+  featured: ['first-light', 'primary-crash', 'partition-2-2', 'fork-two-colluders'],
   plantedBugs: [
     shortPrepareQuorum,
     shortCommitQuorum,

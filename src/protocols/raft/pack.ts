@@ -21,6 +21,7 @@ export const raft = definePack({
   order: 3,
   definition,
   scenarios: [raftFirst, raftFigureEight, ...raftLies, ...raftMembers],
+  featured: ['raft-first', 'raft-figure-8'],
   plantedBugs: [
     oldTermCounted,
     anyCandidate,

@@ -30,6 +30,7 @@ export const streamlet = definePack({
     streamletLateVotes,
     streamletFork,
   ],
+  featured: ['streamlet-first'],
   plantedBugs: [twoConsecutive, epochGaps, finaliseThird, anyParent, twoVotes, noEcho, voteLate],
   timing: ({ deltaMs }) => ({
     own: { epochMs: 2 * deltaMs },

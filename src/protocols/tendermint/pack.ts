@@ -10,6 +10,7 @@ export const tendermint = definePack({
   order: 4,
   definition,
   scenarios: [tendermintFirst, ...tendermintLies, ...tendermintMembers],
+  featured: ['tendermint-first', 'tendermint-hidden-lock'],
   plantedBugs: [...tendermintBugs],
   timing: ({ timeoutMs }) => ({ own: { timeoutProposeMs: timeoutMs, timeoutVotesMs: timeoutMs / 2 } }),
   // It waits for a quorum, so under a cut it shows nothing new.

@@ -5,6 +5,7 @@
 
 import { catalogue, catalogueIds, findScenario, findSource } from '../../assembly/catalogue/catalogue.ts';
 import { correctedSince } from '../../assembly/catalogue/editions.ts';
+import { shelved } from '../../assembly/catalogue/shelves.ts';
 import { known } from '../../assembly/known.ts';
 import { protocols } from '../../assembly/protocols.ts';
 import { workloadRows } from '../../assembly/workload.ts';
@@ -49,7 +50,9 @@ export function catalogueEntries(): readonly CatalogueEntry[] {
     if (scenario === null) return [];
     const { title, story, protocol, seed } = scenario;
     const named = { protocol: protocol.id, protocolTitle: protocols[protocol.id]?.title ?? protocol.id };
-    return [{ id, title, story, ...named, replicas: protocol.replicas, seed, scenario }];
+    return [
+      { id, title, story, ...named, replicas: protocol.replicas, seed, scenario, ...shelved(scenario) },
+    ];
   });
 }
 

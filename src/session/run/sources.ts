@@ -1,9 +1,10 @@
 /** The sources from which a session can be opened, and the changes with which it can be restarted. */
+import type { Shelved } from '../../assembly/catalogue/shelves.ts';
 import type { Columns } from '../../core/scenario/rows/columns.ts';
 import type { ReplicaBug, Row, Scenario } from '../../core/scenario/types.ts';
 
 /** A scenario of the catalogue, for menus and links. */
-export interface CatalogueEntry {
+export interface CatalogueEntry extends Partial<Shelved> {
   readonly id: string;
   readonly title: string;
   readonly story: readonly string[];

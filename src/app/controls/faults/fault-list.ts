@@ -48,6 +48,37 @@ export function replicaFaults(frame: Frame, info: RunInfo, id: ReplicaId): reado
   ];
 }
 
+/** Each common fault, with the item that ends it. */
+const COMMON = [
+  ['crash', 'recover'],
+  ['pause', 'resume'],
+  ['isolate', 'rejoin'],
+  ['lose-disk', null],
+] as const;
+const COMMON_LIES = 2;
+
+/**
+ * Splits a replica's menu into the faults that one click causes and the rest. Where a common fault is there
+ * already, the item that ends it takes its place.
+ */
+export function commonFaults(groups: readonly FaultGroup[]): {
+  readonly common: readonly FaultItem[];
+  readonly rest: readonly FaultGroup[];
+} {
+  const find = (id: string | null) => groups.flatMap(({ items }) => items).find((one) => one.id === id);
+  const plainLies = (groups.at(-1)?.items ?? []).filter(({ id, form }) => form === null && id !== 'honest');
+  const lies = plainLies.slice(0, COMMON_LIES).map(({ id }) => [id, 'honest'] as const);
+  const common = [...COMMON, ...lies].flatMap(([id, end]) => {
+    const [fault, ending] = [find(id), find(end)];
+    return (fault?.refused !== null && ending?.refused === null ? ending : fault) ?? [];
+  });
+  const rest = groups.map((group) => ({
+    ...group,
+    items: group.items.filter((one) => !common.includes(one)),
+  }));
+  return { common, rest };
+}
+
 /** The menu of one message, which must be in flight. */
 export function messageFaults(frame: Frame, message: string): readonly FaultItem[] {
   const flying = frame.inFlight.some((flight) => flight.id === message);
@@ -124,7 +155,7 @@ function linkFaults(frame: Frame, id: ReplicaId): FaultItem[] {
   const name = endpointName(id);
   const { lost, kept } = neighboursOf(frame, id);
   const whole = lost.length === 0 ? `No link of ${name} is cut.` : null;
-  const items = [
+  return [
     item(
       'isolate',
       'Cut all its links',
@@ -133,7 +164,6 @@ function linkFaults(frame: Frame, id: ReplicaId): FaultItem[] {
     ),
     { ...item('rejoin', 'Mend its links', null, whole), runs: rejoined(frame, id) },
   ];
-  return items;
 }
 
 function lies(replica: ReplicaFrame, frame: Frame, info: RunInfo): FaultItem[] {
@@ -158,7 +188,7 @@ function lies(replica: ReplicaFrame, frame: Frame, info: RunInfo): FaultItem[] {
 
 /**
  * A group of liars that can break agreement, as one item. Replicas that already lie are chosen first, then
- * the primary.
+ * the leader.
  */
 function conspiracy({ id }: ReplicaFrame, frame: Frame, down: string | null): FaultItem {
   const { replicas } = frame;

@@ -1,51 +1,54 @@
 /**
- * The catalogue as a searchable list. The focus stays in the field, as in the combobox pattern of the ARIA
- * Authoring Practices.
+ * The catalogue as a list with shelves and a search. The focus stays in the field, as in the combobox pattern
+ * of the ARIA Authoring Practices.
  */
 
-import { Check } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { counted } from '../../format/names.ts';
-import { labCovers } from '../../routes/labs.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { entriesAbout } from './scenario-filter.ts';
+import { byOwner, type Group, shelvesOf } from './shelves.ts';
+import './scenario-list.css';
+
 export function ScenarioList({ onChosen }: { readonly onChosen: () => void }) {
   const catalogue = useUi((state) => state.catalogue);
   const current = useUi((state) => state.info?.scenario.id ?? '');
-  const { open, coverStage } = useActions();
+  const { open } = useActions();
   const [words, setWords] = useState('');
+  const [shelf, setShelf] = useState(0);
   const [marked, setMarked] = useState(current);
   const id = useId();
-  const entries = entriesAbout(catalogue, words);
-  const place = Math.max(
-    0,
-    entries.findIndex((entry) => entry.id === marked),
-  );
-  const choose = (entry: CatalogueEntry | undefined) => {
-    if (entry === undefined) return;
+  const shelves = shelvesOf(catalogue);
+  const isSearch = words.trim() !== '';
+  const groups = isSearch ? byOwner(entriesAbout(catalogue, words)) : (shelves[shelf]?.groups ?? []);
+  const entries = groups.flatMap((group) => group.entries);
+  const active = entries.find((entry) => entry.id === marked) ?? entries[0];
+  const choose = (entry: CatalogueEntry) => {
     onChosen();
     void open({ kind: 'catalogue', id: entry.id });
   };
   const onKeyDown = (press: KeyboardEvent) => {
-    if (press.key === 'Enter') choose(entries[place]);
-    else onArrows({ y: (by) => setMarked(entries.at((place + by) % entries.length)?.id ?? marked) })(press);
+    if (active === undefined) return;
+    const next = (by: number) => entries.at((entries.indexOf(active) + by) % entries.length);
+    if (press.key === 'Enter') choose(active);
+    else onArrows({ y: (by) => setMarked(next(by)?.id ?? marked) })(press);
   };
-  const openCovered = async (scenario: string, cover: string) => {
-    onChosen();
-    if (await open({ kind: 'catalogue', id: scenario })) coverStage(cover);
+  const showShelf = (index: number) => {
+    setShelf(index);
+    setWords('');
   };
   return (
     <>
-      <div className="hdr-find-row">
+      <div className="scenarios-find">
         <input
           className="input"
           role="combobox"
           aria-label="Find a scenario"
           aria-expanded="true"
           aria-controls={id}
-          aria-activedescendant={entries.length === 0 ? undefined : `${id}-${place}`}
+          aria-activedescendant={active && `${id}-${active.id}`}
           placeholder={`Type to find one of ${catalogue.length}`}
           autoComplete="off"
           spellCheck={false}
@@ -54,31 +57,11 @@ export function ScenarioList({ onChosen }: { readonly onChosen: () => void }) {
           onKeyDown={onKeyDown}
         />
         <span className="hint" role="status">
-          {words.trim() === '' ? '' : foundWords(entries.length, words)}
+          {isSearch && foundWords(entries.length, words)}
         </span>
-        {labCovers.map(({ id: lab, icon: Icon, example }) => (
-          <button
-            key={lab}
-            type="button"
-            className="button"
-            onClick={() => void openCovered(example.scenario, lab)}
-          >
-            <Icon size={16} aria-hidden="true" /> {example.label}
-          </button>
-        ))}
       </div>
-      <div id={id} role="listbox" aria-label="Scenarios" className="hdr-entries">
-        {entries.map((entry, index) => (
-          <Entry
-            key={entry.id}
-            id={`${id}-${index}`}
-            entry={entry}
-            chosen={entry.id === current}
-            marked={index === place}
-            onPress={() => choose(entry)}
-          />
-        ))}
-      </div>
+      <Shelves titles={shelves.map(({ title }) => title)} shown={isSearch ? -1 : shelf} onShow={showShelf} />
+      <Entries {...{ id, groups, current, active }} onChoose={choose} />
     </>
   );
 }
@@ -87,45 +70,68 @@ function foundWords(count: number, words: string): string {
   return count === 0 ? `No scenario matches “${words.trim()}”.` : counted(count, 'scenario');
 }
 
-interface EntryProps {
-  readonly id: string;
-  readonly entry: CatalogueEntry;
-  /** True for the open scenario. */
-  readonly chosen: boolean;
-  /** True for the entry that Enter opens. */
-  readonly marked: boolean;
-  readonly onPress: () => void;
+interface ShelvesProps {
+  readonly titles: readonly string[];
+  readonly shown: number;
+  readonly onShow: (index: number) => void;
 }
 
-function Entry({ id, entry, chosen, marked, onPress }: EntryProps) {
+function Shelves({ titles, shown, onShow }: ShelvesProps) {
+  return (
+    <div className="scenarios-shelves">
+      {titles.map((title, index) => (
+        <button
+          key={title}
+          type="button"
+          className="button quiet"
+          aria-pressed={index === shown}
+          onClick={() => onShow(index)}
+        >
+          {title}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+interface EntriesProps {
+  readonly id: string;
+  readonly groups: readonly Group[];
+  /** The id of the open scenario. */
+  readonly current: string;
+  /** The entry that Enter opens. */
+  readonly active: CatalogueEntry | undefined;
+  readonly onChoose: (entry: CatalogueEntry) => void;
+}
+
+function Entries({ id, groups, current, active, onChoose }: EntriesProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (marked) box.current?.scrollIntoView({ block: 'nearest' });
-  }, [marked]);
+    if (active !== undefined)
+      box.current?.querySelector('[data-highlighted]')?.scrollIntoView({ block: 'nearest' });
+  }, [active]);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keyboard.
-    // biome-ignore lint/a11y/useFocusableInteractive: the field above keeps the focus.
-    <div
-      ref={box}
-      id={id}
-      role="option"
-      aria-selected={chosen}
-      className="hdr-entry"
-      data-highlighted={marked ? '' : undefined}
-      onClick={onPress}
-    >
-      {chosen && (
-        <span className="hdr-chosen">
-          <Check size={14} aria-hidden="true" />
-        </span>
-      )}
-      <span className="hdr-title">
-        {entry.title}
-        <span className="hint">
-          {entry.protocolTitle ?? entry.protocol}, n = {entry.replicas}
-        </span>
-      </span>
-      <span className="hint">{entry.story[0]}</span>
+    <div ref={box} id={id} role="listbox" aria-label="Scenarios" className="scenarios-entries">
+      {groups.map(({ title, entries }) => (
+        // biome-ignore lint/a11y/useSemanticElements: a listbox holds groups, not fieldsets.
+        <div key={title} role="group" aria-label={title}>
+          <p aria-hidden="true">{title}</p>
+          {entries.map((entry) => (
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keyboard.
+            // biome-ignore lint/a11y/useFocusableInteractive: the field above keeps the focus.
+            <div
+              key={entry.id}
+              id={`${id}-${entry.id}`}
+              role="option"
+              aria-selected={entry.id === current}
+              data-highlighted={entry === active ? '' : undefined}
+              onClick={() => onChoose(entry)}
+            >
+              <strong>{entry.title}</strong> <span className="hint">{entry.story[0]}</span>
+            </div>
+          ))}
+        </div>
+      ))}
     </div>
   );
 }

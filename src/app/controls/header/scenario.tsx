@@ -24,7 +24,7 @@ export function ScenarioPicker() {
         button={{ label: `Scenario: ${title}`, face }}
         look="hdr-picker"
         label="Scenarios"
-        className="hdr-catalogue"
+        className="scenarios"
         align="start"
         open={open}
         onOpenChange={setOpen}

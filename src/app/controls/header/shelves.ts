@@ -1,0 +1,43 @@
+/** Sorts the catalogue for its list: the featured scenarios, then a shelf for each protocol and each lab. */
+import type { CatalogueEntry } from '../../../session/run/sources.ts';
+
+export interface Group {
+  readonly title: string;
+  readonly entries: readonly CatalogueEntry[];
+}
+
+export interface Shelf {
+  readonly title: string;
+  readonly groups: readonly Group[];
+}
+
+const KINDS: Readonly<Record<NonNullable<CatalogueEntry['kind']>, string>> = {
+  normal: 'No faults',
+  faults: 'Crashes, cuts and damage',
+  lies: 'Liars',
+  members: 'Members and weights',
+  bugs: 'Planted bugs',
+};
+
+export function shelvesOf(catalogue: readonly CatalogueEntry[]): readonly Shelf[] {
+  const featured = { title: 'Featured', groups: byOwner(catalogue.filter((entry) => entry.featured)) };
+  return [featured, ...byOwner(catalogue).map(({ title, entries }) => ({ title, groups: byKind(entries) }))];
+}
+
+/** A group for each protocol or lab, in the order of their first entries. */
+export function byOwner(entries: readonly CatalogueEntry[]): readonly Group[] {
+  return [...new Set(entries.map(ownerOf))].map((title) => ({
+    title,
+    entries: entries.filter((entry) => ownerOf(entry) === title),
+  }));
+}
+
+function ownerOf({ lab, protocol, protocolTitle = protocol }: CatalogueEntry): string {
+  return lab === undefined ? protocolTitle : `${lab}, on ${protocolTitle}`;
+}
+
+function byKind(all: readonly CatalogueEntry[]): readonly Group[] {
+  return Object.entries(KINDS)
+    .map(([id, title]) => ({ title, entries: all.filter(({ kind = 'normal' }) => kind === id) }))
+    .filter(({ entries }) => entries.length > 0);
+}

@@ -1,0 +1,28 @@
+/** Where a scenario stands in the page's list: what kind of run it is, its lab, and whether it is featured. */
+
+import type { Scenario } from '../../core/scenario/types.ts';
+import { labs } from '../../labs/labs.ts';
+import { packs } from '../protocols.ts';
+
+export type ScenarioKind = 'normal' | 'faults' | 'lies' | 'members' | 'bugs';
+
+export interface Shelved {
+  readonly kind: ScenarioKind;
+  readonly featured: boolean;
+  /** The title of the lab that brings it; absent for a protocol's own. */
+  readonly lab?: string;
+}
+
+export function shelved(scenario: Scenario): Shelved {
+  const lab = labs.find(({ scenarios }) => scenarios?.some(({ id }) => id === scenario.id));
+  const featured = [...packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
+  return { kind: kindOf(scenario), featured, ...(lab && { lab: lab.title }) };
+}
+
+/** Follows from what the scenario does. Of several kinds the rarest counts. */
+function kindOf({ protocol, applicationBugs = [], hidden, commands, network }: Scenario): ScenarioKind {
+  if (protocol.bugs.length + applicationBugs.length > 0) return 'bugs';
+  if (protocol.weights !== undefined || protocol.operators !== undefined) return 'members';
+  if (hidden !== undefined || commands.some((command) => command.do === 'behave')) return 'lies';
+  return network.lossRate > 0 || commands.some((command) => command.do !== 'submit') ? 'faults' : 'normal';
+}
