@@ -54,8 +54,6 @@ function createPage(): Page {
     loop,
     reducedMotion: matches('(prefers-reduced-motion: reduce)'),
     stillsMs: 400,
-    narrow: matches('(max-width: 1100px)'),
-    roomy: matches('(min-width: 761px) and (min-height: 720px)'),
   });
   return { store, engine, clock, loop };
 }

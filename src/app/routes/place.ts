@@ -5,21 +5,21 @@
  */
 
 import * as v from 'valibot';
-import type { InspectorTab, Selection } from '../store/state/state.ts';
-import type { Drawer } from '../store/state/tools.ts';
+import { SIDE_PARTS, type SideView, type Tool } from '../store/state/side.ts';
+import type { Selection } from '../store/state/state.ts';
 import { matching } from './route.ts';
 
 export interface Place {
   /** Playhead in events; null for the session's own opening. */
   readonly at: number | null;
   readonly selection: Selection | null;
-  readonly tab: InspectorTab | null;
+  readonly tab: SideView | null;
   /** Names of the open panels; null leaves the panels unchanged. */
   readonly panels: readonly string[] | null;
   /** The pinned slot. */
   readonly slot: number | null;
-  /** The open tool below the transport. */
-  readonly drawer: Drawer | null;
+  /** The open tool in the side panel. */
+  readonly drawer: Tool | null;
   /** The replica whose knowledge is shown. */
   readonly seat: number | null;
   /** The second stage: a folded branch or a replica's seat (beside-link.ts). */
@@ -37,22 +37,8 @@ export const NOWHERE: Place = {
   beside: null,
 };
 
-const DRAWERS: Readonly<Record<Drawer, true>> = {
-  why: true,
-  branches: true,
-  search: true,
-  compose: true,
-  mailbox: true,
-  members: true,
-};
-
-const TABS: Readonly<Record<InspectorTab, true>> = {
-  replica: true,
-  evidence: true,
-  quorum: true,
-  network: true,
-  verdicts: true,
-};
+const TOOLS = [...SIDE_PARTS.Tools, 'compose'] as const;
+const TABS = [...SIDE_PARTS.Inspect, ...SIDE_PARTS.Verdicts, ...SIDE_PARTS.Story];
 
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText({ at, selection, tab, panels, slot, drawer, seat, beside }: Place): string {
@@ -81,8 +67,8 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<Place>>>> =
     ),
     (text) => ({ selection: readSelection(text) }),
   ),
-  tab: word(keyOf(TABS), (tab) => ({ tab })),
-  tool: word(keyOf(DRAWERS), (drawer) => ({ drawer })),
+  tab: word(oneOf(TABS), (tab) => ({ tab })),
+  tool: word(oneOf(TOOLS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
   beside: word(
     matching(
@@ -117,9 +103,7 @@ function word<Text>(schema: v.GenericSchema<string, Text>, sets: (text: Text) =>
   return v.pipe(schema, v.transform(sets));
 }
 
-function keyOf<Key extends string>(table: Readonly<Record<Key, true>>) {
-  // Object.keys forgets the type of the keys.
-  const keys = Object.keys(table) as Key[];
+function oneOf<Key extends string>(keys: readonly Key[]) {
   return v.pipe(v.string(), v.picklist(keys, `one of ${keys.join(', ')}`));
 }
 

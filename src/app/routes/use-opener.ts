@@ -2,7 +2,7 @@
 
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { usePage } from '../store/hooks/use-store.ts';
-import { OPENING } from '../store/state/first-screen.ts';
+import { OPENING } from '../store/state/opening.ts';
 import { SANDBOX } from './screens.ts';
 import { hashNow } from './view-state.ts';
 

@@ -5,7 +5,8 @@
 
 import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { grouped } from '../format/names.ts';
-import type { PanelName, Selection, UiState, UiStore } from '../store/state/state.ts';
+import { isTool, partOf, type SideView } from '../store/state/side.ts';
+import type { Selection, UiState, UiStore } from '../store/state/state.ts';
 import { isInLesson } from '../store/state/teaching.ts';
 import { isLabCover } from '../store/state/tools.ts';
 import { besideText } from './beside-link.ts';
@@ -14,23 +15,42 @@ import { NOWHERE, type Place } from './place.ts';
 import { routes } from './routes.ts';
 import { hashOf } from './session-link.ts';
 
-type Seen = Pick<UiState, 'frame' | 'info' | 'cursor' | 'selection' | 'panels' | 'tab' | 'pinnedSlot'> &
-  Partial<Pick<UiState, 'lesson' | 'swapped' | 'drawer' | 'beside' | 'cover'>>;
+type Seen = Pick<UiState, 'frame' | 'info' | 'cursor' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
+  Partial<Pick<UiState, 'lesson' | 'swapped' | 'beside' | 'cover'>>;
 
 /** Listed among the open panels while the diagram takes the stage's room. So is a lab's cover. */
 const DIAGRAM = 'diagram';
 
+/** The names in `open=` that open the side panel, each with its first view. Of several, the first counts. */
+const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as const;
+
+function nameOf(view: SideView): keyof typeof SIDE_NAMES {
+  if (view === 'table') return view;
+  return partOf(view) === 'Story' ? 'feed' : 'inspector';
+}
+
+/** The view that a place names; null for none. */
+function sideOf({ drawer, panels, tab }: Place): SideView | null {
+  if (drawer !== null) return drawer;
+  const [name, first] = Object.entries(SIDE_NAMES).find(([one]) => panels?.includes(one)) ?? [];
+  return first === undefined || (tab !== null && nameOf(tab) === name) ? tab : first;
+}
+
 /** The current place. Before the first event, this is the session's own opening. */
 export function placeNow(seen: Seen): Place {
-  const { frame, info, cursor, selection, panels, tab, pinnedSlot, swapped, drawer = null, cover } = seen;
-  const open = (Object.keys(panels) as PanelName[]).filter((name) => panels[name] && name !== 'keys');
+  const { frame, info, cursor, selection, panels, side, pinnedSlot, swapped, cover } = seen;
+  const view = isTool(side) ? null : side;
   return {
     at: frame?.at === 0 && info?.interventions.length === 0 ? null : cursor,
     selection,
-    panels: [...open, ...(swapped ? [DIAGRAM] : []), ...(isLabCover(cover) ? [cover] : [])],
-    tab: panels.inspector && tab !== 'replica' ? tab : null,
+    panels: [
+      ...(view === null ? [] : [nameOf(view)]),
+      ...(panels.timeline ? ['timeline', ...(swapped ? [DIAGRAM] : [])] : []),
+      ...(isLabCover(cover) ? [cover] : []),
+    ],
+    tab: view === null || view === SIDE_NAMES[nameOf(view)] ? null : view,
     slot: pinnedSlot,
-    drawer,
+    drawer: isTool(side) ? side : null,
     seat: frame?.viewer ?? null,
     beside: null,
   };
@@ -80,7 +100,11 @@ export function applyPlace(store: UiStore, place: Place): string | null {
 
 function missingOf({ at, selection, panels, seat }: Place, state: Seen): string[] {
   const { info, cursor } = state;
-  const known = [DIAGRAM, ...coversOf(info).map(({ id }) => id), ...Object.keys(state.panels)];
+  const known = [
+    DIAGRAM,
+    ...coversOf(info).map(({ id }) => id),
+    ...Object.keys({ ...SIDE_NAMES, ...state.panels }),
+  ];
   const unknown = (panels ?? []).filter((name) => !known.includes(name));
   return [
     ...(at === null || at <= cursor
@@ -104,21 +128,16 @@ function selectionName(selection: Selection): string {
 
 function lookAt(store: UiStore, place: Place): void {
   const state = store.getState();
-  const { panels, tab, selection, slot, drawer } = place;
-  const open = panels ?? [];
+  const { panels, selection, slot } = place;
   store.setState({
-    drawer,
+    side: sideOf(place) ?? (panels === null && !isTool(state.side) ? state.side : null),
     selection: selection !== null && exists(selection, state) ? selection : null,
     pinnedSlot: slot,
-    ...(open.includes('inspector') && { tab: tab ?? 'replica' }),
   });
   if (panels === null) return;
-  state.actions.coverStage(coversOf(state.info).find(({ id }) => open.includes(id))?.id ?? null);
-  if (open.includes(DIAGRAM) !== state.swapped) state.actions.setSwapped(!state.swapped);
-  for (const name of Object.keys(state.panels) as PanelName[]) {
-    const isOpen = open.includes(name);
-    if (name !== 'keys' && isOpen !== store.getState().panels[name]) state.actions.setPanel(name, isOpen);
-  }
+  state.actions.coverStage(coversOf(state.info).find(({ id }) => panels.includes(id))?.id ?? null);
+  state.actions.setPanel('timeline', panels.includes('timeline'));
+  state.actions.setSwapped(panels.includes(DIAGRAM));
 }
 
 function exists(selection: Selection, { info }: Pick<UiState, 'info'>): boolean {

@@ -2,7 +2,7 @@
  * The chip under the stage, shown once there are two branches: it names the open one and opens another beside
  * it.
  */
-import { Columns2, GitBranch } from 'lucide-react';
+import { GitBranch } from 'lucide-react';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 
 export function BranchChip() {
@@ -16,14 +16,8 @@ export function BranchChip() {
     <span className="chip">
       <GitBranch size={14} aria-hidden="true" /> branch {open.id} of {branches.length}
       {other !== undefined && (
-        <button
-          type="button"
-          className="button quiet icon"
-          aria-label={`Side by side with branch ${other.id}`}
-          title={`Side by side with branch ${other.id}`}
-          onClick={() => void standBeside(other.id)}
-        >
-          <Columns2 size={14} aria-hidden="true" />
+        <button type="button" className="link" onClick={() => void standBeside(other.id)}>
+          Side by side with branch {other.id}
         </button>
       )}
     </span>

@@ -12,19 +12,17 @@ import { VerdictMark } from '../widgets/marks.tsx';
 import './verdict-bar.css';
 
 export function BrokenPromise({ broken, frame }: { readonly broken: Broken; readonly frame: Frame }) {
-  const { title, promise, facts, faults } = brokenWords(broken, frame);
+  const { title, facts, faults } = brokenWords(broken, frame);
   return (
-    <section className="verdict-bar" aria-label="Verdict">
+    <section className="verdict-bar" aria-label="Verdict" data-in-view="">
       <VerdictMark verdict="violated" />
       <div className="verdict-bar-words">
-        <h2>{title}</h2>
-        <p className="verdict-bar-facts">{facts}</p>
+        <h2>{title}.</h2> <p>{facts}</p>{' '}
         {faults !== null && (
-          <p className="verdict-bar-cause">
+          <p>
             <Told text={faults} />
           </p>
         )}
-        {promise !== null && <p className="hint">Promised: {promise}</p>}
       </div>
       <Ways broken={broken} isHere={brokenHere(frame) !== null} />
     </section>
@@ -33,21 +31,18 @@ export function BrokenPromise({ broken, frame }: { readonly broken: Broken; read
 
 /** Buttons to the evidence and to the event. */
 function Ways({ broken, isHere }: { readonly broken: Broken; readonly isHere: boolean }) {
-  const { move, select, setTab } = useActions();
+  const { move, select } = useActions();
   const hasCertificates = useUi(({ info }) => info?.protocol.notPromised?.certificates === undefined);
   // Replicas with different ledgers can have one decision.
   const areTwo = hasCertificates && broken.replicas.length === 2 && broken.faulty.mistaken === undefined;
-  const toEvidence = () => {
-    select({ kind: 'event', event: broken.event });
-    setTab('evidence');
-  };
+  const toEvidence = () => select({ kind: 'event', event: broken.event });
   // The alarm disappears, so the focus moves to the stage.
   const stepBack = async () => {
     if (await move({ kind: 'step', back: true })) document.getElementById(STAGE_ID)?.focus();
   };
   return (
     <div className="verdict-bar-ways">
-      <button type="button" className="button primary" onClick={toEvidence}>
+      <button type="button" className="button" onClick={toEvidence}>
         {areTwo ? 'See the two certificates' : 'See the evidence'}
       </button>
       {isHere ? (

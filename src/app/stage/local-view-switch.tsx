@@ -2,7 +2,7 @@
  * Switches between the true state and the knowledge of one replica, below the stage. In a replica's seat it
  * also names the replica.
  */
-import { Columns2, Eye } from 'lucide-react';
+import { Eye } from 'lucide-react';
 import type { Frame } from '../../session/frames/frame.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 
@@ -16,21 +16,9 @@ export function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
   if (isPair) return null;
   if (viewer === undefined) {
     return (
-      <span className="seat-ways">
-        <button
-          type="button"
-          className="link"
-          title={`What R${chosen} knows (k)`}
-          onClick={() => void setLocalView(chosen)}
-        >
-          <Eye size={14} aria-hidden="true" />{' '}
-          <span>
-            <span className="short-hidden">What </span>R{chosen}
-            <span className="short-hidden"> knows</span>
-          </span>
-        </button>
-        <SideBySide viewer={chosen} />
-      </span>
+      <button type="button" className="link" title="(k)" onClick={() => void setLocalView(chosen)}>
+        <Eye size={14} aria-hidden="true" /> What R{chosen} knows
+      </button>
     );
   }
   return (
@@ -54,12 +42,12 @@ function SideBySide({ viewer }: { readonly viewer: number }) {
   return (
     <button
       type="button"
-      className="button quiet icon"
+      className="link"
       aria-label={`What is true and what R${viewer} knows, side by side`}
-      title="Side by side (Shift k)"
+      title="(Shift k)"
       onClick={() => void setLocalViewBeside(viewer)}
     >
-      <Columns2 size={16} aria-hidden="true" />
+      Side by side
     </button>
   );
 }

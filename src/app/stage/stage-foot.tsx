@@ -1,101 +1,71 @@
 /**
- * The line below the stage: the focus slot, the messages in flight by type, and what the picture simplifies.
+ * The line below the picture: the legend of the messages in flight, the faults, links that the run has made
+ * useful, and what the picture simplifies.
  */
-import { ChevronLeft, ChevronRight, type LucideIcon, Pin, Table2, X } from 'lucide-react';
 import { faultyCount, tooManyFaulty } from '../../core/text/faults.ts';
-import { pluralOf } from '../../core/text/names.ts';
-import { commonView, focusSlot, lastSlot, viewWordOf } from '../../session/frames/focus.ts';
+import { shareOfVotes } from '../../core/text/member-changes.ts';
+import { pluralOf, wholeSentence } from '../../core/text/names.ts';
+import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
+import { stopWords } from '../../session/playback/text/stops.ts';
 import { grouped } from '../format/names.ts';
 import { Told } from '../parts/term.tsx';
-import { useFewControls } from '../store/hooks/use-first-screen.ts';
+import { useEnding } from '../store/hooks/use-ending.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { showsTable } from '../store/state/state.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { BranchChip } from './branch-chip.tsx';
 import { groupWords } from './links/partition-band.tsx';
 import { LocalViewSwitch } from './local-view-switch.tsx';
 import './stage-foot.css';
-import './phone.css';
 
 export function StageFoot() {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const few = useFewControls();
   if (frame === null || info === null) return null;
   return (
     <div className="stage-foot">
-      <SlotChip frame={frame} pin={!few} />
+      <PinnedSlot frame={frame} />
       <InFlight frame={frame} info={info} />
       <Faulty frame={frame} />
-      {(info.cluster.members ?? info.operators) && <MembersLink />}
+      <Groups frame={frame} />
+      <Stopped />
+      <HeldBack frame={frame} />
       <BranchChip />
       <ChangeChip frame={frame} info={info} />
-      {!few && <LocalViewSwitch frame={frame} />}
-      <Groups frame={frame} />
-      <Simplified info={info} />
-      {!few && <TableSwitch />}
+      <div className="stage-foot-end">
+        <LocalViewSwitch frame={frame} />
+        <Simplified info={info} />
+      </div>
     </div>
   );
 }
 
-/** @param pin true if the visitor can choose another slot and keep it */
-function SlotChip({ frame, pin }: { readonly frame: Frame; readonly pin: boolean }) {
+function PinnedSlot({ frame }: { readonly frame: Frame }) {
   const pinned = useUi((state) => state.pinnedSlot);
   const { pinSlot } = useActions();
-  const slot = focusSlot(frame, pinned);
-  const Icon = pinned === null ? Pin : X;
-  const act = pinned === null ? `Stay at slot ${slot}` : 'Follow the run again';
+  if (pinned === null) return null;
   return (
-    <span className="chip">
-      <span>
-        <Told text={`${viewWordOf(frame)} ${commonView(frame)}, slot`} />
-      </span>{' '}
-      {pin && (
-        <SlotButton
-          act="The slot before"
-          icon={ChevronLeft}
-          off={slot <= 1}
-          onPress={() => pinSlot(slot - 1)}
-        />
-      )}
-      {pin ? <output>{slot}</output> : slot}
-      {pin && (
-        <SlotButton
-          act="The next slot"
-          icon={ChevronRight}
-          off={slot > lastSlot(frame)}
-          onPress={() => pinSlot(slot + 1)}
-        />
-      )}
-      {pin && (
-        <span className={pinned === null ? 'pin-slot' : ''}>
-          <SlotButton act={act} icon={Icon} onPress={() => pinSlot(pinned === null ? slot : null)} />
-        </span>
-      )}
-    </span>
+    <button type="button" className="link" onClick={() => pinSlot(null)}>
+      Slot {focusSlot(frame, pinned)} stays: follow the run
+    </button>
   );
 }
 
-interface SlotButtonProps {
-  readonly act: string;
-  readonly icon: LucideIcon;
-  readonly off?: boolean;
-  readonly onPress: () => void;
+/** How the run ended, and why it stopped. A broken promise is described above the picture instead. */
+function Stopped() {
+  const stopped = useUi(({ frame, stopped }) => (frame?.broken === undefined ? stopped : null));
+  const words = `${useEnding()} ${stopped === null ? '' : wholeSentence(stopWords(stopped))}`.trim();
+  return words !== '' && <p className="stage-stopped">{words}</p>;
 }
 
-function SlotButton({ act, icon: Icon, off = false, onPress }: SlotButtonProps) {
+function HeldBack({ frame }: { readonly frame: Frame }) {
+  const { showSide } = useActions();
+  const held = frame.inFlight.filter(({ atSender }) => atSender).length;
+  if (held === 0) return null;
   return (
-    <button
-      type="button"
-      className="button quiet icon"
-      aria-label={act}
-      title={act}
-      disabled={off}
-      onClick={onPress}
-    >
-      <Icon size={14} aria-hidden="true" />
+    <button type="button" className="link" onClick={() => showSide('mailbox')}>
+      Mailbox: {held} held back
     </button>
   );
 }
@@ -109,18 +79,13 @@ function InFlight({ frame, info }: { readonly frame: Frame; readonly info: RunIn
     return (
       <span className="chip">{frame.viewer === undefined ? 'nothing in flight' : 'nothing sent lately'}</span>
     );
-  // On a narrow stage, several types show only their marks.
-  const word = counts.size > 1 ? 'short-hidden' : 'type-word';
   return [...counts].map(([type, count]) => {
     const style = info.protocol.messages.find((one) => one.type === type);
     const name = count === 1 ? type : pluralOf(type);
     return (
       <span key={type} className="chip" title={`${name}: ${style?.says ?? ''}`}>
         <MessageMark style={style} />
-        <span>
-          {grouped(count)}
-          <span className={word}> {name}</span>
-        </span>
+        {grouped(count)} {name}
       </span>
     );
   });
@@ -134,17 +99,8 @@ function ChangeChip({ frame, info }: { readonly frame: Frame; readonly info: Run
   if (!(changed && info.protocol.tellsChanges) && !open) return null;
   return (
     <button type="button" className="link" title="(g)" onClick={() => coverStage(open ? null : 'change')}>
-      {open ? 'Back to the stage' : <DescribedChange />}
+      {open ? 'Back to the stage' : 'The view change, told'}
     </button>
-  );
-}
-
-/** "The view change, told", or "view change" on a narrow stage. */
-function DescribedChange() {
-  return (
-    <span className="change-told">
-      <span className="short-hidden">The </span>view change<span className="short-hidden">, told</span>
-    </span>
   );
 }
 
@@ -167,43 +123,16 @@ export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
         </span>
       ) : (
         <span>
-          faulty<span className="short-hidden"> now</span>: {faultyCount(frame.faulty)}
+          faulty now: {faultyCount(frame.faulty)}
           {work === undefined && (
             <>
-              , <Told text={`f = ${grouped(limit)}`} />
+              , <Told text={`f = ${shareOfVotes(limit, frame.faulty) ?? grouped(limit)}`} />
             </>
           )}
           {work !== undefined && work > 0 && `, ${work} % of the work`}
         </span>
       )}
     </span>
-  );
-}
-
-function MembersLink() {
-  const open = useUi((state) => state.drawer === 'members');
-  const { toggleDrawer } = useActions();
-  return (
-    <button type="button" className="link" aria-expanded={open} onClick={() => toggleDrawer('members')}>
-      Members
-    </button>
-  );
-}
-
-function TableSwitch() {
-  const open = useUi(showsTable);
-  const { setPanel } = useActions();
-  return (
-    <button
-      type="button"
-      className="button quiet stage-table"
-      aria-label="Table"
-      title="The stage as tables (t)"
-      aria-pressed={open}
-      onClick={() => setPanel('table', !open)}
-    >
-      <Table2 size={16} aria-hidden="true" /> <span className="stage-table-word">Table</span>
-    </button>
   );
 }
 
@@ -223,7 +152,7 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
   [
     32,
     'a table instead of a ring: row sends to column, a cell is the newest message; ' +
-      'the Inspector shows the votes',
+      'Inspect shows the votes',
   ],
   [
     17,
@@ -241,8 +170,8 @@ function Simplified({ info }: { readonly info: RunInfo }) {
     ...info.protocol.simplified,
   ].filter((note) => note !== null);
   return (
-    <details className="chip simplified">
-      <summary>{info.replicas >= 8 ? `simplified: n = ${info.replicas}` : 'simplified'}</summary>
+    <details className="simplified">
+      <summary className="link">What is simplified</summary>
       <ul>
         {[...new Set(notes)].map((note) => (
           <li key={note}>{note}</li>

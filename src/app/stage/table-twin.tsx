@@ -2,7 +2,6 @@
  * The stage as text: a table of replicas and a table of messages, those in flight and those of the last
  * event. Both can be reached with the keyboard.
  */
-import { X } from 'lucide-react';
 import type { Slot } from '../../core/kernel/ids.ts';
 import { waitingWords } from '../../core/text/waiting.ts';
 import { focusSlot, ringsOf, viewWordOf } from '../../session/frames/focus.ts';
@@ -26,28 +25,12 @@ const MESSAGES_SHOWN = 200;
 
 export function TableTwin() {
   const frame = useShownFrame();
-  const { setPanel } = useActions();
   if (frame === null) return null;
   return (
     <section className="table-twin" aria-label="The stage as tables">
-      <div className="panel-head">
-        <h2>Table</h2>
-        <SpeechChoice />
-        <button
-          type="button"
-          className="button quiet icon"
-          aria-label="Close the tables"
-          onClick={() => setPanel('table', false)}
-        >
-          <X size={16} aria-hidden="true" />
-        </button>
-      </div>
-      {/* The keyboard must be able to reach a region that scrolls. */}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls. */}
-      <section className="panel-body" aria-label="Replicas and messages in flight" tabIndex={0}>
-        <ReplicaTable frame={frame} />
-        <MessageTable frame={frame} />
-      </section>
+      <ReplicaTable frame={frame} />
+      <MessageTable frame={frame} />
+      <SpeechChoice />
     </section>
   );
 }

@@ -14,7 +14,6 @@ import { loadPreferences, savePreferences } from './state/preferences.ts';
 import {
   initialState,
   lastingNotices,
-  type PanelName,
   type Selection,
   type UiState,
   type UiStore,
@@ -23,7 +22,6 @@ import {
 
 export type {
   ControlId,
-  InspectorTab,
   Notice,
   OpenFaultMenu,
   PanelName,
@@ -53,27 +51,17 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         }
         if (selection !== null && get().playing) get().actions.pause();
         const notices = selection === null ? get().notices : lastingNotices(get());
-        set({ ...selectionChange(get(), selection, dependencies.narrow()), notices });
+        set({ selection, side: sideFor(selection, get().side), notices });
       },
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
-      setPanel: (panel, open) => {
-        const { drawer } = get();
-        set({
-          panels: withPanel(get().panels, panel, open, dependencies.narrow()),
-          // An open tool would cover the tables.
-          drawer: panel === 'table' && open ? null : drawer,
-        });
-        savePreferences(get());
-      },
+      showSide: (side) => set({ side, faultMenu: null }),
+      setPanel: (panel, open) => set({ panels: { ...get().panels, [panel]: open } }),
       setSize: (panel, size) => {
         set({ sizes: { ...get().sizes, [panel]: Math.round(size) } });
         savePreferences(get());
       },
-      setTab: (tab) => set({ tab }),
-      toggleDrawer: (drawer) => set({ drawer: get().drawer === drawer ? null : drawer }),
-      closeDrawer: () => set({ drawer: null }),
-      composeLie: (liar) => set({ drawer: 'compose', composing: newComposing(liar), faultMenu: null }),
-      openMailbox: (mailboxOf) => set({ drawer: 'mailbox', mailboxOf, faultMenu: null }),
+      composeLie: (liar) => set({ side: 'compose', composing: newComposing(liar), faultMenu: null }),
+      openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
       setSwapped: (swapped) =>
@@ -86,14 +74,6 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         set({ letterKeys });
         savePreferences(get());
       },
-      setGuide: (guide) => {
-        set({ guide });
-        savePreferences(get());
-      },
-      showControls: (remember) => {
-        set({ fewControls: false });
-        if (remember) savePreferences(get());
-      },
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),
       openFaultMenu: (replica, anchor) => set({ faultMenu: { replica, anchor } }),
       closeFaultMenu: () => set({ faultMenu: null }),
@@ -101,21 +81,9 @@ export function createUiStore(dependencies: Dependencies): UiStore {
   }));
 }
 
-function selectionChange(state: UiState, selection: Selection | null, narrow: boolean): Partial<UiState> {
-  if (selection === null) return { selection };
-  const tab = selection.kind === 'message' || selection.kind === 'event' ? 'evidence' : 'replica';
-  return { selection, tab, panels: withPanel(state.panels, 'inspector', true, narrow) };
-}
-
-/** On a narrow page only one of story and Inspector is open, so that the stage keeps its room. */
-function withPanel(
-  panels: UiState['panels'],
-  panel: PanelName,
-  open: boolean,
-  narrow: boolean,
-): UiState['panels'] {
-  const next = { ...panels, [panel]: open };
-  if (!open || !narrow) return next;
-  if (panel === 'feed') return { ...next, inspector: false };
-  return panel === 'inspector' ? { ...next, feed: false } : next;
+/** A replica has a menu of its own, so it opens no panel. It only replaces the evidence of something else. */
+function sideFor(selection: Selection | null, side: UiState['side']): UiState['side'] {
+  if (selection === null) return side;
+  if (selection.kind === 'replica') return side === 'evidence' ? 'replica' : side;
+  return selection.kind === 'client' ? 'replica' : 'evidence';
 }

@@ -12,13 +12,12 @@ import './timeline.css';
 export function Timeline() {
   const info = useUi((state) => state.info);
   const frame = useUi((state) => state.frame);
-  const inLesson = useUi((state) => state.lesson !== null && !state.lesson.free);
   const stacked = useMedia('(max-width: 760px)');
   const [chosen, setAxis] = useState<AxisKind | null>(null);
   if (info === null || frame === null) return null;
   // Short examples start with communication steps, as in the papers; longer runs are easier to read over
   // time.
-  const isFigure = inLesson || info.scenario.id === 'first-light';
+  const isFigure = info.scenario.id === 'first-light';
   const axis = chosen ?? (isFigure ? 'steps' : 'time');
   return (
     <div className="timeline">

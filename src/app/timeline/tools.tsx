@@ -1,8 +1,7 @@
-/** The tools above the diagram: axis, filters, zoom, and the button that swaps diagram and stage. */
+/** The tools above the diagram: axis, filters, zoom, and the button that enlarges the diagram. */
 
 import { ArrowUpDown, Maximize2, Minus, Plus } from 'lucide-react';
-import { type RefObject, useId, useLayoutEffect, useRef, useState } from 'react';
-import { createPortal } from 'react-dom';
+import { type RefObject, useId } from 'react';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { FilterParts } from '../parts/filter-parts.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
@@ -18,22 +17,7 @@ interface ToolsProps {
   readonly layer: RefObject<DiagramLayer | null>;
 }
 
-/** Renders the tools into the panel's head, if there is one, so that the diagram keeps its height. */
-export function Tools(props: ToolsProps) {
-  const anchor = useRef<HTMLSpanElement>(null);
-  const [head, setHead] = useState<Element | null>(null);
-  useLayoutEffect(() => {
-    setHead(anchor.current?.closest('.panel')?.querySelector('.panel-head') ?? null);
-  }, []);
-  return (
-    <>
-      <span ref={anchor} hidden />
-      {head === null ? <ToolRow {...props} /> : createPortal(<ToolRow {...props} />, head)}
-    </>
-  );
-}
-
-function ToolRow({ info, axis, setAxis, layer }: ToolsProps) {
+export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
   return (
     <div className="timeline-tools" role="toolbar" aria-label="Diagram">
       <select aria-label="Axis" value={axis} onChange={(change) => setAxis(change.target.value as AxisKind)}>
@@ -101,7 +85,7 @@ function SlotFilter() {
 function SwapButton() {
   const swapped = useUi((state) => state.swapped);
   const { setSwapped } = useActions();
-  const label = 'Swap stage and diagram';
+  const label = 'In the picture’s place';
   return (
     <button
       type="button"

@@ -1,6 +1,6 @@
 /**
- * The content of the fault menu: the replica's condition, all faults with the reason if one is impossible,
- * and their forms.
+ * The content of the fault menu: the replica's condition and six common faults. More shows all others,
+ * with the reason if one is impossible, and their forms.
  */
 import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
@@ -15,7 +15,14 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { LieForm } from '../lies/lie-form.tsx';
 import { CorruptForm } from './corrupt-form.tsx';
-import { type FaultForm, type FaultItem, networkFaults, parametersOf, replicaFaults } from './fault-list.ts';
+import {
+  commonFaults,
+  type FaultForm,
+  type FaultItem,
+  networkFaults,
+  parametersOf,
+  replicaFaults,
+} from './fault-list.ts';
 import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
 import { PartitionEditor } from './partition-editor.tsx';
 import { conditionsOf, roleOf } from './status.ts';
@@ -36,6 +43,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
   const info = useUi((state) => state.info);
   const { interveneAll, composeLie } = useActions();
   const [open, setOpen] = useState<OpenForm | null>(null);
+  const [more, setMore] = useState(false);
   if (frame === null || info === null) return null;
   const onItem = async (item: FaultItem) => {
     if (item.form === 'tell') return composeLie(replica);
@@ -60,7 +68,8 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
       )}
     </div>
   );
-  const network = { title: 'The whole network', items: networkFaults(frame) };
+  const { common, rest } = commonFaults(replicaFaults(frame, info, replica));
+  const groups = more ? [...rest, { title: 'The whole network', items: networkFaults(frame) }] : [];
   return (
     <>
       <FaultHead frame={frame} replica={replica} />
@@ -72,7 +81,8 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
         aria-label="Faults"
         onKeyDown={walk}
       >
-        {[...replicaFaults(frame, info, replica), network].map((group) => (
+        {common.map(itemOf)}
+        {groups.map((group) => (
           <section key={group.title} className="ctl-section">
             <h3>{group.title}</h3>
             {group.items.map(itemOf)}
@@ -80,7 +90,32 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
           </section>
         ))}
       </div>
+      <FaultFoot replica={replica} more={more} onMore={() => setMore(!more)} />
     </>
+  );
+}
+
+interface FaultFootProps {
+  readonly replica: ReplicaId;
+  readonly more: boolean;
+  readonly onMore: () => void;
+}
+
+function FaultFoot({ replica, more, onMore }: FaultFootProps) {
+  const { select, showSide } = useActions();
+  const inspect = () => {
+    select({ kind: 'replica', replica });
+    showSide('replica');
+  };
+  return (
+    <div className="ctl-foot">
+      <button type="button" className="button" aria-expanded={more} onClick={onMore}>
+        {more ? 'Less' : 'More'}
+      </button>
+      <button type="button" className="button" onClick={inspect}>
+        Inspect
+      </button>
+    </div>
   );
 }
 

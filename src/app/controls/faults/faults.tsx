@@ -38,8 +38,8 @@ export function FaultMenu({ replica, anchor }: FaultMenuProps) {
           }}
           onCloseAutoFocus={(close) => {
             close.preventDefault();
-            // A drawer opened from this menu has the focus already and returns it itself.
-            if (document.activeElement?.closest('#drawer')) return;
+            // The side panel, if this menu opened it, has the focus already and returns it itself.
+            if (document.activeElement?.closest('#side')) return;
             if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
           }}
         >

@@ -1,80 +1,61 @@
-/**
- * The top of the page: scenario, protocol, the run's parameters and a transfer. In most
- * windows the parameters fold into a panel behind one button.
- */
+/** The line that says where one is: protocol, scenario and settings. Transfer and the side panel follow. */
 
 import { ArrowLeftRight, SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { coversOf } from '../../routes/labs.ts';
-import { useFewControls } from '../../store/hooks/use-first-screen.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
-import { useMedia } from '../../widgets/use-media.ts';
-import { OperationForm } from '../operations/operation-form.tsx';
-import { FOLDED_FIELDS } from './notice.tsx';
 import { ProtocolPicker } from './protocol-picker.tsx';
-import { RunFields } from './run-fields.tsx';
 import { ScenarioPicker } from './scenario.tsx';
+import { SideButtons } from './side-buttons.tsx';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
 import './header.css';
+import { OperationForm } from '../operations/operation-form.tsx';
+import { RunFields } from './run-fields.tsx';
 
 export function HeaderBar() {
-  const narrow = useMedia(FOLDED_FIELDS);
-  const few = useFewControls();
   return (
-    <header className="area-header hdr">
-      <ScenarioPicker />
-      <ProtocolPicker />
-      {!few && (narrow ? <FoldedFields /> : <RunFields />)}
-      <div className="hdr-tools">
-        <CoverButtons />
-        <TransferButton />
+    <div className="hdr">
+      <div className="hdr-place">
+        <ProtocolPicker />
+        <ScenarioPicker />
       </div>
-    </header>
+      <Settings />
+      <TransferButton />
+      <CoverButtons />
+      <SideButtons />
+    </div>
   );
 }
 
-function FoldedFields() {
+function Settings() {
   const [open, setOpen] = useState(false);
   const info = useUi((state) => state.info);
-  const faults = useUi((state) => state.frame?.faulty.limit);
-  const isWeight = useUi((state) => state.frame?.faulty.weights?.some((weight) => weight > 1));
-  const share = useUi(({ frame }) => frame && shareOfVotes(frame.faulty.limit, frame.faulty));
-  const isCounted = info?.cluster.byWork !== true;
-  const [n, seed] = [`n = ${info?.replicas}`, `seed ${info?.seed}`];
-  const words = info === null ? 'Settings' : `${n}, ${seed}`;
+  const faulty = useUi((state) => state.frame?.faulty);
+  if (info === null || faulty === undefined) return null;
+  const isWeight = faulty.weights?.some((weight) => weight > 1);
+  const limit = `, f = ${shareOfVotes(faulty.limit, faulty) ?? faulty.limit}${isWeight ? ' by weight' : ''}`;
   const face = (
     <>
       <SlidersHorizontal size={16} aria-hidden="true" />
-      {info === null ? (
-        <span>{words}</span>
-      ) : (
-        <span>
-          {n}
-          {isCounted && (
-            <span className="hdr-fold-f">
-              , f = {share ?? faults ?? info.faults}
-              {isWeight && ' by weight'}
-            </span>
-          )}
-          , {seed}
-        </span>
-      )}
+      <span>
+        <span className="hdr-wide">Settings: </span>n = {info.replicas}
+        {info.cluster.byWork !== true && <span className="hdr-wide">{limit}</span>}
+      </span>
     </>
   );
   return (
     <DropDown
-      button={{ label: `Settings of the run: ${words}`, face }}
-      look="hdr-fold"
+      button={{ label: `Settings of the run: n = ${info.replicas}, seed ${info.seed}`, face }}
+      look="quiet"
       label="Settings"
-      className="hdr-settings"
       align="start"
       open={open}
       onOpenChange={setOpen}
     >
-      <RunFields folded onRestarted={() => setOpen(false)} />
+      <RunFields info={info} onRestarted={() => setOpen(false)} />
     </DropDown>
   );
 }
@@ -88,11 +69,11 @@ function CoverButtons() {
     <button
       key={id}
       type="button"
-      className="button hdr-tool"
+      className="button quiet"
       aria-pressed={cover === id}
       onClick={() => coverStage(cover === id ? null : id)}
     >
-      <Icon size={16} aria-hidden="true" /> <span className="hdr-word">{title}</span>
+      <Icon size={16} aria-hidden="true" /> {title}
     </button>
   ));
 }
@@ -102,14 +83,15 @@ function TransferButton() {
   const [open, setOpen] = useState(false);
   const face = (
     <>
-      <ArrowLeftRight size={16} aria-hidden="true" /> <span className="hdr-word">Transfer</span>
+      <ArrowLeftRight size={16} aria-hidden="true" /> Transfer
     </>
   );
   return (
     <DropDown
       button={{ label: 'Transfer', face }}
-      look="hdr-tool"
+      look="quiet"
       label="Send one more transfer"
+      align="start"
       disabled={!ready}
       open={open}
       onOpenChange={setOpen}

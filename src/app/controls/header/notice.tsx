@@ -6,7 +6,6 @@
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import type { ControlId } from '../../store/state/state.ts';
-import { useMedia } from '../../widgets/use-media.ts';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
 
@@ -22,18 +21,13 @@ const controls: readonly ControlId[] = [
   'share',
 ];
 
-/** Below this width the run's parameters fold into a panel, which then shows their notice. */
-export const FOLDED_FIELDS = '(max-width: 1439px)';
-
 export function NoticeArea() {
   const menuOpen = useUi((state) => state.faultMenu !== null);
-  const folded = useMedia(FOLDED_FIELDS);
   return (
     <div className="area-notice ctl-notices">
       {controls.map((control) => (
         <NoticeFor key={control} control={control} />
       ))}
-      {!folded && <NoticeFor control="parameters" />}
       {!menuOpen && <NoticeFor control="faults" />}
     </div>
   );

@@ -13,7 +13,7 @@ export function ProtocolPicker() {
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger
-        className="button hdr-protocol"
+        className="button"
         aria-label={`Protocol: ${protocol.title}`}
         title={protocol.paper}
       >
@@ -29,8 +29,8 @@ export function ProtocolPicker() {
             }}
           >
             {firsts.map((entry) => (
-              <DropdownMenu.RadioItem key={entry.protocol} value={entry.protocol} className="hdr-entry">
-                <span className="hdr-title">{entry.protocolTitle ?? entry.protocol}</span>
+              <DropdownMenu.RadioItem key={entry.protocol} value={entry.protocol}>
+                <strong>{entry.protocolTitle ?? entry.protocol}</strong>
                 <span className="hint">
                   {entry.protocol === protocol.id ? protocol.paper : `opens “${entry.title}”`}
                 </span>
@@ -43,12 +43,8 @@ export function ProtocolPicker() {
           {firsts
             .filter((entry) => entry.protocol !== protocol.id)
             .map((entry) => (
-              <DropdownMenu.Item
-                key={entry.protocol}
-                className="hdr-entry"
-                onSelect={() => void compareProtocol(entry.protocol)}
-              >
-                <span className="hdr-title">{entry.protocolTitle ?? entry.protocol}</span>
+              <DropdownMenu.Item key={entry.protocol} onSelect={() => void compareProtocol(entry.protocol)}>
+                <strong>{entry.protocolTitle ?? entry.protocol}</strong>
               </DropdownMenu.Item>
             ))}
         </DropdownMenu.Content>

@@ -13,26 +13,24 @@ export function ScenarioPicker() {
   const title = info?.scenario.title ?? 'Scenario';
   const face = (
     <>
-      <span>{title}</span>
-      {info !== null && changed && <span className="hint">changed</span>}
+      <strong>{title}</strong>
+      {info !== null && changed && <span className="hint hdr-wide">changed</span>}
       <ChevronDown size={16} aria-hidden="true" />
     </>
   );
   return (
-    <div className="hdr-scenario">
-      <DropDown
-        button={{ label: `Scenario: ${title}`, face }}
-        look="hdr-picker"
-        label="Scenarios"
-        className="scenarios"
-        align="start"
-        open={open}
-        onOpenChange={setOpen}
-        onOpenAutoFocus={withoutKeyboard}
-      >
-        <ScenarioList onChosen={() => setOpen(false)} />
-      </DropDown>
-    </div>
+    <DropDown
+      button={{ label: `Scenario: ${title}`, face }}
+      look="hdr-picker"
+      label="Scenarios"
+      className="scenarios"
+      align="start"
+      open={open}
+      onOpenChange={setOpen}
+      onOpenAutoFocus={withoutKeyboard}
+    >
+      <ScenarioList onChosen={() => setOpen(false)} />
+    </DropDown>
   );
 }
 

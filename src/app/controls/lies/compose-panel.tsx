@@ -57,7 +57,7 @@ function ChooseLiar() {
 
 function Compose({ composing }: { readonly composing: Composing }) {
   const { store } = usePage();
-  const { interveneAll, closeDrawer } = useActions();
+  const { interveneAll, showSide } = useActions();
   const cursor = useUi((state) => state.landed?.cursor ?? 0);
   const info = useUi((state) => state.info);
   const { liar, type } = composing;
@@ -68,7 +68,7 @@ function Compose({ composing }: { readonly composing: Composing }) {
   const onSubmit = useSubmit(async () => {
     if (info === null || sheet === null || refused !== null) return;
     const acts = lieCommands(composing, sheet, info.session, info.replicas);
-    if (await interveneAll(acts, 'faults')) closeDrawer();
+    if (await interveneAll(acts, 'faults')) showSide(null);
   });
   if (info === null) return null;
   const change = (changes: Partial<Composing>) => store.setState({ composing: { ...composing, ...changes } });

@@ -7,7 +7,6 @@ import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { inMs } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { minLength } from '../../store/state/teaching.ts';
 import { Eras } from './scrubber-eras.tsx';
 import { stripEnd } from './strip-length.ts';
 
@@ -18,11 +17,10 @@ export function Scrubber() {
   const info = useUi((state) => state.info);
   const cursor = useUi((state) => state.cursor);
   const at = useUi((state) => state.frame?.at ?? 0);
-  const lesson = useUi(minLength);
   const { scrubTo } = useActions();
   if (info === null) return <div className="scrubber" />;
   const known = Math.max(cursor, info.length);
-  const end = stripEnd({ start: startOf(info), known, ended: info.ended !== null, lesson });
+  const end = stripEnd({ start: startOf(info), known, ended: info.ended !== null });
   const near = info.marks.findLast((mark) => mark.cursor <= cursor);
   const words =
     `event ${cursor} of ${known}, ` + `${inMs(at)}${near === undefined ? '' : `, after: ${near.text}`}`;

@@ -9,8 +9,8 @@ export function SpeedControl() {
   const { setSpeed } = useActions();
   const index = SPEEDS.indexOf(speed);
   return (
-    <label className="transport-speed">
-      <span className="visually-hidden">Speed</span>
+    <label className="transport-group transport-speed">
+      <span className="transport-name">Speed</span>
       <input
         type="range"
         min={0}
@@ -21,9 +21,7 @@ export function SpeedControl() {
         title={`Speed: ${speedWords(speed)}`}
         onChange={(change) => setSpeed(SPEEDS[change.target.valueAsNumber] ?? 1)}
       />
-      <span className="transport-speed-word" aria-hidden="true">
-        {speedMark(speed)}
-      </span>
+      <span aria-hidden="true">{speedMark(speed)}</span>
     </label>
   );
 }

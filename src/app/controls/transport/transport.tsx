@@ -1,184 +1,82 @@
-/**
- * The transport: moves by event, round and goal, each also backwards; play and its speed; time, verdicts and
- * the scrubber.
- */
-import { ChevronLeft, ChevronRight, ChevronsLeft, ChevronsRight, Pause, Play, SkipBack } from 'lucide-react';
-import { wholeSentence } from '../../../core/text/names.ts';
-import type { Move } from '../../../session/playback/move.ts';
-import { stopWords } from '../../../session/playback/text/stops.ts';
+/** The transport: one row with Deliver, the other common moves, and the scrubber. The rest is under More. */
+import { ChevronLeft, ChevronsRight, ChevronUp, Pause, Play, SkipBack } from 'lucide-react';
 import { NoticeFor } from '../../parts/notice-for.tsx';
-import { useEnding } from '../../store/hooks/use-ending.ts';
-import { useFewControls } from '../../store/hooks/use-first-screen.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { firstRunIsOver } from '../../store/state/first-screen.ts';
-import { FaultsButton } from './faults-button.tsx';
-import { VerdictLamps } from './lamps.tsx';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { LongMove } from './long-move.tsx';
-import { MoreControls } from './more-controls.tsx';
+import { MoveButton } from './move-button.tsx';
 import { Scrubber } from './scrubber.tsx';
-import { SpeedControl } from './speed.tsx';
 import { TimeReadout } from './time.tsx';
-import { ToolButtons } from './tools.tsx';
-import { UndoRedo } from './undo.tsx';
-import { Until } from './until.tsx';
+import { UndoButton } from './undo.tsx';
 import './transport.css';
+
+const MoreMoves = lazyPart(
+  () => import('./more-moves.tsx'),
+  (module) => module.MoreMoves,
+);
 
 export function Transport() {
   const looking = useUi((state) => state.progress !== null);
-  const few = useFewControls();
+  const hasActed = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
   return (
-    <section className="area-transport transport" aria-label="Transport">
-      <div className="transport-row">
-        {few ? <FirstControls /> : <Controls />}
-        <TimeReadout />
-        {!few && <VerdictLamps />}
-      </div>
-      <div className="transport-way">
-        {looking ? <LongMove /> : <Scrubber />}
-        <Stopped />
-      </div>
+    <section className="transport" aria-label="Transport">
       <NoticeFor control="transport" />
       <NoticeFor control="branches" />
       <NoticeFor control="act" />
-    </section>
-  );
-}
-
-/**
- * The controls of the first screen. Moves appear once a payment is complete, undo after the first act, and a
- * button brings out all others.
- */
-function FirstControls() {
-  const moves = useUi((state) => firstRunIsOver(state) || state.playing);
-  const acted = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
-  return (
-    <>
-      {moves && <Moves />}
-      {moves && <PlayButton />}
-      {acted && <UndoRedo />}
-      <MoreControls />
-    </>
-  );
-}
-
-function Controls() {
-  return (
-    <>
-      <div className="transport-dock">
-        <Moves />
+      <div className="transport-moves">
+        <MoveButton move={{ kind: 'start' }} look="large icon" title="To the start">
+          <SkipBack size={16} aria-hidden="true" />
+          <span className="visually-hidden">To the start</span>
+        </MoveButton>
+        <MoveButton move={{ kind: 'round', back: true }} look="large" title="Back one delivery (Shift ←)">
+          <ChevronLeft size={16} aria-hidden="true" /> Back
+        </MoveButton>
+        <MoveButton move={{ kind: 'round' }} look="large primary" title="All that is on its way (Shift →)">
+          Deliver <ChevronsRight size={16} aria-hidden="true" />
+        </MoveButton>
+        <MoveButton move={{ kind: 'step' }} look="large" title="One event (→)">
+          Step
+        </MoveButton>
         <PlayButton />
-        <FaultsButton />
       </div>
-      <SpeedControl />
-      <Until />
-      <UndoRedo />
-      <ToolButtons />
-    </>
-  );
-}
-
-/** How the run ended, and why it stopped. A broken promise is described above the stage instead. */
-function Stopped() {
-  const stopped = useUi(({ frame, stopped }) => (frame?.broken === undefined ? stopped : null));
-  const ending = useEnding();
-  const words = `${ending} ${stopped === null ? '' : wholeSentence(stopWords(stopped))}`.trim();
-  if (words === '') return null;
-  return (
-    <p className="transport-stopped" title={words}>
-      {words}
-    </p>
-  );
-}
-
-function useIsAtStart(): boolean {
-  return useUi(({ cursor, info }) => cursor <= (info?.start ?? 0));
-}
-
-/** Until the first answer the guide has the only Round button. A phone shows these from the start. */
-function Moves() {
-  const { move } = useActions();
-  const atStart = useIsAtStart();
-  const opening = useUi((state) => state.fewControls && !firstRunIsOver(state));
-  return (
-    <fieldset className="transport-group">
-      <legend className="visually-hidden">By event and by round</legend>
-      <button
-        type="button"
-        className="button icon"
-        aria-label="To the start"
-        title="To the start"
-        disabled={atStart}
-        onClick={() => void move({ kind: 'start' })}
-      >
-        <SkipBack size={16} aria-hidden="true" />
-      </button>
-      {!opening && (
-        <Twin
-          kind="round"
-          word="Deliver"
-          back={ChevronsLeft}
-          on={ChevronsRight}
-          keys={['Shift ←', 'Shift →']}
-        />
-      )}
-      <Twin kind="step" word="Step" back={ChevronLeft} on={ChevronRight} keys={['←', '→']} />
-    </fieldset>
-  );
-}
-
-interface TwinProps {
-  readonly kind: Move['kind'];
-  readonly word: string;
-  readonly back: typeof Play;
-  readonly on: typeof Play;
-  readonly keys: readonly [string, string] | null;
-}
-
-/** A move and the same move backwards. */
-function Twin({ kind, word, back: Back, on: On, keys }: TwinProps) {
-  const { move } = useActions();
-  const atStart = useIsAtStart();
-  const ready = useUi((state) => state.info !== null);
-  const lower = kind === 'round' ? 'delivery' : 'step';
-  return (
-    <span className="twin">
-      <button
-        type="button"
-        className="button icon"
-        aria-label={`Back one ${lower}`}
-        title={keys === null ? `Back one ${lower}` : `Back one ${lower} (${keys[0]})`}
-        disabled={atStart}
-        onClick={() => void move({ kind, back: true })}
-      >
-        <Back size={16} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="button"
-        title={keys === null ? undefined : `${word} (${keys[1]})`}
-        disabled={!ready}
-        onClick={() => void move({ kind })}
-      >
-        {word} <On size={16} aria-hidden="true" />
-      </button>
-    </span>
+      <div className="transport-way">
+        {looking ? <LongMove /> : <Scrubber />}
+        <TimeReadout />
+        {hasActed && <UndoButton of="undo" />}
+        <MoreMoves />
+        <TimelineButton />
+      </div>
+    </section>
   );
 }
 
 function PlayButton() {
   const playing = useUi((state) => state.playing);
-  const ready = useUi((state) => state.info !== null);
   const { play, pause } = useActions();
-  const Icon = playing ? Pause : Play;
+  const [Icon, word] = playing ? [Pause, 'Pause'] : [Play, 'Play'];
   return (
     <button
       type="button"
-      className="button transport-play"
-      title={`${playing ? 'Pause' : 'Play'} (Space)`}
-      disabled={!ready}
+      className="button large transport-play"
+      title={`${word} (Space)`}
       onClick={playing ? pause : play}
     >
-      <Icon size={16} aria-hidden="true" /> {playing ? 'Pause' : 'Play'}
+      <Icon size={16} aria-hidden="true" /> {word}
+    </button>
+  );
+}
+
+function TimelineButton() {
+  const open = useUi((state) => state.panels.timeline);
+  const { setPanel } = useActions();
+  return (
+    <button
+      type="button"
+      className="button quiet transport-timeline"
+      aria-expanded={open}
+      onClick={() => setPanel('timeline', !open)}
+    >
+      Timeline <ChevronUp size={16} aria-hidden="true" />
     </button>
   );
 }

@@ -1,35 +1,27 @@
-/** Undo and redo of the visitor's acts. Each button names the act. */
+/** Undo or redo of the visitor's acts. The button's name says which act. */
 import { Redo2, Undo2 } from 'lucide-react';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 
-export function UndoRedo() {
-  const { undo, redo } = useActions();
-  const undoes = useUi((state) => state.info?.undoes ?? null);
-  const redoes = useUi((state) => state.info?.redoes ?? null);
-  const back = undoes === null ? 'Nothing to undo' : `Undo: ${undoes}`;
-  const again = redoes === null ? 'Nothing to redo' : `Redo: ${redoes}`;
+const WAYS = {
+  undo: { word: 'Undo', keys: 'z', Icon: Undo2 },
+  redo: { word: 'Redo', keys: 'Shift z', Icon: Redo2 },
+} as const;
+
+export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
+  const actions = useActions();
+  const act = useUi((state) => state.info?.[`${of}es`] ?? null);
+  const { word, keys, Icon } = WAYS[of];
+  const name = act === null ? `Nothing to ${of}` : `${word}: ${act}`;
   return (
-    <span className="twin">
-      <button
-        type="button"
-        className="button icon"
-        aria-label={back}
-        title={`${back} (z)`}
-        aria-disabled={undoes === null}
-        onClick={() => undoes !== null && void undo()}
-      >
-        <Undo2 size={16} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="button icon"
-        aria-label={again}
-        title={`${again} (Shift z)`}
-        aria-disabled={redoes === null}
-        onClick={() => redoes !== null && void redo()}
-      >
-        <Redo2 size={16} aria-hidden="true" />
-      </button>
-    </span>
+    <button
+      type="button"
+      className="button transport-undo"
+      aria-label={name}
+      title={`${name} (${keys})`}
+      aria-disabled={act === null}
+      onClick={() => act !== null && void actions[of]()}
+    >
+      <Icon size={16} aria-hidden="true" /> {word}
+    </button>
   );
 }

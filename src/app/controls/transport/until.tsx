@@ -13,9 +13,9 @@ export function Until() {
   const { untilGoal } = useActions();
   const words = goalWords(goal, selection, info?.protocol.viewWord);
   return (
-    <fieldset className="transport-group transport-goals">
+    <fieldset className="transport-group">
       <legend className="beside">
-        <span className="transport-until">until</span>
+        <span className="transport-name">Run until</span>
       </legend>
       <span className="twin">
         <button

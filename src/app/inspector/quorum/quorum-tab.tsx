@@ -16,7 +16,7 @@ export function QuorumTab() {
   const frame = useShownFrame();
   const info = useUi((state) => state.info);
   const selection = useUi((state) => state.selection);
-  const { select, setTab, coverStage } = useActions();
+  const { select, coverStage } = useActions();
   const [last, setLast] = useState(0);
   const chosen = selection?.kind === 'replica' ? selection.replica : last;
   if (chosen !== last) setLast(chosen);
@@ -27,11 +27,7 @@ export function QuorumTab() {
       <SeatPicker
         frame={{ ...frame, clients: [] }}
         chosen={chosen}
-        onChoose={(end) => {
-          if (typeof end !== 'number') return;
-          select({ kind: 'replica', replica: end });
-          setTab('quorum');
-        }}
+        onChoose={(end) => typeof end === 'number' && select({ kind: 'replica', replica: end })}
       />
       <VoteGrid frame={frame} replica={chosen} />
       {unsigned === undefined ? (

@@ -1,9 +1,8 @@
 /**
  * The Verdicts tab: every property with its verdict at the playhead, the reason and the deciding event, then
- * the trace hash and the limits of this model. A switch leads to the metrics.
+ * the trace hash and the limits of this model.
  */
 
-import { Suspense, useState } from 'react';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { faultyNow, tooFewReplicas } from '../../../core/text/faults.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -19,40 +18,7 @@ import { ReplayCheck } from './replay-check.tsx';
 import { RuleCards } from './rule-cards.tsx';
 import { groupVerdicts, verdictCounts } from './verdict-order.ts';
 
-const MetricsPanel = lazyPart(
-  () => import('../metrics/metrics-panel.tsx'),
-  (module) => module.MetricsPanel,
-);
-
 export function VerdictsTab() {
-  const [metrics, setMetrics] = useState(false);
-  return (
-    <>
-      <div className="insp-switch">
-        {[false, true].map((each) => (
-          <button
-            key={String(each)}
-            type="button"
-            className="button"
-            aria-pressed={metrics === each}
-            onClick={() => setMetrics(each)}
-          >
-            {each ? 'Metrics' : 'Properties'}
-          </button>
-        ))}
-      </div>
-      {metrics ? (
-        <Suspense fallback={<p className="hint insp-section">Loading …</p>}>
-          <MetricsPanel />
-        </Suspense>
-      ) : (
-        <Properties />
-      )}
-    </>
-  );
-}
-
-function Properties() {
   const verdicts = useUi((state) => state.verdicts);
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
@@ -135,6 +101,7 @@ function NotPromised() {
 const Minimise = lazyPart(
   () => import('./minimise.tsx'),
   (module) => module.Minimise,
+  <div className="insp-minimise-wait" />,
 );
 
 const NONE: Frame['contested'] = [];
@@ -171,11 +138,7 @@ function VerdictLine({ verdict }: { readonly verdict: Verdict }) {
             {verdict.replicas.length > 0 && ` (${counted(verdict.replicas.length, 'replica')})`}
           </button>
         )}
-        {verdict.verdict === 'violated' && (
-          <Suspense fallback={<div className="insp-minimise-wait" />}>
-            <Minimise verdict={verdict} />
-          </Suspense>
-        )}
+        {verdict.verdict === 'violated' && <Minimise verdict={verdict} />}
       </div>
     </li>
   );

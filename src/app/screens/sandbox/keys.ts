@@ -10,7 +10,8 @@ import {
   swapPictures,
   toggleLecture,
 } from '../../../course/lecture/ui/teaching-keys.ts';
-import { showsTable, type UiState, type UiStore } from '../../store/state/state.ts';
+import type { SideView } from '../../store/state/side.ts';
+import type { UiState, UiStore } from '../../store/state/state.ts';
 import type { Cover } from '../../store/state/tools.ts';
 import { copyText } from '../../widgets/copy.ts';
 
@@ -20,6 +21,13 @@ const move =
   (kind: 'step' | 'round' | 'commit' | 'view-change', back = false): Act =>
   (store) =>
     void store.getState().actions.move({ kind, back });
+
+const toggleSide =
+  (view: SideView): Act =>
+  (store) => {
+    const { side, actions } = store.getState();
+    actions.showSide(side === view ? null : view);
+  };
 
 const CONTROL_KEYS: Readonly<Record<string, Act>> = {
   ' ': (store) => togglePlay(store),
@@ -40,7 +48,8 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   z: (store) => void store.getState().actions.undo(),
   'Shift+z': (store) => void store.getState().actions.redo(),
   s: (store) => void copyLink(store),
-  t: (store) => togglePanel(store, 'table'),
+  t: toggleSide('table'),
+  i: toggleSide('replica'),
   l: toggleLecture,
   m: openNotes,
   d: swapPictures,
@@ -48,14 +57,14 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+u': (store) => void store.getState().actions.untilGoal(true),
   n: (store) => walk(store, false),
   'Shift+n': (store) => walk(store, true),
-  w: (store) => store.getState().actions.toggleDrawer('why'),
-  b: (store) => store.getState().actions.toggleDrawer('branches'),
-  h: (store) => store.getState().actions.toggleDrawer('mailbox'),
+  w: toggleSide('why'),
+  b: toggleSide('branches'),
+  h: toggleSide('mailbox'),
   g: (store) => toggleCover(store, 'change'),
   k: takeSeat,
   'Shift+k': seatBeside,
-  '/': (store) => store.getState().actions.toggleDrawer('search'),
-  '?': (store) => togglePanel(store, 'keys'),
+  e: toggleSide('search'),
+  '?': (store) => store.getState().actions.setPanel('keys', !store.getState().panels.keys),
   Escape: (store) => closeOpen(store),
 };
 
@@ -89,8 +98,8 @@ export function actOf(
   const place = placeOf(event.target);
   if (place === 'field') return null;
   const letter = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-  // These signs need Shift on some keyboards.
-  const key = event.shiftKey && letter !== '?' && letter !== '/' ? `Shift+${letter}` : letter;
+  // This sign needs Shift on some keyboards.
+  const key = event.shiftKey && letter !== '?' ? `Shift+${letter}` : letter;
   const control = CONTROL_KEYS[key];
   // A focused control keeps its own keys.
   if (control !== undefined) return place === 'page' || (place === 'button' && key !== ' ') ? control : null;
@@ -114,11 +123,6 @@ function togglePlay(store: UiStore): void {
   const { playing, actions } = store.getState();
   if (playing) actions.pause();
   else actions.play();
-}
-
-function togglePanel(store: UiStore, panel: 'table' | 'keys'): void {
-  const { actions, ...state } = store.getState();
-  actions.setPanel(panel, !(panel === 'table' ? showsTable(state) : state.panels.keys));
 }
 
 function toggleCover(store: UiStore, wanted: Cover): void {
@@ -149,13 +153,13 @@ function seatBeside(store: UiStore): void {
 
 function closeOpen(store: UiStore): void {
   const state = store.getState();
-  const { faultMenu, panels, selection, progress, drawer, cover, beside, lecture, actions } = state;
+  const { faultMenu, panels, selection, progress, side, cover, beside, lecture, actions } = state;
   if (progress !== null) actions.stopLooking();
   else if (faultMenu !== null) actions.closeFaultMenu();
   else if (panels.keys) actions.setPanel('keys', false);
-  else if (drawer !== null) actions.closeDrawer();
   else if (cover !== null) actions.coverStage(null);
   else if (lecture !== null) returnToCue(store);
+  else if (side !== null) actions.showSide(null);
   else if (selection !== null) actions.select(null);
   else if (beside?.viewer !== undefined) void actions.setLocalViewBeside(null);
   else if (beside !== null) void actions.standBeside(null);

@@ -1,15 +1,12 @@
-/**
- * Opens what an address names: a protocol's page or a session. A bad link never
- * replaces the open session.
- */
+/** Opens the session that an address names. A bad link never replaces the open session. */
 
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { takeBeside } from '../../routes/beside-link.ts';
 import { nearest } from '../../routes/nearest.ts';
-import { type Address, isUnchanged, readHash } from '../../routes/session-link.ts';
+import { type Address, readHash } from '../../routes/session-link.ts';
 import { applyPlace } from '../../routes/view-state.ts';
 import type { Page } from '../../store/hooks/use-store.ts';
-import { OPENING } from '../../store/state/first-screen.ts';
+import { OPENING } from '../../store/state/opening.ts';
 import type { Notice, UiStore } from '../../store/state/state.ts';
 
 type Opener = Pick<Page, 'store' | 'engine'>;
@@ -34,21 +31,14 @@ function firstOf({ source, protocol }: Address, catalogue: readonly CatalogueEnt
   return catalogue.find((entry) => entry.protocol === source.id) ?? null;
 }
 
-/** Width of the panel in which a protocol is explained. */
-const READING_WIDTH = 400;
-
-/** The lasting page of a protocol: its explanation beside its first run. */
+/** A protocol's first run beside its explanation, unless the link names another view. */
 async function openProtocol(
   page: Opener,
   asked: Address,
   catalogue: readonly CatalogueEntry[],
 ): Promise<void> {
   const id = firstOf(asked, catalogue)?.id ?? '';
-  const { sizes, actions } = page.store.getState();
-  page.store.setState({ storyTab: 'protocol' });
-  actions.setSize('feed', Math.max(sizes.feed, READING_WIDTH));
-  // Before the run, so that a phone does not scroll down to the panel.
-  actions.setPanel('feed', true);
+  page.store.getState().actions.showSide('protocol');
   await openAsked(page, { ...asked, source: { kind: 'catalogue', id } });
 }
 
@@ -64,8 +54,6 @@ async function openAsked(
   }
   // Must follow without waiting; otherwise the address would be written without the place.
   const absent = asked.place === undefined ? null : applyPlace(store, asked.place);
-  // A visitor with a link to a changed session needs more than the first screen.
-  if (!isUnchanged(store.getState().info?.session, await engine.catalogue())) actions.showControls(false);
   const { seat = null } = asked.place ?? {};
   if (seat !== null && seat < (store.getState().info?.replicas ?? 0)) await actions.setLocalView(seat);
   const beside = asked.place?.beside ? await takeBeside({ store, engine }, asked.place.beside) : null;

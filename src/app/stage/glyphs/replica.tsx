@@ -7,7 +7,6 @@ import { memo } from 'react';
 import type { Ring, RingSegment } from '../../../core/kernel/present.ts';
 import { currentRing, ringsOf } from '../../../session/frames/focus.ts';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
-import { useFewControls } from '../../store/hooks/use-first-screen.ts';
 import { ROUNDS } from '../../theme/tokens.ts';
 import { angleOf, type Layout, labelDrop, labelRoom, labelSide } from '../../widgets/geometry/geometry.ts';
 import { Badges, badgesOf, Contradiction, CutRim, Teeth } from './badges.tsx';
@@ -112,7 +111,6 @@ type MiddleProps = Pick<RingsProps, 'replica' | 'half' | 'detail'> & Pick<Replic
 function Middle({ replica, mark, half, detail }: MiddleProps) {
   const { id, root, corrupted, status } = replica;
   // The first screen leaves out the hex digits; the small pictures are enough to compare states.
-  const few = useFewControls();
   return (
     <>
       {detail === 'number' ? (
@@ -124,7 +122,7 @@ function Middle({ replica, mark, half, detail }: MiddleProps) {
           root={root}
           mark={mark}
           radius={coreRadius(half, detail)}
-          hex={half >= 40 && !few}
+          hex={half >= 40}
           corrupted={corrupted}
         />
       )}

@@ -48,7 +48,8 @@ export function createSearchActions(
         return false;
       }
       if (!(await actions.move({ kind: 'event', target: next }))) return false;
-      actions.select({ kind: 'event', event: next - 1 });
+      // Not `select`, whose evidence would replace the search in the side panel.
+      set({ selection: { kind: 'event', event: next - 1 } });
       return true;
     },
   };

@@ -8,8 +8,9 @@ import { correctedWords } from '../../../session/playback/text/stops.ts';
 import { Travel } from '../playback/travel.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { NO_FILTER } from '../state/filter.ts';
-import { moveTo } from '../state/goals.ts';
+import { goalId, goalsOf, moveTo } from '../state/goals.ts';
 import { type ControlId, type UiActions, type UiState, type UiStore, withNotice } from '../state/state.ts';
+import { INITIAL_TOOLS } from '../state/tools.ts';
 import { openMinimal } from './open-minimal.ts';
 
 export type { Dependencies } from '../state/dependencies.ts';
@@ -98,15 +99,7 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
       'edition',
       corrected ? { tone: 'info', text: correctedWords(corrected) } : null,
     ),
-    selection: null,
-    beside: null,
-    filter: NO_FILTER,
-    search: null,
-    minimising: null,
-    faultMenu: null,
-    // These may refer to replicas that do not exist in the new run.
-    composing: null,
-    mailboxOf: null,
+    ...withoutLastRun(get(), info),
     spoken: placeSpoken(frame, info.scenario.title),
   });
   return {
@@ -125,6 +118,7 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
         (moved) => ({
           ...travel.beside.swap(id),
           selection: null,
+          ...(!moved.info.protocol.tellsChanges && get().cover === 'change' && { cover: null }),
           ...at(moved),
         }),
       ),
@@ -137,6 +131,24 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     },
     setLocalViewBeside: (viewer) => travel.beside.showLocalView(viewer),
     openMinimal: () => openMinimal(dependencies, store, travel),
+  };
+}
+
+/** Clears all that refers to replicas, slots, messages or a ledger that the new run may not have. */
+function withoutLastRun({ side, cover, goal }: UiState, info: Moved['info']): Partial<UiState> {
+  return {
+    selection: null,
+    pinnedSlot: null,
+    beside: null,
+    filter: NO_FILTER,
+    search: null,
+    minimising: null,
+    faultMenu: null,
+    composing: null,
+    mailboxOf: null,
+    side: side === 'compose' || side === 'evidence' ? null : side,
+    cover: info.ledgerModules?.find((id) => id === cover) ?? null,
+    goal: goalsOf(info).some((one) => goalId(one) === goalId(goal)) ? goal : INITIAL_TOOLS.goal,
   };
 }
 

@@ -1,11 +1,7 @@
-/**
- * Says in one sentence whether a finished run ended as its scenario expects. Empty before the end, and in
- * lessons and beside the guide, which describe the result themselves.
- */
+/** Says in one sentence whether a finished run ended as its scenario expects. Empty before the end. */
 
 import { sentenceCase } from '../../format/names.ts';
 import { isOver } from '../playback/move-shown.ts';
-import { isGuided } from '../state/first-screen.ts';
 import type { UiState } from '../state/state.ts';
 import { useAsk } from './use-ask.ts';
 import { useUi } from './use-store.ts';
@@ -17,9 +13,9 @@ export function useEnding(): string {
 
 /** Identifies a finished run. Null before the end, or if the alarm reports what the visitor broke. */
 function endOf(state: UiState): string | null {
-  const { landed, info, lesson } = state;
+  const { landed, info } = state;
   if (landed?.broken !== undefined && (info?.interventions.length ?? 0) > 0) return null;
-  if (landed === null || info === null || lesson !== null || isGuided(state)) return null;
+  if (landed === null || info === null) return null;
   return isOver(landed, info) ? `${info.scenario.id} ${info.traceHash}` : null;
 }
 

@@ -37,8 +37,6 @@ export class BesideBranch {
   private readonly store: UiStore;
   /** The acts in all branches at the last comparison. */
   private comparedAs = '';
-  /** The panels' state before they were folded to make room; null while they are not folded. */
-  private folded: { readonly feed: boolean; readonly inspector: boolean } | null = null;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -65,7 +63,6 @@ export class BesideBranch {
   }
 
   private async begin(beside: Beside | null): Promise<void> {
-    this.foldPanels(beside !== null);
     this.store.setState({ beside });
     const { frame, info } = this.store.getState();
     if (frame !== null && info !== null) await this.follow({ frame, info });
@@ -74,10 +71,9 @@ export class BesideBranch {
   /** Moves to the playhead. `at` is the time on the clock if that is later than the last event. */
   async follow({ frame, info }: Pick<Moved, 'frame' | 'info'>, at?: TimeUs): Promise<void> {
     const { beside } = this.store.getState();
-    if (beside === null) return this.foldPanels(false);
+    if (beside === null) return;
     const { branch, viewer } = beside;
     if (viewer === undefined && !info.branches.some(({ id, current }) => id === branch && !current)) {
-      this.foldPanels(false);
       this.store.setState({ beside: null });
       return;
     }
@@ -182,21 +178,6 @@ export class BesideBranch {
   private update(asked: Beside, changes: Partial<Beside>): void {
     const { beside } = this.store.getState();
     if (beside !== null && this.isCurrent(asked)) this.store.setState({ beside: { ...beside, ...changes } });
-  }
-
-  /** Folds the panels, because two stages need their room, and restores them afterwards. */
-  private foldPanels(fold: boolean): void {
-    const { panels } = this.store.getState();
-    const { feed, inspector } = panels;
-    if (fold && this.folded === null) {
-      this.folded = { feed, inspector };
-      this.store.setState({ panels: { ...panels, feed: false, inspector: false } });
-    } else if (!fold && this.folded !== null) {
-      const before = this.folded;
-      this.folded = null;
-      const back = { feed: feed || before.feed, inspector: inspector || before.inspector };
-      this.store.setState({ panels: { ...panels, ...back } });
-    }
   }
 }
 

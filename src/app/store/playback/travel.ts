@@ -10,14 +10,13 @@ import type { Moved } from '../../../session/open/moved.ts';
 import type { Move } from '../../../session/playback/move.ts';
 import { spokenArrival } from '../../../session/playback/text/speech.ts';
 import type { Dependencies } from '../state/dependencies.ts';
-import { isGuided } from '../state/first-screen.ts';
 import { modeAfter, type PlayerEvent } from '../state/player.ts';
 import type { ControlId, UiState, UiStore } from '../state/state.ts';
 import { isLabCover } from '../state/tools.ts';
 import { BesideBranch } from './beside.ts';
 import { createStride } from './fast-play.ts';
 import { moveInParts } from './long-move.ts';
-import { framesBetween, hasEnded, longest, pause, roundPause } from './move-shown.ts';
+import { framesBetween, longest, pause, roundPause } from './move-shown.ts';
 import { durations, mergedWay, timeLeft } from './pacing.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import { Questions } from './questions.ts';
@@ -32,7 +31,7 @@ interface Way {
 /** Playing that begins within this time after a run was opened has begun by itself, ms. */
 const FRESH_MS = 200;
 
-/** Playing moves by Rounds; at full speed it moves by long strides. */
+/** Playing moves by deliveries; at full speed it moves by long strides. */
 function playedAs({ round }: Moved): Move {
   return { kind: round === undefined ? 'time' : 'round' };
 }
@@ -43,7 +42,6 @@ export class Travel {
   private readonly dependencies: Dependencies;
   private readonly store: UiStore;
   private readonly playback: Playback;
-  private unfolded = false;
   private stopAsked = false;
   private arrivedAt = 0;
 
@@ -169,7 +167,6 @@ export class Travel {
     const goal = move === 'play' ? playedAs(moved) : move;
     const spoken = frame === null ? '' : spokenArrival(frame, moved, goal);
     await this.arrive(moved, { spoken });
-    this.unfold(moved.frame);
     return true;
   }
 
@@ -192,27 +189,11 @@ export class Travel {
     return { frames, lasting: durations(frames, pace) };
   }
 
-  /** Opens the timeline once, at the end of the first complete run. */
-  private unfold(frame: Frame): void {
-    const { panels, lesson, beside, cover } = this.store.getState();
-    // A lesson decides itself what is open, and a cover or two stages need the room.
-    if (this.unfolded || !hasEnded(frame) || lesson !== null || beside !== null || cover !== null) return;
-    if (isGuided(this.store.getState())) return;
-    this.unfolded = true;
-    if (this.dependencies.roomy()) this.store.setState({ panels: { ...panels, timeline: true } });
-  }
-
   private settle({ frame, info, stopped }: Moved): void {
     const isOver = info.ended !== null && frame.cursor === info.length;
     const broken = brokenHere(frame);
     const isBroken = stopped !== null && broken !== null;
     this.send(isOver || isBroken ? 'stopped' : 'arrived');
-    if (broken === null || !(isOver || isBroken) || isGuided(this.store.getState())) return;
-    const { panels, beside } = this.store.getState();
-    const selection = { kind: 'event', event: broken.event } as const;
-    // On a narrow page the panel would cover the alarm. Two stages need its room.
-    const inspector = panels.inspector || (beside === null && !this.dependencies.narrow());
-    this.store.setState({ selection, tab: 'verdicts', panels: { ...panels, inspector } });
   }
 
   private async playOn(): Promise<void> {

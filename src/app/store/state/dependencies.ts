@@ -15,8 +15,4 @@ export interface Dependencies {
   readonly reducedMotion: () => boolean;
   /** With reduced motion, how long the way of a move is shown, ms. Absent: not at all. */
   readonly stillsMs?: number;
-  /** True if the window is too narrow for both story and Inspector, so that opening one folds the other. */
-  readonly narrow: () => boolean;
-  /** True if the window is high enough for a timeline below the stage. */
-  readonly roomy: () => boolean;
 }

@@ -1,31 +1,25 @@
 /**
- * The visitor's preferences, stored in this browser: theme, panel sizes, letter keys, guide, visible
- * controls. If storage is absent, full or forbidden, the defaults apply without a message.
+ * The visitor's preferences, stored in this browser: theme, panel sizes and letter keys. If storage is
+ * absent, full or forbidden, the defaults apply without a message.
  */
 import type { StoreApi } from 'zustand/vanilla';
 
 export interface Preferences {
   readonly theme: 'system' | 'light' | 'dark';
   readonly letterKeys: boolean;
-  /** True until the visitor closes the guide. */
-  readonly guide: boolean;
-  /** True until the first screen is over; most controls are hidden until then. */
-  readonly fewControls: boolean;
   /** In CSS px. */
-  readonly sizes: { readonly feed: number; readonly inspector: number; readonly timeline: number };
+  readonly sizes: { readonly side: number; readonly timeline: number };
 }
 
 const KEY = 'quorumscope.preferences.1';
 
 /** Smallest and largest size of each panel, CSS px. */
-export const SIZE_LIMITS = { feed: [220, 480], inspector: [300, 560], timeline: [96, 360] } as const;
+export const SIZE_LIMITS = { side: [360, 640], timeline: [128, 360] } as const;
 
 export const DEFAULT_PREFERENCES: Preferences = {
   theme: 'system',
   letterKeys: true,
-  guide: true,
-  fewControls: true,
-  sizes: { feed: 280, inspector: 360, timeline: 176 },
+  sizes: { side: 400, timeline: 208 },
 };
 
 export function loadPreferences(): Preferences {
@@ -37,9 +31,9 @@ export function loadPreferences(): Preferences {
 }
 
 export function savePreferences(preferences: Preferences): void {
-  const { theme, letterKeys, guide, fewControls, sizes } = preferences;
+  const { theme, letterKeys, sizes } = preferences;
   try {
-    localStorage.setItem(KEY, JSON.stringify({ theme, letterKeys, guide, fewControls, sizes }));
+    localStorage.setItem(KEY, JSON.stringify({ theme, letterKeys, sizes }));
   } catch {
     // Private window or full disk: the choice lasts for this visit.
   }
@@ -61,23 +55,17 @@ export function sharePreferences(
 /** Reads stored preferences. Invalid fields get their defaults. */
 export function readPreferences(stored: unknown): Preferences {
   if (typeof stored !== 'object' || stored === null) return DEFAULT_PREFERENCES;
-  const { theme, letterKeys, guide, fewControls, sizes } = stored as Record<string, unknown>;
+  const { theme, letterKeys, sizes } = stored as Record<string, unknown>;
+  // The released page kept the side panel's width as `inspector`.
+  const { inspector, side = inspector, timeline } = (sizes ?? {}) as Record<string, unknown>;
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : 'system',
     letterKeys: letterKeys !== false,
-    guide: guide !== false,
-    fewControls: fewControls !== false,
-    sizes: {
-      feed: sizeOf(sizes, 'feed'),
-      inspector: sizeOf(sizes, 'inspector'),
-      timeline: sizeOf(sizes, 'timeline'),
-    },
+    sizes: { side: sizeOf(side, 'side'), timeline: sizeOf(timeline, 'timeline') },
   };
 }
 
-function sizeOf(sizes: unknown, panel: keyof Preferences['sizes']): number {
-  const value =
-    typeof sizes === 'object' && sizes !== null ? (sizes as Record<string, unknown>)[panel] : undefined;
+function sizeOf(value: unknown, panel: keyof Preferences['sizes']): number {
   if (typeof value !== 'number' || !Number.isFinite(value)) return DEFAULT_PREFERENCES.sizes[panel];
   const [min, max] = SIZE_LIMITS[panel];
   return Math.min(max, Math.max(min, value));

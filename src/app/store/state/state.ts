@@ -14,13 +14,13 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../../../sessio
 import type { PlayerMode } from './player.ts';
 import type { Preferences } from './preferences.ts';
 import type { Selection } from './selection.ts';
+import type { SideView } from './side.ts';
 import { INITIAL_TEACHING, type TeachingState } from './teaching.ts';
 import { INITIAL_TOOLS, type ToolActions, type ToolState } from './tools.ts';
 
 export type { Selection } from './selection.ts';
 
-export type PanelName = 'feed' | 'inspector' | 'timeline' | 'table' | 'keys';
-export type InspectorTab = 'replica' | 'evidence' | 'quorum' | 'network' | 'verdicts';
+export type PanelName = 'timeline' | 'keys';
 export type ThemeChoice = 'system' | 'light' | 'dark';
 
 /** The control that a notice belongs to and appears beside. */
@@ -89,20 +89,17 @@ export interface UiState extends ToolState, TeachingState {
   readonly selection: Selection | null;
   /** The slot that the visitor pinned; null follows the run. */
   readonly pinnedSlot: Slot | null;
+  /** What the side panel shows; null while it is closed. */
+  readonly side: SideView | null;
   readonly panels: Readonly<Record<PanelName, boolean>>;
   /** Widths and heights in CSS px. */
-  readonly sizes: Readonly<Record<'feed' | 'inspector' | 'timeline', number>>;
-  readonly tab: InspectorTab;
+  readonly sizes: Preferences['sizes'];
   readonly theme: ThemeChoice;
-  /** True if the diagram and the stage have swapped places. */
+  /** True if the diagram takes the picture's place. */
   readonly swapped: boolean;
   readonly letterKeys: boolean;
   readonly notices: Readonly<Partial<Record<ControlId, Notice>>>;
   readonly faultMenu: OpenFaultMenu | null;
-  /** True until the visitor closes the guide, and again after turning it on. */
-  readonly guide: boolean;
-  /** True while most controls are hidden on the first screen (first-screen.ts). */
-  readonly fewControls: boolean;
 }
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
@@ -120,37 +117,21 @@ export interface UiActions extends ToolActions {
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
-  /** Selects something, opens the Inspector on the right tab and pauses the run. */
+  /** Selects something and pauses the run. Anything but a replica also opens its details in the side panel. */
   select(selection: Selection | null): void;
   pinSlot(slot: Slot | null): void;
+  showSide(view: SideView | null): void;
   setPanel(panel: PanelName, open: boolean): void;
-  setSize(panel: 'feed' | 'inspector' | 'timeline', size: number): void;
-  setTab(tab: InspectorTab): void;
+  setSize(panel: keyof Preferences['sizes'], size: number): void;
   setSwapped(swapped: boolean): void;
   setTheme(theme: ThemeChoice): void;
   setLetterKeys(on: boolean): void;
-  setGuide(on: boolean): void;
-  /**
-   * Shows all controls.
-   * @param remember also at the next visit
-   */
-  showControls(remember: boolean): void;
   notify(control: ControlId, notice: Notice | null): void;
   openFaultMenu(replica: ReplicaId, anchor: Element): void;
   closeFaultMenu(): void;
 }
 
 export type UiStore = StoreApi<UiState & { readonly actions: UiActions }>;
-
-/** True if the dock below the transport shows a tool or the tables. */
-export function hasTool({ drawer, panels }: Pick<UiState, 'drawer' | 'panels'>): boolean {
-  return drawer !== null || panels.table;
-}
-
-/** True if the tables are visible. An open tool covers them. */
-export function showsTable({ drawer, panels }: Pick<UiState, 'drawer' | 'panels'>): boolean {
-  return drawer === null && panels.table;
-}
 
 /** The notices with one control's notice replaced, or removed for null. */
 export function withNotice(
@@ -192,9 +173,9 @@ export function initialState(kept: Preferences): UiState {
     captioned: false,
     selection: null,
     pinnedSlot: null,
-    panels: { feed: false, inspector: false, timeline: false, table: false, keys: false },
+    side: null,
+    panels: { timeline: false, keys: false },
     sizes: kept.sizes,
-    tab: 'replica',
     swapped: false,
     theme: kept.theme,
     letterKeys: kept.letterKeys,
@@ -202,7 +183,5 @@ export function initialState(kept: Preferences): UiState {
     ...INITIAL_TOOLS,
     ...INITIAL_TEACHING,
     faultMenu: null,
-    guide: kept.guide,
-    fewControls: kept.fewControls,
   };
 }

@@ -1,4 +1,4 @@
-/** The page's state for teaching: the open tab of the story, the lesson, the challenge and the lecture. */
+/** The page's state for teaching: the lesson, the challenge and the lecture. */
 
 import type { Judgement } from '../../../course/challenges/model/judge.ts';
 import type { Attempt, Challenge, Predictions } from '../../../course/challenges/model/types.ts';
@@ -8,8 +8,6 @@ import type {
   LessonRef,
   LessonStep,
 } from '../../../course/lessons/model/picture.ts';
-
-export type StoryTab = 'events' | 'protocol' | 'lessons' | 'challenges' | 'notes';
 
 /** A session that was left, and the playhead in it. */
 export interface Left {
@@ -52,7 +50,6 @@ export interface Lecture {
 }
 
 export interface TeachingState {
-  readonly storyTab: StoryTab;
   readonly lesson: OpenLesson | null;
   readonly challenge: OpenChallenge | null;
   /** Null outside a lecture. */
@@ -60,7 +57,6 @@ export interface TeachingState {
 }
 
 export const INITIAL_TEACHING: TeachingState = {
-  storyTab: 'events',
   lesson: null,
   challenge: null,
   lecture: null,

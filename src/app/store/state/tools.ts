@@ -1,6 +1,6 @@
 /**
- * The state of the page's tools: the drawer below the transport, the goal of `until`, a long move, the second
- * stage, the search, and the minimal run.
+ * The state of the page's tools: the goal of `until`, a long move, the second stage,
+ * the search, and the minimal run.
  */
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
@@ -12,9 +12,6 @@ import type { EventQuery } from '../../../session/timeline/search.ts';
 import type { Composing } from './composing.ts';
 import { type Filter, NO_FILTER } from './filter.ts';
 import type { Goal } from './goals.ts';
-
-/** The tools below the transport: Why?, branches, search, composing a lie, the mailbox, and members. */
-export type Drawer = 'why' | 'branches' | 'search' | 'compose' | 'mailbox' | 'members';
 
 /** `change` for the story of a view change, or the id of a lab with a cover. */
 export type Cover = string;
@@ -66,7 +63,6 @@ export interface MinimisingView {
 }
 
 export interface ToolState {
-  readonly drawer: Drawer | null;
   readonly goal: Goal;
   readonly progress: Progress | null;
   readonly beside: Beside | null;
@@ -84,8 +80,6 @@ export interface ToolState {
 }
 
 export interface ToolActions {
-  toggleDrawer(drawer: Drawer): void;
-  closeDrawer(): void;
   /** Opens the form for composing this replica's lie. */
   composeLie(liar: ReplicaId): void;
   /** Opens the mailbox with the order of delivery at this receiver. */
@@ -123,7 +117,6 @@ export interface ToolActions {
 }
 
 export const INITIAL_TOOLS: ToolState = {
-  drawer: null,
   goal: { kind: 'commit' },
   progress: null,
   beside: null,

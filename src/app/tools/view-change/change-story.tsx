@@ -23,6 +23,7 @@ const steps = ['Why', 'Who brings what', 'What may be proposed'] as const;
 export function ChangeStory() {
   const cursor = useUi((state) => state.landed?.cursor ?? 0);
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
+  const isTold = useUi((state) => state.info?.protocol.tellsChanges);
   const { coverStage } = useActions();
   const [step, setStep] = useState(0);
   const [whatIf, setWhatIf] = useState(asItWas);
@@ -51,7 +52,11 @@ export function ChangeStory() {
         {told?.whatIf && <strong className="change-mark">What if: not part of the run</strong>}
         <BackToStage />
       </div>
-      {asked.problem !== null && <p>{asked.problem}. Step on until one sends a VIEW-CHANGE.</p>}
+      {asked.problem !== null && (
+        <p>
+          {asked.problem}.{isTold && ' Step on until one sends a VIEW-CHANGE.'}
+        </p>
+      )}
       {told !== null && (
         <>
           <nav className="change-steps" aria-label="The story">

@@ -5,7 +5,7 @@
  */
 
 import { isAllDone } from '../../../app/store/playback/move-shown.ts';
-import { OPENING } from '../../../app/store/state/first-screen.ts';
+import { OPENING } from '../../../app/store/state/opening.ts';
 import { surelyCorrect } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { areEqual, weightOf } from '../../../core/kernel/members.ts';

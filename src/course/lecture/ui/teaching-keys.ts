@@ -18,8 +18,8 @@ export const toggleLecture = lecture((lectures, store) => lectures.toggleLecture
 export const returnToCue = lecture((lectures, store) => lectures.returnToCue({ store }));
 /** Swaps the diagram and the stage, in a lecture as on the page. */
 export function swapPictures(store: UiStore): void {
-  const { lecture: isOn, swapped, actions } = store.getState();
-  if (isOn === null) actions.setSwapped(!swapped);
+  const { lecture: isOn, swapped, panels, actions } = store.getState();
+  if (isOn === null) actions.setSwapped(!(swapped && panels.timeline));
   else swapInLecture(store);
 }
 
@@ -40,8 +40,7 @@ const FOCUS_TRIES = 40;
 
 /** Opens the notes and focuses the field for a new one. */
 export function openNotes(store: UiStore): void {
-  store.setState({ storyTab: 'notes', lecture: null });
-  store.getState().actions.setPanel('feed', true);
+  store.setState({ side: 'notes', lecture: null });
   const focus = (tries: number): void => {
     const field = document.querySelector<HTMLElement>('[data-note-field]');
     if (field !== null) field.focus();

@@ -1,0 +1,81 @@
+/** The one side panel. Its tabs are the views of one part; the buttons in the header choose the part. */
+import { X } from 'lucide-react';
+import { Tabs } from 'radix-ui';
+import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { partOf, SIDE_PARTS, type SideView } from '../../store/state/side.ts';
+import { Resizer } from './resizer.tsx';
+import { VIEWS } from './side-views.tsx';
+import '../../widgets/shared.css';
+import '../../inspector/inspector.css';
+import './side-panel.css';
+
+export function SidePanel({ view }: { readonly view: SideView }) {
+  const { store } = usePage();
+  const { showSide } = useActions();
+  // A view may remember a replica or a certificate that another run does not have.
+  const run = useUi(({ info }) => `${info?.scenario.id} ${info?.protocol.id} ${info?.replicas}`);
+  const part = partOf(view);
+  const box = useFocusWhileOpen(view === 'compose' ? view : part);
+  const tabs: readonly SideView[] = view === 'compose' ? [view] : SIDE_PARTS[part];
+  const { Body } = VIEWS[view];
+  const onKeyDown = (press: KeyboardEvent) => {
+    if (press.key !== 'Escape' || press.defaultPrevented || store.getState().progress !== null) return;
+    press.preventDefault();
+    showSide(null);
+  };
+  return (
+    <section className="side" id="side" ref={box} tabIndex={-1} aria-label={part} onKeyDown={onKeyDown}>
+      <Tabs.Root value={view} onValueChange={(value) => showSide(tabs.find((tab) => tab === value) ?? null)}>
+        <div className="side-head">
+          <Tabs.List aria-label={part}>
+            {tabs.map((tab) => (
+              <Tabs.Trigger key={tab} value={tab}>
+                {VIEWS[tab].title}
+              </Tabs.Trigger>
+            ))}
+          </Tabs.List>
+          <button
+            type="button"
+            className="button quiet icon"
+            aria-label="Close the panel"
+            title="Close (Esc)"
+            onClick={() => showSide(null)}
+          >
+            <X size={16} aria-hidden="true" />
+          </button>
+        </div>
+        <Tabs.Content value={view} className={`side-body is-${part.toLowerCase()}`}>
+          <Body key={run} />
+        </Tabs.Content>
+      </Tabs.Root>
+      <Resizer name="side" />
+    </section>
+  );
+}
+
+/** Takes the focus whenever another part opens, and returns it on closing. */
+function useFocusWhileOpen(part: string) {
+  const box = useRef<HTMLElement>(null);
+  const opener = useRef<Element | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it runs for each part.
+  useEffect(() => {
+    // A view whose code is loaded already may have put the focus into its own field by now.
+    if (box.current?.contains(document.activeElement)) return;
+    opener.current = document.activeElement;
+    box.current?.focus({ preventScroll: true });
+    // On a phone the panel lies below the picture.
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, [part]);
+  useEffect(() => () => returnFocus(opener.current), []);
+  return box;
+}
+
+/** If the opener has gone, as the item of a menu has, the focus goes to the picture. */
+function returnFocus(opener: Element | null): void {
+  const { activeElement, body } = document;
+  if (activeElement !== body) return;
+  const isThere = opener !== body && opener?.isConnected;
+  const back = isThere ? opener : document.querySelector('[data-replica][tabindex="0"]');
+  if (back instanceof HTMLElement || back instanceof SVGElement) back.focus();
+}
