@@ -1,4 +1,6 @@
-/** Where a scenario stands in the page's list: what kind of run it is, its lab, and whether it is featured. */
+/**
+ * Where a scenario stands in the page's list: what kind of run it is, its lab, and whether it is featured.
+ */
 
 import type { Scenario } from '../../core/scenario/types.ts';
 import { labs } from '../../labs/labs.ts';
@@ -9,14 +11,14 @@ export type ScenarioKind = 'normal' | 'faults' | 'lies' | 'members' | 'bugs';
 export interface Shelved {
   readonly kind: ScenarioKind;
   readonly featured: boolean;
-  /** The title of the lab that brings it; absent for a protocol's own. */
+  /** The id of the lab that brings it; absent for a protocol's own. */
   readonly lab?: string;
 }
 
 export function shelved(scenario: Scenario): Shelved {
   const lab = labs.find(({ scenarios }) => scenarios?.some(({ id }) => id === scenario.id));
   const featured = [...packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
-  return { kind: kindOf(scenario), featured, ...(lab && { lab: lab.title }) };
+  return { kind: kindOf(scenario), featured, ...(lab && { lab: lab.id }) };
 }
 
 /** Follows from what the scenario does. Of several kinds the rarest counts. */

@@ -15,8 +15,32 @@ export function spoken(page: Page): Locator {
   return page.getByRole('status', { name: 'What just happened' });
 }
 
-export function guide(page: Page): Locator {
-  return page.getByRole('region', { name: 'Guide' });
+/** Opens a part of the side panel, and one of its tabs. Returns the panel. */
+export async function side(page: Page, part: string, tab?: string): Promise<Locator> {
+  const opener = page.locator('.hdr-parts').getByRole('button', { name: part });
+  if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click();
+  const panel = page.getByRole('region', { name: part, exact: true });
+  if (tab !== undefined) await panel.getByRole('tab', { name: tab }).click();
+  return panel;
+}
+
+/** Opens the transport's rarer controls, and returns them. */
+export async function moreMoves(page: Page): Promise<Locator> {
+  const more = page.getByRole('dialog', { name: 'More moves' });
+  if (!(await more.isVisible())) await button(page, 'More moves').click();
+  return more;
+}
+
+/** Opens a replica's menu with all its faults. */
+export async function allFaults(page: Page, id: number): Promise<Locator> {
+  await replica(page, id).click();
+  const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
+  await menu.getByRole('button', { name: 'More', exact: true }).click();
+  return menu;
+}
+
+export function caption(page: Page): Locator {
+  return page.getByRole('region', { name: 'Caption' });
 }
 
 export function verdict(page: Page): Locator {
@@ -70,8 +94,7 @@ export async function restartWith(page: Page, numbers: Readonly<Record<string, s
 /** The tables that say what the stage shows, as text. */
 export async function twin(page: Page): Promise<string> {
   const tables = page.getByRole('region', { name: 'The stage as tables' });
-  const opener = button(page, 'Table');
-  if ((await opener.getAttribute('aria-pressed')) !== 'true') await opener.click();
+  await side(page, 'Inspect', 'Table');
   await expect(tables.getByRole('table').first()).toBeVisible();
   return tables.innerText();
 }

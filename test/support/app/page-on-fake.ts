@@ -12,8 +12,6 @@ import { createFakeEngine, type FakeEngine } from './fake-engine.ts';
 interface PageOptions<E extends Engine> {
   readonly reducedMotion?: boolean;
   readonly stillsMs?: number;
-  readonly narrow?: boolean;
-  readonly roomy?: boolean;
   readonly engine?: E;
   readonly startMinimising?: StartMinimising;
 }
@@ -21,8 +19,6 @@ interface PageOptions<E extends Engine> {
 export function pageOnFake<E extends Engine = FakeEngine>({
   reducedMotion = true,
   stillsMs = 0,
-  narrow = false,
-  roomy = false,
   engine = createFakeEngine() as Engine as E,
   startMinimising = () => ({ done: Promise.resolve({ problem: 'nothing to minimise' }), stop: () => {} }),
 }: PageOptions<E> = {}) {
@@ -39,8 +35,6 @@ export function pageOnFake<E extends Engine = FakeEngine>({
     loop,
     reducedMotion: () => reducedMotion,
     stillsMs,
-    narrow: () => narrow,
-    roomy: () => roomy,
   });
   /** Lets time pass in animation frames of 16 ms, and promises settle between them. */
   async function pass(ms: number): Promise<void> {

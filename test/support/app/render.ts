@@ -29,7 +29,7 @@ export async function markup(component: ReactElement, changes: Partial<UiState> 
     verdicts: [],
     cursor: frame.cursor,
     selection: null,
-    panels: { feed: true, inspector: true, timeline: true, table: false, keys: false },
+    panels: { timeline: true, keys: false },
     tab: 'replica',
     theme: 'light',
     letterKeys: true,

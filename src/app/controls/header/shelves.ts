@@ -1,5 +1,6 @@
 /** Sorts the catalogue for its list: the featured scenarios, then a shelf for each protocol and each lab. */
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
+import { sentenceCase } from '../../format/names.ts';
 
 export interface Group {
   readonly title: string;
@@ -33,7 +34,7 @@ export function byOwner(entries: readonly CatalogueEntry[]): readonly Group[] {
 }
 
 function ownerOf({ lab, protocol, protocolTitle = protocol }: CatalogueEntry): string {
-  return lab === undefined ? protocolTitle : `${lab}, on ${protocolTitle}`;
+  return lab === undefined ? protocolTitle : `${sentenceCase(lab)}, on ${protocolTitle}`;
 }
 
 function byKind(all: readonly CatalogueEntry[]): readonly Group[] {

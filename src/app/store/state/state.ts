@@ -117,7 +117,9 @@ export interface UiActions extends ToolActions {
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
-  /** Selects something and pauses the run. Anything but a replica also opens its details in the side panel. */
+  /**
+   * Selects something and pauses the run. Anything but a replica also opens its details in the side panel.
+   */
   select(selection: Selection | null): void;
   pinSlot(slot: Slot | null): void;
   showSide(view: SideView | null): void;

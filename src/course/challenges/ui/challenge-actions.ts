@@ -25,7 +25,7 @@ export async function beginChallenge(
   if (!(await actions.open({ kind: 'catalogue', id: challenge.scenario, seed })))
     return store.getState().notices.scenario?.text ?? 'The challenge could not be opened.';
   const open: OpenChallenge = { challenge, seed, predictions: {}, tries: [], judged: null, checking: false };
-  store.setState({ challenge: open, lesson: null, storyTab: 'challenges', guide: false });
+  store.setState({ challenge: open, lesson: null });
   return null;
 }
 

@@ -8,7 +8,7 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import type { GuideAct } from '../model/moment.ts';
 
 export async function perform(store: UiStore, act: GuideAct): Promise<void> {
-  const { move, intervene, interveneAll, setGuide } = store.getState().actions;
+  const { move, intervene, interveneAll } = store.getState().actions;
   switch (act.kind) {
     case 'round':
       await move({ kind: 'round' });
@@ -22,7 +22,6 @@ export async function perform(store: UiStore, act: GuideAct): Promise<void> {
       await intervene({ do: 'recover', replica: act.replica });
       return;
     case 'leave':
-      setGuide(false);
       return;
     case 'send':
       await interveneAll(sendAgain(store), 'transfer');

@@ -28,11 +28,9 @@ export async function openStep(page: Stage, ref: LessonRef, step: number): Promi
       free: false,
       played: kept?.played ?? null,
     },
-    storyTab: 'lessons',
     pinnedSlot: view.slot,
     selection: null,
   });
-  if (!store.getState().panels.feed) store.getState().actions.setPanel('feed', true);
   return null;
 }
 
@@ -73,7 +71,6 @@ export async function returnToLesson(page: Stage): Promise<void> {
   store.setState({
     lesson: { ...lesson, free: false, played },
     pinnedSlot: lesson.view.slot,
-    storyTab: 'lessons',
   });
 }
 
