@@ -42,7 +42,8 @@ export async function mapRuns(placements: readonly Placement[]): Promise<readonl
 export async function mapRun(placement: Placement): Promise<MapRun | Problem> {
   const trial = await pay(placement, maxDeltaMs);
   if ('problem' in trial) return trial;
-  const tuned = await pay(placement, Math.min(maxDeltaMs, slowestIn(trial.events) / 1000));
+  const delta = Math.min(1000 * maxDeltaMs, slowestIn(trial.events));
+  const tuned = await pay(placement, delta / 1000);
   if ('problem' in tuned) return tuned;
   const { manifest, plan, engine } = tuned.assembly;
   const quorum = manifest.cluster.quorum(plan.replicas, plan.faults);
@@ -51,6 +52,7 @@ export async function mapRun(placement: Placement): Promise<MapRun | Problem> {
     ...paymentCost(tuned.events, manifest.idleTypes),
     placement,
     quorum,
+    delta,
     connected: Math.max(...groups.map(({ length }) => length)),
     least: physicalLeast(placement, quorum),
     neighbours: neighboursOf(topologyOf(placement), plan.replicas, plan.seed),

@@ -1,6 +1,6 @@
 /** What one payment cost in time and traffic, read from its trace. */
 import { sizeOf } from '../../../core/kernel/crypto/hash.ts';
-import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Envelope, TraceEvent } from '../../../core/kernel/trace.ts';
 
 /** A message that the answer had to wait for. */
@@ -15,6 +15,9 @@ export interface Step {
 export interface PaymentCost {
   /** The moment after the client sent the request. */
   readonly cursor: number;
+  readonly start: TimeUs;
+  /** The slot that holds the payment; null if nobody executed it. */
+  readonly slot: Slot | null;
   /** From the request to the result that the client accepted; null if it got none. */
   readonly latency: TimeUs | null;
   /** The critical path: each message caused the next one, and the last one completed the answer. */
@@ -53,6 +56,8 @@ export function paymentCost(events: readonly TraceEvent[], idleTypes: readonly s
     .filter(({ message }) => !idleTypes.includes(message.type));
   return {
     cursor: index + 1,
+    start,
+    slot: slotIn(events),
     latency,
     steps,
     timerWait: steps.reduce((left, { time }) => left - time, latency ?? 0),
@@ -64,6 +69,13 @@ export function paymentCost(events: readonly TraceEvent[], idleTypes: readonly s
 
 export function isAnswer(event: TraceEvent): boolean {
   return event.kind === 'client' && event.action.kind === 'received' && event.action.accepted !== null;
+}
+
+function slotIn(events: readonly TraceEvent[]): Slot | null {
+  const effects = events.flatMap((event) => (event.kind === 'replica' ? event.effects : []));
+  return (
+    effects.flatMap((one) => (one.kind === 'commit' && one.execute.length > 0 ? one.slot : []))[0] ?? null
+  );
 }
 
 /** The replica on the path that took longest to hear from a replica and to reach the next one. */

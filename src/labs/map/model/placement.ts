@@ -109,9 +109,13 @@ export function isCutBetween({ cuts }: Placement, a: City, b: City): boolean {
   });
 }
 
-/** The cable that a link between two cities uses; null within one continent. */
-export function cableBetween(a: City, b: City): MapCut | null {
-  return a.continent === b.continent ? null : [a.continent, b.continent].sort();
+/** Each continent and each cable between two, or each city if all stand on one continent. */
+export function offeredCuts(placement: Placement): readonly MapCut[] {
+  const cities = occupiedCities(placement);
+  const continents = [...new Set(cities.map(({ continent }) => continent))].sort();
+  if (continents.length === 1) return cities.length === 1 ? [] : cities.map(({ name }) => [name]);
+  const cables = continents.flatMap((one, at) => continents.slice(at + 1).map((other) => [one, other]));
+  return [...continents.map((one) => [one]), ...cables];
 }
 
 export function hasCut({ cuts }: Placement, cut: MapCut): boolean {

@@ -22,6 +22,7 @@ export function mapScenario(placement: Placement, deltaMs: number, timing: Pack[
   const timeoutMs = Math.max(1_000, 10 * Math.ceil(deltaMs));
   const { own, remark, readyAfterMs: startMs = 0 } = timing?.({ deltaMs, timeoutMs }) ?? {};
   const options = { requestTimeoutMs: timeoutMs, clientRetryMs: timeoutMs, ...(own && { own }) };
+  const paceMs = Math.min(1_000, Math.ceil(deltaMs));
   const places = replicas.map((city, replica) => `R${replica} in ${city}`).join(', ');
   const scenario: ScenarioSource = {
     version: 1,
@@ -29,7 +30,8 @@ export function mapScenario(placement: Placement, deltaMs: number, timing: Pack[
     title: 'Replicas on the map',
     story: [`A client in ${client} pays. The replicas are ${places}.`, 'The page #/map compares placements.'],
     protocol: { id, replicas: replicas.length, options },
-    network: networkOf(placement),
+    // Every link has a delay of its own. This one only sets the pace at which the page plays the run.
+    network: { ...networkOf(placement), delayMs: { min: paceMs, max: paceMs } },
     workload: {
       source: 'inline',
       opening: [1, 2].map((account) => ({ account, asset: 'USD', amount: '100' })),

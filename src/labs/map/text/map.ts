@@ -24,24 +24,28 @@ export const mapWords = {
   count: grouped,
   km: (km: number) => `${rounded(km)} km`,
   bytes: (bytes: number) => `${rounded(bytes / 1000)} kB`,
-  question: 'Where would you put the replicas?',
-  setting: 'Each replica keeps a copy of one ledger. A client pays, and waits until enough of them agree.',
-  running: 'The replicas are running…',
-  placements: 'Placements',
+  running: 'The replicas are running …',
+  placement: 'Placement',
   presets: {
     building: 'One building',
     continent: 'One continent',
     world: 'Three continents',
     farClient: 'Client far away',
+    own: 'Your own',
   },
   map: 'Map',
-  drag: 'Drag a replica or the client (C) to another city. Scissors cut the cable between two continents.',
+  drag: 'Drag a replica or the client (C) to another city.',
   token: (endpoint: Endpoint, city: string) => `${who(endpoint)} in ${city}. Arrow keys move it.`,
   zoomIn: 'Zoom to the replicas',
   zoomOut: 'Show the whole world',
-  cable: (ends: readonly string[]) => `Cut the cable between ${ends.join(' and ')}`,
   cutOff: 'Cut off',
-  result: 'How long one payment takes',
+  cuts: (cuts: readonly (readonly string[])[]) =>
+    cuts.map((cut) => cut.join(' from ')).join(', ') || 'Nothing',
+  standings: 'How far each replica has come',
+  leader: 'leader',
+  waited: 'The client waits',
+  takes: (latency: TimeUs | null) =>
+    latency === null ? 'The payment gets no answer.' : `One payment takes ${time(latency)}.`,
   measured: 'Measured in this run',
   straight: 'With straight cables between all',
   least: 'Physical least',
@@ -60,7 +64,6 @@ export const mapWords = {
   steps: 'Each message had to wait for the one before',
   timer: 'Until a timer starts the round that decides',
   via: (relays: readonly number[]) => `via ${relays.map(who).join(', ')}`,
-  watch: 'Watch this run',
   why: 'Why distance costs time',
   reasons: [
     'No message is faster than light. In a glass cable, light needs about 5 ms for 1,000 km. The internet ' +
@@ -81,7 +84,7 @@ export const mapWords = {
   bandwidth: 'Bandwidth per link',
   mbps: (mbps: number) =>
     mbps === 0 ? 'unlimited' : `${rounded(mbps * 1000)} kbit/s`.replace(',000 k', ' M'),
-  cities: 'Who stands where',
+  cities: 'Who stands where, and which cables are cut',
   add: 'Add a replica',
   remove: 'Remove the last',
   delays: 'Where the delays come from',
@@ -120,8 +123,9 @@ export const mapWords = {
   unload: 'Use distances again',
   refused: (what: string, problem: string) => `${what} was not used: ${problem}.`,
   address: 'This address',
+  simplifiedTitle: 'What is simplified',
   simplified:
-    'Simplified: computing takes no time, delays do not vary, and timeouts are set to suit the delays. One ' +
+    'Computing takes no time, delays do not vary, and timeouts are set to suit the delays. One ' +
     'cable stands for all links between two continents. After a cut only replicas find a detour, not the ' +
     'internet. Gossip reaches the replicas that it missed without asking who they are. ' +
     'Outline: Natural Earth.',

@@ -8,8 +8,7 @@ import { TableLoader } from './table-loader.tsx';
 
 export function Delays({ placement }: { readonly placement: Placement }) {
   return (
-    <section className="map-delays">
-      <h2>{mapWords.delays}</h2>
+    <div className="map-delays">
       {placement.table === null ? (
         <div className="map-row">
           <Select
@@ -30,6 +29,6 @@ export function Delays({ placement }: { readonly placement: Placement }) {
         </div>
       )}
       <TableLoader placement={placement} />
-    </section>
+    </div>
   );
 }

@@ -1,59 +1,68 @@
 /** The page at `#/map`: replicas in cities, and what the distances between them cost. */
-import { LabHead } from '../../../app/parts/lab-head.tsx';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { LabPage } from '../../../app/lab/lab-page.tsx';
 import { useRoute } from '../../../app/routes/use-route.ts';
-import { onStraightFibre } from '../model/placement.ts';
+import type { Placement } from '../model/placement.ts';
+import type { MapRun } from '../model/run.ts';
 import { mapWords } from '../text/map.ts';
-import { Cities, Cuts, Presets, Protocols } from './choices.tsx';
+import { Controls } from './controls.tsx';
 import { Delays } from './delays.tsx';
-import { Result } from './result.tsx';
+import { entry } from './entry.tsx';
+import { MapPlayer } from './map-player.tsx';
+import { Cities, Cuts } from './places.tsx';
+import { Result, Steps } from './result.tsx';
 import { route, withProtocolOf } from './route.ts';
 import { Topologies } from './topologies.tsx';
 import { useProtocols, useRuns } from './use-runs.ts';
-import { World } from './world.tsx';
 import './map.css';
 
 export function MapPage() {
   const protocols = useProtocols();
   const { value: placement, problem: unread } = withProtocolOf(protocols, useRoute(route));
-  const refused = unread === null ? null : mapWords.refused(mapWords.address, unread);
-  const { value, problem, loading } = useRuns([placement, onStraightFibre(placement)]);
-  const [run, straight] = value ?? [];
+  const { value, problem, loading } = useRuns([placement]);
+  const refused = unread === null ? problem : mapWords.refused(mapWords.address, unread);
+  const run = value?.[0];
+  return (
+    <LabPage
+      entry={entry}
+      controls={<Controls placement={placement} protocols={protocols} />}
+      conclusion={<Result run={run} isBusy={loading} />}
+      details={<Details placement={placement} run={run} />}
+    >
+      {refused !== null && (
+        <p className="problem" role="alert">
+          {refused}
+        </p>
+      )}
+      {run !== undefined && <MapPlayer placement={placement} run={run} />}
+    </LabPage>
+  );
+}
+
+function Details({ placement, run }: { readonly placement: Placement; readonly run: MapRun | undefined }) {
   // The comparisons follow the finished run, so that the engine answers the main question first.
   const settled = run?.placement ?? placement;
   return (
-    <div className="map">
-      <LabHead title={mapWords.question} says={mapWords.setting} />
-      <main className="map-main">
-        {(refused ?? problem) !== null && (
-          <p className="problem" role="alert">
-            {refused ?? problem}
-          </p>
-        )}
-        <div className="map-left">
-          <Presets placement={placement} settled={settled} />
-          <World placement={placement} run={run} />
-          <Cuts placement={placement} />
-        </div>
-        <section className="map-result" aria-label={mapWords.result} aria-busy={loading}>
-          <div className="map-row">
-            <h2>{mapWords.result}</h2>
-            <Protocols placement={placement} protocols={protocols} />
-          </div>
-          {run && straight ? <Result run={run} straight={straight} /> : <p>{mapWords.running}</p>}
-        </section>
-        <section className="map-why">
-          <h2>{mapWords.why}</h2>
-          <ol>
-            {mapWords.reasons.map((reason) => (
-              <li key={reason}>{reason}</li>
-            ))}
-          </ol>
-        </section>
+    <>
+      <Fold title={mapWords.why}>
+        {mapWords.reasons.map((reason) => (
+          <p key={reason}>{reason}</p>
+        ))}
+        {run !== undefined && <Steps run={run} />}
+      </Fold>
+      <Fold title={mapWords.compare}>
         <Topologies placement={placement} settled={settled} />
+      </Fold>
+      <Fold title={mapWords.cities}>
         <Cities placement={placement} />
+        <Cuts placement={placement} />
+      </Fold>
+      <Fold title={mapWords.delays}>
         <Delays placement={placement} />
-        <p className="hint">{mapWords.simplified}</p>
-      </main>
-    </div>
+      </Fold>
+      <Fold title={mapWords.simplifiedTitle}>
+        <p>{mapWords.simplified}</p>
+      </Fold>
+    </>
   );
 }

@@ -1,25 +1,27 @@
-/** Places what lies on the map so that nothing covers anything else: tokens, names, numbers and scissors. */
-import { greatest, group, least, pairs, pointRadial, range, sum } from 'd3';
+/** Places what lies on the map so that nothing covers anything else: tokens, names and numbers. */
+import { greatest, least, pairs, pointRadial, range, sum } from 'd3';
 import type { Point } from '../../../app/widgets/geometry/curve.ts';
+import { legAt } from '../../../app/widgets/geometry/legs.ts';
 import type { Size } from '../../../app/widgets/use-size.ts';
-import type { Endpoint } from '../../../core/kernel/ids.ts';
+import type { Endpoint, TimeUs } from '../../../core/kernel/ids.ts';
 import type { City } from '../../../core/scenario/places/cities.ts';
 import { kilometres } from '../../../core/scenario/places/distance.ts';
-import { cableBetween, cityOf, endpointsOf, occupiedCities, type Placement } from '../model/placement.ts';
+import type { Flight } from '../../../session/frames/frame.ts';
+import { cityOf, endpointsOf, occupiedCities, type Placement } from '../model/placement.ts';
 import type { MapRun } from '../model/run.ts';
 import type { Atlas } from './atlas.ts';
 
 type Pair = readonly [City, City];
 export type Marks = ReturnType<typeof marksOf>;
 
-const TOKEN = { width: 29, height: 29 };
+const TOKEN = { width: 37, height: 37 };
 const NUMBER = { width: 20, height: 20 };
 /** Width of a letter of a name, px. */
 const ADVANCE = 7;
 /** Places along a line, the best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
-export function marksOf(atlas: Atlas, placement: Placement, run: MapRun | undefined) {
+export function marksOf(atlas: Atlas, placement: Placement, run: MapRun) {
   const place = placer(atlas);
   const along = ([a, b]: Pair) => SHARES.map((share) => atlas.along(a, b, share));
   const tokens = endpointsOf(placement).map((who) => {
@@ -37,15 +39,28 @@ export function marksOf(atlas: Atlas, placement: Placement, run: MapRun | undefi
     if (longest === undefined) return [];
     return { number: at + 1, ...place(NUMBER, [...along(longest), ...around(atlas.along(...longest, 0.5))]) };
   });
-  const cables = [...group(links, (pair) => cableBetween(...pair)?.join())].flatMap(([ends, lines]) =>
-    ends === undefined ? [] : [{ cut: ends.split(','), ...place(TOKEN, lines.flatMap(along)) }],
-  );
-  return { tokens, names, numbers, cables, links, path: ways.flat() };
+  return { tokens, names, numbers, links, ways };
+}
+
+/** Where a message is at this time, and the angle in which it moves. It goes from token to token. */
+export function placeOfFlight(atlas: Atlas, tokens: Marks['tokens'], flight: Flight, time: TimeUs) {
+  const { from, to, sentAt, dueAt } = legAt(flight, time);
+  const [a, b] = [from, to].map((end) => tokens.find(({ who }) => who === end));
+  if (a === undefined || b === undefined) return { x: 0, y: 0, heading: 0 };
+  const [start, end] = [atlas.pointOf(a.city), atlas.pointOf(b.city)];
+  const at = (share: number): Point => {
+    const { x, y } = atlas.along(a.city, b.city, share);
+    const aside = (axis: keyof Point) =>
+      (1 - share) * (a[axis] - start[axis]) + share * (b[axis] - end[axis]);
+    return { x: x + aside('x'), y: y + aside('y') };
+  };
+  const share = Math.min(1, Math.max(0, (time - sentAt) / Math.max(1, dueAt - sentAt)));
+  const [here, ahead] = [at(share), at(share + 0.001)];
+  return { ...here, heading: Math.atan2(ahead.y - here.y, ahead.x - here.x) };
 }
 
 /** The links between different cities, and those that each step of the critical path takes. */
-function linesOf(run: MapRun | undefined): { links: readonly Pair[]; ways: readonly Pair[][] } {
-  if (run === undefined) return { links: [], ways: [] };
+function linesOf(run: MapRun): { links: readonly Pair[]; ways: readonly Pair[][] } {
   const wayOf = (ends: readonly Endpoint[]) =>
     pairs(ends.map((who) => cityOf(run.placement, who))).filter(([a, b]) => a !== b);
   const between = run.neighbours.flatMap((others, a) => others.flatMap((b) => (a < b ? wayOf([a, b]) : [])));

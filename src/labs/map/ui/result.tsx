@@ -1,48 +1,52 @@
-/** The latency of a placement beside the physical least, and the messages that it consists of. */
+/** The latency of a placement, how it compares with the physical least, and the messages that it consists of. */
 
 import { pairs, sum } from 'd3';
-import { useWatch } from '../../../app/routes/use-watch.ts';
+import { Bar } from '../../../app/lab/bar.tsx';
+import { Conclusion } from '../../../app/lab/lab-page.tsx';
 import { kilometres } from '../../../core/scenario/places/distance.ts';
-import { cityOf } from '../model/placement.ts';
+import { cityOf, onStraightFibre } from '../model/placement.ts';
 import type { MapRun } from '../model/run.ts';
 import { mapWords } from '../text/map.ts';
-import { Bar } from './bar.tsx';
+import { useRuns } from './use-runs.ts';
 
-export function Result({ run, straight }: { readonly run: MapRun; readonly straight: MapRun }) {
-  const watch = useWatch();
-  const { placement, latency, least, quorum, connected, awaited, remark, session, cursor } = run;
-  const among = [latency, straight.latency, least.time];
+export function Result({ run, isBusy }: { readonly run: MapRun | undefined; readonly isBusy: boolean }) {
+  if (run === undefined) return <Conclusion says={mapWords.running} isBusy />;
+  const { placement, latency, least, quorum, connected, awaited } = run;
+  return (
+    <Conclusion says={mapWords.takes(latency)} isBusy={isBusy}>
+      <p>
+        {mapWords.quorum(quorum, placement.replicas.length)}{' '}
+        {awaited !== null && mapWords.awaited(awaited, cityOf(placement, awaited).name)}
+        {latency === null && (connected < quorum ? mapWords.tooFew(connected) : mapWords.tooSlow)}
+      </p>
+      {latency !== null && latency < least.time && placement.table !== null && <p>{mapWords.tooFast}</p>}
+    </Conclusion>
+  );
+}
+
+export function Steps({ run }: { readonly run: MapRun }) {
+  const { placement, latency, least, remark } = run;
+  const straight = useRuns([onStraightFibre(placement)]).value?.[0];
+  const among = [latency, straight?.latency ?? 0, least.time];
   const bar = (name: string, value: number | null) => (
     <Bar {...{ name, value, among }} text={mapWords.time(value)} />
   );
   return (
-    <>
-      <div className="map-figures" role="status">
+    <div className="map-reasons">
+      <div className="map-figures">
         {bar(mapWords.measured, latency)}
-        {bar(mapWords.straight, straight.latency)}
+        {straight && bar(mapWords.straight, straight.latency)}
         {bar(mapWords.least, least.time)}
-        <p className="hint">{mapWords.leastIs(least.city, least.km)}</p>
+        <p>
+          {mapWords.leastIs(least.city, least.km)} {remark}
+        </p>
       </div>
-      <p className="map-quorum">
-        {mapWords.quorum(quorum, placement.replicas.length)}{' '}
-        <b>
-          {awaited !== null && mapWords.awaited(awaited, cityOf(placement, awaited).name)}
-          {latency === null && (connected < quorum ? mapWords.tooFew(connected) : mapWords.tooSlow)}
-        </b>
-      </p>
-      {latency !== null && <Steps run={run} />}
-      {latency !== null && latency < least.time && placement.table !== null && (
-        <p className="problem">{mapWords.tooFast}</p>
-      )}
-      {remark !== undefined && <p className="hint">{remark}</p>}
-      <button type="button" className="button primary" onClick={() => void watch(session, cursor)}>
-        {mapWords.watch}
-      </button>
-    </>
+      {latency !== null && <StepTable run={run} />}
+    </div>
   );
 }
 
-function Steps({ run: { placement, steps, timerWait } }: { readonly run: MapRun }) {
+function StepTable({ run: { placement, steps, timerWait } }: { readonly run: MapRun }) {
   return (
     <table className="map-steps">
       <caption>{mapWords.steps}</caption>

@@ -6,6 +6,7 @@ import { onArrows } from '../../../app/widgets/arrows.ts';
 import type { Point } from '../../../app/widgets/geometry/curve.ts';
 import type { City } from '../../../core/scenario/places/cities.ts';
 import { drawnCities, moved, type Placement } from '../model/placement.ts';
+import type { Standing } from '../model/standing.ts';
 import { mapWords } from '../text/map.ts';
 import type { Atlas } from './atlas.ts';
 import type { Marks } from './marks.ts';
@@ -15,19 +16,20 @@ interface TokenProps {
   readonly token: Marks['tokens'][number];
   readonly placement: Placement;
   readonly atlas: Atlas;
-  readonly isAwaited: boolean;
+  /** Null for the client, and until the run is open. */
+  readonly standing: Standing | null;
 }
 
 /** A shorter move of the pointer is a click, px. */
 const SLACK = 4;
 
-export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
+export function Token({ token, placement, atlas, standing }: TokenProps) {
   const { who, city } = token;
   const cities = drawnCities(placement);
   const nearest = (point: Point, among = cities) =>
     least(among, (one) => distance(atlas.pointOf(one), point)) ?? city;
   const moveTo = ({ name }: City) => go(moved(placement, who, name));
-  const { held, cancel, handlers } = useDrag(atlas, (point) => moveTo(nearest(point)));
+  const { held, cancel, handlers } = useDrag((point) => moveTo(nearest(point)));
   const moveTowards = (direction: Point) => {
     const here = atlas.pointOf(city);
     const ahead = cities.filter((one) => liesAhead(here, atlas.pointOf(one), direction));
@@ -40,13 +42,14 @@ export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
     <>
       <button
         type="button"
-        className={`map-mark map-token${isClient ? ' is-client' : ''}${isAwaited ? ' is-awaited' : ''}`}
+        className={`map-mark map-token${isClient ? ' is-client' : ''}${standing?.isDone ? ' is-done' : ''}`}
         style={at(held ?? token)}
         aria-label={mapWords.token(who, city.name)}
         onKeyDown={onKeyDown}
         {...handlers}
       >
         {isClient ? 'C' : mapWords.who(who)}
+        {standing !== null && <Progress {...standing} />}
       </button>
       {held !== null && (
         <span className="map-mark map-target" style={at(atlas.pointOf(nearest(held)))}>
@@ -57,13 +60,22 @@ export function Token({ token, placement, atlas, isAwaited }: TokenProps) {
   );
 }
 
-function useDrag({ width }: Atlas, onDrop: (point: Point) => void) {
+/** An arc that closes when the replica has enough votes, and a crown for the leader. */
+function Progress({ leads, votes }: Standing) {
+  return (
+    <svg viewBox="-20 -20 40 40" className={`hue-${votes?.hue ?? 'neutral'}`} aria-hidden="true">
+      {votes !== null && <circle r="16.5" pathLength="1" strokeDasharray={`${votes.share} 1`} />}
+      {leads && <path d="M-8-14L-10-24L-4-20L0-26L4-20L10-24L8-14Z" />}
+    </svg>
+  );
+}
+
+function useDrag(onDrop: (point: Point) => void) {
   const start = useRef<Point | null>(null);
   const [held, hold] = useState<Point | null>(null);
-  // A large screen zooms the page, so pixels of the pointer differ from those of the map.
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
     const box = (currentTarget.parentElement ?? currentTarget).getBoundingClientRect();
-    return { x: ((clientX - box.x) * width) / box.width, y: ((clientY - box.y) * width) / box.width };
+    return { x: clientX - box.x, y: clientY - box.y };
   };
   const isDragged = (event: PointerEvent) =>
     start.current !== null && (held !== null || distance(start.current, pointOf(event)) > SLACK);

@@ -1,10 +1,10 @@
 /** The same payment in every topology, side by side. A click puts a topology on the map. */
 import { pointRadial } from 'd3';
+import { Bar } from '../../../app/lab/bar.tsx';
 import { topologyWords } from '../../../core/text/topology.ts';
 import { type Placement, topologyKinds, topologyOf } from '../model/placement.ts';
 import type { MapRun } from '../model/run.ts';
 import { mapWords } from '../text/map.ts';
-import { Bar } from './bar.tsx';
 import { go, hashOfPlacement } from './route.ts';
 import { Select } from './select.tsx';
 import { useRuns } from './use-runs.ts';
@@ -12,9 +12,8 @@ import { useRuns } from './use-runs.ts';
 export function Topologies({ placement, settled }: Readonly<Record<'placement' | 'settled', Placement>>) {
   const { value: runs, loading } = useRuns(topologyKinds.map((topology) => ({ ...settled, topology })));
   return (
-    <section aria-label={mapWords.compare}>
+    <>
       <div className="map-row">
-        <h2>{mapWords.compare}</h2>
         <Select
           label={mapWords.bandwidth}
           value={placement.bandwidthMbps}
@@ -43,7 +42,7 @@ export function Topologies({ placement, settled }: Readonly<Record<'placement' |
           return (
             <a
               key={topology}
-              className="map-card"
+              className="card map-card"
               href={hashOfPlacement({ ...placement, topology })}
               aria-current={topology === placement.topology}
             >
@@ -60,7 +59,7 @@ export function Topologies({ placement, settled }: Readonly<Record<'placement' |
         })}
       </div>
       <p className="hint">{mapWords.counted}</p>
-    </section>
+    </>
   );
 }
 

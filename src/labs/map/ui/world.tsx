@@ -1,47 +1,45 @@
-/** The map: land, cities and links as a drawing, with tokens and scissors as buttons above it. */
+/** The map: land, cities and links as a drawing, with the messages and the tokens above it. */
 
-import { Scissors, ZoomIn, ZoomOut } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { ZoomIn, ZoomOut } from 'lucide-react';
+import { memo, useMemo, useRef, useState } from 'react';
 import { useSize } from '../../../app/widgets/use-size.ts';
-import {
-  drawnCities,
-  hasCut,
-  isCutBetween,
-  occupiedCities,
-  type Placement,
-  toggled,
-} from '../model/placement.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
+import { drawnCities, isCutBetween, occupiedCities, type Placement } from '../model/placement.ts';
 import type { MapRun } from '../model/run.ts';
+import { standingOf } from '../model/standing.ts';
 import { mapWords } from '../text/map.ts';
 import { type Atlas, atlasOf } from './atlas.ts';
+import { Flights } from './flights.tsx';
 import { type Marks, marksOf } from './marks.ts';
-import { go } from './route.ts';
 import { Token } from './token.tsx';
 import './world.css';
 
 interface WorldProps {
   readonly placement: Placement;
-  /** The latest run. For a moment after a change, it belongs to the placement before. */
-  readonly run: MapRun | undefined;
+  readonly run: MapRun;
+  /** Null until the run is open. */
+  readonly frame: Frame | null;
+  /** So many steps of the critical path have arrived. */
+  readonly done: number;
 }
 
-export function World({ placement, run }: WorldProps) {
+export function World(props: WorldProps) {
+  const { placement } = props;
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
   const [wantsWorld, setWantsWorld] = useState(false);
   const cities = occupiedCities(placement);
   const canZoom = cities.length > 1 && new Set(cities.map(({ continent }) => continent)).size === 1;
+  const isNear = canZoom && !wantsWorld;
+  const atlas = useMemo(
+    () => size && atlasOf(size, isNear ? occupiedCities(placement) : null),
+    [size, isNear, placement],
+  );
   const Icon = wantsWorld ? ZoomIn : ZoomOut;
   return (
     <section className="map-world" ref={box} aria-label={mapWords.map}>
-      {size !== null && (
-        <Layers
-          placement={placement}
-          run={run}
-          atlas={atlasOf(size, canZoom && !wantsWorld ? cities : null)}
-        />
-      )}
-      <p className="hint">{mapWords.drag}</p>
+      {atlas !== null && <Layers {...props} atlas={atlas} />}
+      <p className="map-hint">{mapWords.drag}</p>
       {canZoom && (
         <button type="button" className="button map-zoom" onClick={() => setWantsWorld(!wantsWorld)}>
           <Icon size={14} aria-hidden="true" /> {wantsWorld ? mapWords.zoomIn : mapWords.zoomOut}
@@ -51,42 +49,34 @@ export function World({ placement, run }: WorldProps) {
   );
 }
 
-function Layers({ placement, run, atlas }: WorldProps & { readonly atlas: Atlas }) {
-  const marks = marksOf(atlas, placement, run);
+function Layers({ placement, run, frame, done, atlas }: WorldProps & { readonly atlas: Atlas }) {
+  const marks = useMemo(() => marksOf(atlas, placement, run), [atlas, placement, run]);
+  const flights = frame?.inFlight.filter(({ idle }) => !idle) ?? [];
   return (
     <>
-      <Drawing {...{ placement, atlas, marks }} />
-      {marks.numbers.map(({ number, x, y }) => (
-        <span key={number} className="map-mark map-number" style={{ left: x, top: y }} aria-hidden="true">
-          {number}
-        </span>
-      ))}
+      <Drawing {...{ placement, atlas, marks, done }} />
+      <Flights flights={flights} atlas={atlas} tokens={marks.tokens} />
+      {marks.numbers
+        .filter(({ number }) => number <= done + 1)
+        .map(({ number, x, y }) => (
+          <span key={number} className="map-mark map-number" style={{ left: x, top: y }} aria-hidden="true">
+            {number}
+          </span>
+        ))}
       {marks.tokens.map((token) => (
-        <Token key={token.who} {...{ token, placement, atlas }} isAwaited={token.who === run?.awaited} />
-      ))}
-      {marks.cables.map(({ cut, x, y }) => (
-        <button
-          key={cut.join()}
-          type="button"
-          className="map-mark map-cable"
-          style={{ left: x, top: y }}
-          title={mapWords.cable(cut)}
-          aria-label={mapWords.cable(cut)}
-          aria-pressed={hasCut(placement, cut)}
-          onClick={() => go(toggled(placement, cut))}
-        >
-          <Scissors size={14} aria-hidden="true" />
-        </button>
+        <Token
+          key={token.who}
+          {...{ token, placement, atlas }}
+          standing={frame && typeof token.who === 'number' ? standingOf(frame, token.who, run.slot) : null}
+        />
       ))}
     </>
   );
 }
 
-function Drawing({
-  placement,
-  atlas,
-  marks,
-}: Readonly<{ placement: Placement; atlas: Atlas; marks: Marks }>) {
+type DrawingProps = Pick<WorldProps, 'placement' | 'done'> & Readonly<{ atlas: Atlas; marks: Marks }>;
+
+const Drawing = memo(({ placement, atlas, marks, done }: DrawingProps) => {
   const lines = (pairs: Marks['links']) => pairs.map((pair) => atlas.line(...pair)).join('');
   const links = (isCut: boolean) =>
     lines(marks.links.filter((pair) => isCutBetween(placement, ...pair) === isCut));
@@ -95,9 +85,9 @@ function Drawing({
       <path className="map-land" d={atlas.land} />
       <path className="map-link" d={links(false)} />
       <path className="map-link is-cut" d={links(true)} />
-      <path className="map-link is-critical" d={lines(marks.path)} />
+      <path className="map-link is-critical" d={lines(marks.ways.slice(0, done + 1).flat())} />
       {drawnCities(placement).map((city) => (
-        <circle key={city.name} cx={atlas.pointOf(city).x} cy={atlas.pointOf(city).y} r={2.5}>
+        <circle key={city.name} cx={atlas.pointOf(city).x} cy={atlas.pointOf(city).y} r={2}>
           <title>{city.name}</title>
         </circle>
       ))}
@@ -111,4 +101,4 @@ function Drawing({
       ))}
     </svg>
   );
-}
+});

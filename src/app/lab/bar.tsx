@@ -1,4 +1,4 @@
-/** A figure with its name, and a bar for comparing it with others. */
+/** A number with its name, and a bar for comparing it with others. */
 interface BarProps {
   readonly name: string;
   readonly text: string;
@@ -9,7 +9,7 @@ interface BarProps {
 export function Bar({ name, text, value, among }: BarProps) {
   const share = (value ?? 0) / Math.max(1, ...among.map((one) => one ?? 0));
   return (
-    <p className={`map-bar${value === null ? ' is-missing' : ''}`}>
+    <p className="lab-bar">
       <span>{name}</span> <b>{text}</b>
       <i style={{ width: `${100 * share}%` }} />
     </p>

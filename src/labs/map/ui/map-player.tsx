@@ -1,0 +1,41 @@
+/** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
+import { useMemo } from 'react';
+import { NoticeFor } from '../../../app/parts/notice-for.tsx';
+import { PlayerButtons } from '../../../app/player/player.tsx';
+import { usePlayed } from '../../../app/player/use-played.ts';
+import { useUi } from '../../../app/store/hooks/use-store.ts';
+import type { SessionSource } from '../../../session/run/sources.ts';
+import type { Placement } from '../model/placement.ts';
+import { type MapRun, stepsDone } from '../model/run.ts';
+import { momentWords } from '../text/moment.ts';
+import { Standings } from './standings.tsx';
+import { World } from './world.tsx';
+
+interface MapPlayerProps {
+  readonly placement: Placement;
+  /** The latest run. For a moment after a change, it belongs to the placement before. */
+  readonly run: MapRun;
+}
+
+export function MapPlayer({ placement, run }: MapPlayerProps) {
+  const source = useMemo((): SessionSource => ({ kind: 'json', value: run.session }), [run]);
+  const isOpen = usePlayed({ source, at: run.cursor, autoplay: true, speed: speedOf(run) });
+  const frame = useUi((state) => (isOpen ? state.frame : null));
+  const done = stepsDone(run, frame?.at ?? -1);
+  return (
+    <section className="player" aria-label="Run">
+      <NoticeFor control="scenario" />
+      <p className="lab-caption">{momentWords(run, frame?.at ?? run.start)}</p>
+      <div className="map-picture">
+        <World {...{ placement, run, frame, done }} />
+        <Standings run={run} frame={frame} />
+      </div>
+      <PlayerButtons from={run.cursor} />
+    </section>
+  );
+}
+
+/** The slowest message between replicas takes about two seconds, and the payment at most about ten. */
+function speedOf({ latency, delta }: MapRun): number {
+  return Math.max(0.45, (latency ?? 0) / delta / 11);
+}

@@ -1,0 +1,79 @@
+/** The city of everybody, and several cuts at once. */
+import { Scissors } from 'lucide-react';
+import {
+  availableCities,
+  cityOf,
+  endpointsOf,
+  hasCut,
+  mapReplicas,
+  moved,
+  offeredCuts,
+  type Placement,
+  toggled,
+} from '../model/placement.ts';
+import { mapWords } from '../text/map.ts';
+import { go } from './route.ts';
+import { Select } from './select.tsx';
+
+interface Props {
+  readonly placement: Placement;
+}
+
+/** Every cut that was made can be mended here. */
+export function Cuts({ placement }: Props) {
+  const cuts = new Map(
+    [...offeredCuts(placement), ...placement.cuts].map((cut) => [mapWords.cuts([cut]), cut]),
+  );
+  return (
+    <div className="map-row">
+      {[...cuts].map(([name, cut]) => (
+        <button
+          key={name}
+          type="button"
+          className="button"
+          aria-label={`${mapWords.cutOff}: ${name}`}
+          aria-pressed={hasCut(placement, cut)}
+          onClick={() => go(toggled(placement, cut))}
+        >
+          <Scissors size={14} aria-hidden="true" /> {name}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function Cities({ placement }: Props) {
+  const { replicas, client } = placement;
+  const names = availableCities(placement)
+    .map(({ name }) => name)
+    .sort((a, b) => a.localeCompare(b, 'en'));
+  const resize = (text: string, next: readonly string[]) => (
+    <button
+      type="button"
+      className="button"
+      disabled={next.length < mapReplicas.min || next.length > mapReplicas.max}
+      onClick={() => go({ ...placement, replicas: next })}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <>
+      <div className="map-row">
+        {resize(mapWords.add, [...replicas, client])}
+        {resize(mapWords.remove, replicas.slice(0, -1))}
+      </div>
+      <div className="map-selects">
+        {endpointsOf(placement).map((who) => (
+          <Select
+            key={who}
+            label={mapWords.who(who)}
+            value={cityOf(placement, who).name}
+            options={names}
+            onChange={(city) => go(moved(placement, who, city))}
+          />
+        ))}
+      </div>
+    </>
+  );
+}
