@@ -1,4 +1,4 @@
-/** Reads the question in the address of the page, and lists what else can be asked. */
+/** Reads the question in the address of the page, lists what else can be asked, and tells an attack. */
 
 import { manifestOf } from '../../assembly/manifest-of.ts';
 import { protocols } from '../../assembly/protocols.ts';
@@ -6,11 +6,27 @@ import { liarsTolerated } from '../../core/kernel/cluster.ts';
 import { limits } from '../../explore/attack/limits.ts';
 import { rangesOf, readQuestion } from '../../explore/attack/question.ts';
 import { call } from '../../session/open/call.ts';
+import { tell } from './tell.ts';
 import type { AttackForm } from './types.ts';
 
-export const service = () => ({ form: call({ full: attackForm, local: 'same' }) });
+export const service = () => ({
+  form: call({ full: attackForm, local: 'same' }),
+  tell: call({ full: tell, local: 'same' }),
+});
+
+const offered = Object.values(protocols).map(({ id, title }) => {
+  const { cluster } = manifestOf(id);
+  return { id, title, tooMany: liarsTolerated(cluster, cluster.least) + 1 };
+});
+
+/** An address without parameters asks about one liar too many. The guided search finds that at once. */
+function openingForm(): AttackForm {
+  const form = attackForm({ protocol: offered[0]?.id ?? '', liars: `${offered[0]?.tooMany}` });
+  return { ...form, question: { ...form.question, method: 'guided' } };
+}
 
 export function attackForm(parameters: Readonly<Record<string, string>>): AttackForm {
+  if (Object.keys(parameters).length === 0) return openingForm();
   const asked = new Map(Object.entries({ protocol: Object.keys(protocols)[0], ...parameters }));
   // A link cannot ask for more memory than a tab should take.
   asked.delete('memory');
@@ -19,13 +35,14 @@ export function attackForm(parameters: Readonly<Record<string, string>>): Attack
     place: (name) => `"${name}" in the address`,
     memory: limits.pageMb,
   });
-  if (!read.ok) return { ...attackForm({}), unread: read.problem };
+  if (!read.ok) return { ...openingForm(), unread: read.problem };
   const question = read.value;
   const { bugs, cluster } = manifestOf(question.protocol);
   return {
     question,
+    asked: parameters,
     unread: null,
-    protocols: Object.values(protocols).map(({ id, title }) => ({ id, title })),
+    protocols: offered,
     bugs: Object.entries(bugs).map(([id, { title, why }]) => ({ id, title, why })),
     ranges: rangesOf(cluster.least, question.replicas),
     tolerated: liarsTolerated(cluster, question.replicas),

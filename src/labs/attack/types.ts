@@ -12,9 +12,12 @@ export interface SearchNews extends Answer {
 /** What a person can ask, and what the address asks. */
 export interface AttackForm {
   readonly question: Question;
+  /** The parameters that give this question. */
+  readonly asked: Readonly<Record<string, string>>;
   /** Why the address was not understood. The question is then the default one. */
   readonly unread: string | null;
-  readonly protocols: readonly { readonly id: string; readonly title: string }[];
+  /** Each with one liar more than its smallest cluster tolerates. */
+  readonly protocols: readonly { readonly id: string; readonly title: string; readonly tooMany: number }[];
   readonly bugs: readonly { readonly id: string; readonly title: string; readonly why: string }[];
   readonly ranges: Readonly<Record<'replicas' | 'requests' | 'liars', readonly [min: number, max: number]>>;
   /** The number of liars that the protocol tolerates. */

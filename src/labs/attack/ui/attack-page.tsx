@@ -1,55 +1,73 @@
-/** The page at `#/attack`: a question on the left, the search and its answer on the right. */
-import { LabHead } from '../../../app/parts/lab-head.tsx';
+/** The page at `#/attack`: the search starts by itself, and what it finds plays here. */
+import { useMemo } from 'react';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { LabPage } from '../../../app/lab/lab-page.tsx';
+import { Player } from '../../../app/player/player.tsx';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
+import type { Attack } from '../../../explore/attack/types.ts';
+import type { SessionSource } from '../../../session/run/sources.ts';
 import type { service } from '../service.ts';
 import { attackWords } from '../text/attack.ts';
-import { AnswerView } from './answer-view.tsx';
-import { QuestionFields, type QuestionProps } from './question-fields.tsx';
+import type { AttackForm } from '../types.ts';
+import { Acts, Answer, Figures, Methods } from './answer.tsx';
+import { entry } from './entry.tsx';
+import { MainFields, MoreFields } from './question-fields.tsx';
 import { route } from './route.ts';
 import { useSearch } from './use-search.ts';
 import './attack.css';
 
+const calls = labCalls<typeof service>;
+
 export function AttackPage() {
   const asked = useRoute(route).value;
-  const { value: form, problem } = useAsk(route.hash(asked), (engine) =>
-    labCalls<typeof service>(engine, 'attack').form(asked),
+  const { value: form, problem } = useAsk(route.hash(asked), (engine) => calls(engine, 'attack').form(asked));
+  return form === null ? problem && <p className="problem">{problem}</p> : <Search form={form} />;
+}
+
+function Search({ form }: { readonly form: AttackForm }) {
+  const search = useSearch(form.question);
+  const { news } = search;
+  const attack = news.isOver ? news.attack : null;
+  const { value, loading } = useAsk(attack && JSON.stringify(attack.session), async (engine) =>
+    attack === null ? null : calls(engine, 'attack').tell(attack),
+  );
+  const told = attack === null || loading ? null : value;
+  const title = attackWords.question(form.protocols.find(({ id }) => id === form.question.protocol)?.title);
+  const details = (
+    <>
+      {told !== null && (
+        <Fold title={attackWords.acts}>
+          <Acts told={told} />
+        </Fold>
+      )}
+      <Fold title={attackWords.more}>
+        <MoreFields form={form} />
+      </Fold>
+      <Fold title={attackWords.how}>
+        <Methods question={form.question} news={news} />
+      </Fold>
+    </>
   );
   return (
-    <div className="attack">
-      <LabHead title={attackWords.title} says={attackWords.setting} />
-      {problem !== null && <p className="problem">{problem}</p>}
-      {form !== null && <Search form={form} asked={form.unread === null ? asked : {}} />}
-    </div>
+    <LabPage
+      entry={{ ...entry, title }}
+      controls={<MainFields form={form} />}
+      conclusion={<Answer news={news} told={told} />}
+      details={details}
+    >
+      {form.unread !== null && <p className="problem">{attackWords.unread(form.unread)}</p>}
+      {attack === null ? <Figures question={form.question} {...search} /> : <Played attack={attack} />}
+    </LabPage>
   );
 }
 
-function Search({ form, asked }: QuestionProps) {
-  const { news, start, cancel } = useSearch(form.question);
-  const isRunning = news !== null && !news.isOver;
-  return (
-    <main className="attack-main">
-      <div className="attack-question">
-        {form.unread !== null && <p className="problem">{attackWords.unread(form.unread)}</p>}
-        <QuestionFields form={form} asked={asked} />
-        <button
-          type="button"
-          className={isRunning ? 'button' : 'button primary'}
-          onClick={isRunning ? cancel : start}
-        >
-          {isRunning ? attackWords.cancel : attackWords.title}
-        </button>
-      </div>
-      <AnswerView question={form.question} news={news} />
-      <div className="attack-methods">
-        {attackWords.methods.map(({ name, says }) => (
-          <section key={name}>
-            <h2>{name}</h2>
-            <p>{says}</p>
-          </section>
-        ))}
-      </div>
-    </main>
-  );
+/** An attack that takes longer than this to show opens where the promise breaks. */
+const PLAYED_EVENTS = 400;
+
+function Played({ attack: { session, event } }: { readonly attack: Attack }) {
+  const source = useMemo((): SessionSource => ({ kind: 'json', value: session }), [session]);
+  const isShort = event < PLAYED_EVENTS;
+  return <Player source={source} at={isShort ? undefined : event + 1} from={0} autoplay={isShort} />;
 }

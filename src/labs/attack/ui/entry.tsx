@@ -5,8 +5,8 @@ export const entry: LabEntry = {
   hash: '#/attack',
   order: 40,
   name: 'Find an attack',
-  title: 'Can the computer break this protocol?',
-  says: 'The computer plays the liar and the network against the real code.',
+  title: 'Can the computer break a protocol?',
+  says: 'It plays the liars and the network against the real code.',
   figure: (
     <>
       <path className="thin" d="M30 36L76 14L122 8M76 14L122 26M76 54L122 64M122 44L168 58" />

@@ -1,64 +1,76 @@
 /** The parts of a question. Each choice changes the address, so a link keeps the question. */
 
+import { Choice } from '../../../app/lab/choice.tsx';
 import { attackWords } from '../text/attack.ts';
 import type { AttackForm } from '../types.ts';
-import { route } from './route.ts';
+import { askedWith, type Part, route } from './route.ts';
 
-type Part = keyof typeof attackWords.labels;
 type Choices = readonly { readonly id: string; readonly title: string }[];
 
-/** These parts may not fit after another one has changed, and get their defaults again. */
-const dependent: Partial<Record<Part, readonly string[]>> = {
-  protocol: ['bug', 'replicas', 'liars'],
-  replicas: ['liars'],
-};
-
-export interface QuestionProps {
+interface FieldsProps {
   readonly form: AttackForm;
-  /** The parameters of the address. */
-  readonly asked: Readonly<Record<string, string>>;
 }
 
-export function QuestionFields({ form, asked }: QuestionProps) {
-  const { question, protocols, bugs, ranges, tolerated } = form;
+export function MainFields({ form }: FieldsProps) {
+  const { question, protocols, bugs, ranges } = form;
   const broken = bugs.filter(({ id }) => question.bugs.includes(id));
   const bug = question.bugs.join() || 'none';
-  // The stage can remove several rules at once.
+  // The sandbox can remove several rules at once.
   const several = broken.length > 1 ? [{ id: bug, title: broken.map(({ title }) => title).join('; ') }] : [];
   const sorted = bugs.toSorted((a, b) => a.title.localeCompare(b.title, 'en', { numeric: true }));
-  const field = (part: Part, value: string | number, choices: Choices) => (
-    <label key={part}>
-      <span>{attackWords.labels[part]}</span>
-      <select className="input" value={value} onChange={({ target }) => ask(asked, part, target.value)}>
-        {choices.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+  const rules = [{ id: 'none', title: attackWords.noBug }, ...several, ...sorted];
   return (
     <>
-      {field('protocol', question.protocol, protocols)}
-      {field('bug', bug, [{ id: 'none', title: attackWords.noBug }, ...several, ...sorted])}
-      {broken.map(({ id, why }) => (
-        <p key={id}>{why}</p>
-      ))}
-      <div className="attack-sizes">
-        {(['replicas', 'liars', 'requests'] as const).map((part) =>
-          field(part, question[part], numbers(...ranges[part])),
-        )}
-      </div>
-      <p>{form.byWork ? attackWords.byWork : attackWords.tolerated(tolerated)}</p>
-      {field('goal', question.goal, attackWords.goals)}
+      <Field form={form} part="protocol" value={question.protocol} choices={protocols} />
+      <Field form={form} part="liars" value={question.liars} choices={numbers(...ranges.liars)} />
+      <Field form={form} part="bug" value={bug} choices={rules} />
     </>
   );
 }
 
-function ask(asked: QuestionProps['asked'], part: Part, value: string): void {
-  const kept = Object.entries(asked).filter(([name]) => !dependent[part]?.includes(name));
-  location.replace(route.hash({ ...Object.fromEntries(kept), [part]: value }));
+export function MoreFields({ form }: FieldsProps) {
+  const { question, ranges, bugs } = form;
+  return (
+    <>
+      <div className="attack-more">
+        {(['replicas', 'requests'] as const).map((part) => (
+          <Field
+            key={part}
+            form={form}
+            part={part}
+            value={question[part]}
+            choices={numbers(...ranges[part])}
+          />
+        ))}
+        <Field form={form} part="goal" value={question.goal} choices={attackWords.goals} />
+      </div>
+      {form.byWork && <p>{attackWords.byWork}</p>}
+      {bugs.flatMap(({ id, why }) => (question.bugs.includes(id) ? <p key={id}>{why}</p> : []))}
+    </>
+  );
+}
+
+interface FieldProps extends FieldsProps {
+  readonly part: Part;
+  readonly value: string | number;
+  readonly choices: Choices;
+}
+
+function Field({ form, part, value, choices }: FieldProps) {
+  const { question, tolerated, byWork } = form;
+  return (
+    <Choice
+      label={
+        part === 'liars'
+          ? attackWords.liars(question.replicas, byWork ? null : tolerated)
+          : attackWords.labels[part]
+      }
+      value={`${value}`}
+      options={choices.map(({ id }) => id)}
+      textOf={(option) => choices.find(({ id }) => id === option)?.title ?? option}
+      onChange={(option) => location.replace(route.hash(askedWith(form, part, option)))}
+    />
+  );
 }
 
 function numbers(min: number, max: number): Choices {

@@ -4,5 +4,23 @@
  */
 import * as v from 'valibot';
 import { defineRoute } from '../../../app/routes/route.ts';
+import type { AttackForm } from '../types.ts';
 
 export const route = defineRoute('/attack', v.record(v.string(), v.string()));
+
+export type Part = 'protocol' | 'bug' | 'replicas' | 'liars' | 'requests' | 'goal';
+
+/** The parameters after one part has changed. A question with one liar too many keeps one too many. */
+export function askedWith({ asked, question, tolerated, protocols }: AttackForm, part: Part, value: string) {
+  const tooMany = question.liars > tolerated ? protocols.find(({ id }) => id === value)?.tooMany : undefined;
+  const changes = {
+    protocol: { bug: undefined, replicas: undefined, liars: tooMany },
+    // Too many liars would break the protocol with or without the rule.
+    bug: question.liars > tolerated && value !== 'none' ? { liars: undefined } : {},
+    replicas: { liars: undefined },
+    liars: {},
+    requests: {},
+    goal: {},
+  };
+  return { ...asked, ...changes[part], [part]: value };
+}

@@ -4,9 +4,17 @@ import type { Question } from '../../../explore/attack/text/progress.ts';
 import { attackWords } from '../text/attack.ts';
 import type { SearchNews } from '../types.ts';
 
+export const NO_NEWS: SearchNews = {
+  exhaustive: null,
+  guided: null,
+  elapsedMs: 0,
+  attack: null,
+  isOver: false,
+};
+
 /** Returns the function that cancels it. What it has found by then stays. */
 export function startSearch(question: Question, onNews: (news: SearchNews) => void): () => void {
-  let news: SearchNews = { exhaustive: null, guided: null, elapsedMs: 0, attack: null, isOver: false };
+  let news = NO_NEWS;
   let worker: Worker | undefined;
   const tell = (changes: Partial<SearchNews>): void => {
     if (news.isOver) return;

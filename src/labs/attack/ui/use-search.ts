@@ -2,30 +2,37 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Question } from '../../../explore/attack/text/progress.ts';
 import type { SearchNews } from '../types.ts';
-import { startSearch } from './start-search.ts';
+import { NO_NEWS, startSearch } from './start-search.ts';
 
-/** Outlasts the page, so that the way back from the stage leads to the answer. */
-let last: { readonly asked: string; readonly news: SearchNews } | null = null;
+export interface Search {
+  readonly news: SearchNews;
+  start(): void;
+  cancel(): void;
+}
 
-export function useSearch(question: Question) {
+interface Shown {
+  readonly asked: string;
+  readonly news: SearchNews;
+}
+
+/** The last attack outlasts the page, so that the way back from the sandbox leads to it. */
+let found: Shown | null = null;
+
+export function useSearch(question: Question): Search {
   const asked = JSON.stringify(question);
-  const [shown, show] = useState(last);
-  const running = useRef<{ readonly asked: string; cancel(): void } | null>(null);
-  useEffect(
-    () => () => {
-      if (running.current?.asked === asked) running.current.cancel();
-    },
-    [asked],
-  );
-  return {
-    news: shown?.asked === asked ? shown.news : null,
-    cancel: () => running.current?.cancel(),
-    start() {
-      const cancel = startSearch(question, (news) => {
-        last = { asked, news };
-        show(last);
-      });
-      running.current = { asked, cancel };
-    },
+  const [shown, show] = useState<Shown | null>(null);
+  const cancel = useRef(() => {});
+  const start = () => {
+    cancel.current = startSearch(question, (news) => {
+      if (news.isOver && news.attack !== null && !news.isCancelled) found = { asked, news };
+      show({ asked, news });
+    });
   };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `asked` stands for the question.
+  useEffect(() => {
+    if (found?.asked === asked) show(found);
+    else start();
+    return () => cancel.current();
+  }, [asked]);
+  return { news: shown?.asked === asked ? shown.news : NO_NEWS, start, cancel: () => cancel.current() };
 }

@@ -1,4 +1,6 @@
-/** The latency of a placement, how it compares with the physical least, and the messages that it consists of. */
+/**
+ * The latency of a placement, how it compares with the physical least, and the messages that it consists of.
+ */
 
 import { pairs, sum } from 'd3';
 import { Bar } from '../../../app/lab/bar.tsx';

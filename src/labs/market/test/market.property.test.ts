@@ -1,7 +1,7 @@
 /**
  * Random trading: whatever accounts, oracles and the operator send, no invariant breaks, and each mistake of
- * the ledger is found. `node scripts/run-ts.mjs src/labs/market/test/trading.bench.ts` does the same with 100,000
- * transactions.
+ * the ledger is found. `node scripts/run-ts.mjs src/labs/market/test/trading.bench.ts` does the same with
+ * 100,000 transactions.
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

@@ -1,7 +1,7 @@
 /**
- * `node scripts/run-ts.mjs src/labs/market/test/trading.bench.ts [--transactions N]`: random trading on a ledger without
- * mistakes, judged by every invariant after each transaction. Then the same with each mistake: which check
- * finds it, and after how many transactions.
+ * `node scripts/run-ts.mjs src/labs/market/test/trading.bench.ts [--transactions N]`: random trading on a
+ * ledger without mistakes, judged by every invariant after each transaction. Then the same with each mistake:
+ * which check finds it, and after how many transactions.
  */
 import { parseArgs } from 'node:util';
 import fc from 'fast-check';

@@ -32,7 +32,8 @@ it('a forward at a clearing house: the same margin on both sides, and a gap at b
 });
 
 it('the holder of an option puts nothing aside, the writer its margin and the price that it was paid', () => {
-  // As in src/labs/market/test/vectors/margin.json, with another rate: ten contracts need 101,533.33 dollars there.
+  // As in src/labs/market/test/vectors/margin.json, with another rate: ten contracts need 101,533.33 dollars
+  // there.
   const way = cleared(call(66_000n * usd, expiry), { ...quote, rate: wad / 20n }, pricer);
   expect(way?.money).toEqual({ holder: 0n, writer: 10_153_332_694n });
 });
