@@ -69,6 +69,8 @@ export type RingSegment = 'none' | 'heard' | 'own' | 'certified' | 'other' | 'do
 export interface Ring extends Weighed {
   /** "PREPARE" */
   readonly label: string;
+  /** What is counted, in the plural: "votes". Absent: the label's plural. */
+  readonly counted?: string;
   readonly hue: Hue;
   /** One per replica, by id. A frame of more than 31 replicas leaves them out. */
   readonly segments: readonly RingSegment[];
@@ -93,10 +95,17 @@ export interface ReplicaGlyph {
   readonly mode: string;
   readonly executedSlot: Slot;
   readonly stableSlot: Slot;
-  readonly armed: readonly string[];
+  /** The timers that are drawn as an arc while they run. Absent: all that are not idle. */
+  readonly armed?: readonly string[];
+  /** The word for these timers: "election". Absent: the name of each. */
+  readonly timerWord?: string;
+  /** The replica's role in a word: "candidate". Absent: "leader" or "follower", by `leaders`. */
+  readonly role?: string;
+  /** The candidate that has this replica's vote in an election that is still open. */
+  readonly votedFor?: ReplicaId;
   /** By replica: the voting weight that this replica counts with now. Absent: 1 for each. */
   readonly weights?: readonly number[];
-  /** The open slots in ascending order, drawn as window squares and rings. */
+  /** The open slots in ascending order, with their votes. */
   readonly slots: readonly SlotGlyph[];
   /** The value that the replica is locked on, and the view in which it locked. Absent: it has no lock. */
   readonly lock?: { readonly digest: Digest; readonly view: View };
@@ -109,7 +118,7 @@ export interface SlotGlyph {
   readonly slot: Slot;
   /** The paper's word for the phase: "pre-prepared". */
   readonly phase: string;
-  /** How full the window square is: 0 idle … 3 committed, 4 executed. */
+  /** How far the slot is: 0 idle … 3 committed, 4 executed. */
   readonly level: 0 | 1 | 2 | 3 | 4;
   readonly digest: Digest | null;
   /** The replica knows only the value's digest: it has not received the request. */

@@ -43,7 +43,9 @@ export function glyphOf(state: NakamotoState): ReplicaGlyph {
     mode: 'normal',
     executedSlot: state.lastExec,
     stableSlot: 0,
-    armed: ['mining'],
+    role: 'miner',
+    // A miner does not know when it will find a block.
+    armed: [],
     slots: blocksIn(state, state.lastExec).map(({ slot, phase, digest }) => {
       return { slot, phase, level: levels[phase], digest, rings: [] };
     }),

@@ -24,12 +24,6 @@ import { digestOf } from './messages.ts';
 import type { RaftState } from './state.ts';
 
 const levels = { stored: 1, committed: 3, executed: 4 } as const;
-const timers = {
-  follower: 'election',
-  'pre-candidate': 'candidacy',
-  candidate: 'candidacy',
-  leader: 'heartbeat',
-};
 
 /** An entry keeps no phase of its own, so it has no chart. */
 function phaseAt({ commitIndex, lastApplied }: RaftState, slot: Slot): keyof typeof levels {
@@ -53,20 +47,28 @@ export function glyphOf(state: RaftState, config: DescribeContext): ReplicaGlyph
   const role = roleOf(state);
   const members = configurationOf({ state, ctx: config });
   const counted = { threshold: majority(members.total), ...weighed(members) };
+  const { leaderId, votedFor } = state;
   const election = electionOf(state);
   const change = election && {
     target: election.term,
-    ring: ringFrom(state.votes, { label: election.label, hue: 'change', ...counted }, config),
+    ring: ringFrom(
+      state.votes,
+      { label: election.label, counted: 'votes', hue: 'change', ...counted },
+      config,
+    ),
   };
   return {
     view: state.currentTerm,
-    leaders: state.leaderId === null ? [] : [state.leaderId],
+    leaders: leaderId === null ? [] : [leaderId],
     mode: election?.mode ?? 'normal',
     executedSlot: state.lastApplied,
     stableSlot: state.saved?.slot ?? 0,
-    armed: [timers[role]],
+    armed: ['election', 'candidacy'],
+    timerWord: 'election',
+    role,
+    ...(role === 'follower' && leaderId === null && votedFor !== null && { votedFor }),
     slots: entriesIn(state, config.self).map(({ term: _, by, ...entry }) => {
-      const stored = ringFrom(by, { label: 'APPENDED', hue: 'vote1', ...counted }, config);
+      const stored = ringFrom(by, { label: 'APPENDED', counted: 'copies', hue: 'vote1', ...counted }, config);
       // Only a leader counts who stores an entry.
       return { ...entry, level: levels[entry.phase], rings: role === 'leader' ? [stored] : [] };
     }),

@@ -55,7 +55,7 @@ export function glyphOf(state: StreamletState, config: Config): ReplicaGlyph {
     mode: 'normal',
     executedSlot: state.lastExec,
     stableSlot: 0,
-    armed: [isBusy(state) ? 'epoch' : 'idle-epoch'],
+    armed: isBusy(state) ? ['epoch'] : [],
     slots: openBlocks(state).map((block) => slotGlyph(state, block, config)),
     change: null,
   };

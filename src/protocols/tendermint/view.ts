@@ -41,7 +41,7 @@ export function glyphOf(state: State, config: DescribeContext): ReplicaGlyph {
     mode: 'normal',
     executedSlot: slot - 1,
     stableSlot: 0,
-    armed: [stepOf(state)],
+    armed: ['timeoutPropose', 'timeoutPrevote', 'timeoutPrecommit'],
     slots: [slot - 1, slot].filter((one) => one > 0).map((one) => slotGlyph(state, one, config)),
     change: null,
     ...(state.lockedRound >= 0 && { lock: { digest: state.lockedValue, view: state.lockedRound } }),

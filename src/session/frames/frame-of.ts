@@ -191,7 +191,7 @@ function replicaOf(
   const { manifest, application, config } = source;
   const state = replica.status === 'crashed' ? null : source.stateOf(id);
   const idle = new Set(manifest.idleTimers);
-  const timers = [...replica.timers].map(([timer, dueAt]) => ({ name: timer, dueAt, idle: idle.has(timer) }));
+  const timers = [...replica.timers].map(([name, times]) => ({ name, ...times, idle: idle.has(name) }));
   const here = { ...config, self: id };
   return {
     id,

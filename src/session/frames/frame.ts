@@ -153,11 +153,19 @@ export interface ReplicaFrame {
   readonly onDisk?: ReplicaGlyph;
   /** The state root after the last executed slot; null while the replica is down. */
   readonly root: Digest | null;
-  readonly timers: readonly { readonly name: string; readonly dueAt: TimeUs; readonly idle: boolean }[];
+  readonly timers: readonly TimerFrame[];
   /** Null when it waits for nothing. */
   readonly waiting: Waiting | null;
   /** Only in another replica's local view: what that replica last heard from this one, null for never. */
   readonly heard?: Heard | null;
+}
+
+/** A timer that runs. A replica lists the one that ends first at the front. */
+export interface TimerFrame {
+  readonly name: string;
+  readonly armedAt: TimeUs;
+  readonly dueAt: TimeUs;
+  readonly idle: boolean;
 }
 
 /** What a replica last heard from another one. */

@@ -44,7 +44,7 @@ export interface LinkPicture {
 export interface ReplicaPicture {
   readonly status: 'up' | 'crashed' | 'paused';
   readonly behaviour: string;
-  readonly timers: ReadonlyMap<TimerName, TimeUs>;
+  readonly timers: ReadonlyMap<TimerName, { readonly armedAt: TimeUs; readonly dueAt: TimeUs }>;
 }
 
 export interface ClientPicture {
@@ -146,7 +146,7 @@ function foldTimers(picture: Picture, event: ReplicaEvent): void {
   const timers = new Map(before.timers);
   if (fired !== null) timers.delete(fired);
   for (const effect of effects) {
-    if (effect.kind === 'arm') timers.set(effect.timer, at + effect.after);
+    if (effect.kind === 'arm') timers.set(effect.timer, { armedAt: at, dueAt: at + effect.after });
     else if (effect.kind === 'disarm') timers.delete(effect.timer);
   }
   picture.replicas[replica] = { ...before, timers };

@@ -75,7 +75,6 @@ export function defaultView(
       mode: 'normal',
       executedSlot: state.executed,
       stableSlot: 0,
-      armed: [],
       slots: slotsOf(state, ctx),
       change: null,
     }),

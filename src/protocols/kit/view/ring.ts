@@ -4,7 +4,7 @@ import { weightOf } from '../../../core/kernel/members.ts';
 import type { DescribeContext, Ring, RingSegment } from '../../../core/kernel/present.ts';
 import { type Ballot, countFor, type Tally, voteIn } from '../votes/tally.ts';
 
-type Looks = Pick<Ring, 'label' | 'hue' | 'threshold' | 'weights'>;
+type Looks = Pick<Ring, 'label' | 'counted' | 'hue' | 'threshold' | 'weights'>;
 type Viewer = Pick<DescribeContext, 'self' | 'replicas'>;
 
 /**

@@ -328,7 +328,7 @@ describe('the glyph', () => {
       view: 0,
       leaders: [0],
       mode: 'normal',
-      armed: ['request', 'status'],
+      armed: ['request'],
       change: null,
     });
   });
@@ -378,7 +378,7 @@ describe('the glyph', () => {
     give(three, 2, viewChange(2));
     expect(glyph(three)).toMatchObject({
       mode: 'view change',
-      armed: ['status'],
+      armed: [],
       change: {
         target: 1,
         ring: {

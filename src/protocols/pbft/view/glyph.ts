@@ -18,7 +18,6 @@ import {
 } from '../../kit/index.ts';
 import { nullDigest } from '../messages.ts';
 import { phaseOf } from '../ordering/slots.ts';
-import { statusTimer } from '../recovery/status.ts';
 import { entriesOf, isActive, modePhase, type PbftState, type SlotState } from '../state.ts';
 
 export type GlyphConfig = PropertyConfig & { readonly self: ReplicaId };
@@ -45,8 +44,8 @@ function modeWord(state: PbftState): string {
 
 function armedTimers(state: PbftState): readonly string[] {
   const { view } = modePhase(state);
-  if ('normal' in view) return view.normal === 'waiting' ? ['request', statusTimer] : [statusTimer];
-  return view.changing === 'awaiting' ? ['new-view', statusTimer] : [statusTimer];
+  if ('normal' in view) return view.normal === 'waiting' ? ['request'] : [];
+  return view.changing === 'awaiting' ? ['new-view'] : [];
 }
 
 const levels = { idle: 0, 'pre-prepared': 1, prepared: 2, committed: 3, executed: 4 } as const;
