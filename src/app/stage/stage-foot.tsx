@@ -15,7 +15,7 @@ import { useEnding } from '../store/hooks/use-ending.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { BranchChip } from './branch-chip.tsx';
-import { groupWords } from './links/partition-band.tsx';
+import { groupWords } from './links/sides.ts';
 import { LocalViewSwitch } from './local-view-switch.tsx';
 import './stage-foot.css';
 

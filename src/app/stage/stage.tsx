@@ -2,39 +2,32 @@
  * The stage: links at the bottom, messages on a canvas above them, replicas and clients on top. React renders
  * everything except the canvas, which redraws itself whenever the clock moves.
  */
-import { Suspense, useCallback, useMemo, useRef } from 'react';
+import { useCallback, useMemo, useRef } from 'react';
 import { focusSlot } from '../../session/frames/focus.ts';
 import { listed } from '../../session/playback/text/speech.ts';
-import { useLectureZoom } from '../store/hooks/use-lecture.ts';
+import { lettersOf } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { hidesSomething, useShownFrame } from '../store/hooks/veil.ts';
+import { useShownFrame } from '../store/hooks/veil.ts';
 import { stageLayout } from '../widgets/geometry/geometry.ts';
-import { LISTED_ON_SMALL, MATRIX_FROM } from '../widgets/geometry/level.ts';
-import { type Link, linkWords } from '../widgets/geometry/link-words.ts';
+import { MATRIX_FROM } from '../widgets/geometry/level.ts';
+import { linkWords } from '../widgets/geometry/link-words.ts';
+import { lazyPart } from '../widgets/lazy-part.tsx';
 import { useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
-import { Textures } from './glyphs/textures.tsx';
+import { Foot } from './foot.tsx';
+import { useGestures } from './gestures.ts';
+import type { Telling } from './glyphs/replica-lines.ts';
+import { shownBroken } from './glyphs/roles.ts';
 import { Links } from './links/links.tsx';
-import { PartitionBand } from './links/partition-band.tsx';
 import { StrokeView } from './links/stroke-view.tsx';
 import type { Target } from './messages/message-layer.ts';
 import { MessageStop } from './messages/message-stop.tsx';
 import { showTip } from './messages/tip.ts';
-import { type StageScene, useMessageLayer, useStageFocus } from './messages/use-message-layer.ts';
+import { type StageScene, useMessageLayer } from './messages/use-message-layer.ts';
 import { useStagePointer } from './use-stage-pointer.ts';
 import { useWalk } from './walk.ts';
 import './stage.css';
-import './asked.css';
-import { lazyPart } from '../widgets/lazy-part.tsx';
 
-const ValuesKey = lazyPart(
-  () => import('./values-key.tsx'),
-  (module) => module.ValuesKey,
-);
-const SmallList = lazyPart(
-  () => import('./small-list.tsx'),
-  (module) => module.SmallList,
-);
 const MatrixStage = lazyPart(
   () => import('./matrix/matrix.tsx'),
   (module) => module.MatrixStage,
@@ -47,8 +40,6 @@ const MessageMenu = lazyPart(
 export function Stage() {
   const frame = useShownFrame();
   const info = useUi((state) => state.info);
-  const zoom = useLectureZoom();
-  const lecture = zoom > 1 ? zoom : null;
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [replicas, clients] = [info?.replicas ?? 0, info?.clients ?? 0];
@@ -59,48 +50,49 @@ export function Stage() {
       size === null || replicas === 0
         ? null
         : {
-            ...stageLayout(replicas, clients, size.width, size.height, lecture),
+            ...stageLayout(replicas, clients, size.width, size.height),
             neighbours: JSON.parse(graph) ?? undefined,
           },
-    [size, replicas, clients, lecture, graph],
+    [size, replicas, clients, graph],
   );
   return (
-    <section className="stage" ref={box} aria-label="Stage">
-      {frame !== null && info !== null && layout !== null && <Picture {...{ frame, info, layout }} />}
+    <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
+      {frame !== null && info !== null && layout !== null && <Drawn {...{ frame, info, layout }} />}
     </section>
   );
 }
 
-function Picture(scene: StageScene) {
+function Drawn(scene: StageScene) {
+  const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
+  const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
+  const { yours } = useGestures();
+  const telling: Telling = {
+    frame,
+    slot: focusSlot(frame, pinned),
+    letters: lettersOf(frame),
+    keepsVotes: pinned !== null || shownBroken(frame) !== null,
+    yours,
+    operators: info.operators,
+  };
   return (
     <>
-      <Drawn {...scene} />
-      {scene.frame.contested.length > 0 && (
-        <Suspense fallback={null}>
-          <ValuesKey frame={scene.frame} slot={focusSlot(scene.frame, pinned)} />
-        </Suspense>
-      )}
-      {hidesSomething(scene.frame) && <p className="stage-asked">? stands for what the lesson asks</p>}
+      {info.replicas < MATRIX_FROM ? <RingStage {...scene} telling={telling} /> : <MatrixStage {...scene} />}
+      <svg
+        className="stage-svg stage-figures"
+        viewBox={`0 0 ${layout.width} ${layout.height}`}
+        aria-hidden="true"
+      >
+        <Foot {...{ telling, layout, chosen }} />
+      </svg>
     </>
   );
 }
 
-function Drawn(scene: StageScene) {
-  const { info, layout, frame } = scene;
-  const isListed = layout.width < 500 && info.replicas >= LISTED_ON_SMALL;
-  if (!isListed && info.replicas < MATRIX_FROM) return <RingStage {...scene} />;
-  return (
-    <Suspense fallback={null}>
-      {isListed ? <SmallList frame={frame} /> : <MatrixStage frame={frame} info={info} />}
-    </Suspense>
-  );
-}
+const STAGE_NAME = 'Stage. Up and down walk replicas, clients and messages in flight';
 
-const STAGE_NAME =
-  'Stage. Up and down walk replicas, clients and messages in flight; Enter opens one, F its menu';
-
-function RingStage({ frame, info, layout }: StageScene) {
+function RingStage({ frame, info, layout, telling }: StageScene & { readonly telling: Telling }) {
+  const { editable } = useGestures();
   const root = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const tip = useRef<HTMLOutputElement>(null);
@@ -108,23 +100,25 @@ function RingStage({ frame, info, layout }: StageScene) {
   const layer = useMessageLayer(canvas, { frame, info, layout }, onHover);
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
-  const onMenu = (id: string, opener: HTMLElement) => pointer.setMenu({ id, anchor: opener, opener });
+  const onMenu = (id: string, opener: HTMLElement) =>
+    editable && pointer.setMenu({ id, anchor: opener, opener });
   return (
     <div
       ref={root}
-      className="ring-stage"
-      data-figure="Stage"
+      className={editable ? 'ring-stage is-editable' : 'ring-stage'}
       role="application"
-      aria-label={STAGE_NAME}
+      aria-label={editable ? `${STAGE_NAME}; Enter opens one, F its menu` : STAGE_NAME}
       {...pointer.handlers}
       onKeyDown={(event) => {
         pointer.handlers.onKeyDown(event);
         walk.onKeyDown(event);
       }}
     >
-      <Ground frame={frame} layout={layout} hovered={pointer.link} />
+      <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
+        <Links frame={frame} layout={layout} hovered={pointer.link} />
+      </svg>
       <canvas ref={canvas} className="stage-canvas" role="img" aria-label={inFlightWords(frame)} />
-      <Figures frame={frame} layout={layout} walking={walk.message !== null} />
+      <Figures telling={telling} layout={layout} walking={walk.message !== null} />
       {walk.message !== null && (
         <MessageStop
           flight={walk.message}
@@ -142,29 +136,8 @@ function RingStage({ frame, info, layout }: StageScene) {
         </p>
       )}
       <output className="stage-tip" ref={tip} hidden aria-hidden="true" />
-      <Menu menu={pointer.menu} setMenu={pointer.setMenu} />
+      {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </div>
-  );
-}
-
-/** Everything below the messages. */
-function Ground({ frame, layout, hovered }: Omit<StageScene, 'info'> & { readonly hovered: Link | null }) {
-  const focus = useStageFocus(frame, layout);
-  return (
-    <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
-      <Textures />
-      <PartitionBand frame={frame} layout={layout} />
-      <Links {...{ frame, layout, focus, hovered }} />
-    </svg>
-  );
-}
-
-function Menu({ menu, setMenu }: Pick<ReturnType<typeof useStagePointer>, 'menu' | 'setMenu'>) {
-  if (menu === null) return null;
-  return (
-    <Suspense fallback={null}>
-      <MessageMenu {...menu} onClose={() => setMenu(null)} />
-    </Suspense>
   );
 }
 

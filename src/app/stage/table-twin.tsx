@@ -16,7 +16,7 @@ import { usePayments } from '../store/hooks/use-payments.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { useShownFrame } from '../store/hooks/veil.ts';
 import { messagesTable, replicasTable } from './csv.ts';
-import { BADGE_WORDS, badgesOf } from './glyphs/badges.tsx';
+import { lies, roleOf, troublesOf } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
 import { SPEECH_LEVELS, setSpeechLevel, useSpeechLevel } from './speech-level.ts';
 import './table-twin.css';
@@ -48,7 +48,7 @@ function ReplicaTable({ frame }: { readonly frame: Frame }) {
       <thead>
         <tr>
           <th scope="col">replica</th>
-          <th scope="col">status</th>
+          <th scope="col">role</th>
           <th scope="col">{viewWordOf(frame)}</th>
           <th scope="col">phase</th>
           <th scope="col">votes</th>
@@ -59,7 +59,7 @@ function ReplicaTable({ frame }: { readonly frame: Frame }) {
       </thead>
       <tbody>
         {frame.replicas.map((replica) => (
-          <ReplicaRow key={replica.id} replica={replica} slot={slot} mark={marks[replica.id]} />
+          <ReplicaRow key={replica.id} frame={frame} replica={replica} slot={slot} mark={marks[replica.id]} />
         ))}
       </tbody>
     </table>
@@ -67,17 +67,17 @@ function ReplicaTable({ frame }: { readonly frame: Frame }) {
 }
 
 interface ReplicaRowProps {
+  readonly frame: Frame;
   readonly replica: ReplicaFrame;
   readonly slot: Slot;
   readonly mark: RootMark | undefined;
 }
 
-function ReplicaRow({ replica, slot, mark }: ReplicaRowProps) {
+function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
   const { select } = useActions();
   const { glyph, heard } = replica;
-  const leads = glyph?.leaders.includes(replica.id) ? 'leader' : null;
   // From another replica's seat, only the replica's last message is known.
-  const status = heard === undefined ? replica.status : heardWords(heard);
+  const status = [roleOf(replica), heard !== undefined && heardWords(heard), lies(replica) && 'liar'];
   const none = heard === undefined ? 'none' : 'not known';
   return (
     <tr>
@@ -90,9 +90,7 @@ function ReplicaRow({ replica, slot, mark }: ReplicaRowProps) {
           R{replica.id}
         </button>
       </th>
-      <td>
-        {[status, leads, ...badgesOf(replica).map((badge) => BADGE_WORDS[badge])].filter(Boolean).join(', ')}
-      </td>
+      <td>{[...status, ...troublesOf(replica, frame)].filter(Boolean).join(', ')}</td>
       <td>{glyph?.view ?? heard?.view ?? none}</td>
       <td>{glyph === null ? none : phaseWord(glyph, slot)}</td>
       <td>

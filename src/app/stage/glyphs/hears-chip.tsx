@@ -5,9 +5,11 @@ import { hearsOf } from '../../store/state/composing.ts';
 
 interface HearsChipProps {
   readonly replica: ReplicaId;
+  /** The distance below the middle of the replica. */
+  readonly y: number;
 }
 
-export function HearsChip({ replica }: HearsChipProps) {
+export function HearsChip({ replica, y }: HearsChipProps) {
   const word = useUi(({ composing }) => {
     if (composing === null) return null;
     return composing.liar === replica ? 'liar' : hearsOf(composing, replica);
@@ -15,8 +17,8 @@ export function HearsChip({ replica }: HearsChipProps) {
   if (word === null) return null;
   const width = word === 'nothing' ? 56 : word === 'liar' ? 36 : 24;
   return (
-    <g>
-      <rect className="hears-chip" x={-width / 2} y={-10} width={width} height={20} rx={2} />
+    <g transform={`translate(0 ${y})`}>
+      <rect className="hears-chip" x={-width / 2} y={-9} width={width} height={18} rx={2} />
       <text className="hears-word" textAnchor="middle" y={4}>
         {word}
       </text>

@@ -1,83 +1,72 @@
 /**
- * Draws the links: thin when idle, stronger while a message is on them, broken and marked when cut. Their
- * texts are on the canvas, above the marks.
+ * Draws one thin line between two replicas that can talk. A fence with scissors separates the sides of a
+ * partition; a single cut link is dotted and has scissors of its own.
  */
-
-import { memo } from 'react';
-import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { pathOf, pointAt } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
-import { legAt } from '../../widgets/geometry/legs.ts';
+import { type Point, pathOf, pointAt } from '../../widgets/geometry/curve.ts';
+import { type Layout, placeOf } from '../../widgets/geometry/geometry.ts';
 import { curveOf } from '../../widgets/geometry/link-curves.ts';
-import { exists, type Link, linkKey, sameGroup } from '../../widgets/geometry/link-words.ts';
-import { isWave } from '../messages/waves.ts';
+import { exists, type Link, linkKey } from '../../widgets/geometry/link-words.ts';
+import { fencesOf, sidesOf } from './sides.ts';
 
 interface LinksProps {
   readonly frame: Frame;
   readonly layout: Layout;
-  /** The endpoint whose messages are drawn singly. On a crowded stage only its links are strong. */
-  readonly focus: Endpoint | null;
   readonly hovered: Link | null;
 }
 
-export const Links = memo(function Links({ frame, layout, focus, hovered }: LinksProps) {
-  const used = new Map<string, Link>();
-  for (const flight of frame.inFlight) {
-    const { from, to } = legAt(flight, frame.at);
-    if (isWave(flight, layout, { focus, selected: null, split: null })) continue;
-    if (!layout.level.crowded || from === focus || to === focus) used.set(linkKey([from, to]), [from, to]);
-  }
-  if (hovered !== null) used.set(linkKey(hovered), hovered);
-  const cut = new Set(frame.cuts.map(linkKey));
-  const idle = layout.level.wavefront
-    ? []
-    : everyPair(layout.replicas.length).filter((pair) => exists(layout, pair));
-  return (
-    <g className="links">
-      {idle.map((pair) =>
-        cut.has(linkKey(pair)) || used.has(linkKey(pair)) ? null : (
-          <path key={linkKey(pair)} className="link" d={pathOf(curveOf(layout, ...pair))} />
-        ),
-      )}
-      {[...used].map(([key, pair]) => (
-        <path
-          key={key}
-          className={`link is-used${hovered !== null && key === linkKey(hovered) ? ' is-hovered' : ''}`}
-          d={pathOf(curveOf(layout, ...pair))}
-        />
-      ))}
-      {!layout.level.wavefront &&
-        frame.cuts
-          .filter((pair) => exists(layout, pair))
-          .map((pair) => (
-            <CutLink key={linkKey(pair)} pair={pair} layout={layout} marked={sameGroup(frame, pair)} />
-          ))}
-    </g>
-  );
-});
+/** With more single cuts than this, their dotted lines have no scissors. */
+const MAX_SCISSORS = 3;
 
-/** Cuts between groups have no mark of their own; the band between the groups has it. */
-function CutLink(props: { readonly pair: Link; readonly layout: Layout; readonly marked: boolean }) {
-  const { pair, layout, marked } = props;
-  const curve = curveOf(layout, ...pair);
-  const middle = pointAt(curve, 0.5);
-  const turn = (Math.atan2(curve.to.y - curve.from.y, curve.to.x - curve.from.x) * 180) / Math.PI;
+export function Links({ frame, layout, hovered }: LinksProps) {
+  const sides = sidesOf(frame, layout);
+  const cut = new Set(frame.cuts.map(linkKey));
+  const ids = [...layout.replicas.keys()];
+  const pairs = ids
+    .flatMap((a) => ids.slice(a + 1).map((b) => [a, b] as const))
+    .filter((pair) => exists(layout, pair))
+    .map(([a, b]) => ({
+      ends: [placeOf(layout, a), placeOf(layout, b)] as const,
+      cuts: Number(cut.has(linkKey([a, b]))) + Number(cut.has(linkKey([b, a]))),
+      isFenced: sides[a] !== sides[b],
+    }));
+  const lines = (some: typeof pairs) =>
+    some.map(({ ends: [a, b] }) => `M${a.x} ${a.y}L${b.x} ${b.y}`).join('');
+  const single = pairs.filter(({ cuts, isFenced }) => cuts > 0 && !isFenced);
+  const oneWay = pairs.filter(({ cuts, isFenced }) => cuts === 1 && isFenced);
+  // The lines of a crowd would fill the ring, unless its topology has few.
+  const isDrawn = !layout.level.wavefront || layout.neighbours !== undefined;
   return (
     <g>
-      <path className="link is-cut" d={pathOf(curve)} />
-      {marked && (
-        <path
-          className="cut-mark"
-          d="M-6 6L0 -6M0 6L6 -6"
-          transform={`translate(${middle.x} ${middle.y}) rotate(${turn})`}
-        />
-      )}
+      {isDrawn && <path className="wire" d={lines(pairs.filter(({ cuts }) => cuts === 0))} />}
+      <path className="wire is-cut" d={lines(isDrawn ? [...single, ...oneWay] : single)} />
+      {hovered !== null && <path className="wire is-hovered" d={pathOf(curveOf(layout, ...hovered))} />}
+      {single.length <= MAX_SCISSORS &&
+        single.map(({ ends: [a, b] }) => (
+          <Scissors
+            key={`${a.x} ${a.y} ${b.x} ${b.y}`}
+            x={0.55 * a.x + 0.45 * b.x}
+            y={0.55 * a.y + 0.45 * b.y}
+          />
+        ))}
+      {fencesOf(sides, layout).map((fence, index) => (
+        <g key={pathOf(fence)}>
+          <path className="fence" d={pathOf(fence)} />
+          {index === 0 && <Scissors {...pointAt(fence, 0.5)} />}
+        </g>
+      ))}
     </g>
   );
 }
 
-function everyPair(replicas: number): Link[] {
-  const ids = Array.from({ length: replicas }, (_, id) => id);
-  return ids.flatMap((from) => ids.map((to): Link => [from, to]));
+const SCISSORS =
+  'M-5 -6L3 3M5 -6L-3 3M-6.5 4.5a2 2 0 1 0 4 0a2 2 0 1 0 -4 0M2.5 4.5a2 2 0 1 0 4 0a2 2 0 1 0 -4 0';
+
+function Scissors({ x, y }: Point) {
+  return (
+    <g className="scissors" transform={`translate(${x} ${y})`}>
+      <circle r={10} />
+      <path d={SCISSORS} />
+    </g>
+  );
 }

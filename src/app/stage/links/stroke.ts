@@ -7,9 +7,8 @@ import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { type Point, pointAt } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
-import { curveOf } from '../../widgets/geometry/link-curves.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
+import { type Layout, placeOf } from '../../widgets/geometry/geometry.ts';
 import { exists, type Link, linkKey } from '../../widgets/geometry/link-words.ts';
 
 export interface Stroke {
@@ -31,7 +30,6 @@ const CLOSES_WITHIN = 28;
 const CLOSED_LENGTH = 150;
 /** Most links that one stroke may cut. More should be a partition. */
 export const MAX_CUTS = 24;
-const SAMPLES = 12;
 
 export function beginStroke(at: Point): Stroke {
   return { points: [at], crossed: new Map() };
@@ -95,16 +93,9 @@ function everyLink(frame: Frame, layout: Layout): Link[] {
   return links.filter((link) => exists(layout, link) && !cut.has(linkKey(link)));
 }
 
-/** True if the straight line from a to b crosses a link's curve. */
-function crosses(layout: Layout, link: Link, a: Point, b: Point): boolean {
-  const curve = curveOf(layout, ...link);
-  let from = curve.from;
-  for (let sample = 1; sample <= SAMPLES; sample += 1) {
-    const to = pointAt(curve, sample / SAMPLES);
-    if (intersect(a, b, from, to)) return true;
-    from = to;
-  }
-  return false;
+/** True if the straight line from a to b crosses a link. */
+function crosses(layout: Layout, [from, to]: Link, a: Point, b: Point): boolean {
+  return intersect(a, b, placeOf(layout, from), placeOf(layout, to));
 }
 
 function intersect(a: Point, b: Point, c: Point, d: Point): boolean {

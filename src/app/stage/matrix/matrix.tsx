@@ -12,8 +12,12 @@ import { endpointName } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
 import { printable } from '../../widgets/canvas/printable.ts';
+import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
 import { useSize } from '../../widgets/use-size.ts';
+import { useGestures } from '../gestures.ts';
+import { roleOf } from '../glyphs/roles.ts';
+import { useReplicaClick } from '../point-at.ts';
 import { cellAt, drawMatrix, linkNumber, MARGIN, type NewestByLink, newestByLink } from './draw-matrix.ts';
 
 interface MatrixProps {
@@ -21,11 +25,13 @@ interface MatrixProps {
   readonly info: RunInfo;
 }
 
-export function MatrixStage({ frame, info }: MatrixProps) {
+export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly layout: Layout }) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
   const { select, openFaultMenu } = useActions();
+  const { editable } = useGestures();
+  const onReplica = useReplicaClick();
   const selection = useUi((state) => state.selection);
   const newest = useMemo(() => newestByLink(frame), [frame]);
   const [tip, setTip] = useState('');
@@ -41,12 +47,12 @@ export function MatrixStage({ frame, info }: MatrixProps) {
     const cell = pointed(event);
     if (cell === null) return;
     const flight = newest.get(linkNumber(cell.from, cell.to));
-    if (flight !== undefined) select({ kind: 'message', id: flight.id });
-    else if (cell.from === cell.to) select({ kind: 'replica', replica: cell.from });
+    if (flight !== undefined && editable) select({ kind: 'message', id: flight.id });
+    else if (cell.from === cell.to) onReplica(cell.from, event.currentTarget);
   };
   const words = frame.inFlight.length === 0 ? 'no message is in flight' : listed(frame.inFlight);
   return (
-    <div className="matrix" data-figure="Stage" ref={box}>
+    <div className="matrix" ref={box} style={{ bottom: (layout.height - layout.foot.top) * layout.zoom }}>
       <canvas
         ref={canvas}
         role="img"
@@ -56,13 +62,13 @@ export function MatrixStage({ frame, info }: MatrixProps) {
         onMouseLeave={() => setTip('')}
         onContextMenu={(event) => {
           const cell = pointed(event);
-          if (cell === null || cell.from !== cell.to) return;
+          if (!editable || cell === null || cell.from !== cell.to) return;
           event.preventDefault();
           openFaultMenu(cell.from, event.currentTarget);
         }}
       />
       <p className="matrix-tip" aria-hidden="true">
-        {tip === '' ? `row sends to column; the diagonal is the replicas${unusual(frame)}` : tip}
+        {tip === '' ? `row sends to column${unusual(frame)}` : tip}
       </p>
     </div>
   );
@@ -113,7 +119,7 @@ function tipOf(
   const replica = frame.replicas[cell.from];
   if (cell.from === cell.to) {
     const waits = replica?.waiting == null ? '' : `, ${waitingWords(replica.waiting)}`;
-    return `${endpointName(cell.from)}: ${replica?.status ?? ''}${waits}`;
+    return `${endpointName(cell.from)}: ${replica === undefined ? '' : roleOf(replica)}${waits}`;
   }
   const flight = newest.get(linkNumber(cell.from, cell.to));
   const link = `${endpointName(cell.from)} → ${endpointName(cell.to)}`;

@@ -6,6 +6,7 @@ import type { Palette } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Batch, Brush } from '../../widgets/canvas/sprites.ts';
 import { filling } from '../../widgets/canvas/texture.ts';
+import { drawArrows } from './arrows.ts';
 import type { Mark } from './mark.ts';
 import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
@@ -19,6 +20,8 @@ const TEETH = 10;
 /** Marks of one kind from which copies of a picture replace paths, and from which pixels replace copies. */
 const CROWD = 48;
 const MASS = 160;
+/** The most marks that are tried for the names of their types. */
+const NAME_TRIES = 60;
 
 /** The pen of an exported figure cannot copy pictures, so every mark there is a path. */
 export function drawMarks(
@@ -36,6 +39,7 @@ export function drawMarks(
   // Written pixels replace what is below them, so they come first.
   if (masses.length > 0) crowds?.writeMarks(pen, masses, palette, drawOne);
   drawFronts(pen, fronts, palette);
+  drawArrows(pen, marks, palette);
   for (const batch of batches) {
     if (masses.includes(batch)) continue;
     if (crowds === null || batch.members.length < CROWD || !('drawImage' in pen))
@@ -45,7 +49,7 @@ export function drawMarks(
   for (const mark of special) drawExtras(pen, mark, palette);
   between();
   places.avoid(marks);
-  const named = drawNames(pen, special, palette, places);
+  const named = drawNames(pen, marks, palette, places);
   for (const mark of special) if (!named.has(mark)) drawNotes(pen, mark, palette, places, null);
 }
 
@@ -74,12 +78,12 @@ function crowdTools(): CrowdTools | null {
  */
 function drawNames(
   pen: Pen,
-  special: readonly Mark[],
+  marks: readonly Mark[],
   palette: Palette,
   places: WordPlaces,
 ): ReadonlySet<Mark> {
   const said = new Set<Mark>();
-  const candidates = special.filter(({ name }) => name !== null);
+  const candidates = marks.slice(0, NAME_TRIES).filter(({ name }) => name !== null);
   const before = (mark: Mark) => (lastNamed.get(mark.name ?? '') === mark.id ? 1 : 0);
   candidates.sort((a, b) => before(b) - before(a) || b.way - a.way);
   for (const name of new Set(candidates.map((mark) => mark.name as string))) {
@@ -110,7 +114,7 @@ function drawFronts(pen: Pen, fronts: readonly Front[], palette: Palette): void 
     }
   }
   pen.lineWidth = 1;
-  pen.strokeStyle = palette.line;
+  pen.strokeStyle = palette.hair;
   pen.stroke();
 }
 
@@ -142,8 +146,8 @@ function sorted(marks: readonly Mark[]): Sorted {
 }
 
 function isSpecial(mark: Mark): boolean {
-  const says = mark.pips > 0 || mark.letter !== null || mark.count > 1 || mark.name !== null;
-  return says || mark.selected || mark.next || mark.held || mark.altered || mark.duplicate || mark.resend;
+  const says = mark.pips > 0 || mark.letter !== null || mark.count > 1;
+  return says || mark.selected || mark.next || mark.held || mark.altered || mark.duplicate;
 }
 
 function drawBatch(pen: Brush, batch: readonly Mark[], palette: Palette): void {
@@ -227,7 +231,11 @@ function zigzag(pen: Pen, { x, y, size }: Mark, palette: Palette): void {
 
 /** Writes type, count and "again" beside a mark. Returns false if nothing was written. */
 function drawNotes(pen: Pen, mark: Mark, palette: Palette, places: WordPlaces, name: string | null): boolean {
-  const notes = [name ?? '', mark.count > 1 ? `×${mark.count}` : '', mark.resend ? 'again' : ''];
+  const notes = [
+    name ?? '',
+    mark.count > 1 ? `×${mark.count}` : '',
+    mark.resend && name !== null ? 'again' : '',
+  ];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
   const room = mark.size / 2 + extraRoom(mark);

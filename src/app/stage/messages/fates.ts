@@ -56,6 +56,7 @@ export function drawFates(
   palette: Palette,
   places: WordPlaces,
 ): void {
+  const said = new Set<string>();
   for (const { kind, x, y, moving, fate } of fates) {
     if (moving !== null) {
       const style = styles.get(fate.summary.type);
@@ -64,21 +65,24 @@ export function drawFates(
       pen.fillStyle = palette[style?.hue ?? 'neutral'];
       pen.fill();
     }
-    pen.strokeStyle = palette.ink;
-    pen.lineWidth = 2;
+    pen.strokeStyle = palette.muted;
+    pen.lineWidth = 1.5;
     pen.beginPath();
     if (kind === 'refused') {
       pen.arc(x, y, 7, 0, 2 * Math.PI);
       pen.moveTo(x - 5, y + 5);
       pen.lineTo(x + 5, y - 5);
     } else {
-      pen.moveTo(x - 6, y - 6);
-      pen.lineTo(x + 6, y + 6);
-      pen.moveTo(x + 6, y - 6);
-      pen.lineTo(x - 6, y + 6);
+      pen.moveTo(x - 4, y - 4);
+      pen.lineTo(x + 4, y + 4);
+      pen.moveTo(x + 4, y - 4);
+      pen.lineTo(x - 4, y + 4);
     }
     pen.stroke();
     const side = x > layout.width - 140 ? -1 : 1;
-    places.draw(pen, fate.why ?? fate.fate, { x, y }, palette, { side, room: 12, need: 'must' });
+    // Each reason is written once.
+    const why = fate.fate === 'crashed' ? 'lost' : (fate.why ?? fate.fate);
+    if (!said.has(why) && places.draw(pen, why, { x, y }, palette, { side, room: 10, need: 'may' }))
+      said.add(why);
   }
 }

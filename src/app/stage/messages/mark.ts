@@ -6,6 +6,9 @@ export interface Mark {
   readonly id: string;
   x: number;
   y: number;
+  /** The direction of travel, as a unit vector. */
+  dx: number;
+  dy: number;
   readonly size: number;
   readonly shape: Shape;
   readonly hue: Hue;
@@ -33,7 +36,7 @@ export interface Mark {
   /** The network's second copy, drawn at an offset. */
   readonly duplicate: boolean;
   readonly resend: boolean;
-  /** The type's name, for the first message of its type in a session; otherwise null. */
+  /** The type's name. One mark of each type has it beside it. */
   readonly name: string | null;
   readonly way: number;
   readonly text: string;

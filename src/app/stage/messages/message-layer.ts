@@ -10,6 +10,7 @@ import { type PrintScene, printable } from '../../widgets/canvas/printable.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { curveOf } from '../../widgets/geometry/link-curves.ts';
 import { type LinkWords, linkKey } from '../../widgets/geometry/link-words.ts';
+import { drawTimers } from '../timers.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { type Mark, markAt } from './mark.ts';
@@ -120,6 +121,7 @@ function drawAll(
 ): void {
   const places = new WordPlaces(scene.layout);
   drawMarks(pen, cast, palette, places, () => drawFates(pen, fates, scene, palette, places));
+  drawTimers(pen, scene, palette);
   for (const { link, text } of scene.linkWords)
     places.along(pen, text, curveOf(scene.layout, ...link), palette, linkKey(link));
 }
@@ -180,7 +182,7 @@ function isSameCast(a: LayerView, b: LayerView): boolean {
     a.layout === b.layout &&
     a.styles === b.styles &&
     a.letters === b.letters &&
-    a.named === b.named &&
+    a.boxesNext === b.boxesNext &&
     a.focus === b.focus &&
     a.selected === b.selected
   );

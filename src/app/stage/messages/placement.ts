@@ -20,8 +20,8 @@ export interface Scene extends Singled, When {
   readonly layout: Layout;
   readonly styles: ReadonlyMap<string, MessageStyle>;
   readonly letters: Letters;
-  /** The first messages of each type in the session. One of each has the type's name beside it. */
-  readonly named: ReadonlySet<string>;
+  /** True if the message that arrives next stands in a box. */
+  readonly boxesNext?: boolean | undefined;
 }
 
 /** A thin line through the copies of a broadcast. */
@@ -49,8 +49,9 @@ export interface Cast {
 }
 
 /** Id of the next message to be delivered; null in a local view, which cannot know it. */
-function nextOf({ inFlight: [first] }: Pick<Frame, 'inFlight'>): string | null {
-  return first === undefined || first.unsure === true ? null : first.id;
+function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>): string | null {
+  const [first] = frame.inFlight;
+  return boxesNext !== true || first === undefined || first.unsure === true ? null : first.id;
 }
 
 const FOCUS_MARK = 12;
@@ -112,7 +113,7 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   for (const { key, group } of inTurn) {
     const members = inRingOrder(group, layout.replicas.length);
     const isDue = members.every(({ dueAt }) => dueAt <= frame.at);
-    const isNext = members.some(({ id }) => id === nextOf(frame));
+    const isNext = members.some(({ id }) => id === nextOf(scene));
     const bearer = bearerOf(members, isDue, isNext);
     if (bearer === undefined) continue;
     const mark = waveMark(bearer.flight, members, isUsual(group), scene);
@@ -183,8 +184,7 @@ function waveMark(
     inward: inwardOf(bearer, scene.layout),
     count: wave.length,
     usual,
-    next: wave.some(({ id }) => id === nextOf(scene.frame)),
-    name: wave.some(({ id }) => scene.named.has(id)) ? bearer.summary.type : null,
+    next: wave.some(({ id }) => id === nextOf(scene)),
     text: wave.length === 1 ? one : `${wave.length} × ${one}`,
   };
 }
@@ -223,7 +223,7 @@ function styled(
   scene: Omit<Scene, keyof When>,
   plain: number,
 ): Omit<Mark, 'count' | 'usual' | 'text'> {
-  const { styles, frame, letters, layout } = scene;
+  const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
   const letter = summary.view === null ? null : (letters.get(valueKey(summary.slot, summary.digest)) ?? null);
@@ -236,6 +236,8 @@ function styled(
     id: flight.id,
     x: 0,
     y: 0,
+    dx: 0,
+    dy: 0,
     size,
     shape: style?.shape ?? 'disc',
     hue: style?.hue ?? 'neutral',
@@ -246,13 +248,13 @@ function styled(
     letter,
     inward: null,
     side: sender !== undefined && sender.x > layout.centre.x + 1 ? -1 : 1,
-    next: nextOf(frame) === flight.id,
+    next: nextOf(scene) === flight.id,
     selected: scene.selected === flight.id,
     held: flight.held || flight.atSender === true,
     altered: flight.altered === true,
     duplicate: flight.duplicate,
     resend: flight.resend,
-    name: scene.named.has(flight.id) ? summary.type : null,
+    name: summary.type,
     way: walkerOf(flight, layout, 0, 0).length,
   };
 }

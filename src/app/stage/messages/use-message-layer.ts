@@ -1,6 +1,5 @@
 /**
- * Connects the canvas of messages with the page's state: the scene, the messages to draw singly, and the type
- * names to show.
+ * Connects the canvas of messages with the page's state: the scene, and the messages to draw singly.
  */
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
@@ -13,6 +12,7 @@ import { usePalette, useReducedMotion } from '../../store/hooks/use-theme.ts';
 import type { UiState } from '../../store/state/state.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
+import { useGestures } from '../gestures.ts';
 import { createMessageLayer, type LayerView, type MessageLayer, type Target } from './message-layer.ts';
 
 export interface StageScene {
@@ -31,7 +31,8 @@ export function useMessageLayer(
   const stepped = useReducedMotion();
   const focus = useStageFocus(frame, layout);
   const selected = useUi(({ selection }) => (selection?.kind === 'message' ? selection.id : null));
-  const chosen = useUi(({ selection }) => seatOf(selection));
+  const boxesNext = useGestures().editable;
+  const chosen = useUi(({ selection }) => (boxesNext ? seatOf(selection) : null));
   const linkWords = useMemo(
     () => wordsOnLinks(frame, layout, chosen, info.delayMs),
     [frame, layout, chosen, info.delayMs],
@@ -41,11 +42,8 @@ export function useMessageLayer(
     () => new Map(info.protocol.messages.map((style) => [style.type, style])),
     [info.protocol.messages],
   );
-  const firsts = useNamed(frame, info);
-  // A stage of half the size has no legible names. The diagram beside it has them.
-  const named = useUi(({ swapped, panels }) => swapped && panels.timeline) ? NOBODY : firsts;
   const view = useRef<Omit<LayerView, 'time'> | null>(null);
-  view.current = { frame, layout, styles, letters, named, palette, focus, selected, stepped, linkWords };
+  view.current = { frame, layout, styles, letters, boxesNext, palette, focus, selected, stepped, linkWords };
   const hover = useRef(onHover);
   hover.current = onHover;
   const layer = useRef<MessageLayer | null>(null);
@@ -72,7 +70,7 @@ export function useMessageLayer(
 }
 
 /** Whose messages are drawn in full: the selected endpoint, or in a crowd the one nearest to a quorum. */
-export function useStageFocus(frame: Frame, layout: Layout): Endpoint | null {
+function useStageFocus(frame: Frame, layout: Layout): Endpoint | null {
   const chosen = useUi(({ selection }) => seatOf(selection));
   const pinned = useUi((state) => state.pinnedSlot);
   if (chosen !== null || !layout.level.crowded) return chosen;
@@ -82,33 +80,4 @@ export function useStageFocus(frame: Frame, layout: Layout): Endpoint | null {
 function seatOf(selection: UiState['selection']): Endpoint | null {
   if (selection?.kind === 'replica') return selection.replica;
   return selection?.kind === 'client' ? selection.client : null;
-}
-
-const NOBODY: ReadonlySet<string> = new Set();
-
-/** The first messages of each type in this session. One of them shows the type's name. */
-function useNamed(frame: Frame, info: RunInfo): ReadonlySet<string> {
-  const run = `${info.scenario.id}/${info.replicas}/${info.seed}`;
-  const memory = useRef(firstsOf(run));
-  if (memory.current.run !== run) memory.current = firstsOf(run);
-  const { first } = memory.current;
-  for (const { id, sentAt, summary } of frame.inFlight) {
-    const known = first.get(summary.type);
-    if (known === undefined || sentAt < known.sentAt) first.set(summary.type, { sentAt, ids: new Set([id]) });
-    else if (sentAt === known.sentAt) known.ids.add(id);
-  }
-  const all = [...first.values()];
-  const key = all.map(({ sentAt, ids }) => `${sentAt} ${ids.size}`).join('/');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key says when the sets have grown.
-  return useMemo(() => new Set(all.flatMap(({ ids }) => [...ids])), [key, run]);
-}
-
-interface Firsts {
-  readonly run: string;
-  /** By message type. */
-  readonly first: Map<string, { readonly sentAt: number; readonly ids: Set<string> }>;
-}
-
-function firstsOf(run: string): Firsts {
-  return { run, first: new Map() };
 }

@@ -34,10 +34,10 @@ const GATE_PITCH = 14;
 /** Longest queue as a share of the link, for single messages and for broadcasts drawn as one mark. */
 const GATE_SHARE = 0.4;
 export const WAVE_SHARE = 0.85;
-/** Distance between messages side by side, px. Leaves room for boxes, pips and second outlines. */
-const ASIDE_PITCH = 24;
+/** Distance between messages side by side, px. */
+const ASIDE_PITCH = 19;
 /** The same for small marks. */
-const ASIDE_SMALL = 15;
+const ASIDE_SMALL = 12;
 /** Most lanes beside a link; further messages overlap. */
 const MAX_ASIDE = 3;
 /** Share of the way after which messages side by side merge towards the gate. */
@@ -51,14 +51,23 @@ export function shareOf(flight: Flight, { time, stepped }: When): number {
   return stepped ? Math.floor(share * 2) / 2 : share;
 }
 
-export function walk(walker: Walker, when: When, to: { x: number; y: number }): void {
+export function walk(
+  walker: Walker,
+  when: When,
+  to: { x: number; y: number; dx?: number; dy?: number },
+): void {
   const { flight, curve, length, queued, aside } =
     walker.legs?.find((leg) => leg.flight.dueAt >= when.time) ?? walker;
   const share = shareOf(flight, when);
   const inLine =
     aside === 0 ? (share >= 1 ? 1 : 0) : Math.max(0, (share - IN_LINE_FROM) / (1 - IN_LINE_FROM));
   const back = Math.min(queued * GATE_PITCH, Math.max(GATE_PITCH, length * walker.max));
-  const { x, y } = pointAt(curve, Math.max(0, share - (inLine * back) / length));
+  const reached = Math.max(0, share - (inLine * back) / length);
+  const { x, y } = pointAt(curve, reached);
+  const ahead = pointAt(curve, reached + 0.01);
+  const step = Math.hypot(ahead.x - x, ahead.y - y) || 1;
+  to.dx = (ahead.x - x) / step;
+  to.dy = (ahead.y - y) / step;
   const off = (aside * (1 - inLine)) / length;
   to.x = x - (curve.to.y - curve.from.y) * off;
   to.y = y + (curve.to.x - curve.from.x) * off;

@@ -5,7 +5,7 @@
 
 import type { Palette } from '../../theme/tokens.ts';
 import { drawWords } from '../../widgets/canvas/draw-words.ts';
-import { ASCENT, around, type Box, meets, wordBoxes } from '../../widgets/geometry/boxes.ts';
+import { ASCENT, around, type Box, meets } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 
@@ -164,9 +164,10 @@ function boxOf(x: number, baseline: number, width: number): Box {
 /** The boxes of replicas, their labels and clients. */
 function standing(layout: Layout): Box[] {
   return [
-    // Words may reach into the corners of the square around a glyph.
-    ...layout.replicas.map((place) => around(place, layout.level.glyph * 0.42)),
+    ...layout.replicas.map((place) => around(place, layout.level.glyph / 2 + 2)),
     ...layout.clients.map((place) => around(place, layout.clientRadius)),
-    ...wordBoxes(layout),
+    ...layout.labels,
+    layout.clientLabel,
+    layout.foot,
   ];
 }

@@ -1,6 +1,5 @@
-/** The boxes of replicas, clients and their labels on the stage. Other words and marks avoid them. */
+/** Upright boxes on the stage, and whether they meet each other or a circle. */
 import type { Point } from './curve.ts';
-import { type LabelSide, type Layout, labelSide } from './geometry.ts';
 
 export interface Box {
   readonly left: number;
@@ -9,11 +8,9 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** Height of a first line of words above its baseline, px. */
+/** Height of a line of words, and of its part above the baseline. */
+export const LEADING = 16;
 export const ASCENT = 12;
-/** Width and height of a replica's label for each level of detail, px: the largest, and the usual size. */
-const LABELS = { all: [132, 84], 'one-ring': [112, 52], name: [56, 18], number: [0, 0] } as const;
-const USUAL = { all: [126, 64], 'one-ring': [101, 34], name: [26, 14], number: [0, 0] } as const;
 
 export function meets(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -23,29 +20,14 @@ export function around({ x, y }: Point, reach: number): Box {
   return { left: x - reach, top: y - reach, right: x + reach, bottom: y + reach };
 }
 
-/**
- * The boxes of the replicas' labels and of a single client's request. Some labels may be empty.
- * @param extent the largest or the usual size
- */
-export function wordBoxes(layout: Layout, extent: 'most' | 'usual' = 'most'): Box[] {
-  const labels = extent === 'most' ? LABELS : USUAL;
-  const wide = layout.compact ? 104 : extent === 'most' ? 168 : 120;
-  return [
-    ...layout.replicas.map((place, id) =>
-      labelBox(place, labelSide(layout, id), layout.compact ? [72, 32] : labels[layout.level.detail]),
-    ),
-    ...(layout.clients.length === 1 ? layout.clients.map((place) => requestBox(place, layout, wide)) : []),
-  ].filter(({ left, right }) => right > left);
+/** The distance from a point to a box; 0 inside. */
+export function gapTo({ left, top, right, bottom }: Box, { x, y }: Point): number {
+  return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
 }
 
-/** A single client's request is written above the client. */
-function requestBox({ x, y }: Point, { clientRadius }: Layout, wide: number): Box {
-  const [left, bottom] = [x - clientRadius, y - clientRadius];
-  return { left, top: bottom - 92, right: left + wide, bottom };
-}
-
-function labelBox({ x, y }: Point, side: LabelSide, [wide, high]: readonly [number, number]): Box {
-  const left = x + side.x - (side.anchor === 'start' ? 0 : side.anchor === 'middle' ? wide / 2 : wide);
-  const top = y + side.y - (side.grow === 'down' ? ASCENT : side.grow === 'centre' ? high / 2 : high);
-  return { left, top, right: left + wide, bottom: top + high };
+/** The box of this size inside `room` whose middle is nearest to a point. */
+export function within(room: Box, { x, y }: Point, width: number, height: number): Box {
+  const left = Math.max(room.left, Math.min(room.right - width, x - width / 2));
+  const top = Math.max(room.top, Math.min(room.bottom - height, y - height / 2));
+  return { left, top, right: left + width, bottom: top + height };
 }

@@ -19,26 +19,10 @@ export interface Curve {
  * @param bow distance of the control point from the straight line, as a share of the length
  */
 export function linkCurve(a: Point, aRadius: number, b: Point, bRadius: number, bow: number): Curve {
-  return steeredCurve([a, aRadius], [b, bRadius], bow, 0);
-}
-
-/**
- * Like `linkCurve`, with the control point also moved along the line.
- * @param along distance from the middle, as a share of the length
- */
-export function steeredCurve(
-  [a, aRadius]: readonly [Point, number],
-  [b, bRadius]: readonly [Point, number],
-  aside: number,
-  along: number,
-): Curve {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const whole: Curve = {
     from: a,
-    control: {
-      x: (a.x + b.x) / 2 - dy * aside + dx * along,
-      y: (a.y + b.y) / 2 + dx * aside + dy * along,
-    },
+    control: { x: (a.x + b.x) / 2 - dy * bow, y: (a.y + b.y) / 2 + dx * bow },
     to: b,
   };
   return part(whole, leaves(whole, a, aRadius), 1 - leaves(reversed(whole), b, bRadius));

@@ -53,6 +53,7 @@ export interface LinkWords {
 
 /** With more replicas than this, there is no room for text on every link. */
 const WORDS_UP_TO = 7;
+const WORDS_FROM_WIDTH = 400;
 
 /**
  * Texts for links that differ from the others, and for the links of a selected replica or client. If most
@@ -67,7 +68,7 @@ export function wordsOnLinks(
 ): readonly LinkWords[] {
   if (frame.viewer !== undefined) return [];
   const replicas = [...layout.replicas.keys()];
-  const room = replicas.length <= WORDS_UP_TO && !layout.compact;
+  const room = replicas.length <= WORDS_UP_TO && layout.width >= WORDS_FROM_WIDTH;
   const asked = room && selected !== null ? replicas.map((to): Link => [selected, to]) : [];
   const fewDiffer = 2 * frame.links.length <= replicas.length * (replicas.length - 1);
   const differ =
@@ -76,12 +77,6 @@ export function wordsOnLinks(
   return [...links.values()]
     .filter((link) => exists(layout, link))
     .map((link) => ({ link, text: delayWords(frame, link, delayMs) }));
-}
-
-/** False for a link between two groups of a partition. */
-export function sameGroup({ groups }: Frame, [from, to]: Link): boolean {
-  if (groups.length === 0 || typeof from !== 'number' || typeof to !== 'number') return true;
-  return groups.some((group) => group.includes(from) && group.includes(to));
 }
 
 /** The link under a point; null if there is none, or if links are not drawn singly. */

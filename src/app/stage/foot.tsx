@@ -1,0 +1,113 @@
+/**
+ * The lines below the ring. They name its signs once: a broken promise, the timer, a hidden number. In a
+ * crowd they also say who leads, lies or is down, and a bar shows the progress to the quorum.
+ */
+import { weightOf } from '../../core/kernel/members.ts';
+import { currentRing, nearestToThreshold } from '../../session/frames/focus.ts';
+import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
+import { viewName } from '../../session/frames/text/glyphs.ts';
+import { hidesSomething } from '../store/hooks/veil.ts';
+import { LEADING } from '../widgets/geometry/boxes.ts';
+import type { Layout } from '../widgets/geometry/geometry.ts';
+import { BAR_FROM, MATRIX_FROM } from '../widgets/geometry/level.ts';
+import { RowView } from './glyphs/label.tsx';
+import { fitted, type Line } from './glyphs/lines.ts';
+import { countedWords, shownRings, type Telling } from './glyphs/replica-lines.ts';
+import { leads, lies, shownBroken } from './glyphs/roles.ts';
+import { groupWords } from './links/sides.ts';
+import { runningTimer } from './timers.ts';
+
+interface FootProps {
+  readonly telling: Telling;
+  readonly layout: Layout;
+  /** The replica whose votes the bar shows; null: the one nearest to a quorum. */
+  readonly chosen: number | null;
+}
+
+const BETWEEN = 16;
+
+export function Foot({ telling, layout, chosen }: FootProps) {
+  const { left, right, bottom } = layout.foot;
+  const count = layout.replicas.length;
+  let x = left;
+  const rows = footLines(telling.frame, layout.labels.length === 0 || count >= MATRIX_FROM).flatMap((line) =>
+    fitted([line], right - x, 1).map((row) => {
+      x += row.width + BETWEEN;
+      return { row, x: x - row.width - BETWEEN };
+    }),
+  );
+  const indent = (right + BETWEEN - x) / 2;
+  return (
+    <g className="label stage-key">
+      {rows.map(({ row, x: at }) => (
+        <RowView key={row.text} row={row} x={at + indent} top={bottom - LEADING} share={0} />
+      ))}
+      {count >= BAR_FROM && <QuorumBar {...{ telling, layout, chosen }} />}
+    </g>
+  );
+}
+
+/** @param namesRoles true if the replicas have no words beside them */
+export function footLines(frame: Frame, namesRoles: boolean): Line[] {
+  const broken = shownBroken(frame);
+  const isRing = frame.replicas.length < MATRIX_FROM;
+  const timers = new Set(frame.replicas.flatMap((replica) => runningTimer(replica)?.word ?? []));
+  const lines: Line[] = [];
+  if (broken !== null)
+    lines.push({ forms: [broken.headline ?? [], 'broken promise'].flat(), tone: 'broken', sign: 'broken' });
+  if (hidesSomething(frame)) lines.push({ forms: ['? is what the lesson asks'], tone: 'muted' });
+  if (namesRoles) lines.push(...roleLines(frame));
+  if (timers.size > 0 && isRing)
+    lines.push({ forms: [`${[...timers].join(' or ')} timer`, 'timer'], tone: 'muted', sign: 'timer' });
+  return lines;
+}
+
+/** "leader: R0, view 1", "liars: R3 R5", "5 down" */
+function roleLines({ replicas }: Frame): Line[] {
+  const group = (word: string, several: string, is: (replica: ReplicaFrame) => boolean): Line[] => {
+    const ids = replicas.filter(is).map(({ id }) => id);
+    const name = ids.length === 1 ? word : several;
+    const named = groupWords(ids);
+    const forms = [named.length > 12 ? [] : `${name}: ${named}`, `${ids.length} ${name}`].flat();
+    return ids.length === 0 ? [] : [{ forms, tone: 'strong' }];
+  };
+  const glyph = replicas.find(leads)?.glyph;
+  return [
+    ...group('leader', 'leaders', leads),
+    ...group('liar', 'liars', lies),
+    ...group('down', 'down', ({ status }) => status === 'crashed'),
+    ...group('cut off', 'cut off', ({ away }) => away === true),
+    ...(glyph ? [{ forms: [viewName(glyph)], tone: 'muted' } as const] : []),
+  ];
+}
+
+/** The bar stands for all votes, and its tick for the quorum. */
+function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
+  const { replicas } = telling.frame;
+  const voted = replicas.find(({ glyph }) => shownRings(glyph, telling).length > 0)?.id;
+  const ringOf = (id: number | null | undefined) =>
+    currentRing(shownRings(replicas[id ?? -1]?.glyph ?? null, telling));
+  const id =
+    chosen ?? [nearestToThreshold(telling.frame, telling.slot), voted].find((one) => ringOf(one).length > 0);
+  const [ring] = ringOf(id);
+  if (ring === undefined) return null;
+  const [count, counted] = countedWords(ring);
+  const middle = (foot.left + foot.right) / 2;
+  const forms = [`R${id} has ${count} ${counted}`, `R${id}: ${count} ${counted}`, `R${id}: ${count}`];
+  const [row] = fitted([{ forms, tone: 'plain' }], foot.right - middle, 1);
+  const width = Math.min(200, middle - foot.left - 8);
+  const at = (votes: number) => (width * votes) / weightOf(ring, [...replicas.keys()]);
+  return (
+    <>
+      <g
+        className={`quorum-bar hue-${ring.hue}`}
+        transform={`translate(${middle - 8 - width} ${foot.top + 4})`}
+      >
+        <rect className="quorum-bar-all" width={width} height={8} />
+        <rect className="quorum-bar-held" width={at(ring.count)} height={8} />
+        {ring.asked !== true && <path d={`M${at(ring.threshold)} -3v14`} />}
+      </g>
+      {row !== undefined && <RowView row={row} x={middle} top={foot.top} share={0} />}
+    </>
+  );
+}

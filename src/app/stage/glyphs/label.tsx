@@ -1,0 +1,67 @@
+/** Draws rows of words in their box, as near as possible to what they describe. */
+import { ASCENT, type Box, LEADING, within } from '../../widgets/geometry/boxes.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
+import { fitted, type Line, type Row, SIGN_WIDTH } from './lines.ts';
+
+interface LabelProps {
+  readonly lines: readonly Line[];
+  readonly box: Box;
+  readonly near: Point;
+}
+
+export function Label({ lines, box, near }: LabelProps) {
+  const rows = fitted(lines, box.right - box.left, Math.round((box.bottom - box.top) / LEADING));
+  const block = within(box, near, Math.max(0, ...rows.map(({ width }) => width)), rows.length * LEADING);
+  const share = near.x <= box.left ? 0 : near.x >= box.right ? 1 : 0.5;
+  const x = block.left + share * (block.right - block.left);
+  return (
+    <g className="label">
+      {rows.map((row, index) => (
+        <RowView key={row.text} row={row} x={x} top={block.top + index * LEADING} share={share} />
+      ))}
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly row: Row;
+  readonly x: number;
+  readonly top: number;
+  /** The part of the row that lies to the left of `x`: 0, 0.5 or 1. */
+  readonly share: number;
+}
+
+export function RowView({ row: { text, tone, sign, width }, x, top, share }: RowProps) {
+  const left = x - share * width;
+  const anchor = share === 0 || sign !== undefined ? 'start' : share === 1 ? 'end' : 'middle';
+  return (
+    <>
+      {sign !== undefined && <Sign kind={sign} x={left + 6} y={top + LEADING / 2} />}
+      <text
+        className={`is-${tone}`}
+        x={sign === undefined ? x : left + SIGN_WIDTH}
+        y={top + ASCENT}
+        textAnchor={anchor}
+      >
+        {text}
+      </text>
+    </>
+  );
+}
+
+/** A filled shape and a line over it. */
+const SIGNS = {
+  lock: ['M-5.5 -1.5h11v8h-11z', 'M-3 -1.5v-2a3 3 0 0 1 6 0v2'],
+  timer: ['', 'M0 -5A5 5 0 1 1 -5 0'],
+  broken: ['M-6 -6h12v12h-12z', 'M-3 -3L3 3M3 -3L-3 3'],
+} as const;
+
+export function Sign({ kind, x, y }: Point & { readonly kind: keyof typeof SIGNS }) {
+  const [shape, line] = SIGNS[kind];
+  return (
+    <g className={`sign sign-${kind}`} transform={`translate(${x} ${y})`}>
+      {shape !== '' && <path className="sign-shape" d={shape} />}
+      <path className="sign-line" d={line} />
+    </g>
+  );
+}

@@ -1,0 +1,60 @@
+/**
+ * Fits words into a box. Each thing to say comes in several forms, and the longest that has room is taken.
+ */
+
+export interface Line {
+  /** From the longest to the shortest. A line break in a form takes a second row. */
+  readonly forms: readonly string[];
+  readonly tone: 'strong' | 'plain' | 'muted' | 'broken';
+  /** A sign before the words. */
+  readonly sign?: 'lock' | 'timer' | 'broken';
+}
+
+export interface Row extends Omit<Line, 'forms'> {
+  readonly text: string;
+  /** With the sign. */
+  readonly width: number;
+}
+
+export const SIGN_WIDTH = 16;
+
+/** @param lines the most important first; those without room are left out */
+export function fitted(lines: readonly Line[], width: number, count: number): Row[] {
+  const rows: Row[] = [];
+  for (const [index, { forms, tone, sign }] of lines.entries()) {
+    const free = count - rows.length;
+    // A line takes a second row only if no later line needs it.
+    const allowed = Math.min(free, Math.max(1, free - (lines.length - 1 - index)));
+    const found = forms
+      .map((form) => form.split('\n').map((text, row) => rowOf(text, tone, row === 0 ? sign : undefined)))
+      .find((form) => form.length <= allowed && form.every((row) => row.width <= width));
+    rows.push(...(found ?? []));
+  }
+  return rows;
+}
+
+function rowOf(text: string, tone: Line['tone'], sign: Line['sign']): Row {
+  const width = widthOf(text) * (tone === 'strong' || tone === 'broken' ? 1.15 : 1);
+  return sign === undefined ? { text, tone, width } : { text, tone, sign, width: width + SIGN_WIDTH };
+}
+
+/** The width at 12 px in DejaVu Sans, the widest of the page's fonts, rounded up. */
+function widthOf(text: string): number {
+  return [...text].reduce((sum, letter) => sum + (WIDTHS.find(([kind]) => kind.test(letter))?.[1] ?? 12), 0);
+}
+
+const WIDTHS = [
+  [/[ijlI.,:'’ /]/, 3.8],
+  [/[ftr()-]/, 4.8],
+  [/[csz?]/, 6.6],
+  [/[a-ln-vxyEFLPSTY\d]/, 7.6],
+  [/[ABCKRVXZ]/, 8.4],
+  [/[A-LN-Zw_]/, 9.8],
+] as const;
+
+/** A sentence as it is, and broken in two near its middle. */
+export function wholeOrHalved(text: string): string[] {
+  const cuts = [...text.matchAll(/ (?!USD)/g)].map(({ index }) => index);
+  const [cut] = cuts.sort((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2));
+  return cut === undefined ? [text] : [text, `${text.slice(0, cut)}\n${text.slice(cut + 1)}`];
+}

@@ -1,0 +1,141 @@
+/** The words beside a replica, the most important first: role, trouble, lock, votes, weight. */
+import type { Slot } from '../../../core/kernel/ids.ts';
+import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
+import { memberWords, shareOfVotes } from '../../../core/text/member-changes.ts';
+import { pluralOf } from '../../../core/text/names.ts';
+import { currentRing, ringsOf, slotGlyph } from '../../../session/frames/focus.ts';
+import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import { shortCount, viewName } from '../../../session/frames/text/glyphs.ts';
+import { heardWords } from '../../../session/local-view/text/heard.ts';
+import { type Letters, valueKey } from '../../format/values.ts';
+import { type Line, wholeOrHalved } from './lines.ts';
+import { lies, roleOf, troublesOf, UNKNOWN } from './roles.ts';
+
+/** What the words of all replicas depend on. */
+export interface Telling {
+  readonly frame: Frame;
+  /** The slot whose votes are shown. */
+  readonly slot: Slot;
+  readonly letters: Letters;
+  /** True if the votes stay after the slot is executed and all is quiet. */
+  readonly keepsVotes: boolean;
+  /** The replicas that the visitor plays. */
+  readonly yours?: readonly number[] | undefined;
+  readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
+}
+
+/** @param brief in a crowd: only what sets this replica apart */
+export function replicaLines(replica: ReplicaFrame, telling: Telling, brief = false): Line[] {
+  const { glyph, heard } = replica;
+  const role = roleLine(replica, telling);
+  const troubles = troublesOf(replica, telling.frame).map(
+    (word): Line => ({ forms: wholeOrHalved(word), tone: 'strong' }),
+  );
+  if (brief) return [...(role.tone === 'strong' ? [role] : []), ...troubles];
+  const lines: (Line | null)[] = [
+    role,
+    ...troubles,
+    heard === undefined ? null : { forms: wholeOrHalved(heardWords(heard)), tone: 'muted' },
+    wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
+    glyph && lockLine(glyph, telling),
+    glyph && votesLine(glyph, telling),
+    memberLine(replica, telling),
+  ];
+  return lines.filter((line) => line !== null);
+}
+
+/** "leader, term 4", "liar (you), view 0", "honest, view 0", "down" */
+function roleLine(replica: ReplicaFrame, { frame, yours }: Telling): Line {
+  const { id, glyph } = replica;
+  const role = roleOf(replica);
+  const isPlain = role === 'follower' || role === UNKNOWN || role === 'miner';
+  const you = yours?.includes(id) === true ? ' (you)' : '';
+  // One replica cannot know that another is honest.
+  const isHonest = frame.viewer === undefined && glyph !== null && frame.replicas.some(lies);
+  const standing = lies(replica) ? 'liar' : isHonest ? 'honest' : null;
+  const words = standing === null ? [role] : isPlain ? [standing] : [standing, role];
+  const who = `${words.join(lies(replica) ? ', ' : ' ')}${you}`;
+  const tone = lies(replica) || !isPlain ? 'strong' : 'muted';
+  if (who === UNKNOWN) return { forms: [who, 'unknown\nfrom here', 'unknown'], tone };
+  const shortest = [`${words.join('\n')}${you}`, lies(replica) ? 'liar' : (words.at(-1) ?? role)];
+  if (glyph === null) return { forms: [who, ...shortest], tone };
+  // A replica that only asks whether it could change is still in its old view.
+  const isMoving = glyph.role === undefined && glyph.change?.target === glyph.view;
+  const view = `${isMoving && isPlain ? 'wants ' : ''}${viewName(glyph)}`;
+  const alone = isMoving && who === 'follower' ? [view] : [];
+  const parted = words.length > 1 ? [`${words[0]}${you}\n${role}, ${view}`] : [];
+  return { forms: [...alone, `${who}, ${view}`, `${who}\n${view}`, ...parted, who, ...shortest], tone };
+}
+
+/** True for a replica that is down while a running one still follows it, or that led by its own disk. */
+function wasLeader({ id, status, onDisk }: ReplicaFrame, { replicas }: Frame): boolean {
+  const known = [onDisk, ...replicas.map(({ glyph }) => glyph)];
+  return status === 'crashed' && known.some((glyph) => glyph?.change === null && glyph.leaders.includes(id));
+}
+
+export function lockLine(
+  { lock, executedSlot, viewWord = 'view' }: ReplicaGlyph,
+  { letters }: Telling,
+): Line | null {
+  if (lock === undefined) return null;
+  const value = letters.get(valueKey(executedSlot + 1, lock.digest)) ?? 'locked';
+  const since = `${value}, ${viewWord} ${lock.view}`;
+  return { forms: [`locked on ${since}`, since, value], tone: 'strong', sign: 'lock' };
+}
+
+/** The rounds of votes to draw: those that have begun, until their slot is over. */
+export function shownRings(
+  glyph: ReplicaGlyph | null,
+  { frame, slot, keepsVotes }: Telling,
+): readonly Ring[] {
+  const isOver = glyph?.change === null && glyph.executedSlot >= slot;
+  if (isOver && !keepsVotes && frame.inFlight.every(({ idle }) => idle)) return [];
+  return ringsOf(glyph, slot).filter(({ count }) => count > 0);
+}
+
+/** The letter of the value that the replica counts votes for; null while the slot has only one. */
+export function letterOf(glyph: ReplicaGlyph | null, { slot, letters }: Telling): string | null {
+  if (glyph?.change !== null) return null;
+  return letters.get(valueKey(slot, slotGlyph(glyph, slot)?.digest ?? null)) ?? null;
+}
+
+function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {
+  if (glyph.votedFor !== undefined)
+    return {
+      forms: [...wholeOrHalved(`voted for R${glyph.votedFor}`), `for R${glyph.votedFor}`],
+      tone: 'plain',
+    };
+  const [ring] = currentRing(shownRings(glyph, telling));
+  if (ring === undefined) return null;
+  const letter = letterOf(glyph, telling);
+  const [count, counted] = countedWords(ring);
+  const value = letter === null ? '' : ` for ${letter}`;
+  const long = [
+    `${count} ${counted}${value}`,
+    `${count}\n${counted}${value}`,
+    `${count} ${counted}\n${value.trim()}`,
+  ];
+  const short = [`${count} votes${value}`, `${count}${value}`, `${shortCount(ring)}${value}`];
+  return { forms: [...long.slice(0, letter === null ? 2 : 3), ...short], tone: 'plain' };
+}
+
+/** "2 of 3" and "PREPAREs". The count stops at what is needed. */
+export function countedWords(ring: Ring): readonly [count: string, counted: string] {
+  const { count, threshold, asked, label, counted = pluralOf(label) } = ring;
+  const needed = asked === true ? '?' : (shareOfVotes(threshold, ring) ?? threshold);
+  const held = shareOfVotes(count, ring) ?? (asked === true ? count : Math.min(count, threshold));
+  return [`${held} of ${needed}`, counted];
+}
+
+/** Longer names of operators are shortened. */
+const MAX_NAME_LENGTH = 8;
+
+/** Who runs the replica, and how many votes it believes it has if that is not one of equal votes. */
+function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: Telling): Line | null {
+  const name = operators?.find(({ replicas }) => replicas.includes(id))?.name;
+  const weights = (glyph ?? onDisk)?.weights;
+  const parts = [name, weights && memberWords(weights, id)].filter((part) => part !== undefined);
+  const [first] = parts;
+  if (first === undefined) return null;
+  return { forms: [parts.join(', '), first, [...first].slice(0, MAX_NAME_LENGTH).join('')], tone: 'muted' };
+}

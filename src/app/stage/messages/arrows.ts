@@ -1,0 +1,24 @@
+/** Draws an arrow through each mark, so that a message at rest shows where it goes. */
+import type { Palette } from '../../theme/tokens.ts';
+import type { Mark } from './mark.ts';
+
+/** With more marks than this, arrows would hide them. */
+const MAX_ARROWS = 120;
+
+export function drawArrows(pen: CanvasRenderingContext2D, marks: readonly Mark[], palette: Palette): void {
+  if (marks.length > MAX_ARROWS) return;
+  pen.beginPath();
+  for (const { x, y, dx, dy, size, outlined } of marks) {
+    if (dx === 0 && dy === 0) continue;
+    const [tail, tip, barb] = outlined ? [size / 2 + 9, size / 2 + 11, 3] : [0, size / 2 + 6, 2];
+    const [tipX, tipY] = [x + dx * tip, y + dy * tip];
+    pen.moveTo(x - dx * tail, y - dy * tail);
+    pen.lineTo(tipX, tipY);
+    pen.moveTo(tipX - (1.6 * dx + dy) * barb, tipY - (1.6 * dy - dx) * barb);
+    pen.lineTo(tipX, tipY);
+    pen.lineTo(tipX - (1.6 * dx - dy) * barb, tipY - (1.6 * dy + dx) * barb);
+  }
+  pen.lineWidth = 1.25;
+  pen.strokeStyle = palette.muted;
+  pen.stroke();
+}
