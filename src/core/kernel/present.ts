@@ -1,6 +1,7 @@
 /** How protocols describe themselves to the page, as plain data. The page never names a protocol. */
 import type { Digest, ReplicaId, Slot, View } from './ids.ts';
 import type { Weighed } from './members.ts';
+import type { Request } from './message.ts';
 import type { Text } from './message-template.ts';
 import type { ProtocolOptions } from './options.ts';
 
@@ -158,6 +159,18 @@ export interface TreeView {
   readonly nodes: readonly TreeNode[];
   /** The number of older nodes that are left out. */
   readonly omitted: number;
+  /** The rule that makes a block final, over the blocks that it rests on. */
+  readonly bracket?: TreeBracket;
+  /** The block on which the replica is locked. */
+  readonly lock?: Digest;
+}
+
+/** A stretch of one chain, from its oldest block to its newest. */
+export interface TreeBracket {
+  readonly from: Digest;
+  readonly to: Digest;
+  /** "three in a row: epoch 2 is final" */
+  readonly text: string;
 }
 
 export interface TreeNode {
@@ -175,8 +188,12 @@ export interface TreeNode {
   readonly best: boolean;
   /** The whole node in one sentence. */
   readonly text: string;
-  /** Which replicas hold the node, and in which state. Empty unless all replicas were read. */
+  /** Which replicas hold the node, and in which state. Empty in the tree of one replica. */
   readonly holders: readonly TreeHolders[];
+  /** Absent if the replica has not seen the block itself. */
+  readonly requests?: readonly Request[];
+  /** The votes that it has and those that certify it, by weight. Absent: nobody votes. */
+  readonly votes?: { readonly type: string; readonly has: number; readonly needed: number };
 }
 
 export interface TreeHolders {

@@ -211,6 +211,7 @@ export type {
   Ring,
   RingSegment,
   SlotGlyph,
+  TreeBracket,
 } from '../../core/kernel/present.ts';
 export type { Goal } from '../../core/kernel/protocol.ts';
 export type { Subject, Waiting } from '../../core/kernel/waiting.ts';

@@ -73,7 +73,13 @@ export const nakamoto = defineProtocol({
   charts: { replica: minerChart },
   steps,
   client: { targets: askAll.targets, accept: firstReply.accept, acceptRule: () => 'nakamoto/accept' },
-  view: { view: ({ tip }) => tip.length, glyph: glyphOf, describe: describeReplica, waitingFor },
+  view: {
+    view: ({ tip }) => tip.length,
+    glyph: glyphOf,
+    describe: describeReplica,
+    board: { kind: 'tree' },
+    waitingFor,
+  },
   lies: { edits, behaviours: { 'double-spend': doubleSpend, selfish } },
   verdicts: {
     notPromised: { certificates: 'its replicas sign nothing, so nothing proves a decision to others' },

@@ -12,6 +12,7 @@ import {
   type ReplicaGlyph,
   type ReplicaId,
   requestsText,
+  type TreeBracket,
   treeView,
   variables,
   type Waiting,
@@ -91,11 +92,29 @@ export const describeReplica: Describe<NakamotoState> = (state, ctx) => {
     },
     tree: treeView(state, {
       axis: 'height',
+      finalWord: 'confirmed',
+      bracket: confirmationsIn(state, k),
       phaseOf: () => ({ state: 'chained', level: 1 }),
       supportOf: ({ length }) => (length > 0 ? `${text(length)} confirmations` : 'its chain is not complete'),
     }),
   };
 };
+
+/** The board counts the confirmations of a payment until it has so many more than it needs. */
+const countedBeyond = 64;
+
+/** From the next payment that will count, or else from the last one, to the end of the longest chain. */
+function confirmationsIn(state: NakamotoState, needed: number): TreeBracket | undefined {
+  const { final, tip } = state;
+  const paying = blocksIn(state, Math.max(0, final.length - countedBeyond)).filter(
+    ({ proposal }) => proposal !== null && proposal.payload.length > 0,
+  );
+  const first = paying.find(({ phase }) => phase === 'chained') ?? paying.at(-1);
+  if (first === undefined) return undefined;
+  const has = tip.length - first.length + 1;
+  const count = has < needed ? `${has} of ${needed}` : has;
+  return { from: first.digest, to: tip.digest, text: `${count} confirmation${count === 1 ? '' : 's'}` };
+}
 
 /** A payment waits for enough blocks, whoever finds them. */
 export function waitingFor(

@@ -107,6 +107,7 @@ export const streamlet = defineProtocol({
     view: (state) => state.epoch,
     glyph: glyphOf,
     describe: describeReplica,
+    board: { kind: 'tree' },
     waitingFor,
     convicted: convictedBy,
   },

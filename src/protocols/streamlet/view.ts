@@ -21,7 +21,6 @@ import {
   type LogRow,
   liarsText,
   listText,
-  membersOf,
   type PropertyConfig,
   parentOf,
   type ReplicaDetail,
@@ -32,6 +31,7 @@ import {
   type SlotGlyph,
   type Subject,
   segmentsOf,
+  type TreeBracket,
   treeView,
   variables,
   type Waiting,
@@ -154,6 +154,8 @@ export const describeReplica: Describe<StreamletState> = (state, ctx) => ({
   },
   tree: treeView(state, {
     axis: 'epoch',
+    bracket: threeInARow(state),
+    votesOf: ({ count }) => ({ type: 'VOTE', has: count, needed: quorumOf(ctx) }),
     phaseOf: (block) => ({ state: phaseOf(block), level: levels[phaseOf(block)] }),
     supportOf(block) {
       const signers = signersOf(block).map((replica) => `R${replica}`);
@@ -162,6 +164,17 @@ export const describeReplica: Describe<StreamletState> = (state, ctx) => ({
     },
   }),
 });
+
+/** The blocks around the last final one. With a planted bug, a block can be final without them. */
+function threeInARow({ tree, final }: StreamletState): TreeBracket | undefined {
+  const { view: epoch, digest } = final;
+  const first = parentOf(tree, atPlace(tree, final));
+  if (first === null) return undefined;
+  const third = blocksOf(tree, epoch + 1).find((one) => one.chained && one.proposal?.parent === digest);
+  if (third === undefined || first.view !== epoch - 1)
+    return { from: digest, to: digest, text: `epoch ${epoch} is final against the rule` };
+  return { from: first.digest, to: third.digest, text: `three in a row: epoch ${epoch} is final` };
+}
 
 function variablesOf(state: StreamletState, ctx: DescribeContext): ReplicaDetail['variables'] {
   const { epoch, tip, final, voted, orphans, waiting, evidence } = state;
@@ -184,7 +197,10 @@ function variablesOf(state: StreamletState, ctx: DescribeContext): ReplicaDetail
 const finalShown = 8;
 
 function rowsOf({ tree, chain, tip, final }: StreamletState): readonly BlockState[] {
-  const shown = membersOf(chain).slice(-finalShown);
+  const shown = Array.from(
+    { length: finalShown },
+    (_, i) => at(chain, chain.length - finalShown + i) ?? [],
+  ).flat();
   return [
     ...shown.map((place) => atPlace(tree, place)),
     ...chainAbove(tree, atPlace(tree, tip), final.length),

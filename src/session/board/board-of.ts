@@ -5,12 +5,14 @@ import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { groupedRows, rowsOf } from './rows.ts';
 import { type BoardSource, sourceOf } from './source.ts';
+import { treeBoardOf } from './tree/tree-board.ts';
 
 export function withBoard(run: PageRun, frame: Frame): Frame {
   return { ...frame, board: boardOf(sourceOf(run, frame)) };
 }
 
 function boardOf(source: BoardSource): Board {
+  if (source.run.assembly.manifest.board?.kind === 'tree') return treeBoardOf(source);
   const { rows, account } = rowsOf(source);
   const title = source.run.assembly.manifest.board?.title ?? 'What each replica holds';
   return { kind: 'tree', title, rows: groupedRows(rows), account, key: [], note: '' };

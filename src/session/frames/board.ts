@@ -4,6 +4,7 @@
  */
 import type { BoardVotes } from '../../core/kernel/board.ts';
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
+import type { TreeBracket } from '../../core/kernel/present.ts';
 
 export type Board = GridBoard | TreeBoard;
 
@@ -49,10 +50,6 @@ export interface BoardValue {
   readonly words: string;
   /** A replica has given it up, and none holds it any more. */
   readonly isLost?: true;
-}
-
-export interface TreeBoard extends BoardBase {
-  readonly kind: 'tree';
 }
 
 /** Logs and tables: a cell for each row and column. */
@@ -126,3 +123,57 @@ export interface BoardWhy {
   /** The votes that it rests on, or has so far. */
   readonly votes: BoardVotes | null;
 }
+
+/** The blocks that any replica holds, as one tree. Rows of equal replicas are grouped at every size. */
+export interface TreeBoard extends BoardBase {
+  readonly kind: 'tree';
+  /** What numbers the blocks: "epoch". */
+  readonly axis: string;
+  /** Parents before their children, and older siblings first. */
+  readonly blocks: readonly BoardBlock[];
+  /** The number of older blocks that are left out. */
+  readonly omitted: number;
+  /** Those of the honest replicas, each once. The one that ends latest comes first. */
+  readonly brackets: readonly TreeBracket[];
+  /** The accounts that the story is about: "account 2". */
+  readonly accounts: readonly string[];
+  readonly rows: readonly TreeRow[];
+}
+
+export interface TreeRow extends BoardRow {
+  /** By account. They stand in the place of the balance of its end. */
+  readonly balances: readonly string[];
+}
+
+export interface BoardBlock {
+  readonly id: Digest;
+  /** Null for genesis, and if no replica has the parent or it is left out. */
+  readonly parent: Digest | null;
+  readonly place: number;
+  /** How far it came at any honest replica. `empty`: only votes for it are known. */
+  readonly form: 'empty' | 'held' | 'backed' | 'final';
+  /** The paper's word for that: "notarised". */
+  readonly state: string;
+  /** The votes that it has, while it needs more. */
+  readonly count?: VoteCount;
+  /** "1 BTC to account 2"; absent if it holds no request. */
+  readonly payment?: string;
+  /** Absent without a payment, and until the block is sent. */
+  readonly letter?: string;
+  /** The payer has signed another payment in its place, which another block holds. */
+  readonly isContested?: true;
+  /** The ledger has refused all that it asks for. */
+  readonly isRefused?: true;
+  /** Only liars have it, and they have not sent it. */
+  readonly isSecret?: true;
+  /** An honest replica executed it, and later another block in its place. */
+  readonly isUndone?: true;
+  /** It and a sibling are both final at honest replicas. */
+  readonly isBroken?: true;
+  /** The replicas that would extend it. */
+  readonly tipOf?: readonly Standing[];
+  readonly lockOf?: readonly ReplicaId[];
+}
+
+/** Replicas on one tip. */
+export interface Standing extends Pick<BoardRow, 'replicas' | 'lies' | 'status'> {}

@@ -79,6 +79,11 @@ export class ValueLog {
     return this.names.keyOf(digests, cursor, read);
   }
 
+  /** The cursor just after the event that first sent this value; null if none has. */
+  sentAt(slot: Slot, digest: Digest): number | null {
+    return this.seen(slot)?.find((value) => value.digest === digest)?.cursor ?? null;
+  }
+
   firstOperation(cursor: number): Hex | null {
     return this.names.firstOperation(cursor);
   }

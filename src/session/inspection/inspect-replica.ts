@@ -8,7 +8,6 @@ import { applicationAt } from '../../core/run/replica-process.ts';
 import { limits } from '../limits.ts';
 import { noSuchReplica, type Problem } from '../open/call.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { withHolders } from './inspect-tree.ts';
 import { type Transition, transitionsOf } from './transitions.ts';
 
 export interface ReplicaInspection {
@@ -54,13 +53,7 @@ export function inspectReplica(
   const view = state === null ? null : application.describe(state.application);
   return {
     replica,
-    detail:
-      state &&
-      withHolders(
-        run,
-        cursor,
-        withViewWord(manifest, manifest.describe(state.protocol, contextOf(run, replica))),
-      ),
+    detail: state && withViewWord(manifest, manifest.describe(state.protocol, contextOf(run, replica))),
     root: view?.root ?? null,
     tables: view?.tables ?? [],
     receipts: receiptsOf(run, cursor, replica),
@@ -97,12 +90,4 @@ function receiptsOf(run: PageRun, cursor: number, replica: ReplicaId): readonly 
     }
   }
   return lines;
-}
-
-/** Removes which other replicas hold a block, because only a comparison of replicas shows that. */
-export function withoutHolders(found: ReplicaInspection): ReplicaInspection {
-  const { detail } = found;
-  if (detail?.tree === undefined) return found;
-  const nodes = detail.tree.nodes.map((node) => ({ ...node, holders: [] }));
-  return { ...found, detail: { ...detail, tree: { ...detail.tree, nodes } } };
 }

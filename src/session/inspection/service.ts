@@ -8,17 +8,14 @@ import { compareLedgers } from './compare-ledgers.ts';
 import { inspectCertificate } from './inspect-certificate.ts';
 import { inspectEvent, localEvent } from './inspect-event.ts';
 import { inspectMessage, localMessage } from './inspect-message.ts';
-import { inspectReplica, type ReplicaMore, withoutHolders } from './inspect-replica.ts';
+import { inspectReplica, type ReplicaMore } from './inspect-replica.ts';
 import { ruleBook } from './rule-book.ts';
 
 export const inspectionService = (session: OpenSession) => ({
   replica: call({
     full: (cursor: number, replica: ReplicaId, more?: ReplicaMore) =>
       inspectReplica(session.run, session.within(cursor), replica, more),
-    async local(view, full, _cursor, replica) {
-      const found = otherReplica(view, replica) ?? (await full());
-      return 'problem' in found ? found : withoutHolders(found);
-    },
+    local: (view, full, _cursor, replica) => otherReplica(view, replica) ?? full(),
   }),
   certificate: call({
     full: (cursor: number, replica: ReplicaId, slot: number, column: number) =>

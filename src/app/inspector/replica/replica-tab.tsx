@@ -10,7 +10,6 @@ import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useShownFrame } from '../../store/hooks/veil.ts';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
-import { BlockTree } from './block-tree.tsx';
 import { ClientCard } from './client-card.tsx';
 import { countDifferences, differences } from './differences.ts';
 import { SeatPicker } from './picker.tsx';
@@ -132,7 +131,6 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
         versus={versus}
         onCell={(slot, column) => onCertificate({ replica: id, slot, column })}
       />
-      {value.detail.tree !== undefined && <BlockTree replica={id} tree={value.detail.tree} />}
       <ReplicaCharts now={value} before={against === null && fits ? compared.value : null} />
       <ReplicaVariables drawn={drawn} chart={value.detail} changes={changes} versus={versus} />
       <ReplicaLedger

@@ -1,13 +1,15 @@
 /**
  * The block tree as one replica knows it, for the page: with forks, orphans and blocks known by digest only.
+ * The board asks for it at every replica in every frame, so it reads only the newest blocks.
  */
-import type { TreeNode, TreeView } from '../../../core/kernel/present.ts';
+import type { TreeBracket, TreeNode, TreeView } from '../../../core/kernel/present.ts';
 import { at } from '../collections/chunked.ts';
+import { remembered } from '../collections/remember.ts';
 import type { ChainState } from './chain.ts';
-import { atPlace, blocksAfter, type ChainBlock, chainAbove } from './tree.ts';
+import { atPlace, type BlockTree, type ChainBlock, chainAbove } from './tree.ts';
 
 /** The number of blocks shown. Older ones are left out. */
-const maxShown = 48;
+const maxShown = 128;
 
 /** How the protocol names the phase of a block that is not final, and what it counts for it. */
 export interface BlockWords<B> {
@@ -15,31 +17,44 @@ export interface BlockWords<B> {
   phaseOf(block: B): { readonly state: string; readonly level: TreeNode['level'] };
   /** "2 of 3 votes (R0, R1)" */
   supportOf(block: B): string;
+  /** The votes that the block has and those that certify it, by weight. */
+  votesOf?(block: B): NonNullable<TreeNode['votes']>;
+  /** The state of a final block. Default: "final". */
+  readonly finalWord?: string;
+  /** The rule that makes a block final, over the blocks that it rests on. */
+  readonly bracket?: TreeBracket | undefined;
+  /** The digest of the block on which the replica is locked. */
+  readonly lock?: string | undefined;
 }
 
-/** The block tree as the Inspector draws it. */
+/** The block tree as the board draws it. */
 export function treeView<B extends ChainBlock>(state: ChainState<B>, words: BlockWords<B>): TreeView {
   const { tree, tip } = state;
-  const blocks = blocksAfter(tree, 0);
-  const shown = blocks.slice(-maxShown);
-  const omitted = blocks.length - shown.length;
-  const best = new Set(chainAbove(tree, atPlace(tree, tip), 0).map(({ digest }) => digest));
+  const { axis, bracket, lock, finalWord = 'final' } = words;
+  const { shown, omitted } = newestOf(tree);
+  const best = new Set(
+    chainAbove(tree, atPlace(tree, tip), tip.length - maxShown).map(({ digest }) => digest),
+  );
   const known = new Set(shown.map(({ digest }) => digest));
   if (omitted === 0) known.add(tree.genesis.digest);
+  const final = { state: finalWord, level: 3 } as const;
   const nodes = shown.map((block): TreeNode => {
     const { digest, view, proposal, length } = block;
-    const isFinal = at(state.chain, length - 1)?.digest === digest;
-    const phase = isFinal ? ({ state: 'final', level: 3 } as const) : words.phaseOf(block);
-    const parent = proposal?.parent ?? null;
+    const phase = at(state.chain, length - 1)?.digest === digest ? final : words.phaseOf(block);
     return {
       id: digest,
-      parent: parent !== null && known.has(parent) ? parent : null,
+      parent: proposal !== null && known.has(proposal.parent) ? proposal.parent : null,
       place: view,
       label: digest.slice(0, 4),
       ...phase,
       best: best.has(digest),
-      text: sentence(tree.genesis, block, phase.state, words),
+      // Only a click on a block reads its sentence.
+      get text() {
+        return sentence(tree.genesis, block, phase.state, words);
+      },
       holders: [],
+      ...(proposal !== null && { requests: proposal.payload }),
+      ...(words.votesOf && { votes: words.votesOf(block) }),
     };
   });
   const root: TreeNode = {
@@ -47,13 +62,34 @@ export function treeView<B extends ChainBlock>(state: ChainState<B>, words: Bloc
     parent: null,
     place: 0,
     label: 'genesis',
-    state: 'final',
-    level: 3,
+    ...final,
     best: true,
     text: 'Genesis is final by definition.',
     holders: [],
   };
-  return { title: 'block tree', axis: words.axis, nodes: omitted > 0 ? nodes : [root, ...nodes], omitted };
+  const all = omitted > 0 ? nodes : [root, ...nodes];
+  return {
+    title: 'block tree',
+    axis,
+    nodes: all,
+    omitted,
+    ...(bracket && { bracket }),
+    ...(lock && { lock }),
+  };
+}
+
+const blocksIn = remembered((chunk: readonly (readonly ChainBlock[])[]) => chunk.flat());
+
+function newestOf<B extends ChainBlock>({ views }: BlockTree<B>) {
+  let newest: readonly ChainBlock[] = [];
+  let count = 0;
+  for (const chunk of views.chunks.toReversed()) {
+    if (newest.length < maxShown) newest = [...blocksIn(chunk), ...newest];
+    count += blocksIn(chunk).length;
+  }
+  // They are blocks of this tree.
+  const shown = newest.slice(-maxShown) as readonly B[];
+  return { shown, omitted: count - shown.length };
 }
 
 function sentence<B extends ChainBlock>(

@@ -1,0 +1,64 @@
+/** Takes a tree apart into branches, each a straight line of blocks. */
+import type { Digest } from '../../../core/kernel/ids.ts';
+import type { BoardBlock } from '../../../session/frames/board.ts';
+
+export interface Branch {
+  /** Oldest first. */
+  readonly blocks: readonly BoardBlock[];
+  /** The number of blocks before its first one. A longer chain thus ends further to the right. */
+  readonly depth: number;
+  /** The branch that it leaves; null if its first block has no parent. */
+  readonly from: Branch | null;
+  /** How much it matters, with the branches that leave it. 0: nothing but its being there. */
+  readonly weight: number;
+}
+
+/** Each comes after the one that it leaves. */
+export function branchesOf(blocks: readonly BoardBlock[]): readonly Branch[] {
+  const weights = new Map<Digest | null, number>();
+  const heirs = new Map<Digest | null, BoardBlock>();
+  for (const block of blocks.toReversed()) {
+    const weight = Math.max(weightOf(block), weights.get(block.id) ?? 0);
+    weights.set(block.id, weight);
+    // The oldest child that matters goes straight on. So two chains keep their places when the lead changes.
+    if (weight > 0 || !weights.get(heirs.get(block.parent)?.id ?? '')) heirs.set(block.parent, block);
+    weights.set(block.parent, Math.max(weight, weights.get(block.parent) ?? 0));
+  }
+  const branches: (Branch & { readonly blocks: BoardBlock[] })[] = [];
+  const placed = new Map<
+    Digest | null,
+    { branch: (typeof branches)[number]; depth: number; place: number }
+  >();
+  for (const block of blocks) {
+    const parent = placed.get(block.parent);
+    const depth = 1 + (parent?.depth ?? deepestBefore(block.place, placed.values()));
+    const goesOn = parent !== undefined && heirs.get(block.parent) === block;
+    const from = parent?.branch ?? null;
+    const branch = goesOn ? parent.branch : { blocks: [], depth, from, weight: weights.get(block.id) ?? 0 };
+    if (!goesOn) branches.push(branch);
+    branch.blocks.push(block);
+    placed.set(block.id, { branch, depth, place: block.place });
+  }
+  return branches;
+}
+
+/** A block without its parent stands after all earlier ones. */
+function deepestBefore(place: number, others: Iterable<{ depth: number; place: number }>): number {
+  return Math.max(-1, ...[...others].map((other) => (other.place < place ? other.depth : -1)));
+}
+
+function weightOf(block: BoardBlock): number {
+  const { tipOf, isUndone, isSecret, isBroken, lockOf } = block;
+  if (tipOf?.some(({ lies, status }) => !lies && status === 'up')) return 3;
+  if (isBroken || isSecret || (isUndone && isTold(block))) return 2;
+  return tipOf || lockOf ? 1 : 0;
+}
+
+/** True for a payment that the story is about. Its words stay when others give way. */
+export function isTold({ payment, isUndone, isSecret, isBroken, isContested }: BoardBlock): boolean {
+  return payment !== undefined && (isUndone || isSecret || isBroken || isContested) === true;
+}
+
+export function endOf({ depth, blocks }: Branch): number {
+  return depth + blocks.length - 1;
+}

@@ -1,0 +1,66 @@
+/**
+ * Chooses the columns of a tree that is too long for its room. All branches fold over the same stretches, so
+ * the longer chain still looks longer.
+ */
+import type { TreeBracket } from '../../../core/kernel/present.ts';
+import type { BoardBlock } from '../../../session/frames/board.ts';
+import { type Branch, endOf, isTold } from './branches.ts';
+
+/** The blocks of one depth, or a fold over several. */
+export interface Column {
+  readonly from: number;
+  readonly to: number;
+  readonly isFold: boolean;
+}
+
+/** @param fits says whether these columns have room */
+export function columnsOf(
+  branches: readonly Branch[],
+  brackets: readonly TreeBracket[],
+  fits: (columns: readonly Column[]) => boolean,
+): readonly Column[] {
+  const last = Math.max(0, ...branches.map(endOf));
+  const whole = foldedAround([...Array(last + 1).keys()], last);
+  if (fits(whole)) return whole;
+  let kept: readonly number[] = [];
+  for (const depth of wantedDepths(branches, brackets, last)) {
+    if (fits(foldedAround([...kept, depth], last))) kept = [...kept, depth];
+  }
+  return foldedAround(kept, last);
+}
+
+/** No room holds more columns than this. */
+const MOST = 24;
+
+/** The most important first: the tips, the payments of the story, the forks, the rule, the newest blocks. */
+function wantedDepths(branches: readonly Branch[], brackets: readonly TreeBracket[], last: number) {
+  const all = branches
+    .flatMap(({ blocks, depth }) => blocks.map((block, index) => ({ block, depth: depth + index })))
+    .sort((a, b) => b.depth - a.depth);
+  const where = (is: (block: BoardBlock) => unknown): readonly number[] =>
+    all.flatMap(({ block, depth }) => (is(block) ? [depth] : [])).slice(0, MOST);
+  const forks = branches.filter(({ from, weight }) => from !== null && weight > 0).map(({ depth }) => depth);
+  return new Set([
+    ...where(({ tipOf }) => tipOf).slice(0, 2),
+    ...where((block) => block.isBroken || (block.isUndone && isTold(block))).slice(-1),
+    ...forks.slice(-1).map((depth) => depth - 1),
+    last,
+    ...where((block) => isTold(block) && !block.isRefused),
+    ...where(({ tipOf, lockOf }) => tipOf || lockOf),
+    ...forks.toReversed().flatMap((depth) => [depth - 1, depth]),
+    ...where(({ id }) => brackets.some(({ from, to }) => id === from || id === to)),
+    ...Array.from({ length: Math.min(MOST, last + 1) }, (_, back) => last - back),
+  ]);
+}
+
+/** A single depth between two kept ones is shown too, because its fold would take the same room. */
+function foldedAround(kept: readonly number[], last: number): readonly Column[] {
+  const columns: Column[] = [];
+  let from = 0;
+  for (const depth of [...kept.toSorted((a, b) => a - b), last + 1]) {
+    if (depth > from) columns.push({ from, to: depth - 1, isFold: depth - 1 > from });
+    if (depth <= last) columns.push({ from: depth, to: depth, isFold: false });
+    from = depth + 1;
+  }
+  return columns;
+}

@@ -1,0 +1,92 @@
+/** Places the blocks and folds of some branches from left to right, and gives each branch a lane. */
+import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
+import { widest } from '../parts/measure.ts';
+import { type Branch, endOf } from './branches.ts';
+import { type Column, columnsOf } from './columns.ts';
+import { labelOf } from './notes.ts';
+
+/** A block, or a fold that stands for several. */
+export interface Item {
+  readonly blocks: readonly [BoardBlock, ...BoardBlock[]];
+  /** A fold's is the number of its blocks. */
+  readonly label: string;
+  readonly isFold: boolean;
+  readonly lane: number;
+  readonly left: number;
+  readonly right: number;
+  /** Null if the block before it is not drawn. */
+  readonly parent: Item | null;
+}
+
+/** In units of the font. A narrower tree numbers its blocks without the word for that. */
+const WIDE = 42;
+const LEAST_WIDTH = 3.8;
+const GAP = { least: 1.3, most: 2.4 } as const;
+
+export function isWide(width: number, font: number): boolean {
+  return width >= WIDE * font;
+}
+
+/** Each comes after its parent. */
+export function itemsOf(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
+  const axis = isWide(width, font) ? board.axis : '';
+  const widths = new Map<number, number>();
+  const widthOf = ({ from, isFold }: Column): number => {
+    if (isFold) return (LEAST_WIDTH + 0.6) * font;
+    const labels = () => branches.flatMap(({ blocks, depth }) => blocks[from - depth] ?? []);
+    const known =
+      widths.get(from) ??
+      font +
+        widest(
+          labels().map((one) => labelOf(one, axis)),
+          font,
+          true,
+        );
+    widths.set(from, known);
+    return Math.max(LEAST_WIDTH * font, known);
+  };
+  // Half a gap stays free at each end, for the notes and for the arrow to a block that is left out.
+  const gapOf = (some: readonly Column[]): number =>
+    (width - some.reduce((sum, column) => sum + widthOf(column), 0)) / some.length;
+  const columns = columnsOf(branches, board.brackets, (some) => gapOf(some) >= GAP.least * font);
+  const gap = Math.min(gapOf(columns), GAP.most * font);
+  let right = -gap + (GAP.least * font) / 2;
+  const places = columns.map((column) => {
+    const left = right + gap;
+    right = left + widthOf(column);
+    return { ...column, left, right };
+  });
+  return { items: inLanes(branches, places, axis, board.omitted), gap };
+}
+
+type Place = Column & Pick<Item, 'left' | 'right'>;
+
+function inLanes(branches: readonly Branch[], places: readonly Place[], axis: string, omitted: number) {
+  const items = new Map<string | null, Item>();
+  /** By lane: the last column that is taken. */
+  const taken: number[] = [];
+  for (const branch of branches) {
+    const own = places.filter(({ from, to }) => to >= branch.depth && from <= endOf(branch));
+    const [first, last] = [own[0], own.at(-1)];
+    if (first === undefined || last === undefined) continue;
+    if (branch.from !== null && branch.weight === 0 && own.every(({ isFold }) => isFold)) continue;
+    const beside = items.get(branch.blocks[0]?.parent ?? null)?.lane;
+    const free = taken.findIndex((end, lane) => end < places.indexOf(first) && lane !== beside);
+    const lane = free < 0 ? taken.length : free;
+    taken[lane] = places.indexOf(last);
+    for (const { from, to, isFold, left, right } of own) {
+      const [block, ...more] = branch.blocks.slice(Math.max(0, from - branch.depth), to - branch.depth + 1);
+      if (block === undefined) continue;
+      const count = 1 + more.length + (items.size === 0 ? omitted : 0);
+      const parent = items.get(block.parent);
+      const item: Item = {
+        blocks: [block, ...more],
+        label: isFold ? String(count) : labelOf(block, axis),
+        ...{ isFold, lane, left, right },
+        parent: parent !== undefined && parent.right < left ? parent : null,
+      };
+      for (const { id } of item.blocks) items.set(id, item);
+    }
+  }
+  return [...new Set(items.values())];
+}

@@ -1,0 +1,68 @@
+/** The words on a block and below it. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { BoardBlock, Standing } from '../../../session/frames/board.ts';
+import { textWidth } from '../parts/measure.ts';
+import { isTold } from './branches.ts';
+
+export interface Note {
+  readonly text: string;
+  /** `struck`: a payment that does not count. `undone`: one that did, and the word for that. */
+  readonly look: 'state' | 'payment' | 'struck' | 'undone-payment' | 'undone' | 'tip' | 'lock';
+}
+
+/** 2: everything. 1: only the payments of the story have words. 0: neither states nor brackets. */
+export type Detail = 0 | 1 | 2;
+
+/** "A · epoch 3", or without the axis "A · 3". */
+export function labelOf({ place, letter }: BoardBlock, axis: string): string {
+  if (place === 0) return 'start';
+  return `${letter === undefined ? '' : `${letter} · `}${axis} ${place}`.replace(/(^| ) /, '$1');
+}
+
+/** From top to bottom. */
+export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
+  const { payment, isUndone, isRefused, lockOf, tipOf = [] } = block;
+  const notes: Note[] = [];
+  const state = stateOf(block);
+  if (state !== null && (detail > 0 || block.isSecret)) notes.push({ text: state, look: 'state' });
+  if (payment !== undefined && (detail === 2 || isTold(block))) {
+    const look = isRefused ? 'struck' : isUndone ? 'undone-payment' : 'payment';
+    notes.push({ text: payment.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0'), look });
+    if (isRefused) notes.push({ text: 'refused', look: 'state' });
+    else if (isUndone) notes.push({ text: 'undone', look: 'undone' });
+  }
+  if (lockOf) notes.push({ text: namesOf(lockOf), look: 'lock' });
+  return [...notes, ...tipOf.map((standing): Note => ({ text: standingWords(standing), look: 'tip' }))];
+}
+
+function stateOf({ form, state, count, isSecret }: BoardBlock): string | null {
+  if (isSecret) return 'secret';
+  if (count) return `${count.has}\u00a0of\u00a0${count.needed ?? '?'} votes`;
+  return form === 'backed' ? state : null;
+}
+
+export function standingWords({ replicas, lies, status }: Standing): string {
+  const role = [lies && (replicas.length > 1 ? 'liars' : 'liar'), status !== 'up' && status];
+  return [namesOf(replicas), ...role.filter(Boolean)].join(' ');
+}
+
+/** "R0 R1 R2", "13 replicas" */
+export function namesOf(replicas: readonly ReplicaId[]): string {
+  return replicas.length > 4 ? `${replicas.length} replicas` : replicas.map((id) => `R${id}`).join(' ');
+}
+
+export function isBold({ look }: Note): boolean {
+  return look === 'tip' || look === 'lock' || look === 'undone';
+}
+
+/** Breaks a note into lines of this width. Words that belong together part only if they must. */
+export function linesOf(note: Note, width: number, font: number): readonly string[] {
+  const fits = (text: string): boolean => textWidth(text, font, isBold(note)) <= width;
+  const lines: string[] = [];
+  for (const word of note.text.split(' ').flatMap((one) => (fits(one) ? [one] : one.split('\u00a0')))) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
