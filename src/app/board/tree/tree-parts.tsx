@@ -1,0 +1,97 @@
+/** The marks of a block tree: blocks and folds, their arrows, brackets, and the lines below a block. */
+import type { Item } from './items.ts';
+import { BLOCK, type Line, type PlacedBracket, SIGN, type TreeLayout, trunkOf } from './layout.ts';
+import { isBold } from './notes.ts';
+
+interface ItemProps {
+  readonly item: Item;
+  readonly tree: TreeLayout;
+}
+
+function middleOf({ lane }: Item, { tops, font }: TreeLayout): number {
+  return (tops[lane] ?? 0) + (BLOCK * font) / 2;
+}
+
+export function ItemView({ item, tree }: ItemProps) {
+  const { left, right, label, isFold, blocks } = item;
+  const { font, small } = tree;
+  const [x, y] = [(left + right) / 2, middleOf(item, tree)];
+  const { form, isSecret, isUndone, isBroken } = blocks[0];
+  if (isFold) {
+    return (
+      <g className="board-muted" fontSize={small} textAnchor="middle">
+        <text x={x} y={y - 0.6 * small}>
+          {label} more
+        </text>
+        <text x={x} y={y + 0.6 * small}>
+          {label === '1' ? 'block' : 'blocks'}
+        </text>
+      </g>
+    );
+  }
+  const look = isSecret ? 'secret' : isUndone && form !== 'final' ? 'undone' : form;
+  return (
+    <g className={`block is-${look}${isBroken ? ' is-broken' : ''}`}>
+      <rect x={left} y={y - (BLOCK * font) / 2} width={right - left} height={BLOCK * font} rx={font / 4} />
+      <text x={x} y={y} fontSize={font} textAnchor="middle" className="board-strong">
+        {label}
+      </text>
+    </g>
+  );
+}
+
+/** Points at the parent. If that is not drawn, it is short and dashed. */
+export function Arrow({ item, tree }: ItemProps) {
+  const { parent, left, blocks } = item;
+  const { font, gap } = tree;
+  if (parent === null && blocks[0].place === 0) return null;
+  const y = middleOf(item, tree);
+  if (parent === null) return <path className="block-arrow is-torn" d={`M${left} ${y}h${-0.6 * font}`} />;
+  const [to, head] = [middleOf(parent, tree), 0.45 * font];
+  return (
+    <>
+      <path
+        className="block-arrow"
+        d={`M${left} ${y}H${trunkOf(parent, gap)}V${to}H${parent.right + head}`}
+      />
+      <path className="block-head" d={`M${parent.right + 1} ${to}l${head} ${-0.6 * head}v${1.2 * head}z`} />
+    </>
+  );
+}
+
+export function Bracket({ bracket, tree }: { readonly bracket: PlacedBracket; readonly tree: TreeLayout }) {
+  const { left, right, x, text, lane } = bracket;
+  const { small, tops } = tree;
+  const y = (tops[lane] ?? 0) - 0.2 * small;
+  return (
+    <g className="block-bracket">
+      <path d={`M${left} ${y}v${-0.4 * small}H${right}V${y}`} />
+      <text x={x} y={y - 1.2 * small} fontSize={small} textAnchor="middle" className="board-strong">
+        {text}
+      </text>
+    </g>
+  );
+}
+
+export function NoteLine({ line, font }: { readonly line: Line; readonly font: number }) {
+  const { x, y, width, text, look, hasSign } = line;
+  const left = x - width / 2;
+  const isStruck = look === 'struck' || look === 'undone-payment';
+  return (
+    <g className={`block-note is-${look}`}>
+      {hasSign && look === 'tip' && (
+        <path d={`M${left} ${y + 0.35 * font}h${0.8 * font}l${-0.4 * font} ${-0.7 * font}z`} />
+      )}
+      <text
+        x={hasSign ? x + (SIGN * font) / 2 : x}
+        y={y}
+        fontSize={font}
+        textAnchor="middle"
+        className={isBold(line) ? 'board-strong' : undefined}
+      >
+        {text}
+      </text>
+      {isStruck && <path className="block-strike" d={`M${left} ${y + 0.05 * font}h${width}`} />}
+    </g>
+  );
+}
