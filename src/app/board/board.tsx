@@ -5,6 +5,7 @@ import { useShownFrame } from '../store/hooks/veil.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import type { Room } from './parts/measure.ts';
 import { nameWidth, RowEndView, RowName } from './parts/row-parts.tsx';
+import { TreeView } from './tree/tree-view.tsx';
 import './board.css';
 
 export function Board() {
@@ -27,7 +28,7 @@ function Drawing({ board, size }: { readonly board: BoardData; readonly size: Si
         {board.title}
       </text>
       <g transform={`translate(0 ${2 * font})`}>
-        <Body board={board} room={room} />
+        {board.kind === 'tree' ? <TreeView board={board} room={room} /> : <Body board={board} room={room} />}
       </g>
     </svg>
   );

@@ -15,5 +15,12 @@ function boardOf(source: BoardSource): Board {
   if (source.run.assembly.manifest.board?.kind === 'tree') return treeBoardOf(source);
   const { rows, account } = rowsOf(source);
   const title = source.run.assembly.manifest.board?.title ?? 'What each replica holds';
-  return { kind: 'tree', title, rows: groupedRows(rows), account, key: [], note: '' };
+  const grid = { columns: [], focus: 0, lastSlot: 0, brackets: [], key: [], note: '' };
+  return {
+    kind: 'table',
+    title,
+    rows: groupedRows(rows).map((row) => ({ ...row, cells: [] })),
+    account,
+    ...grid,
+  };
 }

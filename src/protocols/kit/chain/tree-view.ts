@@ -78,17 +78,16 @@ export function treeView<B extends ChainBlock>(state: ChainState<B>, words: Bloc
   };
 }
 
-const blocksIn = remembered((chunk: readonly (readonly ChainBlock[])[]) => chunk.flat());
+const countIn = remembered((chunk: readonly (readonly ChainBlock[])[]) => chunk.flat().length);
 
 function newestOf<B extends ChainBlock>({ views }: BlockTree<B>) {
-  let newest: readonly ChainBlock[] = [];
+  let newest: readonly B[] = [];
   let count = 0;
   for (const chunk of views.chunks.toReversed()) {
-    if (newest.length < maxShown) newest = [...blocksIn(chunk), ...newest];
-    count += blocksIn(chunk).length;
+    if (newest.length < maxShown) newest = [...chunk.flat(), ...newest];
+    count += countIn(chunk);
   }
-  // They are blocks of this tree.
-  const shown = newest.slice(-maxShown) as readonly B[];
+  const shown = newest.slice(-maxShown);
   return { shown, omitted: count - shown.length };
 }
 

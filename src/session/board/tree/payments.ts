@@ -58,6 +58,5 @@ function turnOf({ account, nonce }: OperationReading): string {
 }
 
 function payeeOf({ row }: OperationReading): Holding | null {
-  const { to, asset }: { readonly to?: unknown; readonly asset?: unknown } = row;
-  return to !== undefined && typeof asset === 'string' ? { account: Number(to), asset } : null;
+  return 'to' in row && 'asset' in row ? { account: Number(row.to), asset: String(row.asset) } : null;
 }

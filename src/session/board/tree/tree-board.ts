@@ -1,4 +1,6 @@
-/** The board of a chained protocol: the blocks of all replicas as one tree, and the states that they lead to. */
+/**
+ * The board of a chained protocol: the blocks of all replicas as one tree, and the states that they lead to.
+ */
 import { isRefusal } from '../../../assembly/assemble.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { TreeBracket } from '../../../core/kernel/present.ts';
