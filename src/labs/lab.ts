@@ -10,7 +10,7 @@ import type { ScenarioSource } from '../core/scenario/schema.ts';
 export interface Lab {
   /** The name of its folder. Its page is at `#/ID`. */
   readonly id: string;
-  /** The page is at `#/PATH` instead. Its `ui/index.ts` says the same. */
+  /** A second page is at `#/PATH`, and takes the addresses below it. Its `ui/index.ts` says the same. */
   readonly path?: string;
   /** The catalogue and the ledger list the labs by this number, the smallest first. */
   readonly order: number;

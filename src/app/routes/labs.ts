@@ -8,10 +8,12 @@ import type { RunInfo } from '../../session/open/run-info.ts';
 
 type Icon = ComponentType<{ readonly size: number; readonly 'aria-hidden': 'true' }>;
 
+type LabPage = () => Promise<() => ReactNode>;
+
 export interface LabUi {
+  readonly page: LabPage;
   /** Only where its `index.ts` names a path. */
-  readonly path?: string;
-  readonly page: () => Promise<() => ReactNode>;
+  readonly second?: { readonly path: string; readonly page: LabPage };
   /** A link above the verdicts of the open run. `bugs` are the rules that were removed from its protocol. */
   readonly besideVerdicts?: (run: { readonly protocol: string; readonly bugs: readonly string[] }) => {
     readonly text: string;
@@ -32,9 +34,17 @@ export interface LabCover {
 
 const files = import.meta.glob<LabUi>('../../labs/*/ui/index.ts', { eager: true, import: 'ui' });
 
-/** By the first part of the lab's address. */
+/** By the id of the lab. */
 export const labUis: ReadonlyMap<string, LabUi> = new Map(
-  Object.entries(files).map(([file, ui]) => [ui.path ?? idOf(file), ui]),
+  Object.entries(files).map(([file, ui]) => [idOf(file), ui]),
+);
+
+/** By the first part of the page's address. */
+export const labPages: ReadonlyMap<string, LabPage> = new Map(
+  [...labUis].flatMap(([id, { page, second }]) => [
+    [id, page],
+    ...(second ? [[second.path, second.page] as const] : []),
+  ]),
 );
 
 /** Each with the id of its lab. */
@@ -42,10 +52,14 @@ export const labCovers: readonly (LabCover & { readonly id: string })[] = Object
   ([file, { cover }]) => (cover === undefined ? [] : [{ ...cover, id: idOf(file) }]),
 );
 
-/** The path of the lab that an address names; null for any other address. */
+/**
+ * The path of the lab's page that an address names; null for any other address. A user's protocol may have
+ * the id of a lab that has a path, and keeps the addresses below that id.
+ */
 export function labIn(hash: string): string | null {
-  const [, first = ''] = hash.split(/[/?]/);
-  return labUis.has(first) ? first : null;
+  const [, first = '', below = ''] = hash.replace(/\?.*/, '').split('/');
+  const isShared = below !== '' && labUis.get(first)?.second !== undefined;
+  return labPages.has(first) && !isShared ? first : null;
 }
 
 /** The covers that a run can show. */

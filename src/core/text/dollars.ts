@@ -2,10 +2,9 @@
 import { decimalText, readableAmount } from '../kernel/amount.ts';
 import { grouped } from './names.ts';
 
-/** "1,962 dollars". */
+/** "1,962 USD". */
 export function dollarWords(units: bigint): string {
-  const amount = roundedDollars(units);
-  return `${amount} ${amount === '1' ? 'dollar' : 'dollars'}`;
+  return `${roundedDollars(units)} USD`;
 }
 
 /** Without a sign, and with cents only below a hundred dollars. */

@@ -1,4 +1,4 @@
-/** What the market's panel asks the engine about the open run. */
+/** What the market's panel asks the engine about the open run, and the runs of its lab. */
 import { modulesIn } from '../../assembly/ledger.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { call, otherReplica, type Problem } from '../../session/open/call.ts';
@@ -6,6 +6,7 @@ import type { OpenSession } from '../../session/open/open-session.ts';
 import { marketModule } from './model/ledger.ts';
 import type { Market } from './model/picture.ts';
 import type { AccountStatement } from './model/proofs/bundle.ts';
+import { played, playedDay } from './service/played.ts';
 import { wholeMarket } from './service/whole-market.ts';
 
 export const service = (session: OpenSession) => ({
@@ -21,6 +22,9 @@ export const service = (session: OpenSession) => ({
       },
     local: (view, full, _cursor, replica) => otherReplica(view, replica) ?? full(),
   }),
+
+  day: call({ full: playedDay, local: 'same' }),
+  played: call({ full: played, local: 'same' }),
 
   /** The newest certificate, with what it proves to this account. */
   statement: call({

@@ -1,10 +1,10 @@
 /** The page of a lab. It loads when it is first shown. */
 
-import { labIn, labUis } from '../../routes/labs.ts';
+import { labIn, labPages } from '../../routes/labs.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 
-const pages = new Map([...labUis].map(([path, { page }]) => [path, lazyPart(page, (Page) => Page)]));
+const pages = new Map([...labPages].map(([path, page]) => [path, lazyPart(page, (Page) => Page)]));
 
 export function LabScreen() {
   const Page = pages.get(labIn(useHash()) ?? '');

@@ -75,6 +75,8 @@ export interface Quote {
 export interface Trader {
   readonly account: number;
   readonly cash: bigint;
+  /** In the smallest unit of BTC; absent: none. */
+  readonly bitcoins?: bigint;
   readonly positions: readonly Position[];
   readonly status: 'normal' | 'restricted' | 'called' | 'liquidated';
   /** The number of the command by which a called account must have its margin. */

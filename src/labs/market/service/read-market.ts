@@ -3,6 +3,7 @@
  * its ledger, because the state holds none.
  */
 
+import { btc } from '../../../core/kernel/assets.ts';
 import { gatewayAccount } from '../../../core/ledger/keys.ts';
 import { balanceOf, decodeAccount } from '../../../core/ledger/state/account.ts';
 import { layersOf } from '../model/clearing/auction.ts';
@@ -48,12 +49,14 @@ function traderOf(account: number, record: string, state: MarketState, isPriced:
   const { status, nonce } = found;
   const positions = portfolios.read(state.view, account) ?? [];
   const book = { cash: balanceOf(found, usd), positions };
+  const bitcoins = balanceOf(found, btc.number);
   const hasNothing = found.balances.length === 0 && positions.length === 0;
   if (hasNothing && (nonce === 0n || oracles.includes(account))) return [];
   const standing = isPriced && positions.length > 0 ? standingOf(state.view, book, state) : null;
   const trader: Trader = {
     account,
     cash: book.cash,
+    ...(bitcoins > 0n && { bitcoins }),
     positions: positionsIn(state, positions),
     status: status.kind,
     ...(status.kind === 'called' && { deadline: Number(status.deadline) }),
@@ -64,10 +67,11 @@ function traderOf(account: number, record: string, state: MarketState, isPriced:
   return [trader];
 }
 
-/** The trader that needs the largest part of what it has as margin. */
+/** A trader who is being liquidated, or else the one that needs the largest part of what it has as margin. */
 function riskiest(accounts: readonly Trader[]): Trader | undefined {
   const traders = accounts.filter(({ account }) => account !== gatewayAccount);
-  return traders.sort((a, b) => neededPart(b) - neededPart(a))[0];
+  const liquidated = traders.find(({ status }) => status === 'liquidated');
+  return liquidated ?? traders.sort((a, b) => neededPart(b) - neededPart(a))[0];
 }
 
 /** Enough accounts for one table, ascending by number. */

@@ -47,18 +47,25 @@ export function wholeMarket(
     // Who could not pay lost its options unpaid; their buyer settles them.
     ({ tick, event }) => !defaults.some((one) => one.account === event.account && one.opened === tick),
   );
+  const last = lastDone(run, cursor, replica);
   const [before] = happened<{ readonly spot: bigint }>(run, cursor, replica, 'priced').slice(-2, -1);
   return {
     replica,
     priceBefore: before === undefined ? null : unitsOf(before.event.spot),
     slot: executedSlot,
     root: application.root(found.application),
-    last: lastDone(run, cursor, replica),
-    ...readMarket(state, account),
+    last,
+    ...readMarket(state, account ?? estateIn(last)),
     contracts: readContracts(state),
     defaults,
     settlements: settlementsOf(state, settled),
   };
+}
+
+/** The trader whose promises the command was about. */
+function estateIn(done: Done | null): number | null {
+  const estate = done?.row?.['estate'];
+  return estate === undefined ? null : Number(estate);
 }
 
 function lastDone({ recording, assembly }: PageRun, cursor: number, replica: ReplicaId): Done | null {

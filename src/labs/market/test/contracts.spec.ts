@@ -19,7 +19,7 @@ test(
       await expect(page.getByRole('row', { name: /The arbiter pays you back/ })).toContainText('nothing');
       await expectNoAxeViolations(page);
       await page.getByRole('link', { name: /^Bet / }).click();
-      await expect(page.getByRole('table')).toContainText('The writer owes 1,000 dollars');
+      await expect(page.getByRole('table')).toContainText('The writer owes 1,000 USD');
       await expectNoAxeViolations(page.getByRole('main'));
 
       // By keyboard: another price, one more part, and back.

@@ -46,6 +46,12 @@ function plainWords(row: Row, { series, quote }: Pick<Market, 'series' | 'quote'
     }
     case 'close':
       return `Whoever asked for the least takes over the promises of ${who('estate')}`;
+    case 'contract':
+      return `The parties sign contract ${row['contract']}, and the replicas store it`;
+    case 'input':
+      return `${who('account')} pays ${sumOf(row)} into contract ${row['contract']}`;
+    case 'step':
+      return `Time has passed, and contract ${row['contract']} does what is due`;
     case 'settle':
       return `${who('account')} pays or is paid for its options that have ended`;
     default:

@@ -113,10 +113,24 @@ interface Money {
   readonly amount: bigint;
 }
 
-/** "+30,000 dollars, −1 bitcoin" */
+/** "+30,000 USD, −1 bitcoin" */
 export function gainWords(gains: readonly Money[]): string {
   if (gains.length === 0) return 'nothing';
   return gains.map((gain) => `${gain.amount > 0n ? '+' : '−'}${moneyWords(gain)}`).join(', ');
+}
+
+/** "24,000 USD and 1 bitcoin", summed by asset. */
+export function holdingWords(holdings: readonly Money[]): string {
+  const sums = [usd, btc].map(({ number: asset }) => ({
+    asset,
+    amount: holdings.reduce((sum, one) => (one.asset === asset ? sum + one.amount : sum), 0n),
+  }));
+  return sums.flatMap((one) => (one.amount > 0n ? moneyWords(one) : [])).join(' and ') || 'nothing';
+}
+
+/** "You, the holder (account 1)". The visitor is always account 1. */
+export function roleName(party: string, account: number): string {
+  return `${account === 1 ? 'You, the' : 'The'} ${party} (account ${account})`;
 }
 
 /** The numbers of the assets are those of the ledger. */
@@ -126,7 +140,7 @@ function moneyWords({ asset, amount }: Money): string {
   return `${bitcoins.replace(/\.00$/, '')} bitcoin`;
 }
 
-/** "C1 holds 24,000 dollars of account 2. It waits for account 1 to pay in, until 1d." */
+/** "C1 holds 24,000 USD of account 2. It waits for account 1 to pay in, until 1d." */
 export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'parties'>): string {
   const money = held.map((one) => `${moneyWords(one)} of account ${one.account}`).join(' and ');
   if (until === null) return `${code} has paid everything and is closed.`;
@@ -188,7 +202,7 @@ function paidWords({ from, owed, missing }: ContractDebt, money: 'deposit' | 'ma
   return `${who} ${dollarWords(owed)}. ${whose} ${money} pays ${paid}. `;
 }
 
-/** "below 48,750 or above 71,250 dollars". */
+/** "below 48,750 or above 71,250 USD". */
 export function gapWords(gaps: readonly PriceRange[], prices: PriceRange): string {
   if (gaps.length === 0) return 'never';
   const words = gaps.map(({ low, high }) => {
@@ -196,7 +210,7 @@ export function gapWords(gaps: readonly PriceRange[], prices: PriceRange): strin
     if (high === prices.high) return `above ${roundedDollars(low)}`;
     return `from ${roundedDollars(low)} to ${roundedDollars(high)}`;
   });
-  return `${words.join(' or ')} dollars`;
+  return `${words.join(' or ')} USD`;
 }
 
 interface PriceRange {

@@ -2,7 +2,7 @@
 import type { LabEntry } from '../../../app/routes/lab-entries.ts';
 
 export const entry: LabEntry = {
-  hash: '#/contracts',
+  hash: '#/market',
   order: 50,
   name: 'Market',
   title: 'Who pays when a trader cannot?',

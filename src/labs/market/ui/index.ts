@@ -3,8 +3,11 @@ import { Scale } from 'lucide-react';
 import type { LabUi } from '../../../app/routes/labs.ts';
 
 export const ui: LabUi = {
-  path: 'contracts',
-  page: async () => (await import('./contracts/contracts-page.tsx')).ContractsPage,
+  page: async () => (await import('./lab/market-page.tsx')).MarketPage,
+  second: {
+    path: 'contracts',
+    page: async () => (await import('./contracts/contracts-page.tsx')).ContractsPage,
+  },
   cover: {
     title: 'Market',
     icon: Scale,

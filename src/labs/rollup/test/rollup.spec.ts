@@ -12,10 +12,10 @@ test('a lie is challenged, and the replicas order the story', async ({ page }) =
   await page.getByRole('button', { name: 'Next' }).press('Enter');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Play the rest for me' }).click();
-  await expect(page.getByRole('figure')).toContainText('15,000 dollars');
+  await expect(page.getByRole('figure')).toContainText('15,000 USD');
   await expectNoAxeViolations(page);
   await page.getByRole('button', { name: 'Execute this step' }).click();
-  await expect(page.getByRole('article')).toContainText('+5,000 dollars');
+  await expect(page.getByRole('article')).toContainText('+5,000 USD');
   await page.getByRole('button', { name: 'Let replicas order this story' }).click();
   await expect(replica(page, 0)).toBeVisible();
 });

@@ -75,8 +75,8 @@ export function deedWords(deed: RollupDeed, side: RollupSide): string {
         : 'The main ledger refuses the batch, because Alice has waited too long and is not in it.';
     case 'challenge':
       return deed.about === 'data'
-        ? `${challenger('demand')} to see the payments, for 500 dollars.`
-        : `${challenger('challenge')} the root for 500 dollars. Each answer halves the search.`;
+        ? `${challenger('demand')} to see the payments, for 500 USD.`
+        : `${challenger('challenge')} the root for 500 USD. Each answer halves the search.`;
     case 'halve': {
       const root = `the root after step ${grouped(deed.step)}`;
       return deed.isAgreed
@@ -167,7 +167,7 @@ export function saysWords(person: RollupSide, side: RollupSide): string {
   return subject(person, side)(person === 'watcher' ? 'get' : 'say');
 }
 
-/** "+5,000 dollars" */
+/** "+5,000 USD" */
 export function gainedWords(gain: bigint): string {
   return `${gain > 0n ? '+' : gain < 0n ? '−' : ''}${dollarWords(gain)}`;
 }
@@ -207,11 +207,11 @@ export function moralWords(moral: RollupMoral): string {
 }
 
 const morals = {
-  caught: 'The sequencer loses its bond of 10,000 dollars. One challenger was enough.',
+  caught: 'The sequencer loses its bond of 10,000 USD. One challenger was enough.',
   unwatched: 'Nobody challenged the batch, so the theft is final. A rollup needs somebody who looks.',
   blind: 'The judge cannot see the lie, so every honest challenger loses, and the theft is final.',
   honest: 'Nobody lied, and nobody lost anything.',
-  unproved: 'The sequencer loses its bond of 10,000 dollars. No challenger was needed.',
+  unproved: 'The sequencer loses its bond of 10,000 USD. No challenger was needed.',
   bribed: 'Two provers signed a false root, so the theft is final. No real proof exists for a false root.',
   powerless: 'Nobody lost anything. A sequencer can delay a withdrawal, but not prevent it.',
 } as const;

@@ -7,7 +7,7 @@ export const simulatedProof =
   'the three are honest. A real validity proof is sound against everybody.';
 
 export const rollupLies = {
-  'false-root': { name: 'A false result', says: 'The sequencer pays itself 15,000 dollars of Alice.' },
+  'false-root': { name: 'A false result', says: 'The sequencer pays itself 15,000 USD of Alice.' },
   'hidden-data': { name: 'Hidden payments', says: 'The sequencer also wants to hide all payments.' },
   'hidden-data-validium': {
     name: 'Hidden in a validium',
@@ -38,15 +38,14 @@ export type RollupLie = keyof typeof rollupLies;
 /** How the story starts. */
 export function startWords(lie: RollupLie, side: RollupSide): string {
   if (lie === 'skipped-message')
-    return 'Alice wants to withdraw 5,000 dollars, but no batch takes her withdrawal.';
-  if (lie === 'silence')
-    return 'The rollup holds 40,000 dollars of Alice and Bob, and posts nothing any more.';
+    return 'Alice wants to withdraw 5,000 USD, but no batch takes her withdrawal.';
+  if (lie === 'silence') return 'The rollup holds 40,000 USD of Alice and Bob, and posts nothing any more.';
   if (lie === 'simulated-proof')
-    return 'The sequencer has executed 1,000 payments. In one, Alice withdraws 5,000 dollars.';
+    return 'The sequencer has executed 1,000 payments. In one, Alice withdraws 5,000 USD.';
   const executed =
     side === 'watcher'
       ? 'The sequencer has executed 1,000 payments, and gave everybody a receipt.'
-      : 'You have executed 1,000 payments. In one, Alice pays you 15,000 dollars. She never signed it.';
+      : 'You have executed 1,000 payments. In one, Alice pays you 15,000 USD. She never signed it.';
   return lie === 'outdated-judge' ? `${executed} ${rollupLies[lie].says}` : executed;
 }
 

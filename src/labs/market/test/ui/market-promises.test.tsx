@@ -10,7 +10,7 @@ const money = { cash: 0n, equity: 0n, maintenance: 0n, initial: 0n };
 
 function told(account: number, contracts: readonly HeldContract[]): string {
   const trader: Trader = { account, positions: [], status: 'normal', ...money };
-  return renderToStaticMarkup(<Promises trader={trader} contracts={contracts} now={0} />);
+  return renderToStaticMarkup(<Promises trader={trader} contracts={contracts} defaults={[]} now={0} />);
 }
 
 it.each(parties)(

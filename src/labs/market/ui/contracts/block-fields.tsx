@@ -67,7 +67,7 @@ function PaymentFields({ block, flaw, onChange }: FieldsProps<Payment>) {
         isWrong={flaw?.rule === 'amount' || flaw?.rule === 'number'}
         onChange={(number) => onChange({ ...block, number }, false)}
       />
-      <span>{block.what === 'bitcoins' ? 'BTC' : 'dollars'}</span>
+      <span>{block.what === 'bitcoins' ? 'BTC' : 'USD'}</span>
       <Days days={block.days} flaw={flaw} onChange={(days) => onChange({ ...block, days }, false)} />
     </>
   );
@@ -91,7 +91,7 @@ function ConditionFields({ block, flaw, onChange }: FieldsProps<Block & { readon
         isWrong={flaw?.rule === 'amount'}
         onChange={(number) => onChange({ ...block, number }, false)}
       />
-      <span>dollars</span>
+      <span>USD</span>
       <Days days={block.days} flaw={flaw} onChange={(days) => onChange({ ...block, days }, false)} />
     </>
   );

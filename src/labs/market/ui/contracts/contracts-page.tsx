@@ -3,85 +3,67 @@
  * make sure that it is paid.
  */
 import { useDeferredValue, useMemo } from 'react';
-import { LabHead } from '../../../../app/parts/lab-head.tsx';
+import { Fold } from '../../../../app/lab/fold.tsx';
+import { Conclusion } from '../../../../app/lab/lab-page.tsx';
 import { useHash } from '../../../../app/routes/use-route.ts';
+import { contractStory, outcomeWords } from '../../text/contracts.ts';
+import { ContractFrame } from './contract-frame.tsx';
 import { DealView } from './deal-view.tsx';
-import { dealIn, deals } from './deals.ts';
+import { dealIn } from './deals.ts';
+import { dollars, unitsOfDollars } from './dollars.ts';
 import { nameIn } from './draft.ts';
 import { Gains } from './gains.tsx';
 import { Parts } from './parts.tsx';
-import { readyMade } from './ready-made.ts';
 import { reckon } from './reckoning.ts';
-import { route } from './route.ts';
-import { Safety } from './safety.tsx';
+import { comparison, Safety } from './safety.tsx';
+import { playOf, scenarioOf } from './sending.ts';
+import { typedUnits } from './typed-amounts.ts';
 import { useDraft } from './use-draft.ts';
-import './contracts.css';
 
 export function ContractsPage() {
   const found = dealIn(useHash());
-  return (
-    <div className="ctr">
-      <LabHead
-        title="Contracts"
-        says="A contract is a promise about money. It pays what its terms say, whatever its sides want later."
-      />
-      <main className="ctr-main">
-        {found === null ? (
-          <Composer />
-        ) : (
-          <>
-            <ReadyMade chosen={found.deal.id} />
-            <DealView key={found.deal.id} {...found} />
-          </>
-        )}
-      </main>
-    </div>
-  );
+  return found === null ? <Composer /> : <DealView key={found.deal.id} {...found} />;
 }
+
+const refusals = {
+  empty: 'Nobody promises anything here.',
+  large: 'This contract is too large for an escrow.',
+} as const;
 
 /** A contract that is composed of payments. */
 function Composer() {
   const editor = useDraft();
-  const sound = useDeferredValue(editor.sound);
-  // The price that is looked at changes while it is dragged, and nothing here depends on it.
-  const { parts, paid, spot, volatility, highest } = sound;
+  const { draft, problems, unread } = editor;
+  // The price that is looked at changes while it is dragged, and the reckoning does not depend on it.
+  const { parts, paid, spot, volatility, highest } = useDeferredValue(editor.sound);
   const reckoning = useMemo(
     () => reckon({ parts, paid, spot, volatility, highest }),
     [parts, paid, spot, volatility, highest],
   );
+  const price = unitsOfDollars(Math.min(draft.lookedAt, dollars(reckoning.prices.high)));
+  const scenario = () => {
+    const play = playOf(reckoning.whole, typedUnits(draft.highest, 'dollars') ?? 0n, price);
+    if (typeof play === 'string') return refusals[play];
+    return scenarioOf(play, contractStory(play.price, reckoning.gainAt(play.price)));
+  };
   return (
-    <>
-      <ReadyMade chosen={nameIn(editor.draft)} />
-      <Parts editor={editor} reckoning={reckoning} />
-      <div className="ctr-results">
-        <Gains editor={editor} reckoning={reckoning} />
-        <Safety editor={editor} reckoning={reckoning} />
-      </div>
-    </>
+    <ContractFrame
+      id={nameIn(draft)}
+      terms={<Parts editor={editor} reckoning={reckoning} />}
+      isEdited={nameIn(draft) === null || problems !== null || unread}
+      scenario={problems === null ? scenario : null}
+      conclusion={
+        <Conclusion says={outcomeWords(price, reckoning.gainAt(price))}>
+          <p>{problems === null ? comparison(reckoning, price) : 'First correct the marked place.'}</p>
+        </Conclusion>
+      }
+      details={
+        <Fold title="What makes it safe: an escrow, or a clearing house">
+          <Safety editor={editor} reckoning={reckoning} />
+        </Fold>
+      }
+    >
+      <Gains editor={editor} reckoning={reckoning} price={price} />
+    </ContractFrame>
   );
-}
-
-function ReadyMade({ chosen }: { readonly chosen: string | null }) {
-  return (
-    <nav className="ctr-ready" aria-label="Ready-made contracts">
-      <ul>
-        {[...readyMade, ...deals].map(({ id, name, says }) => (
-          <li key={id}>
-            <a
-              href={route.hash({ name: id })}
-              aria-current={id === chosen ? 'true' : undefined}
-              ref={id === chosen ? intoView : undefined}
-            >
-              <strong>{name}</strong> {says}
-            </a>
-          </li>
-        ))}
-      </ul>
-    </nav>
-  );
-}
-
-/** On narrow windows the list is one row that scrolls. */
-function intoView(link: HTMLElement | null): void {
-  link?.scrollIntoView({ block: 'nearest', inline: 'center' });
 }

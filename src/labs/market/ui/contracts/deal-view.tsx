@@ -1,15 +1,18 @@
 /** A contract that depends on what people do: its amounts, and a table of everything that can happen. */
 
 import { useState } from 'react';
+import { Fold } from '../../../../app/lab/fold.tsx';
+import { Conclusion } from '../../../../app/lab/lab-page.tsx';
 import { NumberField } from '../../../../app/widgets/fields/number-field.tsx';
 import { checkTerm } from '../../model/contracts/bounds.ts';
 import { type Ending, endingsOf } from '../../model/contracts/endings.ts';
-import type { Holding, Term } from '../../model/contracts/escrow.ts';
+import type { Holding } from '../../model/contracts/escrow.ts';
 import { dealStory, flawWords, gainWords, happeningWords } from '../../text/contracts.ts';
+import { ContractFrame } from './contract-frame.tsx';
 import { amountOf, type Deal, hashOfDeal } from './deals.ts';
 import { happeningOf } from './happenings.ts';
+import { scenarioOf } from './sending.ts';
 import { waysToWrite } from './typed-amounts.ts';
-import { useSend } from './use-send.ts';
 
 interface DealViewProps {
   readonly deal: Deal;
@@ -21,87 +24,123 @@ function problemWith(found: string): string {
   return flawWords({ rule: 'amount', expected: 0n, found, ways: waysToWrite(found, 'dollars') });
 }
 
-export function DealView({ deal, ...given }: DealViewProps) {
-  const [typed, setTyped] = useState(given.typed);
-  const amounts = typed.map(amountOf);
-  const isSound = amounts.every((amount) => amount !== null);
-  const term = isSound ? deal.termOf(amounts) : null;
-  const change = (index: number, text: string) => {
-    const changed = typed.with(index, text);
-    setTyped(changed);
-    history.replaceState(null, '', hashOfDeal(deal, changed));
-  };
-  return (
-    <>
-      <section className="ctr-parts" aria-label="Parts of the contract">
-        <h2>What is promised</h2>
-        <div className="ctr-sentence ctr-deal">
-          {deal.fields.map(({ before, after }, index) => (
-            <NumberField
-              key={before}
-              label={before}
-              unit={after}
-              value={typed[index] ?? ''}
-              problem={amounts[index] === null ? problemWith(typed[index] ?? '') : null}
-              onChange={(text) => change(index, text)}
-            />
-          ))}
-          <p className="field">{deal.rest}</p>
-        </div>
-      </section>
-      <section className="ctr-results" aria-label="What can happen">
-        <h2>What can happen</h2>
-        {term !== null && checkTerm(term, 0n) === null ? (
-          <Endings deal={deal} term={term} />
-        ) : (
-          <p className="hint">First correct the marked place.</p>
-        )}
-      </section>
-    </>
-  );
-}
-
 /** What bitcoin costs unless the contract waits for a lower price. */
 const price = 60_000_000_000n;
 const you = ['buyer', 'borrower'];
 const others = ['seller', 'lender'];
 
-function Endings({ deal, term }: { readonly deal: Deal; readonly term: Term }) {
-  const send = useSend();
+export function DealView({ deal, ...given }: DealViewProps) {
+  const [typed, setTyped] = useState(given.typed);
+  const [chosen, choose] = useState(0);
+  const amounts = typed.map(amountOf);
+  const term = amounts.every((amount) => amount !== null) ? deal.termOf(amounts) : null;
+  const endings = term !== null && checkTerm(term, 0n) === null ? endingsOf(term, price) : [];
+  const ending = endings[chosen] ?? endings[0];
+  const change = (changed: readonly string[]) => {
+    setTyped(changed);
+    history.replaceState(null, '', hashOfDeal(deal, changed));
+  };
+  const isUsual = deal.fields.every(({ usual }, index) => typed[index] === usual);
+  const story = ending ? turnsOf(ending, deal).join(' ') : '';
   return (
-    <table className="table ctr-endings">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">You gain</th>
-          <th scope="col">{deal.other} gains</th>
-        </tr>
-      </thead>
-      <tbody>
-        {endingsOf(term, price).map((ending) => {
-          const turns = ending.turns.map((turn) => happeningWords(happeningOf(turn), deal.other));
-          const story = turns.join(' ');
-          return (
-            <tr key={story}>
-              <th scope="row">
-                {turns.slice(0, -1).join(' ')} <strong>{turns.at(-1)}</strong>{' '}
-                <button
-                  type="button"
-                  className="link"
-                  aria-label={`Send it: ${story}`}
-                  onClick={() => void send({ term, ending, price }, dealStory(deal.other, story))}
-                >
-                  Send it
-                </button>
-              </th>
-              <td>{gainWords(gainsOf(ending, you))}</td>
-              <td>{gainWords(gainsOf(ending, others))}</td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
+    <ContractFrame
+      id={isUsual ? deal.id : null}
+      terms={<Terms deal={deal} typed={typed} onChange={change} />}
+      isEdited={!isUsual}
+      scenario={
+        term && ending ? () => scenarioOf({ term, ending, price }, dealStory(deal.other, story)) : null
+      }
+      conclusion={
+        <Conclusion
+          says={ending ? `You gain ${gainWords(gainsOf(ending, you))}.` : 'First correct the marked place.'}
+        >
+          <p>{story}</p>
+        </Conclusion>
+      }
+      details={
+        <Fold title="What else is agreed">
+          <p>{deal.rest}</p>
+        </Fold>
+      }
+    >
+      <Endings deal={deal} endings={endings} chosen={ending} onChoose={choose} />
+    </ContractFrame>
   );
+}
+
+function Terms({
+  deal,
+  typed,
+  onChange,
+}: DealViewProps & { readonly onChange: (typed: readonly string[]) => void }) {
+  return (
+    <section className="ctr-parts" aria-label="Parts of the contract">
+      <h2>What is promised</h2>
+      <div className="ctr-sentence">
+        {deal.fields.map(({ before, after }, index) => (
+          <NumberField
+            key={before}
+            label={before}
+            unit={after}
+            value={typed[index] ?? ''}
+            problem={amountOf(typed[index] ?? '') === null ? problemWith(typed[index] ?? '') : null}
+            onChange={(text) => onChange(typed.with(index, text))}
+          />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+interface EndingsProps {
+  readonly deal: Deal;
+  readonly endings: readonly Ending[];
+  readonly chosen: Ending | undefined;
+  readonly onChoose: (index: number) => void;
+}
+
+function Endings({ deal, endings, chosen, onChoose }: EndingsProps) {
+  return (
+    <div className="ctr-endings">
+      <table className="table">
+        <thead>
+          <tr>
+            <th scope="col">What can happen</th>
+            <th scope="col">You gain</th>
+            <th scope="col">{deal.other} gains</th>
+          </tr>
+        </thead>
+        <tbody>
+          {endings.map((ending, index) => {
+            const turns = turnsOf(ending, deal);
+            return (
+              <tr key={turns.join()}>
+                <th scope="row">
+                  <label>
+                    <input
+                      type="radio"
+                      name="ending"
+                      checked={ending === chosen}
+                      onChange={() => onChoose(index)}
+                    />
+                    <span>
+                      {turns.slice(0, -1).join(' ')} <strong>{turns.at(-1)}</strong>
+                    </span>
+                  </label>
+                </th>
+                <td>{gainWords(gainsOf(ending, you))}</td>
+                <td>{gainWords(gainsOf(ending, others))}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function turnsOf({ turns }: Ending, { other }: Deal): readonly string[] {
+  return turns.map((turn) => happeningWords(happeningOf(turn), other));
 }
 
 function gainsOf({ gains }: Ending, parties: readonly string[]): readonly Holding[] {

@@ -36,11 +36,11 @@ export const deals: readonly Deal[] = [
   {
     id: 'loan',
     name: 'Loan',
-    says: 'You borrow 30,000 dollars for 30 days, and one bitcoin of yours is the security.',
+    says: 'You borrow 30,000 USD for 30 days, and one bitcoin of yours is the security.',
     fields: [
-      { before: 'You borrow', after: 'dollars for 30 days', usual: '30,000' },
-      { before: 'and pay back', after: 'dollars.', usual: '31,000' },
-      { before: 'If bitcoin falls to', after: 'dollars, it repays the loan.', usual: '40,000' },
+      { before: 'You borrow', after: 'USD for 30 days', usual: '30,000' },
+      { before: 'and pay back', after: 'USD.', usual: '31,000' },
+      { before: 'If bitcoin falls to', after: 'USD, it repays the loan.', usual: '40,000' },
     ],
     rest: 'Until the end, the contract holds one bitcoin of yours.',
     other: 'The lender',
@@ -53,8 +53,8 @@ export const deals: readonly Deal[] = [
   {
     id: 'escrow',
     name: 'Escrow',
-    says: 'You buy something for 500 dollars, and an arbiter decides if you dispute it.',
-    fields: [{ before: 'You buy something for', after: 'dollars.', usual: '500' }],
+    says: 'You buy something for 500 USD, and an arbiter decides if you dispute it.',
+    fields: [{ before: 'You buy something for', after: 'USD.', usual: '500' }],
     rest:
       'The contract holds the money until you accept what you get, or for 14 days. If you dispute it, an ' +
       'arbiter decides within 7 more days.',

@@ -1,24 +1,27 @@
-/** The drawing itself, as wide as its place. Straight lines between the ledger's own points are exact. */
+/** The drawing itself, as large as its place. Straight lines between the ledger's own points are exact. */
 
 import { format, line, type ScaleLinear, scaleLinear } from 'd3';
 import { Axes } from '../../../../app/widgets/axes.tsx';
+import type { Size } from '../../../../app/widgets/use-size.ts';
 import { CoverBars, coverHeight } from './cover-bars.tsx';
 import { dollars } from './dollars.ts';
 import type { Reckoning } from './reckoning.ts';
 
 export const margins = { left: 64, right: 72 } as const;
 const top = 20;
-const height = 240;
-/** Where the bars below the axis begin. */
-const foot = height + 44;
+/** The room for the axis, above the bars. */
+const axis = 48;
 
 interface GainsDrawingProps {
   readonly reckoning: Reckoning;
-  readonly width: number;
+  readonly size: Size;
   readonly price: bigint;
 }
 
-export function GainsDrawing({ reckoning, width, price }: GainsDrawingProps) {
+export function GainsDrawing({ reckoning, size, price }: GainsDrawingProps) {
+  const { width } = size;
+  const foot = size.height - coverHeight - 1;
+  const height = foot - axis;
   const { prices, gainAt, spot, escrow, clearing } = reckoning;
   const points = reckoning.line.map((point) => [dollars(point.price), dollars(point.value)] as const);
   const most = Math.max(...points.map(([, value]) => Math.abs(value)), 1);
@@ -31,7 +34,7 @@ export function GainsDrawing({ reckoning, width, price }: GainsDrawingProps) {
   const [at, gain, end] = [x(dollars(price)), dollars(gainAt(price)), dollars(gainAt(prices.high))];
   const mirrored = points.map(([there, value]) => [there, -value] as const);
   return (
-    <svg width={width} height={foot + coverHeight} aria-hidden="true" className="ctr-svg">
+    <svg width={width} height={size.height} aria-hidden="true" className="ctr-svg">
       <PriceAxes x={x} y={y} grip={at} />
       <path className="ctr-today" d={`M${x(dollars(spot))} ${top}V${height}`} />
       <text x={x(dollars(spot))} y={top - 6} textAnchor="middle">
@@ -75,7 +78,7 @@ function PriceAxes({ x, y, grip }: AxesProps) {
     <Axes
       x={{ scale: x, ticks: right < 480 ? 3 : 6, label: price }}
       y={{ scale: y, ticks: 5, label: (tick) => (tick === 0 ? '0' : signed(tick)) }}
-      xName="dollars for one bitcoin on the last day"
+      xName="USD for one bitcoin on the last day"
       below={22}
     />
   );

@@ -5,7 +5,6 @@ import { dollarWords } from '../../../../core/text/dollars.ts';
 import { flawWords } from '../../text/contracts.ts';
 import { BlockList } from './block-list.tsx';
 import type { Reckoning } from './reckoning.ts';
-import { SendButton } from './send-button.tsx';
 import type { DraftEditor } from './use-draft.ts';
 
 interface PartsProps {
@@ -43,7 +42,7 @@ export function Parts({ editor, reckoning }: PartsProps) {
       <div className="ctr-sentence">
         <NumberField
           label="Bitcoin costs"
-          unit="dollars today"
+          unit="USD today"
           value={draft.spot}
           problem={problems?.spot}
           onChange={(spot) => change({ spot })}
@@ -60,7 +59,6 @@ export function Parts({ editor, reckoning }: PartsProps) {
       <p className="hint">
         The price is that of Black and Scholes, without interest. The ledger computes it in whole numbers.
       </p>
-      <SendButton editor={editor} reckoning={reckoning} />
     </section>
   );
 }

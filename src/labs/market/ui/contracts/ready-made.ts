@@ -18,37 +18,37 @@ export const readyMade: readonly ReadyMade[] = [
   {
     id: 'call',
     name: 'Call',
-    says: 'You may buy one bitcoin for 66,000 dollars in 30 days, whatever it costs then.',
+    says: 'You may buy one bitcoin for 66,000 USD in 30 days, whatever it costs then.',
     parts: [pays('writer', 'above', '66,000')],
   },
   {
     id: 'put',
     name: 'Put',
-    says: 'You may sell one bitcoin for 54,000 dollars in 30 days, whatever it costs then.',
+    says: 'You may sell one bitcoin for 54,000 USD in 30 days, whatever it costs then.',
     parts: [pays('writer', 'below', '54,000')],
   },
   {
     id: 'forward',
     name: 'Forward',
-    says: 'You must buy one bitcoin for 60,000 dollars in 30 days, whatever it costs then.',
+    says: 'You must buy one bitcoin for 60,000 USD in 30 days, whatever it costs then.',
     parts: [pays('writer', 'above', '60,000'), pays('holder', 'below', '60,000')],
   },
   {
     id: 'spread',
     name: 'Spread',
-    says: 'You get what bitcoin costs above 60,000 dollars in 30 days, but 6,000 at most.',
+    says: 'You get what bitcoin costs above 60,000 USD in 30 days, but 6,000 at most.',
     parts: [pays('writer', 'above', '60,000'), pays('holder', 'above', '66,000')],
   },
   {
     id: 'straddle',
     name: 'Straddle',
-    says: 'You get what bitcoin has moved away from 60,000 dollars in 30 days, up or down.',
+    says: 'You get what bitcoin has moved away from 60,000 USD in 30 days, up or down.',
     parts: [pays('writer', 'above', '60,000'), pays('writer', 'below', '60,000')],
   },
   {
     id: 'bet',
     name: 'Bet',
-    says: 'You get 1,000 dollars if bitcoin costs at least 70,000 in 30 days.',
+    says: 'You get 1,000 USD if bitcoin costs at least 70,000 in 30 days.',
     parts: [
       { kind: 'if', is: 'at-least', number: '70,000', days, parts: [pays('writer', 'dollars', '1,000')] },
     ],
@@ -56,7 +56,7 @@ export const readyMade: readonly ReadyMade[] = [
   {
     id: 'delivery',
     name: 'Delivery',
-    says: 'In 30 days one bitcoin and 60,000 dollars change hands, both or neither.',
+    says: 'In 30 days one bitcoin and 60,000 USD change hands, both or neither.',
     parts: [pays('writer', 'bitcoins', '1'), pays('holder', 'dollars', '60,000')],
   },
 ];

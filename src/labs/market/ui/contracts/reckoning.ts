@@ -52,7 +52,7 @@ export function problemsOf(draft: Draft): Problems | null {
   const { flaw } = termsOf(draft.parts);
   const [spot, highest] = [wadOf(draft.spot), wadOf(draft.highest)];
   const volatility = typedUnits(draft.volatility, 'percent');
-  const price = 'Expected a price up to 1,000,000 dollars.';
+  const price = 'Expected a price up to 1,000,000 USD.';
   const problems = {
     flaw,
     ...((spot === null || outOfDomain({ spot }) !== null) && {

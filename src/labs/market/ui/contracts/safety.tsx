@@ -33,7 +33,7 @@ export function Safety({ editor, reckoning }: SafetyProps) {
   const highest = (
     <NumberField
       label="prices up to"
-      unit="dollars"
+      unit="USD"
       value={draft.highest}
       problem={problems?.highest}
       onChange={(text) => change({ highest: text })}
@@ -41,8 +41,6 @@ export function Safety({ editor, reckoning }: SafetyProps) {
   );
   return (
     <section className="ctr-safety" aria-label="What makes it safe">
-      <h2>What makes it safe?</h2>
-      <p>{comparison(escrow, clearing, price)}</p>
       <table className="table">
         <thead>
           <tr>
@@ -78,7 +76,7 @@ const badDay = scenarios
   .filter(({ divisor }) => divisor === 1n)
   .reduce((most, { price }) => larger(most, price), 0n);
 
-function comparison(escrow: Secured | null, clearing: Secured | null, price: bigint): string {
+export function comparison({ escrow, clearing }: Reckoning, price: bigint): string {
   if (escrow === null) return 'This contract is too large for an escrow.';
   if (clearing === null) return 'No payment depends on the price, so there is nothing to clear.';
   const total = ({ money }: Secured) => money.holder + money.writer;

@@ -30,7 +30,7 @@ const accounts: Readonly<Record<Party, number>> = {
 const contract = 'C1';
 const oracles = [101, 102, 103];
 const grace = 86_400n;
-/** The prices that the ledger takes: 1 to 1,000,000 dollars. */
+/** The prices that the ledger takes: 1 to 1,000,000 USD. */
 const [least, most] = [wholeDollar, 1_000_000n * wholeDollar];
 
 export interface Play {
@@ -54,11 +54,9 @@ export function playOf(payoff: Payoff, highest: bigint, seen: bigint): Play | 'e
   return ending ? { term, ending, price } : 'empty';
 }
 
-/** @param protocol the id of the one that orders the transactions */
 export function scenarioOf(
   { term, ending: { turns, needs }, price }: Play,
   story: readonly string[],
-  protocol: string,
 ): ScenarioSource {
   const parties = partiesOf(term).map((party) => accounts[party] ?? 0);
   const open = { kind: 'contract', contract, parties, term: termCodec.write(term) };
@@ -67,7 +65,7 @@ export function scenarioOf(
     id: 'contract',
     title: 'A contract that pays by itself',
     story: [...story],
-    protocol: { id: protocol, replicas: 4 },
+    protocol: { id: 'pbft', replicas: 4 },
     network: { delayMs: { min: 20, max: 20 } },
     workload: {
       source: 'inline',

@@ -82,7 +82,9 @@ function MarketBody({ market, view, chosen, onView, onChoose }: MarketBodyProps)
     <div className="market-body">
       <div className="market-side">
         <AccountsTable accounts={accounts} now={now} chosen={trader?.account ?? null} onChoose={onChoose} />
-        {trader !== undefined && <Promises trader={trader} contracts={market.contracts} now={now} />}
+        {trader !== undefined && (
+          <Promises trader={trader} contracts={market.contracts} defaults={market.defaults} now={now} />
+        )}
         <ContractsHeld contracts={market.contracts} />
       </div>
       <MarketTabs market={market} view={view} onView={onView} />

@@ -1,27 +1,30 @@
 /** What one account promised and was promised, in plain words. */
 
 import { sentenceCase } from '../../../../core/text/names.ts';
-import type { HeldContract, Trader } from '../../model/picture.ts';
+import type { Default, HeldContract, Trader } from '../../model/picture.ts';
 import { partyWords } from '../../text/contracts.ts';
 import { promiseWords, traderName } from '../../text/market.ts';
 
 interface PromisesProps {
   readonly trader: Trader;
   readonly contracts: readonly HeldContract[];
+  readonly defaults: readonly Default[];
   readonly now: number;
 }
 
-export function Promises({ trader, contracts, now }: PromisesProps) {
+export function Promises({ trader, contracts, defaults, now }: PromisesProps) {
   const { account, positions } = trader;
+  const lost = positions.length > 0 ? undefined : defaults.find((one) => one.account === account);
   const own = contracts.filter(({ parties }) => parties.some((one) => one.account === account));
   return (
     <section className="market-promises">
       <h3>{sentenceCase(traderName(account))} in plain words</h3>
-      {positions.length + own.length === 0 && (
+      {positions.length + own.length + Number(lost !== undefined) === 0 && (
         <p>It has promised nothing, and nobody has promised it anything.</p>
       )}
+      {lost !== undefined && <p>It could not keep these promises, so others take them over.</p>}
       <ul>
-        {positions.map((position) => (
+        {(lost?.positions ?? positions).map((position) => (
           <li key={position.option.code}>
             {sentenceCase(promiseWords(account, position, now))}{' '}
             <span className="hint">{position.option.code}</span>

@@ -1,0 +1,41 @@
+/** What a visitor chooses in the market's lab, and what the lab draws of each account. */
+import type { Market, Position } from './picture.ts';
+
+export interface Day {
+  /** The jump of the price overnight, in percent. The ledger accepts at most 40. */
+  readonly rise: number;
+  /** What the other members have paid into the guarantee fund, in whole USD. */
+  readonly fund: number;
+}
+
+export const rises = [10, 20, 30, 40] as const;
+export const funds = [20_000, 50_000, 100_000] as const;
+
+/** The account that promises too much. */
+export const seller = 1004;
+
+export interface Books {
+  readonly account: number;
+  readonly cash: bigint;
+  /** What its options are worth: below zero for promises. */
+  readonly worth: bigint;
+  readonly positions: readonly Position[];
+  readonly isDefaulted: boolean;
+}
+
+/** Of each trader. While its promises are for sale, they and its money still count as its own. */
+export function booksOf({ accounts, defaults }: Pick<Market, 'accounts' | 'defaults'>): readonly Books[] {
+  return accounts
+    .filter(({ account, positions }) => account !== 0 || positions.length > 0)
+    .map(({ account, cash, equity, positions }) => {
+      const own = defaults.find((one) => one.account === account);
+      const books = own?.closed === null ? own : { cash, worth: (equity ?? cash) - cash, positions };
+      return {
+        account,
+        cash: books.cash,
+        worth: books.worth,
+        positions: books.positions,
+        isDefaulted: !!own,
+      };
+    });
+}

@@ -1,0 +1,100 @@
+/**
+ * The trading day of the lab, cut down to one trade and its default. The visitor chooses how far the price
+ * jumps and how large the guarantee fund is.
+ */
+import { usdText, wholeDollar } from '../../../core/kernel/assets.ts';
+import type { Row } from '../../../core/kernel/operation.ts';
+import type { ScenarioSource } from '../../../core/scenario/schema.ts';
+import { type Day, seller } from '../model/day.ts';
+import { createPricer } from '../model/margin/pricer.ts';
+
+const [buyer, taker, other] = [1001, 1002, 1003];
+const [spot, strike, quantity] = [60_000, 66_000, 10];
+const [day, expiry] = [86_400, 2_592_000];
+const wad = 10n ** 18n;
+
+/** The rows until the trade, and those after it. */
+export function rowsOf({ rise, fund }: Day): { readonly opening: Row[]; readonly night: Row[] } {
+  const members = [
+    [buyer, 100_000, 0.3 * fund],
+    [taker, 250_000, 0.2 * fund],
+    [other, 250_000, 0.5 * fund],
+    [seller, 82_000, 15_000],
+  ] as const;
+  const deposit = (account: number, usd: number) => ({
+    kind: 'deposit',
+    account,
+    asset: 'USD',
+    amount: `${usd}`,
+  });
+  const risen = (spot * (100 + rise)) / 100;
+  // A bidder asks for what the promises cost by then, and for a reward on top.
+  const bid = (account: number, reward: bigint) => {
+    const demand = usdText(BigInt(quantity) * callAt(risen) + reward * wholeDollar);
+    return { kind: 'bid', account, estate: seller, demand };
+  };
+  return {
+    opening: [
+      deposit(0, 10_000),
+      ...members.flatMap(([account, cash, share]) => [
+        deposit(account, cash + share),
+        { kind: 'fund', account, amount: `${share}` },
+      ]),
+      {
+        kind: 'series',
+        series: 'C66',
+        type: 'call',
+        style: 'european',
+        strike: `${strike}`,
+        expiry: `${expiry}s`,
+      },
+      price(spot, '0.6', 0),
+      { kind: 'trade', buyer, seller, series: 'C66', quantity, premium: '2000' },
+    ],
+    night: [
+      price(risen, '0.85', day),
+      { kind: 'check', account: seller },
+      bid(other, 25_000n),
+      bid(taker, 20_000n),
+      { kind: 'fund', account: other, amount: `${-0.5 * fund}` },
+      { kind: 'close', estate: seller },
+    ],
+  };
+}
+
+export function oneDefault(rows: readonly Row[]): ScenarioSource {
+  return {
+    version: 1,
+    id: 'one-default',
+    title: 'Who pays when a trader cannot?',
+    story: [
+      `Account ${seller} promises to sell ten bitcoins at 66,000 USD each. Overnight their price jumps.`,
+    ],
+    protocol: { id: 'pbft', replicas: 4 },
+    network: { delayMs: { min: 20, max: 20 } },
+    workload: { source: 'inline', clients: 1, everyMs: 200, commands: [...rows] },
+  };
+}
+
+function price(usd: number, volatility: string, seconds: number): Row {
+  const reporters = [101, 102, 103];
+  const prices = reporters.map(() => usd).join(' ');
+  return { kind: 'price', reporters, prices, volatility, rate: '0.05', time: `${seconds}s` };
+}
+
+/** The price of one call after the jump, as the ledger will compute it. */
+function callAt(usd: number): bigint {
+  const series = {
+    kind: 'call',
+    style: 'european',
+    strike: BigInt(strike) * wad,
+    expiry: BigInt(expiry),
+  } as const;
+  const quote = {
+    spot: BigInt(usd) * wad,
+    volatility: (85n * wad) / 100n,
+    rate: wad / 20n,
+    time: BigInt(day),
+  };
+  return createPricer().value(series, quote).mark;
+}
