@@ -108,7 +108,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     text: 'APPENDED term {term}, slot {slot}, {ok:equal}',
     isEmpty: ({ ok }) => !ok,
   }),
-  clientReply({ says: 'The result, once the entry is committed. One reply is enough: no replica lies.' }),
+  clientReply({ says: 'The result, once the entry is committed. One reply is enough, if no replica lies.' }),
   unsigned('HEARTBEAT', heartbeat, {
     shape: 'bar',
     hue: 'neutral',

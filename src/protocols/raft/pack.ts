@@ -16,12 +16,13 @@ import { raftFigureEight } from './scenarios/figure-8.ts';
 import { raftFirst } from './scenarios/first.ts';
 import { raftLies } from './scenarios/liar.ts';
 import { changeTooEarly, raftMembers } from './scenarios/members.ts';
+import { raftSplitVote } from './scenarios/split-vote.ts';
 
 export const raft = definePack({
   order: 3,
   definition,
-  scenarios: [raftFirst, raftFigureEight, ...raftLies, ...raftMembers],
-  featured: ['raft-first', 'raft-figure-8'],
+  scenarios: [raftFirst, raftSplitVote, raftFigureEight, ...raftLies, ...raftMembers],
+  featured: ['raft-first', 'raft-split-vote', 'raft-figure-8'],
   plantedBugs: [
     oldTermCounted,
     anyCandidate,

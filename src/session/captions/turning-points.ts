@@ -43,8 +43,7 @@ export class TurningPoints {
     const point = this.found[passed - 1];
     const isShown = point !== undefined && cursor < (point.until ?? Number.POSITIVE_INFINITY);
     const { conclusion } = this;
-    const isAsTold =
-      passed === this.captions.length && (broken === undefined || this.expects(broken.property));
+    const isAsTold = passed === this.captions.length && (broken === undefined || this.expectsViolation);
     return {
       ...(isShown && { caption: { text: point.text, from: point.from } }),
       ...(isAsTold && conclusion !== undefined && { conclusion }),
@@ -57,9 +56,9 @@ export class TurningPoints {
     return this.found.map(({ from }) => from);
   }
 
-  private expects(property: string): boolean {
+  private get expectsViolation(): boolean {
     const { until, expect } = this.run.session.scenario;
-    return until.violated === property || expect.verdicts[property] === 'violated';
+    return until.violated !== undefined || Object.values(expect.verdicts).includes('violated');
   }
 
   private readOn(): void {

@@ -16,7 +16,7 @@ import { alarmAt } from './broken-on-the-way.ts';
 import type { Move } from './move.ts';
 import { isSpent } from './move-limit.ts';
 import { type Outlook, outlookOf } from './outlook.ts';
-import { anyActivity, roundBack, watchRound } from './round.ts';
+import { anyActivity, lastExecution, roundBack, watchRound } from './round.ts';
 
 export interface Arrival {
   readonly cursor: number;
@@ -183,7 +183,9 @@ async function round(run: PageRun, cursor: number): Promise<Arrival> {
   // The last message of the round may also cause a violation.
   if (watch.isClosed()) return { cursor: watch.last(), stopped: alarmAt(run, watch.last() - 1) };
   // When a run has ended, its last round contains whatever was left.
-  return run.ended === null ? missed : { ...missed, cursor: watch.last() };
+  if (run.ended !== null) return { ...missed, cursor: watch.last() };
+  const caughtUp = missed.stopped?.kind === 'done' ? lastExecution(run, cursor) : null;
+  return caughtUp === null ? missed : { cursor: caughtUp, stopped: null };
 }
 
 /** Routine messages arrive all the time, so the search for them does not end when all work is done. */

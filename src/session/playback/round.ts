@@ -77,6 +77,16 @@ export function anyActivity({ recording, length, assembly }: PageRun, cursor: nu
   return false;
 }
 
+/**
+ * The end of the last instant after a cursor in which a replica executes something; null for none. Followers
+ * may learn the last decision from routine messages alone.
+ */
+export function lastExecution({ recording }: PageRun, cursor: number): number | null {
+  const events = recording.slice(cursor, cursor + limits.activitySearch);
+  const last = events.findLast((event) => event.kind === 'replica' && event.root !== null);
+  return last === undefined ? null : recording.log.index.cursorAt(last.at);
+}
+
 /** Activity: a non-routine message is sent or received, or a command is given. */
 export function isActivity(event: TraceEvent, idleTypes: ReadonlySet<string>): boolean {
   const taken = takenEnvelope(event);

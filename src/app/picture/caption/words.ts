@@ -1,4 +1,6 @@
 /** The words of the caption: a headline, and the sentences after it. */
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { Waiting } from '../../../core/kernel/waiting.ts';
 import { faultyNow } from '../../../core/text/faults.ts';
 import {
   counted,
@@ -13,6 +15,7 @@ import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { brokenWords } from '../../../session/frames/text/verdicts.ts';
+import type { WhyTimer } from '../../../session/frames/why.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { Said } from './said.ts';
 
@@ -44,7 +47,7 @@ function sentencesOf(said: Said, frame: Frame, info: RunInfo): readonly string[]
     case 'start':
       return startWords(frame, info);
     case 'done':
-      return [doneWords(frame), ...faultWords(frame), 'No promise is broken.'];
+      return [...doneWords(frame), ...faultWords(frame), 'No promise is broken.'];
     case 'messages':
       return messageWords(said);
     case 'waiting':
@@ -56,7 +59,7 @@ function localWords({ id, glyph, waiting }: ReplicaFrame): readonly string[] {
   if (glyph === null) return [`R${id} is down.`, 'It hears nothing, and knows only what its disk holds.'];
   return [
     `You see only what R${id} knows, in ${viewName(glyph)}.`,
-    waiting === null ? '' : wholeSentence(waitingShort(waiting)),
+    waiting === null ? '' : wholeSentence(needWords(waiting)),
     'A silent replica may be down, slow or cut off: unknown from here.',
   ];
 }
@@ -75,10 +78,11 @@ function startWords({ clients: [client] }: Frame, info: RunInfo): readonly strin
   ];
 }
 
-function doneWords({ clients }: Frame): string {
+function doneWords({ clients }: Frame): readonly string[] {
   const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
-  if (answers > 1) return `All ${grouped(answers)} requests are answered.`;
-  return wholeSentence(clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '');
+  if (answers > 1) return [`All ${grouped(answers)} requests are answered.`];
+  const outcome = clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '';
+  return ['The client has its answer.', wholeSentence(outcome)];
 }
 
 function messageWords({ style, count, isNew }: Of<'messages'>): readonly string[] {
@@ -88,20 +92,34 @@ function messageWords({ style, count, isNew }: Of<'messages'>): readonly string[
 }
 
 function waitingWords({ waits, timer }: Of<'waiting'>, frame: Frame, info: RunInfo): readonly string[] {
-  if (info.cluster.byWork) return ['The miners search for the next block.', ...faultWords(frame)];
-  const isLed = frame.replicas.some(({ id, glyph }) => glyph?.leaders.includes(id));
-  const isStuck = waits !== null && frame.faulty.beyond?.some(({ kind }) => kind === 'count') === true;
-  const quiet = frame.inFlight.length === 0 ? 'Nothing is on its way.' : 'Nothing new is on its way.';
-  return [
-    isStuck ? 'Too many replicas have failed.' : isLed ? quiet : 'Nobody leads.',
-    ...faultWords(frame),
-    waits === null ? '' : `At R${waits.replica}, ${waitingShort(waits.waiting)}.`,
-    timer === null ? '' : `Next, ${timerWords(timer)}.`,
-  ];
+  const faults = [...faultWords(frame), frame.cuts.length > 0 ? 'Some links are cut.' : ''];
+  if (info.cluster.byWork) return ['The miners search for the next block.', ...faults];
+  const waiting = waits === null ? '' : `R${waits.replica} waits: ${needWords(waits.waiting)}.`;
+  const trouble = waits === null ? '' : troubleWords(frame);
+  // Where nobody leads, a routine timer begins the election.
+  const next = timer === null || (timer.idle && trouble === '') ? '' : `Next, ${timerWords(timer)}.`;
+  return [trouble, waiting || 'Nothing new is on its way.', ...faults, next];
 }
 
-function timerWords({ who, name }: NonNullable<Of<'waiting'>['timer']>): string {
-  return typeof who === 'number' ? `R${who}’s ${name} timer runs out` : 'the client asks again';
+/** What keeps all replicas waiting; empty if nothing does. */
+function troubleWords({ replicas, faulty }: Frame): string {
+  const down = replicas.filter(({ status }) => status !== 'up').map(({ id }) => id);
+  if (weightOf(faulty, down) > faulty.limit) return 'Too many replicas have stopped.';
+  const leaders = replicas.flatMap(({ glyph }) => glyph?.leaders ?? []);
+  if (leaders.length === 0) return 'Nobody leads.';
+  return leaders.every((id) => down.includes(id)) ? 'The leader has stopped.' : '';
+}
+
+/** Without digests, which mean nothing to a reader. The board shows the values. */
+function needWords(waiting: Waiting): string {
+  const { value: _value, block, ...place } = waiting.subject;
+  const words = waitingShort({ ...waiting, subject: place });
+  return block === undefined ? words : `the block${Object.keys(place).length > 0 ? ' of ' : ''}${words}`;
+}
+
+function timerWords({ who, name }: WhyTimer): string {
+  if (typeof who !== 'number') return 'the client asks again';
+  return `R${who}’s ${name}${name.startsWith('timeout') ? '' : ' timer'} runs out`;
 }
 
 /** With more replicas than this, a sentence gives only their number. */

@@ -17,7 +17,7 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
   'decide-stable': (at) => `An honest replica changed its decision${at}`,
   'state-root': () => `${TWO} hold different balances`,
   certificates: (at) => `A decision${at} rests on votes that were never cast`,
-  'no-equivocation': (at) => `An honest replica voted for two values${at}`,
+  'no-equivocation': (at) => `An honest replica voted for two values${at.replace('about', 'in')}`,
   progress: () => 'A request was not answered in time',
   'catch-up': () => 'An honest replica was left behind',
   evidence: () => 'An honest replica is convicted',
@@ -38,7 +38,12 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
   'vote-once': () => 'An honest replica voted for two candidates',
   'leader-completeness': () => 'A leader lacks what was already committed',
   'committed-kept': () => 'An honest replica deleted what it had executed',
-  'prepared-unique': (at) => `${TWO} are prepared for different values${at}`,
+  'prepared-unique': (at) => `${TWO} are prepared for different values${at.replace('about', 'in')}`,
+  'newview-preserves': () => 'A new view drops what was decided',
+  'unique-per-epoch': () => 'Two blocks of one epoch are notarised',
+  'stream-key': () => 'A final block has a notarised rival',
+  'valid-value': () => 'A leader passes over the value that a quorum backed',
+  work: () => 'A block without work was executed',
 };
 
 /** "Two honest replicas disagree about slot 3". Null when the property has no headline. */

@@ -1,0 +1,164 @@
+/** Captions: PBFT with smaller quorums, or without a rule of the view change. */
+import type { Commentaries } from '../../../../core/scenario/captions.ts';
+
+export const viewChangeBugs: Commentaries = {
+  'bug-short-prepare-quorum': {
+    captions: [
+      {
+        on: 'start',
+        say: 'A rule is missing: two votes are enough to be prepared, instead of three. The leader R0 lies.',
+      },
+      {
+        on: 'pbft/propose',
+        replica: 0,
+        say: 'R0 proposes one payment for slot 2 to R1 and R3, and another to R2.',
+      },
+    ],
+    conclusion: 'Each counted only itself and the liar. Two groups of two need not share an honest replica.',
+  },
+  'bug-short-commit-quorum': {
+    captions: [
+      { on: 'start', say: 'A rule is missing: two COMMITs decide, instead of three. The leader R0 lies.' },
+      {
+        on: 'decided',
+        slot: 1,
+        say:
+          'Only R1 is prepared. ' +
+          'With the liar’s COMMIT it decides slot 1, although nobody else could report that.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 2,
+        say: 'R1 is cut off, and R2 leads. No VIEW-CHANGE names slot 1, so it gets another payment.',
+      },
+    ],
+    conclusion:
+      'R1 decided before enough others were prepared. ' +
+      'Three COMMITs make sure that a later leader hears of the decision.',
+  },
+  'bug-empty-prepared-set': {
+    captions: [
+      {
+        on: 'start',
+        say: 'A rule is missing: a VIEW-CHANGE does not say what its sender has prepared. Nobody lies.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'All four are prepared, but only R0 gets enough COMMITs. It executes slot 1.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 1,
+        say: 'R0 is cut off, and R1 leads. The reports are empty, so R1 takes slot 1 for free.',
+      },
+    ],
+    conclusion:
+      'The new leader gave away a slot that was decided. ' +
+      'Certificates in the VIEW-CHANGEs would have told it.',
+  },
+  'bug-new-view-unchecked': {
+    captions: [
+      {
+        on: 'start',
+        say: 'A rule is missing: backups believe a NEW-VIEW without checking it. The next leader, R1, lies.',
+      },
+      { on: 'decided', slot: 1, say: 'R0 and R2 have decided slot 1. R3 has missed the COMMITs.' },
+      {
+        on: 'pbft/new-view',
+        replica: 2,
+        say:
+          'R1 proposes another payment for slot 1, against its own VIEW-CHANGEs. ' +
+          'R2 and R3 accept the view.',
+      },
+    ],
+    conclusion:
+      'One lying leader rewrote a decision. ' +
+      'Backups must work out for themselves what a new view has to propose.',
+  },
+  'bug-lowest-view-wins': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'A rule is changed: of two certificates for one slot, a new leader takes the older. ' +
+          'Nobody lies.',
+      },
+      {
+        on: 'pbft/prepared',
+        replica: 3,
+        say: 'In view 0, only R3 is prepared for slot 1. Nothing is decided.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'In view 1, R1 has decided another payment for slot 1. R3 still holds its old certificate.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 2,
+        say: 'R2 leads view 2 and sees both certificates. It proposes the payment of view 0.',
+      },
+    ],
+    conclusion:
+      'The old certificate beat a decision. ' +
+      'Only the newest certificate is sure to name what may have been decided.',
+  },
+  'bug-certificates-forgotten': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'A rule is missing: ' +
+          'a replica reports a certificate in one view change only, and then forgets it. Nobody lies.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'All four are prepared, but only R0 gets enough COMMITs. It executes slot 1.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 1,
+        say: 'R1’s NEW-VIEW would keep that decision, but the network loses it.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 2,
+        say: 'In the second view change nobody reports slot 1 any more. R2 gives it another payment.',
+      },
+    ],
+    conclusion:
+      'A view change can fail. ' + 'So a replica must keep its certificates until a checkpoint covers them.',
+  },
+  'bug-gaps-unfilled': {
+    captions: [
+      { on: 'start', say: 'A rule is missing: a new leader does not fill empty slots. Nobody lies.' },
+      {
+        on: 'pbft/prepared',
+        say:
+          'The proposal for slot 1 was lost, and R0 is down. ' +
+          'Slot 2 is prepared, but must wait for slot 1.',
+      },
+      {
+        on: 'pbft/send-new-view',
+        replica: 1,
+        say: 'R1 leads, and proposes slot 2 again. Slot 1 stays empty, as it will in every later view.',
+      },
+    ],
+    conclusion: 'One gap blocks the log for ever. An empty request in slot 1 would have closed it.',
+  },
+  'bug-checkpoint-unproved': {
+    captions: [
+      { on: 'start', say: 'A rule is missing: a checkpoint in a VIEW-CHANGE needs no signatures. R3 lies.' },
+      { on: 'crash', replica: 0, say: 'Slots 1 and 2 are decided, and the leader is down.' },
+      {
+        on: 'pbft/request-timeout',
+        say: 'R3 claims a stable checkpoint at slot 8, which nobody has reached. Nobody asks for proof.',
+      },
+    ],
+    conclusion:
+      'R1 believed the liar, and begins above slot 8. ' +
+      'A checkpoint counts only with a quorum’s signatures.',
+  },
+};

@@ -1,0 +1,226 @@
+/** Captions: Tendermint with liars, weights and changes of members. */
+import type { Commentaries } from '../../../../core/scenario/captions.ts';
+
+export const runs: Commentaries = {
+  'tendermint-first': {
+    captions: [
+      {
+        on: 'start',
+        say:
+          'In Tendermint the leader changes with every slot. ' +
+          'Each decision takes a proposal and two rounds of votes.',
+      },
+      {
+        on: 'tendermint/prevote',
+        replica: 1,
+        say: 'R0 has proposed a payment, and everybody answers with a PREVOTE to all.',
+      },
+      {
+        on: 'tendermint/lock',
+        say:
+          'Three PREVOTEs for one value are a polka. Each replica locks that value: ' +
+          'it will refuse others for this slot.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'Three PRECOMMITs decide. The locks are released, and slot 2 belongs to the next leader, R1.',
+      },
+    ],
+    conclusion:
+      'Eight payments, and each replica led twice. ' +
+      'Changing the leader is the normal case, so Tendermint needs no view change.',
+  },
+  'tendermint-silent-proposer': {
+    captions: [
+      { on: 'start', say: 'R0 leads round 0, and says nothing. Watch the others’ timers.' },
+      {
+        on: 'tendermint/timeout',
+        say: 'No proposal came in time. The others prevote nil: a vote for no value.',
+      },
+      {
+        on: 'tendermint/propose',
+        replica: 1,
+        say:
+          'Round 0 has ended with nil, and R1 leads round 1. ' +
+          'Nobody is locked, so it may propose any payment.',
+      },
+    ],
+    conclusion:
+      'A failed round uses the same two votes as a good one. ' + 'The silent leader cost only its timeouts.',
+  },
+  'tendermint-equivocation': {
+    captions: [
+      { on: 'start', say: 'R1 will lie when it leads slot 2. Watch who locks what.' },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'R1 proposes one payment to R0, and another to R2 and R3. It prevotes both.',
+      },
+      {
+        on: 'tendermint/lock',
+        say: 'R2 and R3 saw three PREVOTEs, and lock their payment. But two PRECOMMITs do not decide.',
+      },
+      {
+        on: 'tendermint/propose',
+        replica: 2,
+        say:
+          'R2 leads round 1, and proposes the locked payment again. ' +
+          'A lock carries a value from round to round.',
+      },
+    ],
+    conclusion:
+      'The lie cost one round. ' + 'Only one of the two payments could get a polka, and that one got slot 2.',
+  },
+  'tendermint-hidden-lock': {
+    captions: [
+      { on: 'start', say: 'R3 lies: it will show its PREVOTE to R0 alone. R2 will miss the proposal.' },
+      {
+        on: 'tendermint/lock',
+        say:
+          'Only R0 has seen three PREVOTEs. It locks the payment, and the others do not know that. ' +
+          'Now the liar falls silent.',
+      },
+      {
+        on: 'tendermint/timeout',
+        replica: 1,
+        say:
+          'R1 and R2 have run out of time. ' +
+          'Every quorum needs R0 now, and R0 will accept nothing but its locked payment.',
+      },
+      {
+        on: 'tendermint/lock',
+        replica: 2,
+        say: 'R0 has passed on the three signed PREVOTEs behind its lock. Now R1 and R2 see the polka too.',
+      },
+      {
+        on: 'tendermint/propose',
+        replica: 1,
+        say: 'R1 leads round 1, and proposes the value of that polka. R0’s lock allows it.',
+      },
+    ],
+    conclusion:
+      'A hidden lock could block everybody. ' +
+      'Because signed votes are passed on, the others learnt of it, and the locked payment won.',
+  },
+  'tendermint-hidden-polka': {
+    captions: [
+      {
+        on: 'start',
+        say: 'R3 lies: it will prevote the payment to R0, and nil to the others. Then it falls silent.',
+      },
+      {
+        on: 'tendermint/lock',
+        say: 'Only R0 has seen a polka, and locks the payment. Without the liar, every quorum needs R0.',
+      },
+      {
+        on: 'tendermint/prevote-nil',
+        say: 'R1 has proposed another payment. R0 is locked and prevotes nil, so round 1 will fail.',
+      },
+      {
+        on: 'tendermint/evidence',
+        say:
+          'R0 leads again, and shows the PREVOTEs behind its lock. ' +
+          'R1 and R2 accept them, and see that R3 voted twice.',
+      },
+    ],
+    conclusion: 'The lock cost four rounds. It ended when its holder led and could prove the polka.',
+  },
+  'tendermint-amnesia': {
+    captions: [
+      {
+        on: 'start',
+        say: 'R2 and R3 lie: they will ignore their own locks. Four replicas tolerate one liar.',
+      },
+      {
+        on: 'decided',
+        slot: 1,
+        say:
+          'R0 has decided a payment in round 0, with the PRECOMMITs of both liars. ' +
+          'R1 has heard nothing of it.',
+      },
+      {
+        on: 'tendermint/prevote-nil',
+        say:
+          'R1 proposes another payment in round 1. ' +
+          'R2 and R3 are locked and must refuse it, but they prevote it.',
+      },
+    ],
+    conclusion:
+      'Nobody voted twice in one round. ' +
+      'The liars only broke their locks, and locks are all that protects a decision.',
+  },
+  'tendermint-fork': {
+    captions: [
+      { on: 'start', say: 'R1 and R3 will lie together in slot 2. Four replicas tolerate one liar.' },
+      {
+        on: 'decided',
+        slot: 1,
+        say: 'R1 leads, and proposes one payment to R0 and another to R2. Both liars will vote for both.',
+      },
+      {
+        on: 'tendermint/lock',
+        say: 'R0 and R2 are locked on different payments in the same round. Each has seen three PREVOTEs.',
+      },
+    ],
+    conclusion:
+      'The two quorums share only liars. ' + 'Their double votes convict them, but both decisions stand.',
+  },
+  'tendermint-weights': {
+    captions: [
+      {
+        on: 'start',
+        say: 'The replicas have 4, 3, 2 and 1 votes. A quorum is more than two thirds of the votes: 7 of 10.',
+      },
+      {
+        on: 'decided',
+        replica: 0,
+        slot: 2,
+        say: 'Half of the replicas are down, and a payment is decided all the same. R0 and R1 have 7 votes.',
+      },
+      {
+        on: 'tendermint/prevote',
+        replica: 1,
+        say: 'Now only R0 is down, and nothing can be decided. The other three have 6 votes.',
+      },
+      {
+        on: 'recover',
+        replica: 0,
+        say: 'R0 is back with its 4 votes, and the slot that has waited can go on.',
+      },
+    ],
+    conclusion:
+      'Quorums count weight, not heads. ' + 'A replica with a third of the votes can stop everything alone.',
+  },
+  'tendermint-members': {
+    captions: [
+      { on: 'start', say: 'R4 only listens. A client will ask to give it two votes, and to remove R0.' },
+      {
+        on: 'tendermint/members',
+        say: 'The old members have decided the change, like a payment, in slot 2. It counts from slot 4 on.',
+      },
+      {
+        on: 'crash',
+        say:
+          'R0 and R1 are down. ' +
+          'That would have stopped the old members, but the new ones still have 4 of 5 votes.',
+      },
+    ],
+    conclusion:
+      'The log itself says who votes. ' +
+      'Every replica changed members at the same slot, so all count the same quorums.',
+  },
+  'nine-keys-one-firm': {
+    captions: [
+      { on: 'start', say: 'Nine replicas tolerate two liars. But one firm runs five of them.' },
+      { on: 'behave', say: 'A thief has taken the firm’s keys. One break-in has made five liars.' },
+      {
+        on: 'tendermint/lock',
+        say:
+          'R0 and R6 have locked one payment, and R7 and R8 another. ' +
+          'With five liars, each pair counts seven votes.',
+      },
+    ],
+    conclusion: 'Nine keys are nine safeguards only if they fail independently.',
+  },
+};
