@@ -1,29 +1,22 @@
 /**
- * The alarm above the stage when a promise is broken: which one, the contradicting facts, the number of
- * faulty replicas, and the next steps. Loads when it is first needed.
+ * The strip above the picture when a promise is broken: the facts that contradict each other, and the next
+ * steps. The caption names the promise. Loads when it is first needed.
  */
 import { brokenHere } from '../../session/frames/broken-here.ts';
 import type { Broken, Frame } from '../../session/frames/frame.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import { STAGE_ID } from '../parts/skip-to-stage.tsx';
-import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { VerdictMark } from '../widgets/marks.tsx';
 import './verdict-bar.css';
 
 export function BrokenPromise({ broken, frame }: { readonly broken: Broken; readonly frame: Frame }) {
-  const { title, facts, faults } = brokenWords(broken, frame);
+  const { title, facts } = brokenWords(broken, frame);
   return (
     <section className="verdict-bar" aria-label="Verdict" data-in-view="">
       <VerdictMark verdict="violated" />
-      <div className="verdict-bar-words">
-        <h2>{title}.</h2> <p>{facts}</p>{' '}
-        {faults !== null && (
-          <p>
-            <Told text={faults} />
-          </p>
-        )}
-      </div>
+      <h2 className="visually-hidden">{title}</h2>
+      <p className="verdict-bar-words">{facts}</p>
       <Ways broken={broken} isHere={brokenHere(frame) !== null} />
     </section>
   );

@@ -1,8 +1,12 @@
 /**
- * The place above the stage for the alarm about a broken promise, and before that for the warning that the
- * cluster is too small for its faults. The alarm, broken-promise.tsx, loads when it is needed.
+ * The place above the picture for warnings that stay: the cluster is too small for its faults, or a change of
+ * members endangers it. The alarm about a broken promise replaces them, and loads when it is needed.
  */
 import { tooFewReplicas } from '../../core/text/faults.ts';
+import { withSeparators } from '../../core/text/names.ts';
+import type { Frame } from '../../session/frames/frame.ts';
+import type { RunInfo } from '../../session/open/run-info.ts';
+import { inMs } from '../format/names.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 
@@ -13,7 +17,22 @@ const BrokenPromise = lazyPart(
 
 export function VerdictBar() {
   const frame = useUi((state) => state.landed);
-  const tooFew = useUi(({ info }) => (info === null ? null : tooFewReplicas(info)));
-  if (frame?.broken === undefined) return tooFew === null ? null : <p className="stage-warning">{tooFew}</p>;
-  return <BrokenPromise broken={frame.broken} frame={frame} />;
+  const info = useUi((state) => state.info);
+  if (frame === null || info === null) return null;
+  if (frame.broken !== undefined) return <BrokenPromise broken={frame.broken} frame={frame} />;
+  return [tooFewReplicas(info), changeWarning(frame, info)].map(
+    (warning) =>
+      warning !== null && (
+        <p key={warning} className="stage-warning" data-in-view="">
+          {warning}
+        </p>
+      ),
+  );
+}
+
+/** The last warning up to the playhead. A replica's seat has none, because it tells of the others. */
+function changeWarning({ cursor, viewer }: Frame, { marks }: RunInfo): string | null {
+  const mark = marks.findLast((one) => one.warning !== undefined && one.cursor <= cursor);
+  if (mark?.warning === undefined || viewer !== undefined) return null;
+  return `Warning about the change of members at ${inMs(mark.at)}: ${withSeparators(mark.warning)}.`;
 }

@@ -42,8 +42,15 @@ interface Entry {
   readonly shared: string | null;
 }
 
-/** Saves after changes in the store. Returns a function that saves pending changes at once. */
-export function startAutosave(options: Autosave): () => Promise<void> {
+const savers = new WeakMap<UiStore, () => Promise<void>>();
+
+/** Saves pending changes at once. One that waited would bring back a session that is deleted meanwhile. */
+export async function savePending(store: UiStore): Promise<void> {
+  await savers.get(store)?.();
+}
+
+/** Saves after changes in the store. */
+export function startAutosave(options: Autosave): void {
   const { store, sessions } = options;
   let entry: Entry | null = null;
   let waiting: UiState | null = null;
@@ -88,10 +95,10 @@ export function startAutosave(options: Autosave): () => Promise<void> {
     clearTimeout(timer);
     timer = setTimeout(saveWaiting, limits.restMs);
   });
-  return () => {
+  savers.set(store, () => {
     saveWaiting();
     return saving;
-  };
+  });
 }
 
 /** True if a session has just been opened and is not that run. */

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { applyPlace } from '../routes/view-state.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import type { UiStore } from '../store/state/state.ts';
-import { TROUBLES } from './autosave.ts';
+import { savePending, TROUBLES } from './autosave.ts';
 import { createSessions, type Kept } from './database.ts';
 import { limits } from './limits.ts';
 import { type SessionRecord, sourceOf } from './record.ts';
@@ -20,7 +20,10 @@ interface RecentProps {
 export function RecentList({ before, onOpened }: RecentProps) {
   const { store } = usePage();
   const [kept, setKept] = useState<Kept<readonly SessionRecord[]> | null>(null);
-  const list = useCallback(async () => setKept(await sessions.list()), []);
+  const list = useCallback(async () => {
+    await savePending(store);
+    setKept(await sessions.list());
+  }, [store]);
   useEffect(() => void list(), [list]);
   const open = useUi((state) => JSON.stringify(state.info?.session));
   const onOpen = async (record: SessionRecord) => {

@@ -1,11 +1,11 @@
 /** Starts autosave with the browser's clock and database. Loads after the first picture. */
 import type { UiStore } from '../store/state/state.ts';
-import { startAutosave } from './autosave.ts';
+import { savePending, startAutosave } from './autosave.ts';
 import { claimWith } from './claims.ts';
 import { createSessions } from './database.ts';
 
 export function keepSessions(store: UiStore): void {
-  const saveNow = startAutosave({
+  startAutosave({
     store,
     sessions: createSessions(),
     now: () => Date.now(),
@@ -13,5 +13,5 @@ export function keepSessions(store: UiStore): void {
     claim: claimWith(navigator.locks),
   });
   // A hidden page may be discarded without further notice.
-  addEventListener('pagehide', () => void saveNow());
+  addEventListener('pagehide', () => void savePending(store));
 }

@@ -18,6 +18,8 @@ export interface TimelineMark {
   /** How many replicas are crashed after this fault. */
   readonly down?: number;
   readonly text: string;
+  /** What a change of members will do to the cluster, if the run warned of it. */
+  readonly warning?: string;
   /** The promise that a violation broke. */
   readonly broken?: Broken;
 }

@@ -41,7 +41,8 @@ export function markOf(
         assembly.application.describeOperation(operation),
       );
       const down = assembly.engine.state.replicas.filter(({ status }) => status === 'crashed').length;
-      return { ...head, kind: 'fault', down, text };
+      const warning = event.command.do === 'submit' ? event.note : null;
+      return { ...head, kind: 'fault', down, text, ...(warning !== null && { warning }) };
     }
     case 'client':
       if (event.action.kind !== 'received' || event.action.accepted === null) return null;

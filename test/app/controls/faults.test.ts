@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  commonFaults,
   type FaultItem,
   messageFaults,
   networkFaults,
@@ -36,6 +37,22 @@ describe('faults of a replica', () => {
       { do: 'pause', replica: 1 },
       { do: 'behave', replica: 1, as: 'silent' },
     ]);
+  });
+
+  it('begin with six that take one click; one that is there already gives way to its end', async () => {
+    const info = await runInfo();
+    const silent = info.protocol.behaviours.find(({ id }) => id === 'silent');
+    const lying = { ...info, protocol: { ...info.protocol, behaviours: [silent, { id: 'equivocate' }] } };
+    const common = (frame: Frame) => {
+      const groups = replicaFaults(frame, lying as typeof info, 1);
+      const split = commonFaults(groups);
+      const all = [...split.common, ...split.rest.flatMap((group) => group.items)];
+      expect(new Set(all)).toEqual(new Set(groups.flatMap((group) => group.items)));
+      return split.common.map(({ id, form }) => form ?? id).join(' ');
+    };
+    expect(common(scriptedFrame(16))).toBe('crash pause isolate lose-disk silent equivocate');
+    expect(common(frameWith(1, { status: 'crashed' }))).toMatch(/^recover pause /);
+    expect(common(frameWith(1, { behaviour: 'silent' }))).toMatch(/ honest equivocate$/);
   });
 
   it('stay in the menu with a reason when they are impossible', async () => {

@@ -1,17 +1,20 @@
-/** Typing leaves the scenarios that speak of it. */
+/** The list of scenarios: its shelves, and its search. */
 
 import { expect, it } from 'vitest';
 import { entriesAbout } from '../../../src/app/controls/header/scenario-filter.ts';
+import { shelvesOf } from '../../../src/app/controls/header/shelves.ts';
+import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import { labs } from '../../../src/labs/labs.ts';
 
 it('finds words by their beginnings, in any order and however they are written', async () => {
   const catalogue = await createEngine().catalogue();
   const found = (typed: string) => entriesAbout(catalogue, typed).map(({ id }) => id);
   expect(found(' ')).toHaveLength(catalogue.length);
-  expect(found('Primaries TWO')).toEqual(['two-primaries-crash']);
+  expect(found('CRASH two row')).toEqual(['two-primaries-crash']);
   expect(found('pbft n=7')).toContain('lie-spam');
   expect(found('n=7')).toEqual(found('n = 7'));
-  const inTitle = entriesAbout(catalogue, 'primary').map(({ title }) => /\bprimary/i.test(title));
+  const inTitle = entriesAbout(catalogue, 'crash').map(({ title }) => /\bcrash/i.test(title));
   expect([inTitle, new Set(inTitle).size]).toEqual([inTitle.toSorted().reverse(), 2]);
   const { id, title } = catalogue.at(-1);
   expect(found(title)).toEqual([id]);
@@ -19,4 +22,22 @@ it('finds words by their beginnings, in any order and however they are written',
   expect(found('client')).toContain('primary-crash');
   expect(found('lie')).toContain('lie-spam');
   expect(found('lie')).not.toContain('primary-crash');
+});
+
+it('has every scenario on one shelf, by what it does, and in front those that their owners feature', async () => {
+  const catalogue = await createEngine().catalogue();
+  const ids = (shelves: ReturnType<typeof shelvesOf>) =>
+    shelves.flatMap(({ groups }) => groups.flatMap(({ entries }) => entries.map(({ id }) => id)));
+  const shelves = shelvesOf(catalogue);
+  expect(ids(shelves.slice(1)).sort()).toEqual(catalogue.map(({ id }) => id).sort());
+  expect(ids(shelves.slice(0, 1))).toEqual([...packs, ...labs].flatMap(({ featured = [] }) => featured));
+  const kindOf = (id: string) => catalogue.find((entry) => entry.id === id)?.kind;
+  expect(['fault-free', 'lossy-network', 'primary-crash', 'hidden-liar', 'lie-spam'].map(kindOf)).toEqual([
+    'normal',
+    'faults',
+    'faults',
+    'lies',
+    'lies',
+  ]);
+  for (const { id } of packs.flatMap((pack) => pack.plantedBugs)) expect(kindOf(id), id).toBe('bugs');
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { stripEnd } from '../../../src/app/controls/transport/strip-length.ts';
 
-const at = (known: number) => stripEnd({ start: 5, known, ended: false, lesson: 0 });
+const at = (known: number) => stripEnd({ start: 5, known, ended: false });
 
 describe('the strip', () => {
   it('has room for what is to come', () => {
@@ -24,9 +24,8 @@ describe('the strip', () => {
     for (const known of [3_000, 40_000, 100_000]) expect(at(known) - known).toBeLessThanOrEqual(1_024);
   });
 
-  it('is as long as a run that has ended, and as a lesson from its first step on', () => {
-    expect(stripEnd({ start: 5, known: 60, ended: true, lesson: 0 })).toBe(60);
-    for (const known of [6, 20, 37]) expect(stripEnd({ start: 5, known, ended: false, lesson: 37 })).toBe(37);
-    expect(stripEnd({ start: 0, known: 0, ended: true, lesson: 0 })).toBe(1);
+  it('is as long as a run that has ended', () => {
+    expect(stripEnd({ start: 5, known: 60, ended: true })).toBe(60);
+    expect(stripEnd({ start: 0, known: 0, ended: true })).toBe(1);
   });
 });

@@ -27,7 +27,7 @@ async function parted() {
   await actions.move({ kind: 'event', target: cursor });
   await actions.intervene({ do: 'pause', replica: 2 });
   await actions.move({ kind: 'round' });
-  actions.toggleDrawer('branches');
+  actions.showSide('branches');
   await actions.standBeside(1);
   return here;
 }
@@ -70,7 +70,7 @@ describe('a link to two branches', () => {
     await openAddress(there, hash ?? '');
     const [mine, theirs] = [here.getState(), there.getState()];
     expect(theirs.notices.address).toBeUndefined();
-    expect(theirs.drawer).toBe('branches');
+    expect(theirs.side).toBe('branches');
     expect(theirs.info?.session).toEqual(mine.info?.session);
     expect(theirs.frame?.replicas).toEqual(mine.frame?.replicas);
     expect(theirs.beside?.way.at(-1)?.replicas).toEqual(mine.beside?.way.at(-1)?.replicas);
@@ -94,7 +94,7 @@ describe('a link to two branches', () => {
   it('goes without what stands alone', async () => {
     const here = await parted();
     await here.actions.standBeside(null);
-    here.actions.closeDrawer();
+    here.actions.showSide(null);
     const hash = await hashNow(here.getState());
     expect(hash).not.toMatch(/beside|tool/);
   });

@@ -16,9 +16,9 @@ describe.each(Object.values(protocols))('$title', (manifest) => {
     const engine = createEngine();
     const { store } = pageOnFake({ engine });
     await openAddress({ store, engine }, `#/${manifest.id}`);
-    const { info, storyTab, panels, notices } = store.getState();
+    const { info, side, notices } = store.getState();
     expect(info?.protocol.id).toBe(manifest.id);
-    expect([storyTab, panels.feed, notices.address]).toEqual(['protocol', true, undefined]);
+    expect([side, notices.address]).toEqual(['protocol', undefined]);
   });
 
   it('names no rule twice at one line', () => {

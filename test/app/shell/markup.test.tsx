@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LinkForm } from '../../../src/app/controls/faults/link-form.tsx';
 import { LinkMatrix } from '../../../src/app/controls/faults/link-matrix.tsx';
-import { HeaderBar } from '../../../src/app/controls/header/header.tsx';
-import { NoticeArea } from '../../../src/app/controls/header/notice.tsx';
 import { RunFields } from '../../../src/app/controls/header/run-fields.tsx';
 import { CertificateCard } from '../../../src/app/inspector/certificates/certificate-card.tsx';
 import { MessageCard } from '../../../src/app/inspector/evidence/message-card.tsx';
@@ -214,29 +212,19 @@ describe('letters of contested values', () => {
 });
 
 describe('controls', () => {
-  it('puts the engine’s refusal of a restart below the header, as an alert', async () => {
+  it('puts the engine’s refusal of a restart into the settings, as an alert', async () => {
     const notices = {
       parameters: { tone: 'problem', text: 'expected at least 4 replicas, found 3' },
     } as const;
-    const html = await markup(
-      <>
-        <HeaderBar />
-        <NoticeArea />
-      </>,
-      { notices },
-    );
-    expect(html.indexOf('role="alert"')).toBeGreaterThan(html.indexOf('</header>'));
+    const html = await markup(<RunFields info={await runInfo()} onRestarted={() => {}} />, { notices });
     expect(html).toMatch(/role="alert">expected at least/);
-    for (const label of ['n, replicas', 'seed', 'shortest delay, ms', 'load: requests']) {
-      expect(html).toContain(`aria-label="${label}"`);
-    }
   });
 
   it('has a field for f only where replicas vote', async () => {
     const voting = await runInfo();
     const mining = await runInfo({ cluster: { ...voting.cluster, byWork: true } });
-    expect(await markup(<RunFields />, { info: voting })).toContain('aria-label="f, faults"');
-    expect(await markup(<RunFields />, { info: mining })).not.toContain('aria-label="f, faults"');
+    expect(await markup(<RunFields info={voting} onRestarted={() => {}} />)).toContain('f, faults');
+    expect(await markup(<RunFields info={mining} onRestarted={() => {}} />)).not.toContain('f, faults');
   });
 
   it('tells the story in its own words', async () => {

@@ -170,7 +170,8 @@ describe('keys', () => {
       expect(press(key), key).toBe(true);
     }
     expect(press('ArrowRight', true)).toBe(true);
-    expect(press('q')).toBe(false);
+    // The bar's search has the slash.
+    expect([press('q'), press('/'), press('e')]).toEqual([false, false, true]);
   });
 
   it('ask for a replica where none is selected: faults as well as crash', async () => {
@@ -271,12 +272,11 @@ describe('the stage’s reading of a frame', () => {
 describe('preferences', () => {
   it('fall back field by field', () => {
     expect(readPreferences(null)).toEqual(DEFAULT_PREFERENCES);
-    expect(readPreferences({ theme: 'dark', sizes: { feed: 9999, inspector: 'wide' } })).toEqual({
+    const released = { theme: 'dark', guide: false, sizes: { feed: 300, inspector: 9999, timeline: 'high' } };
+    expect(readPreferences(released)).toEqual({
       theme: 'dark',
       letterKeys: true,
-      guide: true,
-      fewControls: true,
-      sizes: { feed: 480, inspector: 360, timeline: 176 },
+      sizes: { side: 640, timeline: DEFAULT_PREFERENCES.sizes.timeline },
     });
   });
 });

@@ -1,7 +1,7 @@
 /** Autosave: what is kept and under which entry; trouble with the storage is one sentence. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { NOWHERE } from '../../../src/app/routes/place.ts';
-import { startAutosave, TROUBLES, tooLargeText } from '../../../src/app/storage/autosave.ts';
+import { savePending, startAutosave, TROUBLES, tooLargeText } from '../../../src/app/storage/autosave.ts';
 import { claimWith } from '../../../src/app/storage/claims.ts';
 import type { Kept, Sessions, StorageTrouble } from '../../../src/app/storage/database.ts';
 import { readRecord, recordOf, type SessionRecord, sourceOf } from '../../../src/app/storage/record.ts';
@@ -46,14 +46,14 @@ function page(locks: ReturnType<typeof browserLocks> | null = browserLocks()) {
   const { store, actions } = pageOnFake();
   const kept = memory();
   let ids = 0;
-  const saveNow = startAutosave({
+  startAutosave({
     store,
     sessions: kept.sessions,
     now: () => 1_000_000,
     newId: () => `id-${++ids}`,
     claim: claimWith(locks ?? undefined),
   });
-  return { store, actions, saveNow, ...kept };
+  return { store, actions, saveNow: () => savePending(store), ...kept };
 }
 
 beforeEach(() => void vi.useFakeTimers());

@@ -191,13 +191,12 @@ describe('playing', () => {
     await settled();
     await pass(100);
     actions.select({ kind: 'replica', replica: 1 });
-    expect(store.getState()).toMatchObject({ playing: false, tab: 'replica' });
-    expect(store.getState().panels.inspector).toBe(true);
+    expect(store.getState()).toMatchObject({ playing: false, side: null });
   });
 });
 
 describe('a violation', () => {
-  it.each([false, true])('stops there, selects the event, opens the verdicts: narrow %s', async (narrow) => {
+  it('stops there, and opens nothing', async () => {
     const plain = createFakeEngine();
     const broken = {
       property: 'agreement',
@@ -222,8 +221,7 @@ describe('a violation', () => {
         };
       },
     };
-    const { store, actions, pass } = pageOnFake({ engine, narrow });
-    actions.setGuide(false);
+    const { store, actions, pass } = pageOnFake({ engine });
     await actions.open(FIRST_LIGHT, 2);
     actions.play();
     await settled();
@@ -232,11 +230,9 @@ describe('a violation', () => {
       mode: 'stopped',
       playing: false,
       cursor: 14,
-      tab: 'verdicts',
-      selection: { kind: 'event', event: 13 },
+      side: null,
+      panels: { timeline: false },
     });
-    // On a narrow page the panel would stand before the picture.
-    expect(store.getState().panels.inspector).toBe(!narrow);
     expect(store.getState().spoken).toMatch(/^Agreement is violated/);
   });
 });
@@ -295,35 +291,34 @@ describe('acting', () => {
 });
 
 describe('panels', () => {
-  it('lets story and Inspector take turns on a narrow page', async () => {
-    const { store, actions } = pageOnFake({ narrow: true });
-    actions.setPanel('feed', true);
-    actions.select({ kind: 'replica', replica: 0 });
-    expect(store.getState().panels).toMatchObject({ feed: false, inspector: true });
-    actions.setPanel('feed', true);
-    expect(store.getState().panels).toMatchObject({ feed: true, inspector: false });
-  });
-
-  it('unfolds the timeline when the first run without the guide ends, once', async () => {
-    const { store, actions } = pageOnFake({ roomy: true });
+  it('stay closed to the end of a run, and at an act', async () => {
+    const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT, 26);
     await actions.move({ kind: 'round' });
-    expect(store.getState().panels.timeline).toBe(false);
-    actions.setGuide(false);
-    await actions.move({ kind: 'round', back: true });
-    await actions.move({ kind: 'round' });
-    expect(store.getState().panels.timeline).toBe(true);
-    actions.setPanel('timeline', false);
-    await actions.move({ kind: 'round', back: true });
-    await actions.move({ kind: 'round' });
-    expect(store.getState().panels.timeline).toBe(false);
+    await actions.intervene({ do: 'crash', replica: 3 });
+    expect(store.getState()).toMatchObject({ side: null, panels: { timeline: false } });
   });
 
-  it('keeps both on a wide one', () => {
+  it('show the message that one selects, and then the replica', () => {
     const { store, actions } = pageOnFake();
-    actions.setPanel('feed', true);
     actions.select({ kind: 'message', id: 'r0>1#1' });
-    expect(store.getState().panels).toMatchObject({ feed: true, inspector: true });
-    expect(store.getState().tab).toBe('evidence');
+    expect(store.getState().side).toBe('evidence');
+    actions.select({ kind: 'replica', replica: 0 });
+    expect(store.getState().side).toBe('replica');
+  });
+
+  it('close if they belong to the run before', async () => {
+    const { store, actions } = pageOnFake();
+    await actions.open(FIRST_LIGHT);
+    actions.coverStage('change');
+    actions.composeLie(3);
+    actions.pinSlot(9);
+    actions.setGoal({ kind: 'message', type: 'OF-ANOTHER-PROTOCOL' });
+    await actions.open(FIRST_LIGHT);
+    const { cover, side, composing, pinnedSlot, goal } = store.getState();
+    expect([cover, side, composing, pinnedSlot, goal.kind]).toEqual([null, null, null, null, 'commit']);
+    actions.showSide('events');
+    await actions.open(FIRST_LIGHT);
+    expect(store.getState().side).toBe('events');
   });
 });

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { litByPath, movesBetween, slotsByPhase } from '../../../src/app/inspector/replica/chart-lit.ts';
 import { ChartView } from '../../../src/app/widgets/statechart/chart-view.tsx';
-import { layoutChart } from '../../../src/app/widgets/statechart/layout.ts';
+import { LINE, layoutChart, nameLines } from '../../../src/app/widgets/statechart/layout.ts';
+import { protocols } from '../../../src/assembly/protocols.ts';
 import type { ChartGraph, ChartMove } from '../../../src/core/kernel/present.ts';
 import { pbft } from '../../../src/protocols/pbft/index.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
@@ -66,6 +67,20 @@ describe('the layout of a chart', () => {
         expect(wires.flatMap(({ moves }) => moves)).toHaveLength(graph.moves.length);
       }),
     );
+  });
+
+  it('lets no wire cross a name, in any protocol, also while the timers run', () => {
+    for (const graph of Object.values(protocols).flatMap((protocol) => protocol.charts ?? [])) {
+      const { wires } = layoutChart(graph, 28);
+      const timers = new Map(graph.moves.map(({ on }) => [on, '10,000.0 ms']));
+      const track = Math.min(...uprights(graph).map(({ x }) => x));
+      const levels = wires.flatMap(({ points }) => points.map(([, y]) => y));
+      for (const { moves, name } of wires) {
+        const lines = nameLines(moves, timers);
+        for (const text of lines) expect(name[0] + 8 * text.length, text).toBeLessThan(track);
+        expect(levels.filter((y) => y <= name[1] && y > name[1] - LINE * lines.length + 3)).toEqual([]);
+      }
+    }
   });
 
   it.each([

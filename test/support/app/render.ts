@@ -30,7 +30,7 @@ export async function markup(component: ReactElement, changes: Partial<UiState> 
     cursor: frame.cursor,
     selection: null,
     panels: { timeline: true, keys: false },
-    tab: 'replica',
+    side: null,
     theme: 'light',
     letterKeys: true,
     notices: {},

@@ -102,9 +102,9 @@ function movesOfSlots(graph: ChartGraph, now: ReplicaInspection, before: Replica
   return new Set(taken);
 }
 
-/** "slot 3", "slots 3, 4, 5, 6 +2" */
+/** "slot 3", "slots 3, 4 +2" */
 function slotWords(slots: readonly number[]): string {
-  const shown = slots.slice(0, 4).join(', ');
-  const more = slots.length > 4 ? ` +${slots.length - 4}` : '';
+  const shown = slots.slice(0, 2).join(', ');
+  const more = slots.length > 2 ? ` +${slots.length - 2}` : '';
   return `${plural(slots.length, 'slot')} ${shown}${more}`;
 }

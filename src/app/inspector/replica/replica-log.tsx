@@ -1,4 +1,4 @@
-/** The log as a table of slots and phases. A cell with evidence opens its certificate. */
+/** The log as a table: each slot's value above its phases. A cell with evidence opens its certificate. */
 import type { LogCell, LogRow, LogTable } from '../../../core/kernel/present.ts';
 import { noOpWords } from '../../../session/frames/text/glyphs.ts';
 import { valueName } from '../../format/payments.ts';
@@ -29,7 +29,6 @@ export function ReplicaLog({ table, changes, versus, onCell }: ReplicaLogProps) 
           <table className="table insp-log">
             <thead>
               <tr>
-                <th scope="col">slot</th>
                 {table.columns.map((column) => (
                   <th key={column} scope="col">
                     {column}
@@ -37,19 +36,17 @@ export function ReplicaLog({ table, changes, versus, onCell }: ReplicaLogProps) 
                 ))}
               </tr>
             </thead>
-            <tbody>
-              {table.rows.map((row) => (
-                <Row
-                  key={row.slot}
-                  row={row}
-                  columns={table.columns}
-                  viewWord={table.viewWord ?? 'view'}
-                  changes={changes}
-                  versus={versus}
-                  onCell={onCell}
-                />
-              ))}
-            </tbody>
+            {table.rows.map((row) => (
+              <Row
+                key={row.slot}
+                row={row}
+                columns={table.columns}
+                viewWord={table.viewWord ?? 'view'}
+                changes={changes}
+                versus={versus}
+                onCell={onCell}
+              />
+            ))}
           </table>
           <CsvButton name="Log" data={() => logTable(table)} />
         </div>
@@ -71,30 +68,29 @@ function Row({ row, columns, viewWord, changes, versus, onCell }: RowProps) {
   const payments = usePayments();
   const value = row.isNoOp ? noOpWords : valueName(row.digest, payments);
   return (
-    <tr>
-      <th scope="row" className={moved === undefined ? '' : 'is-changed'}>
-        <strong>{row.slot}</strong> <ValueLetter slot={row.slot} digest={row.digest} />{' '}
-        <span className="insp-was insp-brief" title={value}>
-          {value}
-        </span>
-        <span className="insp-was">
-          {viewWord} {row.view}
-        </span>
-        <Was value={moved} versus={versus} />
-      </th>
-      {row.cells.map((cell, column) => (
-        <Cell
-          key={columns[column]}
-          cell={cell}
-          column={columns[column]}
-          name={`${columns[column]}, slot ${row.slot}${letter === null ? '' : `, value ${letter}`}`}
-          letter={letter}
-          change={changes.get(`${row.slot}/${column}`)}
-          versus={versus}
-          onOpen={() => onCell(row.slot, column)}
-        />
-      ))}
-    </tr>
+    <tbody>
+      <tr>
+        <th scope="rowgroup" colSpan={columns.length} className={moved === undefined ? '' : 'is-changed'}>
+          <strong>slot {row.slot}</strong>, {viewWord} {row.view}:{' '}
+          <ValueLetter slot={row.slot} digest={row.digest} /> {value}
+          <Was value={moved} versus={versus} />
+        </th>
+      </tr>
+      <tr>
+        {row.cells.map((cell, column) => (
+          <Cell
+            key={columns[column]}
+            cell={cell}
+            column={columns[column]}
+            name={`${columns[column]}, slot ${row.slot}${letter === null ? '' : `, value ${letter}`}`}
+            letter={letter}
+            change={changes.get(`${row.slot}/${column}`)}
+            versus={versus}
+            onOpen={() => onCell(row.slot, column)}
+          />
+        ))}
+      </tr>
+    </tbody>
   );
 }
 
@@ -121,7 +117,7 @@ function Cell({ cell, column, name, letter, change, versus, onOpen }: CellProps)
       ) : (
         <span className={level} aria-hidden="true" />
       )}
-      <span className="insp-brief">{words}</span>
+      <span>{words}</span>
     </>
   );
   return (

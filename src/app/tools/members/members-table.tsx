@@ -1,4 +1,4 @@
-/** A column for each replica, in which its votes and its operator are typed, with its share. */
+/** A row for each replica, in which its votes and its operator are typed, with its share. */
 import type { MemberRules } from '../../../core/kernel/cluster.ts';
 import { membersWith } from '../../../core/kernel/members.ts';
 import { limits } from '../../../core/scenario/limits.ts';
@@ -18,7 +18,7 @@ interface MembersTableProps {
 
 /** The longest weight has 21 characters with its commas. */
 function roomFor(text = '') {
-  return { minWidth: `calc(${Math.min(Math.max(text.length, 4), 21)}ch + 16px)` };
+  return { width: `calc(${Math.min(Math.max(text.length, 4), 21)}ch + 24px)` };
 }
 
 export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersTableProps) {
@@ -46,33 +46,32 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
     <input
       className="input"
       maxLength={limits.nameCharacters}
-      style={roomFor(names[id])}
       title={names[id]}
       aria-label={`Operator of ${endpointName(id)}`}
       value={names[id]}
       onChange={({ target }) => onNames(names.with(id, target.value))}
     />
   );
-  const rows = { ...(rules && (rules.weighted ? { votes: weight, share } : { member })), operator };
+  const columns = { ...(rules && (rules.weighted ? { votes: weight, share } : { member })), operator };
   return (
-    <div className="members-table">
+    <div className="members-table table-scroll">
       <table>
         <thead>
           <tr>
             <td />
-            {ids.map((id) => (
-              <th key={id} scope="col">
-                {endpointName(id)}
+            {Object.keys(columns).map((title) => (
+              <th key={title} scope="col">
+                {title}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {Object.entries(rows).map(([title, field]) => (
-            <tr key={title}>
-              <th scope="row">{title}</th>
-              {ids.map((id) => (
-                <td key={id}>{field(id)}</td>
+          {ids.map((id) => (
+            <tr key={id}>
+              <th scope="row">{endpointName(id)}</th>
+              {Object.entries(columns).map(([title, field]) => (
+                <td key={title}>{field(id)}</td>
               ))}
             </tr>
           ))}

@@ -2,7 +2,7 @@
 import type { Electorate } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { shareOfVotes, weightWords } from '../../../core/text/member-changes.ts';
-import { endpointName, grouped } from '../../format/names.ts';
+import { endpointName, endpointNames, grouped } from '../../format/names.ts';
 import { electorateWords } from '../../format/quorums.ts';
 
 interface WeightBarProps {
@@ -10,6 +10,10 @@ interface WeightBarProps {
   readonly members: Electorate;
   readonly faulty: readonly ReplicaId[];
 }
+
+/** The least shares whose part of the bar has room for a name, and for its votes too. */
+const NAMED_FROM = 0.085;
+const WEIGHED_FROM = 0.24;
 
 export function WeightBar({ title, members, faulty }: WeightBarProps) {
   const { weights, total, quorum } = members;
@@ -19,6 +23,7 @@ export function WeightBar({ title, members, faulty }: WeightBarProps) {
     .map((weight, id) => ({ name: endpointName(id), weight, isFaulty: faulty.includes(id) }))
     .filter(({ weight }) => weight > 0)
     .sort((a, b) => Number(a.isFaulty) - Number(b.isFaulty));
+  const failed = faulty.filter((id) => weights[id] !== 0);
   return (
     <figure className="members-bar">
       <figcaption>
@@ -32,14 +37,15 @@ export function WeightBar({ title, members, faulty }: WeightBarProps) {
             style={{ width: share(weight) }}
             title={`${name}: ${weightWords(weight)}${isFaulty ? ', faulty' : ''}`}
           >
-            {weight / total > 0.05 &&
-              `${name}${weight > 1 ? ` ${votes(weight)}` : ''}${isFaulty ? ' faulty' : ''}`}
+            {weight / total >= NAMED_FROM && name}
+            {weight / total >= WEIGHED_FROM && weight > 1 && ` ${votes(weight)}`}
           </li>
         ))}
       </ul>
       <div className="members-quorum" style={{ width: share(quorum) }}>
-        quorum: {grouped(quorum)}
+        quorum: {shareOfVotes(quorum, members) ?? grouped(quorum)}
       </div>
+      {failed.length > 0 && <p className="hint">Grey, at the right: faulty ({endpointNames(failed)}).</p>}
     </figure>
   );
 }

@@ -4,7 +4,7 @@
  */
 import { useMemo } from 'react';
 import type { ChartGraph, ChartMove } from '../../../core/kernel/present.ts';
-import { type ChartBox, type ChartWire, layoutChart } from './layout.ts';
+import { type ChartBox, type ChartWire, LINE, layoutChart, nameLines } from './layout.ts';
 import './chart-view.css';
 
 interface ChartViewProps {
@@ -87,16 +87,12 @@ function Wire({ wire, taken, timers }: WireProps) {
       <title>{says.join(' ')}</title>
       <polyline points={points.map((point) => point.join(',')).join(' ')} />
       <path className="chart-head" d={`M${x} ${y}l6 -4v8z`} />
-      <text x={name[0]} y={name[1]}>
-        {moves.map((move) => nameOfMove(move, timers)).join(', ')}
-      </text>
+      {nameLines(moves, timers).map((text, index, { length }) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two lines may have the same text.
+        <text key={index} x={name[0]} y={name[1] - LINE * (length - 1 - index)}>
+          {text}
+        </text>
+      ))}
     </g>
   );
-}
-
-function nameOfMove({ from, on, timer }: ChartMove, timers: ReadonlyMap<string, string> | undefined): string {
-  if (from === null) return `${on}, any state`;
-  if (!timer) return on;
-  const left = timers?.get(on);
-  return left === undefined ? `timer ${on}` : `${on} in ${left}`;
 }

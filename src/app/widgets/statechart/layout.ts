@@ -28,24 +28,29 @@ export interface ChartBox {
 export interface ChartWire {
   readonly moves: readonly [ChartMove, ...ChartMove[]];
   readonly points: readonly (readonly [x: number, y: number])[];
-  /** Start of the name's baseline. */
+  /** Start of the baseline of the name's last line. */
   readonly name: readonly [x: number, y: number];
 }
 
-const boxWidth = 120;
+/** The most that a letter takes, px. */
+const letter = 8;
 const inset = 8;
-const line = 16;
+export const LINE = 16;
 const gap = 8;
-/** The first track leaves room for the names beside the boxes. */
-const trackFirst = boxWidth + 144;
 const trackPitch = 8;
 const margin = 4;
 
 /** @param leafHeight least height of a state without children, px */
 export function layoutChart(graph: ChartGraph, leafHeight: number): ChartLayout {
   const wires = joined(graph.moves);
-  const rows = placed(graph, wires, leafHeight);
-  const routed = routes(wires, rows);
+  const needs = (state: ChartState) =>
+    letter * nameOf(state).length + 2 * inset * state.path.split('.').length;
+  const boxWidth = Math.max(128, ...graph.states.map(needs));
+  // The first track leaves room for the names beside the boxes.
+  const longest = Math.max(14, ...wires.flatMap((moves) => nameLines(moves)).map((text) => text.length));
+  const trackFirst = margin + boxWidth + 20 + letter * longest;
+  const rows = placed(graph, wires, leafHeight, boxWidth);
+  const routed = routes(wires, rows, boxWidth, trackFirst);
   const right = Math.max(trackFirst, ...routed.map(({ points }) => Math.max(...points.map(([x]) => x))));
   const height = Math.max(0, ...[...rows.values()].map(({ box }) => box.y + box.height));
   return {
@@ -54,6 +59,19 @@ export function layoutChart(graph: ChartGraph, leafHeight: number): ChartLayout 
     boxes: [...rows.values()].map(({ box }) => box),
     wires: routed,
   };
+}
+
+/** The lines of a wire's name. `timers` holds the time that is left, by the timer's name. */
+export function nameLines(
+  moves: readonly ChartMove[],
+  timers?: ReadonlyMap<string, string>,
+): readonly string[] {
+  return moves.flatMap(({ from, on, timer }) => {
+    if (from === null) return [`${on},`, 'in any state'];
+    if (!timer) return on;
+    const left = timers?.get(on);
+    return [on, left === undefined ? 'timer' : `in ${left}`];
+  });
 }
 
 type Moves = readonly [ChartMove, ...ChartMove[]];
@@ -77,14 +95,19 @@ function joined(moves: readonly ChartMove[]): readonly Moves[] {
 }
 
 /** Places the boxes from top to bottom in the chart's order, children inside their parent. */
-function placed(graph: ChartGraph, wires: readonly Moves[], leafHeight: number): Map<string, Row> {
+function placed(
+  graph: ChartGraph,
+  wires: readonly Moves[],
+  leafHeight: number,
+  boxWidth: number,
+): Map<string, Row> {
   const rows = new Map<string, Row>();
   const children = (parent: string | null) => graph.states.filter((state) => state.parent === parent);
   const place = (state: ChartState, depth: number, top: number): number => {
     const { enter, leave, end } = ports(state, wires, top);
     const inner = children(state.path);
     const leaf = inner.length === 0;
-    let bottom = leaf ? Math.max(top + leafHeight, end) : Math.max(top + line + gap, end);
+    let bottom = leaf ? Math.max(top + leafHeight, end) : Math.max(top + LINE + gap, end);
     const own = { state, name: nameOf(state), leaf, x: margin + depth * inset, y: top };
     const width = boxWidth - 2 * depth * inset;
     rows.set(state.path, { box: { ...own, width, height: 0 }, enter, leave });
@@ -104,19 +127,24 @@ function placed(graph: ChartGraph, wires: readonly Moves[], leafHeight: number):
 function ports(state: ChartState, wires: readonly Moves[], top: number) {
   const leave = new Map<Moves, number>();
   const enters = wires.some(([move]) => move.to === state.path && move.from !== null);
-  let y = top + (enters ? line / 2 : -line / 4);
+  let y = top + (enters ? LINE / 2 : -LINE / 4);
   const enter = y;
   for (const wire of wires) {
     const [{ from, to }] = wire;
     if (from === state.path || (from === null && to === state.path)) {
-      y += line;
+      y += LINE * nameLines(wire).length;
       leave.set(wire, y);
     }
   }
   return { enter, leave, end: y + gap };
 }
 
-function routes(wires: readonly Moves[], rows: ReadonlyMap<string, Row>): ChartWire[] {
+function routes(
+  wires: readonly Moves[],
+  rows: ReadonlyMap<string, Row>,
+  boxWidth: number,
+  trackFirst: number,
+): ChartWire[] {
   const tracks: [number, number][][] = [];
   const ends = wires.flatMap((moves) => {
     const [{ from, to }] = moves;

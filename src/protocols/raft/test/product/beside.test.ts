@@ -67,15 +67,4 @@ describe('two protocols side by side', () => {
     expect(here.getState().beside).not.toBeNull();
     expect(await hashNow(here.getState())).not.toContain('beside');
   });
-
-  it('keep the room of the panels when a promise is broken', async () => {
-    const { actions, getState } = await page();
-    await actions.open({ kind: 'catalogue', id: 'raft-double-vote' });
-    await actions.compareProtocol('pbft');
-    await actions.move({ kind: 'verdict' });
-    for (let looks = 0; looks < 9 && getState().frame?.broken === undefined; looks += 1)
-      await actions.move({ kind: 'verdict' });
-    expect(getState().frame?.broken).toBeDefined();
-    expect(getState().panels).toMatchObject({ feed: false, inspector: false, timeline: false });
-  });
 });

@@ -1,0 +1,38 @@
+/** Links that name panels open the side panel at what they named, and each of its views has a link. */
+import { expect, it } from 'vitest';
+import { placeText, readPlace } from '../../../src/app/routes/place.ts';
+import { applyPlace, placeNow } from '../../../src/app/routes/view-state.ts';
+import { SIDE_PARTS } from '../../../src/app/store/state/side.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+
+async function opened(query: string) {
+  const { store, actions } = pageOnFake();
+  await actions.open({ kind: 'catalogue', id: 'first-light' });
+  const { place, remark } = readPlace(query);
+  expect([remark, applyPlace(store, place)]).toEqual([null, null]);
+  return store.getState();
+}
+
+it.each([
+  ['select=R2', null],
+  ['open=feed', 'events'],
+  ['open=feed,inspector', 'replica'],
+  ['open=feed,inspector,timeline&tab=quorum', 'quorum'],
+  ['open=inspector,table&tab=verdicts', 'table'],
+  ['open=inspector,table&tool=why', 'why'],
+  ['tab=notes', 'notes'],
+])('%s opens %s', async (query, side) => {
+  expect((await opened(query)).side).toBe(side);
+});
+
+it('the timeline and the diagram open beside any view', async () => {
+  expect(await opened('open=feed,timeline')).toMatchObject({ panels: { timeline: true }, swapped: false });
+  expect(await opened('open=diagram')).toMatchObject({ panels: { timeline: true }, swapped: true });
+});
+
+it('every view comes back from its link', async () => {
+  for (const side of [...Object.values(SIDE_PARTS).flat(), 'compose' as const]) {
+    const link = placeText(placeNow({ ...(await opened('')), side }));
+    expect((await opened(link)).side, link).toBe(side);
+  }
+});
