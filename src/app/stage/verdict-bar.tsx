@@ -3,7 +3,6 @@
  * members endangers it. The alarm about a broken promise replaces them, and loads when it is needed.
  */
 import { tooFewReplicas } from '../../core/text/faults.ts';
-import { withSeparators } from '../../core/text/names.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { inMs } from '../format/names.ts';
@@ -34,5 +33,5 @@ export function VerdictBar() {
 function changeWarning({ cursor, viewer }: Frame, { marks }: RunInfo): string | null {
   const mark = marks.findLast((one) => one.warning !== undefined && one.cursor <= cursor);
   if (mark?.warning === undefined || viewer !== undefined) return null;
-  return `Warning about the change of members at ${inMs(mark.at)}: ${withSeparators(mark.warning)}.`;
+  return `Warning about the change of members at ${inMs(mark.at)}: ${mark.warning}.`;
 }

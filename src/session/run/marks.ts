@@ -10,6 +10,7 @@ import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { faultyOf } from '../../core/kernel/verdicts/tolerance.ts';
 import { describeCommand } from '../../core/text/commands.ts';
 import type { Broken } from '../frames/frame.ts';
+import { withSeparators } from '../frames/text/explain.ts';
 import { eraOf, type RunLog } from '../history/run-log.ts';
 import { headlineOf } from '../history/text/alarms.ts';
 import { markWords } from '../history/text/marks.ts';
@@ -42,7 +43,13 @@ export function markOf(
       );
       const down = assembly.engine.state.replicas.filter(({ status }) => status === 'crashed').length;
       const warning = event.command.do === 'submit' ? event.note : null;
-      return { ...head, kind: 'fault', down, text, ...(warning !== null && { warning }) };
+      return {
+        ...head,
+        kind: 'fault',
+        down,
+        text,
+        ...(warning !== null && { warning: withSeparators(warning) }),
+      };
     }
     case 'client':
       if (event.action.kind !== 'received' || event.action.accepted === null) return null;

@@ -105,7 +105,7 @@ describe('a link to two branches', () => {
     ['of a seat that nobody has', 'beside=R9', 'asks for the seat of R9, which does not exist here'],
     ['with a seat that nobody has', 'seat=R9', 'asks for the seat of R9, which does not exist here'],
     ['nonsense', 'beside=(*)', 'expected "beside=" and a folded branch'],
-    ['an unknown tool', 'tool=saw', 'expected "tool=" and one of why, branches, search'],
+    ['an unknown tool', 'tool=saw', 'expected "tool=" and one of why, search, branches'],
   ])('that is %s says so, and the session opens', async (_name, query, words) => {
     const there = await page();
     await openAddress(there, `#/pbft/first-light?at=9&${query}`);

@@ -1,5 +1,7 @@
 /** The answer to "Why is nothing happening?". It follows the playhead while it is open. */
+
 import { useEffect } from 'react';
+import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { type Wait, type WhyTimer, whyAt } from '../../../session/frames/why.ts';
@@ -35,24 +37,18 @@ export function WhyPanel() {
 }
 
 function Waits({ waits }: { readonly waits: readonly Wait[] }) {
-  const { select } = useActions();
+  const { select, showSide } = useActions();
+  const inspect = (who: Endpoint) => {
+    select(typeof who === 'number' ? { kind: 'replica', replica: who } : { kind: 'client', client: who });
+    showSide('replica');
+  };
   return (
     <section className="why-part" aria-label="Who waits for what">
       <h3>Who waits for what</h3>
       <ul>
         {waits.map((wait) => (
           <li key={wait.who} className="why-wait">
-            <button
-              type="button"
-              className="link why-who"
-              onClick={() =>
-                select(
-                  typeof wait.who === 'number'
-                    ? { kind: 'replica', replica: wait.who }
-                    : { kind: 'client', client: wait.who },
-                )
-              }
-            >
+            <button type="button" className="link why-who" onClick={() => inspect(wait.who)}>
               {endpointName(wait.who)}
             </button>
             <span>

@@ -172,7 +172,7 @@ function what({ input }: ReplicaEvent, wording: Wording): string {
 }
 
 /** Adds thousands separators to amounts. The note itself is part of the trace and stays unchanged. */
-function withSeparators(note: string): string {
+export function withSeparators(note: string): string {
   return note.replace(/\d+(?=\.\d\d)/g, (whole) => grouped(BigInt(whole)));
 }
 
