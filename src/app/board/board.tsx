@@ -1,44 +1,100 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
-import { useRef } from 'react';
-import type { Board as BoardData } from '../../session/frames/board.ts';
+import { type ReactNode, useRef } from 'react';
+import type { BoardBase, Board as BoardData, GridBoard } from '../../session/frames/board.ts';
 import { useShownFrame } from '../store/hooks/veil.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
-import type { Room } from './parts/measure.ts';
-import { nameWidth, RowEndView, RowName } from './parts/row-parts.tsx';
+import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf } from './grid/fit.ts';
+import { GridView } from './grid/grid-view.tsx';
+import { FOOT_LINE, Foot, placeFoot } from './parts/foot.tsx';
+import { type Room, smaller, textWidth } from './parts/measure.ts';
 import { TreeView } from './tree/tree-view.tsx';
 import './board.css';
+
+/** Strokes and marks may reach so many px beyond the drawing. */
+const MARGIN = 4;
+/** The height of the title, in font sizes. */
+const TITLE = 1.7;
 
 export function Board() {
   const board = useShownFrame()?.board;
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
   return (
-    <section className="board" ref={box} aria-label="Board">
-      {board !== undefined && size !== null && <Drawing board={board} size={size} />}
+    <section className="board" ref={box} aria-label="Board" data-figure="Board">
+      {board !== undefined && size !== null && size.width > 0 && <Drawing board={board} size={size} />}
     </section>
   );
 }
 
-function Drawing({ board, size }: { readonly board: BoardData; readonly size: Size }) {
-  const font = 14;
-  const room: Room = { width: size.width, height: size.height - 2 * font, font };
+interface DrawingProps<Kind = BoardData> {
+  readonly board: Kind;
+  readonly size: Size;
+}
+
+function Drawing({ board, size }: DrawingProps) {
+  if (board.kind !== 'tree') return <Grid board={board} size={size} />;
+  const room = roomIn(size);
   return (
-    <svg width={size.width} height={size.height} aria-label={board.title}>
-      <text y={font} fontSize={font} className="board-strong">
-        {board.title}
-      </text>
-      <g transform={`translate(0 ${2 * font})`}>
-        {board.kind === 'tree' ? <TreeView board={board} room={room} /> : <Body board={board} room={room} />}
-      </g>
-    </svg>
+    <Sheet title={board.title} foot={board} size={size} height={room.height}>
+      <TreeView board={board} room={room} />
+    </Sheet>
   );
 }
 
-function Body({ board, room: { font } }: { readonly board: BoardData; readonly room: Room }) {
-  return board.rows.map((row, index) => (
-    <g key={row.replicas[0]}>
-      <RowName row={row} x={0} y={(2 * index + 1) * font} font={font} />
-      <RowEndView row={row} x={nameWidth(board.rows, font) + font} y={(2 * index + 1) * font} font={font} />
-    </g>
-  ));
+function Grid({ board, size }: DrawingProps<GridBoard>) {
+  const room = roomIn(size);
+  const fit = fitOf(board, room);
+  const height = (HEAD + BRACKETS) * room.font + board.rows.length * rowHeightOf(board, room);
+  const { key, note } = footOf(board, fit);
+  return (
+    <Sheet title={board.title} aside={fit.leftOut} foot={{ key, note }} size={size} height={height}>
+      <GridView board={board} fit={fit} room={room} />
+    </Sheet>
+  );
+}
+
+/** The room between title and foot. The foot always gets its lines, so that the rows stand still. */
+function roomIn({ width, height }: Size): Room {
+  const font = Math.max(11, Math.min(24, width / 41, height / 20));
+  const foot = (height < 260 ? 2 : 3) * FOOT_LINE * smaller(font);
+  return { width: width - 2 * MARGIN, height: height - TITLE * font - foot, font };
+}
+
+interface SheetProps {
+  readonly title: string;
+  /** Stands at the end of the title's line. */
+  readonly aside?: string;
+  readonly foot: Pick<BoardBase, 'key' | 'note'>;
+  readonly size: Size;
+  /** Of the children. If they are higher than their room, the board scrolls. */
+  readonly height: number;
+  readonly children: ReactNode;
+}
+
+function Sheet({ title, aside = '', foot, size, height, children }: SheetProps) {
+  const { font, width, height: room } = roomIn(size);
+  const small = smaller(font);
+  const top = Math.max(0, (room - height) / 2);
+  const bottom = top + TITLE * font + height;
+  const whole = Math.floor(size.height + Math.max(0, height - room));
+  const placed = placeFoot(foot, width, small, Math.floor((whole + 2 - bottom) / (FOOT_LINE * small)));
+  const hasTitle = textWidth(title, font, true) + font + textWidth(aside, small) <= width;
+  return (
+    <svg width={size.width} height={whole} role="group" aria-label={title}>
+      <g transform={`translate(${MARGIN} ${top})`}>
+        {hasTitle && (
+          <text y={0.75 * font} fontSize={font} className="board-strong">
+            {title}
+          </text>
+        )}
+        {aside !== '' && (
+          <text x={width} y={0.75 * font} fontSize={small} textAnchor="end" className="board-muted">
+            {aside}
+          </text>
+        )}
+        <g transform={`translate(0 ${TITLE * font})`}>{children}</g>
+        <Foot placed={placed} y={bottom - top} font={small} />
+      </g>
+    </svg>
+  );
 }

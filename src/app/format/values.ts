@@ -1,4 +1,4 @@
-/** Letters of contested values. The engine assigns them in the order of appearance, for the whole session. */
+/** Letters of contested values. The engine gives each value one letter for the whole run. */
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 
@@ -15,4 +15,13 @@ export function lettersOf({ contested }: Pick<Frame, 'contested'>): Letters {
   // With blocks, the digest alone identifies a value.
   const byDigest = new Map(contested.map(({ digest, letter }) => [digest, letter]));
   return { get: (key) => byDigest.get(key.slice(key.indexOf('/') + 1)) };
+}
+
+/** 0 for the first value of a slot, and for the only one. */
+export function rankOf(
+  { contested }: Pick<Frame, 'contested'>,
+  slot: Slot | null,
+  digest: Digest | null,
+): number {
+  return contested.find((one) => one.digest === digest && (one.byView || one.slot === slot))?.rank ?? 0;
 }

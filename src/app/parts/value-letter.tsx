@@ -3,9 +3,9 @@
  * one value.
  */
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
-import { lettersOf, valueKey } from '../format/values.ts';
+import { lettersOf, rankOf, valueKey } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { textureOf } from '../widgets/canvas/texture.ts';
+import { type Texture, textureOf } from '../widgets/canvas/texture.ts';
 
 interface ValueLetterProps {
   readonly slot: Slot | null;
@@ -14,9 +14,10 @@ interface ValueLetterProps {
 
 export function ValueLetter({ slot, digest }: ValueLetterProps) {
   const letter = useLetter(slot, digest);
+  const texture = useTexture(slot, digest);
   if (letter === null) return null;
   return (
-    <span className={`insp-letter is-${textureOf(letter)}`}>
+    <span className={`insp-letter is-${texture}`}>
       <span className="visually-hidden">value </span>
       <span className="insp-letter-name">{letter}</span>
     </span>
@@ -28,4 +29,8 @@ export function useLetter(slot: Slot | null, digest: Digest | null): string | nu
   return useUi(({ frame }) =>
     frame === null ? null : (lettersOf(frame).get(valueKey(slot, digest)) ?? null),
   );
+}
+
+export function useTexture(slot: Slot | null, digest: Digest | null): Texture {
+  return useUi(({ frame }) => textureOf(frame === null ? 0 : rankOf(frame, slot, digest)));
 }

@@ -26,16 +26,22 @@ export interface BoardVariable {
   readonly name: string;
   /** A few characters: "3", "R1", "round 0". Empty if it is not set. */
   readonly text: string;
+  /** The longest text that it may have. Its column then keeps one width. */
+  readonly longest?: string;
   /** What the variable means, in one sentence. */
   readonly meaning: string;
-  /** The value that it holds. The board puts the value's letter before the text. */
-  readonly value?: Digest;
+  /** For a variable that holds values: those that it holds now. The board shows their letters in a box. */
+  readonly values?: readonly Digest[];
   /** 'lock' draws a padlock, and 'final' a black cell. */
   readonly mark?: 'lock' | 'final';
   /** The votes that it rests on, or collects. */
   readonly votes?: BoardVotes;
   /** It is of no interest now. A column is left out while this is true at every replica. */
   readonly isIdle?: boolean;
+  /** Its column is the first to go in a narrow window. */
+  readonly isMinor?: boolean;
+  /** Replicas with the same words get a bracket with their number: "votes for R1", "locked on {value}". */
+  readonly counts?: string;
 }
 
 /** One slot in the log of one replica. */
@@ -43,7 +49,7 @@ export interface BoardEntry {
   readonly slot: Slot;
   /** Null for a no-op. */
   readonly value: Digest | null;
-  /** The view in which the replica took the value. Absent: it does not matter. */
+  /** The view in which the value was proposed. Absent: the cell names none. */
   readonly view?: View;
   /** The paper's word for how far the entry came: "prepared". */
   readonly phase: string;

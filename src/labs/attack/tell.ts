@@ -81,7 +81,7 @@ function namerOf({ recording, assembly }: PageRun, cursor: number): (text: strin
       (found, noun = 'value', digits: string) => {
         const { digest, view } = summaries.get(digits) ?? {};
         if (!digest) return found;
-        const value = key.find(({ letter }) => letter === values.letterOf(digest, cursor));
+        const value = key.find((one) => one.digest === digest);
         // Only a value that is empty and has no rival lacks a letter.
         if (value === undefined)
           return `the empty ${noun.toLowerCase()} of ${manifest.viewWord ?? 'view'} ${view}`;

@@ -11,6 +11,7 @@ import { rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { evidence } from './verdicts/evidence.ts';
 import { lostDisk, pbftProperties } from './verdicts.ts';
+import { board } from './view/board.ts';
 import { changeTeller } from './view/change-story.ts';
 import { describeReplica } from './view/describe.ts';
 import { glyphOf } from './view/glyph.ts';
@@ -63,6 +64,7 @@ export const pbft = defineProtocol({
     view: (state) => state.view,
     glyph: glyphOf,
     describe: describeReplica,
+    board,
     waitingFor,
     convicted: convictedBy,
     changes: changeTeller,

@@ -7,6 +7,7 @@ import {
   type TimeUs,
   type WaitConfig,
 } from '../kit/index.ts';
+import { board } from './board.ts';
 import { roleChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { singleServer } from './members.ts';
@@ -72,7 +73,7 @@ export const raft = defineProtocol({
   charts: { replica: roleChart },
   steps,
   client: { ...firstReply, acceptRule: () => 'raft/accept' },
-  view: { view: (state) => state.currentTerm, glyph: glyphOf, describe: describeReplica, waitingFor },
+  view: { view: (state) => state.currentTerm, glyph: glyphOf, describe: describeReplica, board, waitingFor },
   lies: { edits, behaviours },
   verdicts: {
     notPromised: { certificates: 'its replicas sign nothing, so nothing proves a decision to others' },

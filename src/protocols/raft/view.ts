@@ -32,7 +32,7 @@ function phaseAt({ commitIndex, lastApplied }: RaftState, slot: Slot): keyof typ
 }
 
 /** Each entry of the log after a slot, with its phase and the replicas that are known to store it. */
-function entriesIn(state: RaftState, self: ReplicaId, after = state.base.slot) {
+export function entriesIn(state: RaftState, self: ReplicaId, after = state.base.slot) {
   const isLeader = roleOf(state) === 'leader';
   return entriesFrom(state, after + 1).map(({ term, request }, i) => {
     const slot = after + 1 + i;

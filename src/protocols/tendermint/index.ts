@@ -9,6 +9,7 @@ import {
   type TimeUs,
   type WaitConfig,
 } from '../kit/index.ts';
+import { board } from './board.ts';
 import { roundChart } from './charts.ts';
 import { maxAnswers } from './gossip.ts';
 import { behaviours, edits } from './lies.ts';
@@ -74,6 +75,7 @@ export const tendermint = defineProtocol({
     slotOfView: (state) => state.h,
     glyph: glyphOf,
     describe: describeReplica,
+    board,
     waitingFor,
     convicted: convictedBy,
   },

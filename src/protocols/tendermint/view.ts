@@ -71,7 +71,7 @@ function progressOf({ log, validRound }: State): keyof typeof levels {
 }
 
 /** The proposal with most PREVOTEs; null if nothing was proposed in this round. */
-function valueIn({ PROPOSAL, PREVOTE }: RoundLog): Digest | null {
+export function valueIn({ PROPOSAL, PREVOTE }: RoundLog): Digest | null {
   const values = PROPOSAL.groups.map(({ digest }) => digest);
   return values.sort((a, b) => countFor(PREVOTE, b) - countFor(PREVOTE, a))[0] ?? null;
 }

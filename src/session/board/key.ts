@@ -1,15 +1,61 @@
 /** The letters of the values on a board, and the key that says what each one pays. */
-import type { Digest } from '../../core/kernel/ids.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
+import { letterOfNumber } from '../../core/text/letters.ts';
+import { shortDigest } from '../../core/text/names.ts';
 import type { BoardValue } from '../frames/board.ts';
+import { valuesInWords } from '../history/text/values.ts';
+import type { Named } from '../history/value-names.ts';
 import type { BoardSource } from './source.ts';
 
-/** The same letter as on the ring and in the diagram. Null for an empty value that has no rival. */
-export function letterOf({ run, frame }: BoardSource, digest: Digest): string | null {
-  return run.recording.log.values.letterOf(digest, frame.cursor);
+/**
+ * The same letter as on the ring and in the diagram. Null for an empty value that has no rival.
+ * @param slot where the replica holds the value; default: the next slot that it executes
+ */
+export function letterOf(source: BoardSource, digest: Digest, slot?: Slot): string | null {
+  const { run, frame } = source;
+  const named = run.recording.log.values.names.find(digest, frame.cursor);
+  if (named === undefined) return null;
+  return frame.viewer === undefined ? letterOfNumber(named.number) : localLetter(source, named, slot);
+}
+
+/**
+ * The letters of a run count values that the viewer may never have seen. So a local view has small letters,
+ * which follow the slots. A value keeps its capital once the viewer knows of its rival.
+ */
+function localLetter(
+  { frame, holders, smallLetters }: BoardSource,
+  named: Named,
+  slot?: Slot,
+): string | null {
+  const { digest, requests } = named;
+  const known = frame.contested.find((value) => value.digest === digest)?.letter ?? smallLetters.get(digest);
+  if (known !== undefined || requests?.length === 0) return known ?? null;
+  const glyph = holders[0]?.held?.glyph;
+  const place = slot ?? glyph?.slots.find((one) => one.digest === digest)?.slot;
+  const taken = new Set(smallLetters.values());
+  let number = Math.max(0, (place ?? (glyph?.executedSlot ?? 0) + 1) - 1);
+  while (taken.has(letterOfNumber(number).toLowerCase())) number++;
+  const letter = letterOfNumber(number).toLowerCase();
+  smallLetters.set(digest, letter);
+  return letter;
 }
 
 /** The values that have a letter, each once and in the order of their letters. */
-export function keyOf({ run, frame }: BoardSource, digests: Iterable<Digest>): readonly BoardValue[] {
-  const { readOperation } = run.assembly.application;
-  return run.recording.log.values.keyOf([...new Set(digests)], frame.cursor, readOperation);
+export function keyOf(source: BoardSource, digests: Iterable<Digest>): readonly BoardValue[] {
+  const { run, frame, holders } = source;
+  const isUnread = (digest: Digest): boolean =>
+    frame.viewer !== undefined &&
+    holders[0]?.held?.glyph.slots.some((one) => one.digest === digest && one.unread) === true;
+  const values = [...new Set(digests)].flatMap((digest) => {
+    const named = run.recording.log.values.names.find(digest, frame.cursor);
+    const letter = letterOf(source, digest);
+    if (named === undefined || letter === null) return [];
+    return [{ ...named, letter, requests: isUnread(digest) ? null : named.requests }];
+  });
+  if (frame.viewer === undefined) values.sort((a, b) => a.number - b.number);
+  const words = valuesInWords(values, run.assembly.application.readOperation);
+  return values.map(({ letter, digest }, index) => ({
+    letter,
+    words: words[index] ?? `known only by its hash ${shortDigest(digest)}`,
+  }));
 }

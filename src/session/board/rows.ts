@@ -24,7 +24,15 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
       differs: rivals[index] === null ? 'no' : breaks ? 'broken' : 'yes',
     };
     const leads = status !== 'crashed' && held?.glyph.leaders.includes(id) === true && !held.glyph.change;
-    return { replicas: [id], leads, lies, status: status === 'crashed' ? 'down' : status, end };
+    const role = status !== 'crashed' && held?.glyph.change && held.glyph.role;
+    return {
+      replicas: [id],
+      leads,
+      ...(role && { role }),
+      lies,
+      status: status === 'crashed' ? 'down' : status,
+      end,
+    };
   });
   return { rows, account: holding && `account ${holding.account}` };
 }

@@ -1,6 +1,6 @@
 /** What every kind of board is made from: the replicas that it may show, with their states at one moment. */
 import type { Snapshot } from '../../core/kernel/application.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { DescribeContext, ReplicaGlyph } from '../../core/kernel/present.ts';
 import type { Frame } from '../frames/frame.ts';
 import { stateOnDisk } from '../run/on-disk.ts';
@@ -12,6 +12,8 @@ export interface BoardSource {
   readonly frame: Frame;
   /** All replicas, or only the viewer. */
   readonly holders: readonly Holder[];
+  /** The letters that a local view has handed out so far. */
+  readonly smallLetters: Map<Digest, string>;
 }
 
 export interface Holder {
@@ -38,5 +40,5 @@ export function sourceOf(run: PageRun, frame: Frame): BoardSource {
     const held = state && glyph && { protocol: state.protocol, application: state.application, glyph };
     return { id, ctx: { self: id, replicas, faults, options }, held: held ?? null };
   });
-  return { run, frame, holders };
+  return { run, frame, holders, smallLetters: new Map() };
 }

@@ -2,10 +2,11 @@
  * The board of one moment: what each replica holds, as the page draws it. In a local view it has only the
  * viewer's row.
  */
+
 import type { BoardVotes } from '../../core/kernel/board.ts';
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { TreeBracket } from '../../core/kernel/present.ts';
-
+import type { Waiting } from '../../core/kernel/waiting.ts';
 export type Board = GridBoard | TreeBoard;
 
 /** What all kinds of board have. */
@@ -26,6 +27,8 @@ export interface BoardRow {
   readonly replicas: readonly ReplicaId[];
   /** It leads its view, as it believes. */
   readonly leads: boolean;
+  /** Its role while it wants to lead: "candidate". */
+  readonly role?: string;
   readonly lies: boolean;
   /** The row of a replica that is down shows its disk. */
   readonly status: 'up' | 'down' | 'paused';
@@ -70,6 +73,10 @@ export interface BoardColumn {
   readonly name: string;
   /** Absent for a variable. */
   readonly slot?: Slot;
+  /** The longest text that its cells may have, if the protocol says so. */
+  readonly longest?: string;
+  /** It is the first to go in a narrow window. */
+  readonly isMinor?: true;
 }
 
 export interface GridRow extends BoardRow {
@@ -82,8 +89,10 @@ export interface BoardCell {
   readonly form: 'empty' | 'plain' | 'held' | 'backed' | 'final' | 'saved';
   /** The letter of its value, or "no-op". */
   readonly letter?: string;
-  /** "term 2", "prepared" */
+  /** "prepared", "round 0" */
   readonly text: string;
+  /** "term 2" */
+  readonly view?: string;
   /** Its value is not the first one of its slot. */
   readonly isRival?: true;
   readonly isLock?: true;
@@ -91,15 +100,6 @@ export interface BoardCell {
   readonly isBroken?: true;
   /** The letter of the value that the replica held here before. */
   readonly lost?: string;
-  /** The votes that it has, while it needs more. */
-  readonly count?: VoteCount;
-}
-
-export interface VoteCount {
-  readonly type: string;
-  readonly has: number;
-  /** Null while a lesson asks for it. Only the page sets null. */
-  readonly needed: number | null;
 }
 
 /** The replicas that hold the same in one column. */
@@ -115,13 +115,14 @@ export interface Bracket {
 export interface BoardWhy {
   /** "R1, slot 2: B is prepared" */
   readonly title: string;
-  /** What a variable means, or what a value pays. */
-  readonly meaning: string | null;
-  /** The event that made it so, with its time: "At 30 ms: R1 …". Null if it has always been so. */
-  readonly event: string | null;
+  /** What a variable means, and what its value pays. May be empty. */
+  readonly meaning: string;
+  /** The event that made it so. Null if it has always been so. */
+  readonly event: { readonly index: number; readonly at: string; readonly words: string } | null;
   readonly rule: { readonly title: string; readonly source: string } | null;
   /** The votes that it rests on, or has so far. */
   readonly votes: BoardVotes | null;
+  readonly waiting: Waiting | null;
 }
 
 /** The blocks that any replica holds, as one tree. Rows of equal replicas are grouped at every size. */
@@ -143,6 +144,13 @@ export interface TreeBoard extends BoardBase {
 export interface TreeRow extends BoardRow {
   /** By account. They stand in the place of the balance of its end. */
   readonly balances: readonly string[];
+}
+
+export interface VoteCount {
+  readonly type: string;
+  readonly has: number;
+  /** Null while a lesson asks for it. Only the page sets null. */
+  readonly needed: number | null;
 }
 
 export interface BoardBlock {

@@ -61,6 +61,8 @@ export interface Frame {
   readonly broken?: Broken;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
+  /** The letters of the values that replicas are locked on, by digest. It comes with the board. */
+  readonly letters?: Readonly<Record<Digest, string>>;
   /** The scenario's own caption for this moment, and the cursor at which it appeared. */
   readonly caption?: { readonly text: string; readonly from: number };
   /** The scenario's conclusion, from its last caption on. It holds once the run is over. */
@@ -125,8 +127,10 @@ export interface ContestedValue {
   readonly slot: Slot;
   readonly byView?: true;
   readonly digest: Digest;
-  /** A, B, … in order of first appearance in the session. */
+  /** A, B, … in the order in which the values of the run appeared. */
   readonly letter: string;
+  /** 0 for the first value of the slot, 1 for the second, … It chooses the texture. */
+  readonly rank: number;
   /** "25 USD to account 2"; absent when only the digest is known. */
   readonly asks?: string;
   /** The first operation in it; absent when there is none, or it is not known. */

@@ -16,6 +16,7 @@ export function emptyColumns(): ArrowColumns {
     type: new Column(Uint8Array),
     slot: new Column(Uint32Array),
     value: new Column(Uint8Array),
+    letter: new Column(Uint32Array),
     fate: new Column(Uint8Array),
     cursor: new Column(Uint32Array),
     number: new Column(Uint32Array),

@@ -29,8 +29,10 @@ export interface Arrows {
   readonly type: Uint8Array<ArrayBuffer>;
   /** 0 for a message without a slot. */
   readonly slot: Uint32Array<ArrayBuffer>;
-  /** The value within its slot, in order of first appearance: 0 for A, 1 for B, …; 255 for none. */
+  /** The value within its slot, in order of first appearance: 0, 1, …; 255 for none. */
   readonly value: Uint8Array<ArrayBuffer>;
+  /** The letter of that value: 1 for A, 2 for B, …; 0 for none. */
+  readonly letter: Uint32Array<ArrayBuffer>;
   readonly fate: Uint8Array<ArrayBuffer>;
   /** The cursor just after the event that ended the message. */
   readonly cursor: Uint32Array<ArrayBuffer>;
@@ -70,7 +72,8 @@ export class ArrowLog {
   private receivers = new Column(Uint16Array);
   private messageTypes = new Column(Uint8Array);
   private slots = new Column(Uint32Array);
-  private letters = new Column(Uint8Array);
+  private ranks = new Column(Uint8Array);
+  private letters = new Column(Uint32Array);
   private fates = new Column(Uint8Array);
   private numbers = new Column(Uint32Array);
 
@@ -82,13 +85,13 @@ export class ArrowLog {
     return this.cursors.length;
   }
 
-  /** Adds a row. `letter` is the number of the message's value, −1 for none. */
+  /** Adds a row. The `rank` of a message without a value is −1. */
   push(
     event: TraceEvent,
     envelope: Envelope,
     fate: ArrowFate,
     summary: MessageSummary,
-    letter: number,
+    { rank, letter }: { readonly rank: number; readonly letter: number },
   ): void {
     this.causes.push(event.index - envelope.cause);
     this.cursors.push(event.index + 1);
@@ -96,7 +99,8 @@ export class ArrowLog {
     this.receivers.push(placeOf(envelope.to));
     this.messageTypes.push(this.types.get(summary.type) ?? noType);
     this.slots.push(Math.min(summary.slot ?? 0, maxSlot));
-    this.letters.push(letter < 0 ? noValue : letter);
+    this.ranks.push(rank < 0 ? noValue : rank);
+    this.letters.push(letter);
     this.fates.push(arrowFates.indexOf(fate));
     this.numbers.push(envelope.number);
   }
@@ -119,7 +123,8 @@ export class ArrowLog {
       receiver: this.receivers.since(from, to),
       type: this.messageTypes.since(from, to),
       slot: this.slots.since(from, to),
-      value: this.letters.since(from, to),
+      value: this.ranks.since(from, to),
+      letter: this.letters.since(from, to),
       fate,
       cursor,
       number: this.numbers.since(from, to),
@@ -163,6 +168,7 @@ export class ArrowLog {
     copy.receivers = this.receivers.upTo(count);
     copy.messageTypes = this.messageTypes.upTo(count);
     copy.slots = this.slots.upTo(count);
+    copy.ranks = this.ranks.upTo(count);
     copy.letters = this.letters.upTo(count);
     copy.fates = this.fates.upTo(count);
     copy.numbers = this.numbers.upTo(count);

@@ -5,19 +5,20 @@
  */
 
 import { fingerprint } from '../../core/kernel/crypto/hash.ts';
-import { isRequest, requestDigest } from '../../core/kernel/crypto/signed.ts';
-import { isRecord } from '../../core/kernel/form.ts';
-import type { Digest, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
+import { requestDigest } from '../../core/kernel/crypto/signed.ts';
+import type { ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
-import { stylesOf } from '../../core/kernel/present.ts';
+import { type MessageSummary, stylesOf } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import type { CommandEvent, Envelope, TraceEvent } from '../../core/kernel/trace.ts';
+import type { CommandEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import type { Faults } from '../../core/kernel/verdicts/tolerance.ts';
 import type { MembersFrame } from '../frames/frame.ts';
 import { ArrowLog, type Arrows, endOf } from './arrows.ts';
+import { requestsBefore, requestsFor } from './carried-values.ts';
 import { LaneMarkLog } from './lane-mark-log.ts';
 import { type LaneMark, laneMarksOf } from './lane-marks.ts';
 import { lastUpTo } from './last-up-to.ts';
+import { LostEntries } from './lost-entries.ts';
 import { SharedList } from './shared-list.ts';
 import { StepClock, type StepEdge } from './step-clock.ts';
 import type { TimelineMark } from './timeline-mark.ts';
@@ -69,6 +70,7 @@ export class RunLog {
   verdicts = new VerdictLog();
   viewChanges = new SharedList<ViewChange>();
   values = new ValueLog();
+  lost = new LostEntries();
   private standings = new SharedList<Standing>();
   private arrowLog: ArrowLog;
   private laneMarkLog = new LaneMarkLog();
@@ -92,6 +94,7 @@ export class RunLog {
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
     if (event.sent.length > 0) this.addSent(event);
+    if (event.kind === 'replica') this.nameDecided(event);
     this.addArrows(event);
     this.work.add(event);
     for (const mark of laneMarksOf(event, step, this.manifest, this.entered(event, state)))
@@ -168,6 +171,7 @@ export class RunLog {
     copy.verdicts = this.verdicts.upTo(cursor);
     copy.viewChanges = cut(this.viewChanges, (change) => change.cursor, cursor);
     copy.values = this.values.upTo(cursor);
+    copy.lost = this.lost.upTo(cursor);
     copy.standings = cut(this.standings, (standing) => standing.cursor, cursor);
     copy.arrowLog = this.arrowLog.upTo(cursor);
     copy.laneMarkLog = this.laneMarkLog.upTo(cursor);
@@ -199,10 +203,30 @@ export class RunLog {
         if (sent[end++]?.duplicate === false) copies++;
       first = end;
       const summary = this.manifest.summary(message);
-      this.values.see(summary, index + 1, () => requestsFor(summary.digest, message));
+      this.addValues(summary, message, index + 1);
       if (copies === 0) continue;
       this.work.addSent(index + 1, message, summary, copies, fingerprint(message).bytes);
     }
+  }
+
+  private addValues(summary: MessageSummary, message: Message, cursor: number): void {
+    const { slot, digest } = summary;
+    const isNew = slot !== null && digest !== null && this.values.indexOf(summary) < 0;
+    const before = isNew ? requestsBefore(digest, message) : [];
+    for (const [index, request] of before.entries()) {
+      if (request === null || slot === null) continue;
+      const entry = { ...summary, slot: slot - before.length + index, digest: requestDigest(request) };
+      this.values.see(entry, cursor, () => [request]);
+    }
+    this.values.see(summary, cursor, () => requestsFor(digest, message));
+  }
+
+  /** A cluster of one decides values that it never sends. */
+  private nameDecided({ effects, index }: ReplicaEvent): void {
+    if (this.replicas > 1) return;
+    for (const effect of effects)
+      if (effect.kind === 'commit' && effect.digest !== null && effect.execute.length > 0)
+        this.values.name({ digest: effect.digest, requests: effect.execute }, index + 1);
   }
 
   private addArrows(event: TraceEvent): void {
@@ -213,7 +237,9 @@ export class RunLog {
 
   private addArrow(event: TraceEvent, envelope: Envelope, fate: Parameters<ArrowLog['push']>[2]): void {
     const summary = this.manifest.summary(envelope.message);
-    this.arrowLog.push(event, envelope, fate, summary, this.values.indexOf(summary));
+    const rank = this.values.indexOf(summary);
+    const named = rank < 0 || summary.digest === null ? undefined : this.values.names.find(summary.digest);
+    this.arrowLog.push(event, envelope, fate, summary, { rank, letter: (named?.number ?? -1) + 1 });
   }
 
   private entered(event: TraceEvent, state: unknown): View | null {
@@ -225,15 +251,6 @@ export class RunLog {
     this.viewChanges.push({ cursor: index + 1, replica, view });
     return view;
   }
-}
-
-/** The requests of the value that a message speaks for. Of log entries with one request each, it is one. */
-function requestsFor(value: Digest | null, message: Message) {
-  const parts = Object.values(message).flat();
-  const requests = parts.filter(isRequest);
-  if (requests.length > 0) return requests;
-  const nested = parts.filter(isRecord).flatMap((part) => Object.values(part).filter(isRequest));
-  return nested.filter((request) => requestDigest(request) === value);
 }
 
 /** @param mark of kind `view` */

@@ -1,32 +1,28 @@
 /**
- * Records the values of each slot in the order in which they were first sent, which gives them their letters:
- * A, B, C. Letters are shown only from a slot's second value on, and then stay the same for the whole
- * session.
+ * Records the values of each slot in the order in which they were first sent. A value has one letter in the
+ * whole run. The board always shows it; ring and diagram do so from a slot's second value on.
  */
-import type { Application } from '../../core/kernel/application.ts';
+
 import type { Digest, Hex, Slot } from '../../core/kernel/ids.ts';
-import { changeIn, isChange } from '../../core/kernel/members.ts';
 import type { Request } from '../../core/kernel/message.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
-import { memberChangeWords } from '../../core/text/member-changes.ts';
+import { letterOfNumber } from '../../core/text/letters.ts';
 import type { ContestedValue } from '../frames/frame.ts';
-import { valuesInWords } from './text/alarms.ts';
+import { lastUpTo } from './last-up-to.ts';
+import { type ReadOperation, type Value, valuesInWords } from './text/values.ts';
 import { ValueNames } from './value-names.ts';
 
 /** The most contested slots listed at one moment. The newest ones are kept. */
 const SLOTS_LISTED = 64;
-/** Further values of a slot share the last letter. */
-const LETTERS = 26;
+/** Further values of a slot share the last rank. */
+const RANKS = 26;
 
-type ReadOperation = Application['readOperation'];
-
-interface Seen {
-  readonly digest: Digest;
+interface Seen extends Value {
   /** The cursor just after the event that sent it. */
   readonly cursor: number;
-  /** The operations to execute; null when only the digest is known. */
-  readonly operations: readonly Hex[] | null;
 }
+
+type Spoken = Pick<MessageSummary, 'view' | 'slot' | 'digest' | 'hollow' | 'forNone'>;
 
 /** The slots in one page. Branches share pages and copy a page before they change it. */
 const PAGE = 256;
@@ -47,11 +43,12 @@ export class ValueLog {
   private contested: Slot[] = [];
   /** True when messages name a view but no slot. Two values of one view then compete. */
   private byView = false;
-  private names = new ValueNames();
+  private first: { readonly cursor: number; readonly operation: Hex } | null = null;
+  names = new ValueNames();
 
   /** @param carried the requests in the message */
   see(
-    { view, slot: named, digest, hollow, forNone }: MessageSummary,
+    { view, slot: named, digest, hollow, forNone }: Spoken,
     cursor: number,
     carried: () => readonly Request[] = () => [],
   ): void {
@@ -65,18 +62,21 @@ export class ValueLog {
     const seen = page.slots.get(slot) ?? [];
     page.slots.set(slot, seen);
     page.last = cursor;
-    const operations = carried().map(({ operation }) => operation);
-    seen.push({ digest, cursor, operations: operations.length > 0 || hollow ? operations : null });
+    const requests = carried();
+    const isEmpty = hollow || /^0{64}$/.test(digest);
+    const value = { digest, cursor, requests: requests.length > 0 || isEmpty ? requests : null };
+    seen.push(value);
     if (seen.length === 2) this.contested.push(slot);
-    for (const value of seen) if (seen.length > 1 || !hollow) this.names.add(value, cursor);
+    // Empty values are many, and need a letter only beside a rival.
+    if (seen.length > 1) for (const one of seen) this.name(one, cursor);
+    else if (!isEmpty) this.name(value, cursor);
   }
 
-  letterOf(digest: Digest, cursor: number): string | null {
-    return this.names.letterOf(digest, cursor);
-  }
-
-  keyOf(digests: readonly Digest[], cursor: number, read: ReadOperation) {
-    return this.names.keyOf(digests, cursor, read);
+  /** Gives a value its letter, unless it has one. */
+  name(value: Value, cursor: number): void {
+    this.names.add(value, cursor);
+    const operation = value.requests?.[0]?.operation;
+    if (operation !== undefined) this.first ??= { cursor, operation };
   }
 
   /** The cursor just after the event that first sent this value; null if none has. */
@@ -84,49 +84,65 @@ export class ValueLog {
     return this.seen(slot)?.find((value) => value.digest === digest)?.cursor ?? null;
   }
 
+  /** The first operation that was proposed; null if none was up to `cursor`. */
   firstOperation(cursor: number): Hex | null {
-    return this.names.firstOperation(cursor);
+    return this.first !== null && this.first.cursor <= cursor ? this.first.operation : null;
   }
 
-  /** 0 for A, 1 for B, …; −1 for an unknown value, or for the only value of a view without slots. */
-  indexOf({ view, slot, digest }: MessageSummary): number {
+  /** The rank in its slot; −1 for an unknown value, or for the only value of a view without slots. */
+  indexOf({ view, slot, digest }: Spoken): number {
     if (view === null || digest === null) return -1;
     const seen = this.seen(slot ?? view) ?? [];
     if (slot === null && seen.length < 2) return -1;
     return Math.min(
       seen.findIndex((value) => value.digest === digest),
-      LETTERS - 1,
+      RANKS - 1,
     );
   }
 
   /** All values of contested slots at `cursor`. */
   contestedAt(cursor: number, read: ReadOperation): readonly ContestedValue[] {
-    const slots = this.contested.filter((slot) => (this.seen(slot)?.[1]?.cursor ?? 0) <= cursor);
-    return slots.slice(-SLOTS_LISTED).flatMap((slot) => {
+    const end = lastUpTo(this.contested, (slot) => this.seen(slot)?.[1]?.cursor ?? 0, cursor) + 1;
+    return this.contested.slice(Math.max(0, end - SLOTS_LISTED), end).flatMap((slot) => {
       const values = (this.seen(slot) ?? []).filter((value) => value.cursor <= cursor);
-      const asked = values.map(({ operations }) => operations?.map(read) ?? null);
-      const words = valuesInWords(asked).map((text, i) => changeText(values[i]) ?? text);
-      return values.map(({ digest }, index) => ({
-        slot,
-        digest,
-        letter: letterOf(index),
-        ...(words[index] != null && { asks: words[index] }),
-        ...(asked[index]?.[0] != null && { first: asked[index][0] }),
-        ...(this.byView && { byView: true as const }),
-      }));
+      const words = valuesInWords(values, read);
+      return values.map(({ digest, requests }, rank) => {
+        const first = requests?.[0] && read(requests[0].operation);
+        return {
+          slot,
+          digest,
+          letter: letterOfNumber(this.names.find(digest)?.number ?? rank),
+          rank,
+          ...(words[rank] != null && { asks: words[rank] }),
+          ...(first && { first }),
+          ...(this.byView && { byView: true as const }),
+        };
+      });
     });
+  }
+
+  /** Those of the values that have a letter at `cursor`, with words that tell them apart. */
+  keyOf(digests: readonly Digest[], cursor: number, read: ReadOperation) {
+    const named = digests.flatMap((digest) => this.names.find(digest, cursor) ?? []);
+    const words = valuesInWords(named, read);
+    return named.map(({ digest, number }, at) => ({
+      digest,
+      letter: letterOfNumber(number),
+      words: words[at],
+    }));
   }
 
   /** The value in words; null when only its digest is known. */
   wordsFor(slot: Slot, digest: Digest, read: ReadOperation): string | null {
     const value = this.seen(slot)?.find((one) => one.digest === digest);
-    return changeText(value) ?? valuesInWords([value?.operations?.map(read) ?? null])[0] ?? null;
+    return value === undefined ? null : (valuesInWords([value], read)[0] ?? null);
   }
 
   /** The log at `cursor`. Pages without later values are shared. */
   upTo(cursor: number): ValueLog {
     const copy = new ValueLog();
     copy.byView = this.byView;
+    copy.first = this.firstOperation(cursor) === null ? null : this.first;
     copy.names = this.names.upTo(cursor);
     this.owner = {};
     for (const [number, page] of this.pages) {
@@ -152,12 +168,6 @@ export class ValueLog {
   }
 }
 
-/** A change of members is no operation of the ledger. */
-function changeText(value: Seen | undefined): string | undefined {
-  const change = value?.operations?.find(isChange);
-  return change && memberChangeWords(changeIn(change));
-}
-
 function copyOf({ slots, first }: Page, owner: object, cursor: number): Page {
   const copy: Page = { owner, slots: new Map(), first, last: first };
   for (const [slot, seen] of slots) {
@@ -166,8 +176,4 @@ function copyOf({ slots, first }: Page, owner: object, cursor: number): Page {
     for (const value of kept) copy.last = Math.max(copy.last, value.cursor);
   }
   return copy;
-}
-
-function letterOf(index: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + Math.min(LETTERS - 1, index));
 }

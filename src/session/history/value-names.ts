@@ -1,40 +1,39 @@
-/** The letters of a run's values, in the order of their appearance. */
-import type { Application } from '../../core/kernel/application.ts';
-import type { Digest, Hex } from '../../core/kernel/ids.ts';
-import { valuesInWords } from './text/alarms.ts';
+/** Numbers the values of a run in the order of their appearance. The number gives a value its letter. */
+import type { Digest } from '../../core/kernel/ids.ts';
+import { SharedList } from './shared-list.ts';
+import type { Value } from './text/values.ts';
 
-interface Named {
+export interface Named extends Value {
   readonly number: number;
+  /** The cursor from which on it has its letter. */
   readonly cursor: number;
-  readonly operations: readonly Hex[] | null;
 }
 
 export class ValueNames {
-  private named = new Map<Digest, Named>();
+  private named = new SharedList<Named>();
+  /** All branches of a run share it. It lists each number that a value has in one of them. */
+  private numbers = new Map<Digest, readonly number[]>();
 
-  add({ digest, operations }: { digest: Digest; operations: Named['operations'] }, cursor: number): void {
-    if (!this.named.has(digest)) this.named.set(digest, { number: this.named.size, cursor, operations });
+  add({ digest, requests }: Value, cursor: number): void {
+    if (this.find(digest) !== undefined) return;
+    const number = this.named.length;
+    this.named.push({ digest, requests, number, cursor });
+    const known = this.numbers.get(digest) ?? [];
+    if (!known.includes(number)) this.numbers.set(digest, [...known, number]);
   }
 
-  letterOf(digest: Digest, cursor: number): string | null {
-    const one = this.named.get(digest);
-    return one === undefined || one.cursor > cursor ? null : String.fromCharCode(65 + (one.number % 26));
-  }
-
-  keyOf(digests: readonly Digest[], cursor: number, read: Application['readOperation']) {
-    const known = digests.filter((digest) => this.letterOf(digest, cursor) !== null);
-    const words = valuesInWords(known.map((one) => this.named.get(one)?.operations?.map(read) ?? null));
-    return known.map((one, at) => ({ letter: this.letterOf(one, cursor) ?? '', words: words[at] ?? '' }));
-  }
-
-  firstOperation(cursor: number): Hex | null {
-    const [first] = this.named.values();
-    return first !== undefined && first.cursor <= cursor ? (first.operations?.[0] ?? null) : null;
+  find(digest: Digest, cursor = Number.POSITIVE_INFINITY): Named | undefined {
+    for (const number of this.numbers.get(digest) ?? []) {
+      const one = this.named.at(number);
+      if (one?.digest === digest && one.cursor <= cursor) return one;
+    }
+    return undefined;
   }
 
   upTo(cursor: number): ValueNames {
     const copy = new ValueNames();
-    copy.named = new Map([...this.named].filter(([, one]) => one.cursor <= cursor));
+    copy.named = this.named.upTo(this.named.countUpTo((one) => one.cursor, cursor));
+    copy.numbers = this.numbers;
     return copy;
   }
 }

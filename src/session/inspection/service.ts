@@ -1,7 +1,11 @@
 /** The calls that look into one thing at a moment: a replica, a message, an event, a view change. */
 
 import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { call, otherReplica } from '../open/call.ts';
+import { sourceOf } from '../board/source.ts';
+import { whyCell } from '../board/why.ts';
+import type { BoardColumn, BoardWhy } from '../frames/board.ts';
+import { frameAt } from '../local-view/shown.ts';
+import { call, otherReplica, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { type ChangeWhatIf, changeStoryAt } from './change-story.ts';
 import { compareLedgers } from './compare-ledgers.ts';
@@ -15,6 +19,15 @@ export const inspectionService = (session: OpenSession) => ({
   replica: call({
     full: (cursor: number, replica: ReplicaId, more?: ReplicaMore) =>
       inspectReplica(session.run, session.within(cursor), replica, more),
+    local: (view, full, _cursor, replica) => otherReplica(view, replica) ?? full(),
+  }),
+  /** Why a cell of the board is as it is. */
+  whyCell: call({
+    full(cursor: number, replica: ReplicaId, column: BoardColumn): BoardWhy | Problem {
+      const source = sourceOf(session.run, frameAt(session, session.within(cursor)));
+      const holder = source.holders.find(({ id }) => id === replica);
+      return holder ? whyCell(source, holder, column) : { problem: `The board has no row for R${replica}.` };
+    },
     local: (view, full, _cursor, replica) => otherReplica(view, replica) ?? full(),
   }),
   certificate: call({

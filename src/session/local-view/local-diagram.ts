@@ -57,7 +57,7 @@ export class LocalDiagram {
     for (let row = 0; row < rows.count; row++) {
       if (rows.sender[row] === this.viewer) this.add(rows, row, this.sent(rows, row));
       else if (rows.receiver[row] === this.viewer && known.has(rows.fate[row] as number))
-        this.add(rows, row, this.lettered ? {} : { value: noValue });
+        this.add(rows, row, this.lettered ? {} : { value: noValue, letter: 0 });
     }
     this.rowsSeen += rows.count;
   }
@@ -72,6 +72,7 @@ export class LocalDiagram {
       endStep: (rows.sentStep[row] as number) + 1,
       fate: taken,
       value: noValue,
+      letter: 0,
     };
   }
 

@@ -15,6 +15,7 @@ import type { WorkerHost } from '../../core/run/worker-host.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import type { Host } from '../../core/sim/host.ts';
 import { membersNow } from '../../core/sim/world/membership.ts';
+import { noteLosses } from '../board/losses.ts';
 import type { Frame } from '../frames/frame.ts';
 import { type FrameSource, frameOf } from '../frames/frame-of.ts';
 import { firstPicture } from '../frames/picture.ts';
@@ -175,8 +176,9 @@ export class PageRun {
   private record(event: TraceEvent): void {
     const { assembly, recording } = this;
     const { log } = recording;
-    recording.add(event);
     const version = versionAfter(event, assembly.host);
+    if (event.kind === 'replica') noteLosses(this, event, version?.state?.protocol);
+    recording.add(event);
     if (version !== null) recording.addVersion(version.replica, version.state);
     const state = event.kind === 'replica' ? (version?.state?.protocol ?? null) : null;
     log.add(event, state);

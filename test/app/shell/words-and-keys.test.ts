@@ -4,10 +4,10 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { actOf } from '../../../src/app/screens/sandbox/keys.ts';
-import { identicon } from '../../../src/app/stage/glyphs/identicon.ts';
 import { rootMarks } from '../../../src/app/stage/glyphs/root-mark.ts';
 import { durations, timeLeft, waypoints } from '../../../src/app/store/playback/pacing.ts';
 import { DEFAULT_PREFERENCES, readPreferences } from '../../../src/app/store/state/preferences.ts';
+import { identicon } from '../../../src/app/widgets/identicon.ts';
 import { guideLabel } from '../../../src/course/guide/text/guide.ts';
 import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';

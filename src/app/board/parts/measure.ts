@@ -37,3 +37,8 @@ function measured(text: string, isBold: boolean): number {
   // The page gives all digits the width of a zero.
   return pen.measureText(text.replace(/\d/g, '0')).width;
 }
+
+/** The size of second lines, heads and notes. */
+export function smaller(font: number): number {
+  return Math.max(MIN_FONT, 0.86 * font);
+}

@@ -1,56 +1,110 @@
 /** The two ends of a row: who the replica is, and the state that it has reached. `y` is the row's middle. */
-import { counted, shortDigest } from '../../../core/text/names.ts';
+import { shortDigest } from '../../../core/text/names.ts';
 import type { BoardRow, RowEnd } from '../../../session/frames/board.ts';
-import { textWidth, widest } from './measure.ts';
+import { identiconPath } from '../../widgets/identicon.ts';
+import { smaller, textWidth, widest } from './measure.ts';
+import { endWords, rowName, rowRole } from './words.ts';
 
-interface RowProps {
+export interface RowShape {
+  /** The row has room for two lines. */
+  readonly isTall?: boolean;
+  /** The board is narrow, so a row's end says less. */
+  readonly isTight?: boolean;
+}
+
+interface RowProps extends RowShape {
   readonly row: BoardRow;
   readonly x: number;
   readonly y: number;
   readonly font: number;
 }
 
-/** "R2", "13 replicas" */
-export function rowName({ replicas }: BoardRow): string {
-  return replicas.length > 2 ? `${replicas.length} replicas` : replicas.map((id) => `R${id}`).join(', ');
+/** Two lines lie so many font sizes above and below the middle. */
+export const HALF_LINE = 0.56;
+/** The width of a state's pattern with the gap after it, in font sizes. */
+const PATTERN = 1.5;
+
+/** It has room for words that come and go, so that the columns stand still. */
+export function nameWidth(rows: readonly BoardRow[], font: number, { isTall }: RowShape = {}): number {
+  const name = widest(rows.map(rowName), font, true);
+  const role = widest(['leader', ...rows.map(rowRole)], smaller(font), true);
+  return isTall ? Math.max(name, role) : name + font / 3 + role;
 }
 
-/** "leader", "liar, down"; empty for an honest follower that runs. */
-export function rowRole({ leads, lies, status }: BoardRow): string {
-  return [leads && 'leader', lies && 'liar', status !== 'up' && status].filter(Boolean).join(', ');
-}
-
-/** "differs", "1 slot behind"; empty if it is level with the others. */
-export function endWords({ behind, differs }: RowEnd): string {
-  if (differs !== 'no') return 'differs';
-  return behind > 0 ? `${counted(behind, 'slot')} behind` : '';
-}
-
-export function nameWidth(rows: readonly BoardRow[], font: number): number {
-  return widest(rows.map(rowName), font, true) + font / 2 + widest(rows.map(rowRole), font);
-}
-
-export function RowName({ row, x, y, font }: RowProps) {
+export function RowName({ row, x, y, font, isTall }: RowProps) {
+  const [name, role] = [rowName(row), rowRole(row) || (isTall && row.replicas.length > 2 ? 'hold this' : '')];
+  const shift = isTall && role !== '' ? HALF_LINE * font : 0;
+  const left = isTall ? x : x + textWidth(name, font, true) + font / 3;
+  const look = row.lies ? 'board-strong' : row.leads ? 'board-accent' : 'board-muted';
   return (
-    <text x={x} y={y} fontSize={font} className={row.status === 'down' ? 'board-muted' : undefined}>
-      <tspan className="board-strong">{rowName(row)}</tspan>
-      <tspan dx={font / 2}>{rowRole(row)}</tspan>
-    </text>
+    <>
+      <text x={x} y={y - shift} fontSize={font} className="board-strong">
+        {name}
+      </text>
+      {role !== '' && (
+        <text x={left} y={y + shift} fontSize={smaller(font)} className={look}>
+          {role}
+        </text>
+      )}
+    </>
   );
 }
 
-function endText({ end }: BoardRow): string {
-  return end === null ? 'no disk' : [shortDigest(end.root), end.balance, endWords(end)].join(' ');
+/** The first line and the words below it, or after it in a low row. */
+function endLines(end: RowEnd, { isTall, isTight }: RowShape): readonly [string, string] {
+  const [hash, words] = [shortDigest(end.root), endWords(end)];
+  const short = words.replace(/ slots?/, '');
+  if (!isTight) return [[hash, end.balance].filter(Boolean).join(' · '), isTall ? words : short];
+  return [end.balance ?? hash, isTall ? short || (end.balance ? hash : '') : ''];
 }
 
-export function endWidth(rows: readonly BoardRow[], font: number): number {
-  return Math.max(0, ...rows.map((row) => textWidth(endText(row), font)));
+export function endWidth(rows: readonly BoardRow[], font: number, shape: RowShape = {}): number {
+  const usual: RowEnd = { root: '0000', balance: '100 USD', behind: 1, differs: 'no' };
+  const ends = [usual, ...rows.flatMap(({ end }) => end ?? [])].map((end) => endLines(end, shape));
+  const first = widest(
+    ends.map(([line]) => line),
+    font,
+  );
+  const second = widest(
+    ends.map(([, line]) => line),
+    smaller(font),
+  );
+  const text = shape.isTall ? Math.max(first, second) : first + (second > 0 ? font / 2 + second : 0);
+  return (PATTERN + 0.4) * font + text;
 }
 
-export function RowEndView({ row, x, y, font }: RowProps) {
+/** "state · account 1" */
+export function endHead(account: string | null, { isTight }: RowShape = {}): string {
+  if (account === null) return 'state';
+  return isTight ? account : `state · ${account}`;
+}
+
+export function RowEndView({ row: { end }, x, y, font, ...shape }: RowProps) {
+  if (end === null)
+    return (
+      <text x={x} y={y} fontSize={smaller(font)} className="board-muted">
+        no disk
+      </text>
+    );
+  const [first, second] = endLines(end, shape);
+  const left = x + PATTERN * font;
+  const shift = shape.isTall && second !== '' ? HALF_LINE * font : 0;
+  const after = shape.isTall ? 0 : textWidth(first, font) + font / 2;
+  const wide = Math.max(textWidth(first, font), after + textWidth(second, smaller(font), true));
+  const high = (shape.isTall ? 2.5 : 1.4) * font;
+  const frame = { x: x - font / 4, y: y - high / 2, width: wide + (PATTERN + 0.6) * font, height: high };
   return (
-    <text x={x} y={y} fontSize={font}>
-      {endText(row)}
-    </text>
+    <g className={`board-end differs-${end.differs}`}>
+      {end.differs !== 'no' && <rect {...frame} rx={3} />}
+      <path d={identiconPath(end.root, 1.1 * font)} transform={`translate(${x + 0.55 * font} ${y})`} />
+      <text x={left} y={y - shift} fontSize={font}>
+        {first}
+      </text>
+      {second !== '' && (
+        <text x={left + after} y={y + shift} fontSize={smaller(font)} className="board-end-words">
+          {second}
+        </text>
+      )}
+    </g>
   );
 }

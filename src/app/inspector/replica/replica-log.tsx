@@ -1,12 +1,13 @@
 /** The log as a table: each slot's value above its phases. A cell with evidence opens its certificate. */
+
 import type { LogCell, LogRow, LogTable } from '../../../core/kernel/present.ts';
 import { noOpWords } from '../../../session/frames/text/glyphs.ts';
 import { valueName } from '../../format/payments.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
-import { useLetter, ValueLetter } from '../../parts/value-letter.tsx';
+import { useLetter, useTexture, ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments } from '../../store/hooks/use-payments.ts';
 import { useAsked, veiledCell } from '../../store/hooks/veil.ts';
-import { textureOf } from '../../widgets/canvas/texture.ts';
+import type { Texture } from '../../widgets/canvas/texture.ts';
 import { logTable } from './csv.ts';
 import { type Changes, cellWords } from './differences.ts';
 
@@ -65,6 +66,7 @@ interface RowProps extends Omit<ReplicaLogProps, 'table'> {
 function Row({ row, columns, viewWord, changes, versus, onCell }: RowProps) {
   const moved = changes.get(`${row.slot}/value`);
   const letter = useLetter(row.slot, row.digest);
+  const texture = useTexture(row.slot, row.digest);
   const payments = usePayments();
   const value = row.isNoOp ? noOpWords : valueName(row.digest, payments);
   return (
@@ -84,6 +86,7 @@ function Row({ row, columns, viewWord, changes, versus, onCell }: RowProps) {
             column={columns[column]}
             name={`${columns[column]}, slot ${row.slot}${letter === null ? '' : `, value ${letter}`}`}
             letter={letter}
+            texture={texture}
             change={changes.get(`${row.slot}/${column}`)}
             versus={versus}
             onOpen={() => onCell(row.slot, column)}
@@ -100,14 +103,15 @@ interface CellProps {
   readonly name: string;
   /** Letter of the row's value, if the slot is contested. */
   readonly letter: string | null;
+  readonly texture: Texture;
   readonly change: string | null | undefined;
   readonly versus: string;
   readonly onOpen: () => void;
 }
 
-function Cell({ cell, column, name, letter, change, versus, onOpen }: CellProps) {
+function Cell({ cell, column, name, letter, texture, change, versus, onOpen }: CellProps) {
   const words = cellWords(veiledCell(cell, useAsked()), column, usePayments());
-  const level = cell.reached ? `insp-level is-full is-${textureOf(letter)}` : 'insp-level';
+  const level = cell.reached ? `insp-level is-full is-${texture}` : 'insp-level';
   const inside = (
     <>
       {cell.reached && letter !== null ? (

@@ -73,12 +73,9 @@ function wasLeader({ id, status, onDisk }: ReplicaFrame, { replicas }: Frame): b
   return status === 'crashed' && known.some((glyph) => glyph?.change === null && glyph.leaders.includes(id));
 }
 
-export function lockLine(
-  { lock, executedSlot, viewWord = 'view' }: ReplicaGlyph,
-  { letters }: Telling,
-): Line | null {
+export function lockLine({ lock, viewWord = 'view' }: ReplicaGlyph, { frame }: Telling): Line | null {
   if (lock === undefined) return null;
-  const value = letters.get(valueKey(executedSlot + 1, lock.digest)) ?? 'locked';
+  const value = frame.letters?.[lock.digest] || 'a value';
   const since = `${value}, ${viewWord} ${lock.view}`;
   return { forms: [`locked on ${since}`, since, value], tone: 'strong', sign: 'lock' };
 }

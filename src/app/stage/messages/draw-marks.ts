@@ -131,7 +131,7 @@ function sorted(marks: readonly Mark[]): Sorted {
   if (before !== undefined) return before;
   const kinds = new Map<string, Mark[]>();
   for (const mark of marks) {
-    const { shape, hue, hollow, double, outlined, letter: value, size } = mark;
+    const { shape, hue, hollow, double, outlined, rank: value = 0, size } = mark;
     const key = `${shape}${hue}${hollow}${double}${outlined}${value}${size}`;
     const batch = kinds.get(key);
     if (batch === undefined) kinds.set(key, [mark]);
@@ -156,7 +156,7 @@ function drawBatch(pen: Brush, batch: readonly Mark[], palette: Palette): void {
   pen.beginPath();
   for (const mark of batch) traceShape(pen, mark.shape, mark.x, mark.y, mark.size);
   if (first.double) outerLine(pen, palette);
-  pen.fillStyle = first.hollow ? palette.paper : filling(pen, first.hue, first.letter, palette);
+  pen.fillStyle = first.hollow ? palette.paper : filling(pen, first.hue, first.rank ?? 0, palette);
   pen.fill();
   if (!first.outlined && !first.hollow) return;
   pen.lineWidth = first.hollow ? 2 : OUTLINE;

@@ -19,6 +19,8 @@ export interface Mark {
   readonly pips: number;
   /** Letter of a contested value; null while its slot has only one value. */
   readonly letter: string | null;
+  /** The place of that value in its slot, which chooses the texture. Absent: the first. */
+  readonly rank?: number;
   /** The side with room for words; 1 is the right. */
   readonly side: 1 | -1;
   /** Direction from a broadcast's sender to the middle of the ring, where its words go first. */

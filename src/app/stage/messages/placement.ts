@@ -6,7 +6,7 @@
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { withPayments } from '../../format/payments.ts';
-import { type Letters, valueKey } from '../../format/values.ts';
+import { type Letters, rankOf, valueKey } from '../../format/values.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { bearers, type Track } from './bearers.ts';
@@ -246,6 +246,7 @@ function styled(
     outlined,
     pips: outlined ? Math.min(4, summary.pips) : 0,
     letter,
+    ...(letter !== null && { rank: rankOf(scene.frame, summary.slot, summary.digest) }),
     inward: null,
     side: sender !== undefined && sender.x > layout.centre.x + 1 ? -1 : 1,
     next: nextOf(scene) === flight.id,

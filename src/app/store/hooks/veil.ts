@@ -4,6 +4,7 @@
  */
 import type { LogCell, ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import type { Waiting } from '../../../core/kernel/waiting.ts';
+import type { BoardWhy } from '../../../session/frames/board.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { askedThresholds } from '../state/teaching.ts';
 import { useUi } from './use-store.ts';
@@ -56,6 +57,19 @@ export function veiledCell(cell: LogCell, asked: string): LogCell {
   return typeof text === 'string'
     ? cell
     : { ...cell, text: { ...text, because: { ...text.because, needed: '?' } } };
+}
+
+/** The sentences of rules name thresholds, so they wait for the answer too. A hidden threshold is NaN. */
+export function veiledWhy(why: BoardWhy, asked: string): BoardWhy {
+  if (asked === '') return why;
+  const types = new Set(asked.split(' '));
+  const { event, votes, waiting } = why;
+  return {
+    ...why,
+    event: event && { ...event, words: 'the lesson’s question comes first.' },
+    votes: votes !== null && types.has(votes.type) ? { ...votes, needed: Number.NaN } : votes,
+    waiting: waiting && veiledNeeds(waiting, types),
+  };
 }
 
 function ringsIn({ slots, change }: ReplicaGlyph): readonly Ring[] {

@@ -2,6 +2,7 @@
  * Draws messages as arrows, or whole broadcasts as fans: solid up to the playhead, dashed after it. Equal
  * arrows share one path, so that thousands need only a few strokes. Failures are always drawn singly.
  */
+import { letterOfNumber } from '../../../core/text/letters.ts';
 import { HUES } from '../../theme/tokens.ts';
 import { type ArrowStore, FATES } from '../scene/arrow-store.ts';
 import { laneMiddle } from '../scene/lanes.ts';
@@ -90,13 +91,13 @@ class Looks {
   private readonly batches = new Map<number, Line[]>();
 
   add(scene: Scene, store: ArrowStore, row: number): void {
-    const { type, slot, value } = store.columns;
+    const { type, slot, letter: number } = store.columns;
     const share = flown(scene, store, row);
     const ofSlot = slot.at(row) as number;
     const isOther = scene.focus !== 0 && ofSlot !== 0 && ofSlot !== scene.focus;
     const look = isOther ? 2 : ofSlot === scene.focus && ofSlot !== 0 ? 1 : 0;
     const key = (type.at(row) as number) * 16 + look * 4 + (share === 1 ? 0 : share === 0 ? 2 : 1);
-    const letter = isLettered(scene, store, row) ? letterOf(value.at(row) as number) : '';
+    const letter = isLettered(scene, store, row) ? letterOf(number.at(row) as number) : '';
     const line = { ...spanOf(scene, store, row), share, letter };
     const batch = this.batches.get(key);
     if (batch === undefined) this.batches.set(key, [line]);
@@ -176,8 +177,9 @@ function rank(key: number): number {
   return (phase === 2 ? 0 : 4) + (look === 2 ? 0 : look === 0 ? 1 : 2);
 }
 
-export function letterOf(value: number): string {
-  return value < 26 ? String.fromCharCode(65 + value) : '';
+/** @param number 1 for A; 0 for none */
+function letterOf(number: number): string {
+  return number === 0 ? '' : letterOfNumber(number - 1);
 }
 
 interface Fan {

@@ -35,6 +35,7 @@ export function liveRows(
     type: Uint8Array.from(rows, ({ summary }) => types.get(summary.type) ?? 255),
     slot: Uint32Array.from(rows, ({ summary }) => summary.slot ?? 0),
     value: new Uint8Array(rows.length).fill(255),
+    letter: new Uint32Array(rows.length),
     fate: new Uint8Array(rows.length),
     cursor: new Uint32Array(rows.length).fill(0xffff_ffff),
     number: Uint32Array.from(rows, numberOf),

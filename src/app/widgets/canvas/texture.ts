@@ -1,5 +1,5 @@
 /**
- * Textures that tell contested values apart: A is solid, B has stripes, C and later letters have dots.
+ * Textures that tell the values of a slot apart: the first is solid, the second has stripes, all others dots.
  * Patterns are created once per hue and theme.
  */
 import type { Hue } from '../../../core/kernel/present.ts';
@@ -7,18 +7,19 @@ import type { Palette } from '../../theme/tokens.ts';
 
 export type Texture = 'solid' | 'stripes' | 'dots';
 
-export function textureOf(letter: string | null): Texture {
-  if (letter === null || letter === 'A') return 'solid';
-  return letter === 'B' ? 'stripes' : 'dots';
+/** @param rank 0 for the first value of a slot */
+export function textureOf(rank: number): Texture {
+  if (rank === 0) return 'solid';
+  return rank === 1 ? 'stripes' : 'dots';
 }
 
 export function filling(
   pen: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
   hue: Hue,
-  letter: string | null,
+  rank: number,
   palette: Palette,
 ): string | CanvasPattern {
-  const texture = textureOf(letter);
+  const texture = textureOf(rank);
   if (texture === 'solid') return palette[hue];
   const known = patterns.get(palette) ?? new Map<string, CanvasPattern | null>();
   patterns.set(palette, known);

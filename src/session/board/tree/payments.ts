@@ -2,7 +2,7 @@
 import type { Application, Holding, OperationReading } from '../../../core/kernel/application.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
-import { valuesInWords } from '../../history/text/alarms.ts';
+import { valuesInWords } from '../../history/text/values.ts';
 import type { BoardSource } from '../source.ts';
 import type { Fate } from './fates.ts';
 import type { Merged } from './merged.ts';
@@ -27,7 +27,7 @@ export function paymentsOf(
   const blocks = merged.flatMap(({ node: { id, requests = [] } }) =>
     requests.length === 0
       ? []
-      : [{ id, reads: requests.map((one) => readingOf(one, run.assembly.application)) }],
+      : [{ id, requests, reads: requests.map((one) => readingOf(one, run.assembly.application)) }],
   );
   const all = blocks.flatMap(({ id, reads }) =>
     reads.flatMap((read) => (read === null ? [] : [{ id, read }])),
@@ -39,7 +39,12 @@ export function paymentsOf(
   const told = [...all.filter(({ id }) => fates.get(id)?.undoneBy), ...contested];
   const payees = new Map(told.flatMap(({ read }) => payeeOf(read) ?? []).map((one) => [one.account, one]));
   return {
-    words: new Map(blocks.map(({ id, reads }) => [id, valuesInWords([reads])[0] ?? ''])),
+    words: new Map(
+      blocks.map(({ id, requests }) => [
+        id,
+        valuesInWords([{ digest: id, requests }], run.assembly.application.readOperation)[0] ?? '',
+      ]),
+    ),
     contested: new Set(contested.map(({ id }) => id)),
     payees: [...payees.values()].slice(-PAYEES).sort((a, b) => a.account - b.account),
   };

@@ -1,8 +1,7 @@
 /**
- * The text of an alarm: what happened, without property names, and the contested values as payments. It is
- * written in the engine's worker, because the page's first load has a size limit.
+ * The headline of an alarm: what happened, without property names. It is written in the engine's worker,
+ * because the page's first load has a size limit.
  */
-import type { OperationReading } from '../../../core/kernel/application.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 
 const TWO = 'Two honest replicas';
@@ -50,32 +49,4 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
 export function headlineOf({ property }: Pick<Verdict, 'property'>, slot: number | null): string | null {
   const at = slot === null ? '' : ` about slot ${slot}`;
   return HEADLINES[property.slice(property.lastIndexOf('/') + 1)]?.(at) ?? null;
-}
-
-/** From short to precise. */
-const precisions = [0, 1, 2] as const;
-type Precision = (typeof precisions)[number];
-
-/** The operations of a value, with null for unreadable ones. */
-type Operations = readonly (OperationReading | null)[];
-
-/** Each value of a slot in words, with just enough detail to tell them apart; null when unknown. */
-export function valuesInWords(values: readonly (Operations | null)[]): readonly (string | null)[] {
-  const said = (precision: Precision) => values.map((one) => one && operationsWords(one, precision));
-  const apart = precisions.find((precision) => {
-    const words = said(precision).filter((one) => one !== null);
-    return new Set(words).size === words.length;
-  });
-  return said(apart ?? 2);
-}
-
-function operationsWords([first, ...more]: Operations, precision: Precision): string {
-  if (first === undefined) return 'nothing';
-  const others = more.length === 0 ? '' : `, and ${more.length} more`;
-  return `${first === null ? 'unreadable operation' : operationWords(first, precision)}${others}`;
-}
-
-function operationWords({ short, account, nonce }: OperationReading, precision: Precision): string {
-  if (precision === 0) return short;
-  return `payment ${Number(nonce) + 1}${precision === 2 ? ` of account ${account}` : ''}: ${short}`;
 }

@@ -1,5 +1,5 @@
 /** Draws a digest as a symmetric 5 × 5 picture, so that a different root is easy to notice. */
-import type { Digest } from '../../../core/kernel/ids.ts';
+import type { Digest } from '../../core/kernel/ids.ts';
 
 /** The filled cells as [column, row], from 0 to 4. Fifteen bits fill three columns; two are mirrored. */
 export function identicon(digest: Digest): readonly (readonly [number, number])[] {

@@ -1,0 +1,172 @@
+/** Draws logs and tables: a row for each replica, and a cell for each variable and slot. */
+// biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
+// biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
+import { useId } from 'react';
+import type { BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
+import { useAsk } from '../../store/hooks/use-ask.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { CellBox, grown } from '../parts/cell-box.tsx';
+import { type Room, smaller } from '../parts/measure.ts';
+import { endHead, RowEndView, RowName } from '../parts/row-parts.tsx';
+import { cellWords, rowWords } from '../parts/words.ts';
+import { Brackets } from './brackets.tsx';
+import { CellText } from './cell-text.tsx';
+import { contentOf, hasChanged, useBoardBefore } from './changed.ts';
+import { type Fit, HEAD, rowHeightOf } from './fit.ts';
+import { useCellFocus } from './use-cell-focus.ts';
+
+const WhyPopover = lazyPart(
+  () => import('../parts/why-popover.tsx'),
+  (module) => module.WhyPopover,
+);
+
+interface GridViewProps {
+  readonly board: GridBoard;
+  readonly fit: Fit;
+  readonly room: Room;
+}
+
+export function GridView({ board, fit, room }: GridViewProps) {
+  const id = useId();
+  const before = useBoardBefore();
+  const focus = useCellFocus(
+    board.rows.map(({ replicas }) => replicas),
+    fit.columns.map(({ name }) => name),
+  );
+  const [top, height] = [HEAD * room.font, rowHeightOf(board, room)];
+  const active = `${id}${focus.row}-${focus.column}`;
+  const [replica, column] = [board.rows[focus.row]?.replicas[0], fit.columns[focus.column]];
+  return (
+    <>
+      <g
+        role="grid"
+        tabIndex={0}
+        aria-label={`${board.title}. Arrow keys walk the cells; Enter says why`}
+        aria-activedescendant={column && active}
+        onKeyDown={focus.onKeyDown}
+      >
+        <Heads board={board} fit={fit} y={top / 2} />
+        {board.rows.map((row, index) => (
+          <Row
+            key={row.replicas[0]}
+            {...{ row, fit, height }}
+            id={`${id}${index}`}
+            y={top + index * height}
+            width={room.width}
+            before={before?.kind === board.kind ? before : undefined}
+            active={index === focus.row ? focus.column : null}
+            onClick={(cell) => focus.toggle(index, cell)}
+          />
+        ))}
+      </g>
+      <Brackets board={board} fit={fit} top={top} rowHeight={height} width={room.width} />
+      {focus.isAsking && replica !== undefined && column !== undefined && (
+        <Why cell={active} replica={replica} column={column} onClose={focus.close} />
+      )}
+    </>
+  );
+}
+
+function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: number }) {
+  const head = { y, fontSize: smaller(fit.font), className: 'board-muted' };
+  return (
+    <g aria-hidden="true">
+      {fit.columns.map(({ name, x, width }) => (
+        <text key={name} {...head} x={x + width / 2} textAnchor="middle">
+          {name}
+        </text>
+      ))}
+      <text {...head} x={fit.endX}>
+        {endHead(board.account, fit)}
+      </text>
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly id: string;
+  readonly row: GridRow;
+  readonly fit: Fit;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly before: GridBoard | undefined;
+  /** The column of the cell that has the focus; null if it is in another row. */
+  readonly active: number | null;
+  readonly onClick: (column: number) => void;
+}
+
+function Row({ id, row, fit, y, width, height, before, active, onClick }: RowProps) {
+  const { font, isTall, isTight } = fit;
+  const ends = { row, font, isTall, isTight, y: y + height / 2 };
+  const gap = Math.min(0.3 * font, height / 11);
+  return (
+    <g role="row" className={`board-row is-${row.status}`}>
+      <g role="rowheader" aria-label={rowWords(row)}>
+        {row.status === 'down' && (
+          <rect className="board-band" x={-3} y={y + 1} width={width + 6} height={height - 2} rx={4} />
+        )}
+        <RowName {...ends} x={0} />
+        <RowEndView {...ends} x={fit.endX} />
+      </g>
+      {fit.columns.map(({ name, index, x, width }, place) => {
+        const cell = row.cells[index];
+        if (cell === undefined) return null;
+        const box = { x, y: y + gap, width, height: height - 2 * gap };
+        return (
+          <g
+            key={name}
+            id={`${id}-${place}`}
+            role="gridcell"
+            aria-label={`${name}: ${cellWords(cell) || 'empty'}`}
+            className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
+            onClick={() => onClick(place)}
+          >
+            <rect {...grown(box, 2)} rx={4} className="board-target" />
+            <CellBox {...box} form={cell.form} {...marksOf(cell)} />
+            <CellText {...{ cell, box, font, isTall }} />
+            {before && hasChanged(before, row.replicas[0] ?? 0, name, cell) && (
+              <rect
+                key={contentOf(cell)}
+                {...changeMark(box, cell.form === 'plain', font)}
+                className="board-changed"
+              />
+            )}
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+function marksOf({ isRival, isBroken }: GridRow['cells'][number]) {
+  return { ...(isRival && { isRival }), ...(isBroken && { isBroken }) };
+}
+
+/** A dot on the corner of a box, or above the end of a plain text. */
+function changeMark(box: Parameters<typeof grown>[0], isPlain: boolean, font: number) {
+  const size = 0.6 * font;
+  const y = isPlain ? Math.max(box.y, box.y + box.height / 2 - 1.15 * font) : box.y - size / 3;
+  return { x: box.x + box.width - (2 * size) / 3, y, width: size, height: size, rx: size / 2 };
+}
+
+interface WhyProps {
+  /** The id of the cell's element. */
+  readonly cell: string;
+  readonly replica: number;
+  readonly column: BoardColumn;
+  readonly onClose: () => void;
+}
+
+function Why({ cell, replica, column: { name, slot }, onClose }: WhyProps) {
+  const cursor = useUi((state) => state.cursor);
+  const viewer = useUi((state) => state.frame?.viewer);
+  const column = { name, ...(slot !== undefined && { slot }) };
+  const { value } = useAsk(`${cursor} ${viewer} ${replica} ${name}`, (engine) =>
+    engine.whyCell(cursor, replica, column),
+  );
+  const anchor = document.getElementById(cell);
+  return value && anchor && <WhyPopover anchor={anchor} why={value} onClose={onClose} />;
+}

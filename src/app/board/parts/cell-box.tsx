@@ -1,0 +1,56 @@
+/** The box of a value, and the padlock. All boards draw them alike. */
+import type { BoardCell } from '../../../session/frames/board.ts';
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+interface CellBoxProps extends Box, Pick<BoardCell, 'form' | 'isRival' | 'isBroken'> {}
+
+/** Text on a `final` box needs a parent with the class `is-final`. */
+export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
+  if (form === 'plain') return null;
+  const edge = hatchWidth(box.height);
+  const shape = `board-box is-${form}`;
+  if (!isRival) return <rect {...box} rx={3} className={isBroken ? `${shape} is-broken` : shape} />;
+  return (
+    <>
+      <rect {...box} rx={3} className="board-box" />
+      <path d={hatching(box, 1.3 * edge + 1)} className="board-hatch" />
+      <rect {...grown(box, -edge)} className={`${shape} is-inner`} />
+      <rect {...box} rx={3} className={`board-box is-rim is-${form}${isBroken ? ' is-broken' : ''}`} />
+    </>
+  );
+}
+
+/** The width of a rival's hatched edge. */
+export function hatchWidth(height: number): number {
+  return Math.max(2, Math.min(7, height / 9));
+}
+
+export function grown({ x, y, width, height }: Box, by: number): Box {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
+}
+
+function hatching({ x, y, width, height }: Box, gap: number): string {
+  let path = '';
+  for (let along = gap; along < width + height; along += gap) {
+    const [right, down] = [Math.min(along, width), Math.min(along, height)];
+    const ends = [x + right, y + along - right, x + along - down, y + down].map((one) => one.toFixed(1));
+    path += `M${ends.join(' ')}`;
+  }
+  return path;
+}
+
+/** `size` high and centred on `x`, `y`. */
+export function Padlock({ x, y, size }: { readonly x: number; readonly y: number; readonly size: number }) {
+  return (
+    <g transform={`translate(${x} ${y}) scale(${size / 16})`} className="board-padlock">
+      <path d="M-3.6-1v-2.6a3.6 3.6 0 0 1 7.2 0V-1" />
+      <rect x={-6} y={-1} width={12} height={9} rx={1.5} />
+    </g>
+  );
+}

@@ -1,0 +1,84 @@
+/** The lines below a board: what each letter pays, and how to read the marks. */
+import type { BoardBase } from '../../../session/frames/board.ts';
+import { textWidth } from './measure.ts';
+import { valueWords } from './words.ts';
+
+interface Piece {
+  readonly letter?: string;
+  readonly text: string;
+  readonly isNote?: true;
+}
+
+export interface Placed extends Piece {
+  readonly x: number;
+  readonly line: number;
+}
+
+/** The height of a line, in font sizes. */
+export const FOOT_LINE = 1.4;
+
+/** Fills at most `lines` lines. The note goes first when they are too few, and then the first values. */
+export function placeFoot(
+  { key, note }: Pick<BoardBase, 'key' | 'note'>,
+  width: number,
+  font: number,
+  lines: number,
+): readonly Placed[] {
+  const values = key.map((value) => ({ letter: value.letter, text: valueWords(value) }));
+  const notes = note.split(/(?<=\.) /).flatMap((text): Piece[] => (text ? [{ text, isNote: true }] : []));
+  for (let gone = 0; gone < notes.length + values.length; gone++) {
+    const left = Math.max(0, gone - notes.length);
+    const more: readonly Piece[] = left > 0 ? [{ text: `and ${left} more` }] : [];
+    const pieces = [...values.slice(left), ...more, ...notes.slice(0, Math.max(0, notes.length - gone))];
+    const placed = flow(pieces, width, font);
+    if (linesOf(placed) <= lines) return placed;
+  }
+  return [];
+}
+
+function linesOf(placed: readonly Placed[]): number {
+  return (placed.at(-1)?.line ?? -1) + 1;
+}
+
+function flow(pieces: readonly Piece[], width: number, font: number): readonly Placed[] {
+  const placed: Placed[] = [];
+  let [x, line] = [0, 0];
+  for (const piece of pieces.flatMap((one) => broken(one, width, font))) {
+    const wide = widthOf(piece, font);
+    const startsNote = piece.isNote && !placed.at(-1)?.isNote;
+    if (x > 0 && (x + wide > width || startsNote)) [x, line] = [0, line + 1];
+    placed.push({ ...piece, x, line });
+    x += wide + (piece.isNote ? 0.6 : 1.2) * font;
+  }
+  return placed;
+}
+
+/** A piece that is longer than a line breaks between its words. */
+function broken(piece: Piece, width: number, font: number): readonly Piece[] {
+  const words = piece.text.split(' ');
+  let count = words.length;
+  const head = (): Piece => ({ ...piece, text: words.slice(0, count).join(' ') });
+  while (count > 1 && widthOf(head(), font) > width) count--;
+  if (count === words.length) return [piece];
+  const { letter: _, ...rest } = piece;
+  return [head(), ...broken({ ...rest, text: words.slice(count).join(' ') }, width, font)];
+}
+
+function widthOf({ letter, text }: Piece, font: number): number {
+  return (letter ? textWidth(`${letter}: `, font, true) : 0) + textWidth(text, font);
+}
+
+export function Foot({ placed, y, font }: { placed: readonly Placed[]; y: number; font: number }) {
+  return placed.map(({ letter, text, isNote, x, line }) => (
+    <text
+      key={`${line} ${x}`}
+      x={x}
+      y={y + (line + 0.5) * FOOT_LINE * font}
+      fontSize={font}
+      className={isNote ? 'board-muted' : undefined}
+    >
+      {letter && <tspan className="board-strong">{`${letter}: `}</tspan>}
+      {text}
+    </text>
+  ));
+}

@@ -1,0 +1,61 @@
+/** Says why a part of the board is as it is, in a small box beside it. */
+import { Popover } from 'radix-ui';
+import type { BoardVotes } from '../../../core/kernel/board.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import { endpointNames, grouped, pluralOf, wholeSentence } from '../../../core/text/names.ts';
+import { waitingWords } from '../../../core/text/waiting.ts';
+import type { BoardWhy } from '../../../session/frames/board.ts';
+import { useAsked, veiledWhy } from '../../store/hooks/veil.ts';
+import './why-popover.css';
+
+export interface WhyPopoverProps {
+  readonly anchor: Element;
+  readonly why: BoardWhy;
+  readonly onClose: () => void;
+}
+
+/** More voters are counted, and not named. */
+const MAX_NAMED = 8;
+
+/** The focus stays on the board, so that the arrow keys go on to the next cell. */
+export function WhyPopover({ anchor, why, onClose }: WhyPopoverProps) {
+  const { title, meaning, event, rule, votes, waiting } = veiledWhy(why, useAsked());
+  const stay = (focusing: Event) => focusing.preventDefault();
+  return (
+    <Popover.Root open onOpenChange={onClose}>
+      <Popover.Anchor virtualRef={{ current: anchor }} />
+      <Popover.Portal>
+        <Popover.Content
+          className="pop board-why"
+          aria-label={title}
+          sideOffset={6}
+          collisionPadding={8}
+          onOpenAutoFocus={stay}
+          onCloseAutoFocus={stay}
+          onInteractOutside={(act) => anchor.closest('svg')?.contains(act.target as Node) && stay(act)}
+        >
+          <strong>{title}</strong>
+          {meaning !== '' && <p className="board-why-aside">{meaning}</p>}
+          <p>{event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.'}</p>
+          {votes !== null && <p>{votesWords(votes)}</p>}
+          {waiting !== null && !('needs' in waiting && waiting.type === votes?.type) && (
+            <p>It waits: {wholeSentence(waitingWords(waiting))}</p>
+          )}
+          {rule !== null && (
+            <p className="board-why-aside">
+              Rule “{rule.title}”: {rule.source}
+            </p>
+          )}
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+/** "COMMITs: it has 2 and needs 3. They are from R1 and R3." */
+function votesWords(votes: BoardVotes): string {
+  const { type, from, needed, weights } = votes;
+  const has = `${weights ? 'a weight of ' : ''}${grouped(weightOf(votes, from))}`;
+  const who = from.length > 0 && from.length <= MAX_NAMED ? `, from ${endpointNames(from)}` : '';
+  return `${pluralOf(type)}: it has ${has}${who}. It needs ${Number.isNaN(needed) ? '?' : grouped(needed)}.`;
+}

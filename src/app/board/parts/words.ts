@@ -1,0 +1,42 @@
+/** The board in words, for its drawing, its text twin and screen readers. */
+import { counted, endpointNames, shortDigest } from '../../../core/text/names.ts';
+import type { BoardCell, BoardRow, BoardValue, RowEnd } from '../../../session/frames/board.ts';
+
+/** "R2", "13 replicas" */
+export function rowName({ replicas }: BoardRow): string {
+  return replicas.length > 2 ? `${replicas.length} replicas` : replicas.map((id) => `R${id}`).join(', ');
+}
+
+/** "leader", "liar, down"; empty for an honest follower that runs. */
+export function rowRole({ leads, role, lies, status }: BoardRow): string {
+  return [leads ? 'leader' : role, lies && 'liar', status !== 'up' && status].filter(Boolean).join(', ');
+}
+
+/** "differs", "1 slot behind"; empty if it is level with the others. */
+export function endWords({ behind, differs }: RowEnd): string {
+  if (differs !== 'no') return 'differs';
+  return behind > 0 ? `${counted(behind, 'slot')} behind` : '';
+}
+
+/** "R0, leader: state 9f2c, 75 USD" */
+export function rowWords(row: BoardRow): string {
+  const { replicas, end } = row;
+  const state = end ? [`state ${shortDigest(end.root)}`, end.balance, endWords(end)] : ['no disk'];
+  return `${listed([endpointNames(replicas), rowRole(row)])}: ${listed(state)}`;
+}
+
+/** "B, term 3, stored, a rival value, in place of A"; empty for an empty cell. */
+export function cellWords({ form, letter, view, text, isLock, isRival, lost }: BoardCell): string {
+  if (form === 'empty' && lost) return `${lost} is lost`;
+  const marks = [isLock && 'locked', isRival && 'a rival value', lost && `in place of ${lost}`];
+  return listed([letter, view, text, ...marks]);
+}
+
+/** "25 USD to account 2, now lost" */
+export function valueWords({ words, isLost }: BoardValue): string {
+  return isLost ? `${words}, now lost` : words;
+}
+
+function listed(parts: readonly (string | false | null | undefined)[]): string {
+  return parts.filter(Boolean).join(', ');
+}

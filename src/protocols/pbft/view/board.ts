@@ -1,0 +1,78 @@
+/** The board of PBFT: the view and the log, and during a view change what each replica carries over. */
+import {
+  type BoardEntry,
+  type BoardVariable,
+  type BoardView,
+  type BoardVotes,
+  type DescribeContext,
+  quorum,
+  type ReplicaId,
+  votesFor,
+} from '../../kit/index.ts';
+import { nullDigest } from '../messages.ts';
+import { entriesOf, isActive, type PbftState, type SlotState } from '../state.ts';
+import { changesFor } from '../view-change/change.ts';
+import { slotPhase } from './glyph.ts';
+
+export const board: BoardView<PbftState> = {
+  kind: 'logs',
+  variables,
+  entries: (state, ctx) => entriesOf(state).flatMap((entry) => entryOf(state, entry, ctx) ?? []),
+  dropsBy: ['pbft/new-view'],
+};
+
+function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariable[] {
+  const { view } = state;
+  const isChanging = !isActive(state);
+  const reported = isChanging ? (state.changes[ctx.self]?.prepared ?? []) : [];
+  const carried = reported.map(({ proposal }) => proposal.digest).filter((one) => one !== nullDigest);
+  return [
+    {
+      name: 'view',
+      text: isChanging ? `wants ${view}` : String(view),
+      meaning: isChanging
+        ? 'It has left its view, and waits for the NEW-VIEW.'
+        : 'The view that it works in.',
+      ...(isChanging && {
+        counts: `view change to view ${view}`,
+        votes: votesOf('VIEW-CHANGE', changesFor(state, view), ctx),
+      }),
+    },
+    {
+      name: 'carries over',
+      text: isChanging && carried.length === 0 ? 'nothing' : '',
+      meaning: 'Its VIEW-CHANGE reports each value that it has prepared since its last stable checkpoint.',
+      values: carried,
+      isIdle: !isChanging,
+    },
+  ];
+}
+
+/** A prepared certificate stays when a view ends, so its value is held until a new proposal comes. */
+function entryOf(state: PbftState, entry: SlotState, ctx: DescribeContext): BoardEntry | null {
+  const { slot, proposal, prepared, certificate } = entry;
+  const held = certificate ?? proposal ?? prepared?.proposal;
+  if (held === undefined) return null;
+  const { digest, view } = held;
+  const phase = certificate === null && proposal === null ? 'prepared' : slotPhase(state, entry);
+  const shown = {
+    slot,
+    ...(state.view > 0 && { view }),
+    phase,
+    value: digest === nullDigest ? null : digest,
+  };
+  if (phase === 'pre-prepared' && proposal !== null) {
+    const prepares = [proposal, ...votesFor(entry.prepares, digest)];
+    return { ...shown, stage: 'held', votes: votesOf('PREPARE', prepares, ctx) };
+  }
+  const votes = votesOf('COMMIT', certificate?.commits ?? votesFor(entry.commits, digest), ctx);
+  return { ...shown, stage: phase === 'prepared' ? 'backed' : 'final', votes };
+}
+
+function votesOf(
+  type: string,
+  votes: readonly { readonly replica: ReplicaId }[],
+  { replicas, faults }: DescribeContext,
+): BoardVotes {
+  return { type, from: votes.map(({ replica }) => replica), needed: quorum(replicas, faults) };
+}

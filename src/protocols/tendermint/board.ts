@@ -1,0 +1,76 @@
+/** The board of Tendermint: the variables of L2–L9 of Algorithm 1, and the proposal of the round. */
+import {
+  at,
+  type BoardVariable,
+  type BoardView,
+  type BoardVotes,
+  type Digest,
+  type Slot,
+  type View,
+  votesFor,
+  weighed,
+} from '../kit/index.ts';
+import { id, type Vote } from './messages.ts';
+import { logOf, type TendermintState as State, stepOf } from './state.ts';
+import { quorumOf, validatorsOf } from './validators.ts';
+import { valueIn } from './view.ts';
+
+export const board: BoardView<State> = {
+  kind: 'table',
+  variables: (state) => [
+    { name: 'height', text: String(state.h), meaning: 'The slot that it is deciding.' },
+    { name: 'round', text: String(state.round), meaning: 'Each round of a height has another leader.' },
+    {
+      name: 'step',
+      text: stepOf(state),
+      longest: 'precommit',
+      meaning: 'A round has three steps: propose, prevote, precommit.',
+    },
+    proposed(state),
+    {
+      name: 'locked',
+      meaning: 'While it is locked, it prevotes no other value, unless a later polka backs that one.',
+      mark: 'lock',
+      ...polka(state, state.lockedValue, state.lockedRound),
+      ...(state.lockedRound >= 0 && { counts: 'locked on {value}' }),
+    },
+    {
+      name: 'valid',
+      meaning: 'The last value for which it saw a polka. As leader, it proposes this value again.',
+      isMinor: true,
+      ...polka(state, state.validValue, state.validRound),
+    },
+    decided(state),
+  ],
+};
+
+function proposed(state: State): BoardVariable {
+  const value = valueIn(logOf(state));
+  const column = { name: 'proposal', meaning: 'The value that the leader of this round has proposed to it.' };
+  return {
+    ...column,
+    isMinor: true,
+    ...polka(state, value ?? '', value === null ? -1 : state.round),
+    text: '',
+  };
+}
+
+function polka(state: State, value: Digest, round: View): Pick<BoardVariable, 'text' | 'values' | 'votes'> {
+  if (round < 0) return { text: '', values: [] };
+  const votes = votesOf(state, 'PREVOTE', votesFor(logOf(state, round).PREVOTE, value), state.h);
+  return { text: `round ${round}`, values: [value], votes };
+}
+
+function decided(state: State): BoardVariable {
+  const column = { name: 'decided', meaning: 'Its last decision.', mark: 'final' } as const;
+  const last = at(state.decision, state.decision.length - 1);
+  if (last === undefined) return { ...column, text: '', values: [] };
+  const { proposal, votes } = last;
+  const proof = votesOf(state, 'PRECOMMIT', votes, proposal.slot);
+  return { ...column, text: `height ${proposal.slot}`, values: [id(proposal)], votes: proof };
+}
+
+function votesOf(state: State, type: Vote['type'], votes: readonly Vote[], slot: Slot): BoardVotes {
+  const from = votes.map(({ replica }) => replica);
+  return { type, from, needed: quorumOf(state, slot), ...weighed(validatorsOf(state, slot)) };
+}

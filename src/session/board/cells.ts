@@ -1,0 +1,110 @@
+/** The cells of one replica's row, in logs and tables. */
+import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
+import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
+import { counted, shortDigest } from '../../core/text/names.ts';
+import type { BoardCell } from '../frames/board.ts';
+import type { LostEntry } from '../history/lost-entries.ts';
+import { letterOf } from './key.ts';
+import { entriesOf, variablesOf } from './reading.ts';
+import type { BoardSource, Holder } from './source.ts';
+
+/** What one replica holds. */
+export interface Line {
+  readonly id: ReplicaId;
+  readonly isHonest: boolean;
+  readonly isUp: boolean;
+  readonly executed: Slot;
+  readonly variables: readonly BoardVariable[];
+  readonly entries: readonly BoardEntry[];
+  readonly lost: readonly LostEntry[];
+}
+
+/** The digest by which messages speak of a no-op. */
+export const NO_OP: Digest = '0'.repeat(64);
+/** A cell names so many values, and counts more. */
+const MAX_LETTERS = 3;
+
+export function lineOf({ run, frame }: BoardSource, { id, ctx, held }: Holder): Line {
+  const { manifest } = run.assembly;
+  const { behaviour, status } = frame.replicas[id] ?? {};
+  return {
+    id,
+    isHonest: behaviour === 'honest',
+    isUp: status !== 'crashed',
+    executed: held?.glyph.executedSlot ?? 0,
+    variables: held ? variablesOf(manifest, held.protocol, ctx) : [],
+    entries: held ? entriesOf(manifest, held.protocol, ctx) : [],
+    lost: held ? run.recording.log.lost.recentAt(frame.cursor).filter(({ replica }) => replica === id) : [],
+  };
+}
+
+export function entryAt({ entries }: Pick<Line, 'entries'>, slot: Slot): BoardEntry | undefined {
+  return entries.find((entry) => entry.slot === slot);
+}
+
+export function slotCell(source: BoardSource, lines: readonly Line[], line: Line, slot: Slot): BoardCell {
+  const entry = entryAt(line, slot);
+  if (entry === undefined && slot <= line.executed) return { form: 'saved', text: 'executed' };
+  const letter = entry && nameOf(source, entry);
+  const before = line.lost.findLast((one) => one.slot === slot)?.value;
+  const lost = before !== undefined && before !== entry?.value && letterOf(source, before, slot);
+  if (entry === undefined) return { form: 'empty', text: lost ? 'lost' : '', ...(lost && { lost }) };
+  const { value, view, phase, stage } = entry;
+  const { viewWord = 'view' } = source.run.assembly.manifest;
+  const decidedOther = (other: Line): boolean => {
+    const theirs = entryAt(other, slot);
+    return other.isHonest && theirs?.stage === 'final' && theirs.value !== value;
+  };
+  return {
+    form: stage,
+    ...(letter && { letter }),
+    text: phase,
+    ...(view !== undefined && { view: `${viewWord} ${view}` }),
+    ...(isRival(source, value ?? NO_OP, slot) && { isRival: true }),
+    ...(stage === 'final' && line.isHonest && lines.some(decidedOther) && breaks(source)),
+    ...(lost && { lost }),
+  };
+}
+
+export function variableCell(
+  source: BoardSource,
+  lines: readonly Line[],
+  line: Line,
+  name: string,
+): BoardCell {
+  const variable = line.variables.find((one) => one.name === name);
+  if (variable === undefined) return { form: 'plain', text: '' };
+  const { text, values, mark } = variable;
+  if (values === undefined) return { form: 'plain', text };
+  const [value] = values;
+  if (value === undefined) return { form: 'empty', text };
+  const letters = values.map((digest) => letterOf(source, digest) ?? shortDigest(digest));
+  // Final values with the same text are about the same thing: "slot 3".
+  const decidedOther = ({ isHonest, variables }: Line): boolean =>
+    isHonest &&
+    variables.some((one) => one.name === name && one.text === text && (one.values?.[0] ?? value) !== value);
+  return {
+    form: mark === 'final' ? 'final' : mark === 'lock' ? 'backed' : 'held',
+    letter: letters.length > MAX_LETTERS ? counted(letters.length, 'value') : letters.join(' '),
+    text,
+    ...(values.length === 1 &&
+      isRival(source, value, line.executed + (mark === 'final' ? 0 : 1)) && { isRival: true }),
+    ...(mark === 'lock' && { isLock: true }),
+    ...(mark === 'final' && line.isHonest && lines.some(decidedOther) && breaks(source)),
+  };
+}
+
+/** A no-op has a letter only where it has a rival. */
+export function nameOf(source: BoardSource, { slot, value }: BoardEntry): string {
+  if (value !== null) return letterOf(source, value, slot) ?? shortDigest(value);
+  return source.frame.contested.find((one) => one.slot === slot && one.digest === NO_OP)?.letter ?? 'no-op';
+}
+
+/** The ring reads the same list, and a local view has only what its replica knows. */
+function isRival({ frame }: BoardSource, digest: Digest, slot: Slot): boolean {
+  return frame.contested.some((one) => one.slot === slot && one.digest === digest && one.rank > 0);
+}
+
+function breaks({ frame }: BoardSource): Pick<BoardCell, 'isBroken'> {
+  return frame.broken?.kind === 'always' ? { isBroken: true } : {};
+}

@@ -1,0 +1,88 @@
+/** Makes the boards that have a cell for each replica and column: logs and tables. */
+import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
+import type { BoardColumn, GridBoard, GridRow } from '../frames/board.ts';
+import { brokenHere } from '../frames/broken-here.ts';
+import { bracketsOf } from './brackets.ts';
+import { type Line, lineOf, NO_OP, slotCell, variableCell } from './cells.ts';
+import { keyOf, letterOf } from './key.ts';
+import { groupedRows, rowsOf } from './rows.ts';
+import type { BoardSource } from './source.ts';
+
+/** The page gets so many slots, and shows those that fit. */
+const WINDOW = 8;
+/** The window reaches so far past the slot that matters. */
+const AHEAD = 3;
+
+export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridBoard {
+  const { rows: ends, account } = rowsOf(source);
+  const lines = source.holders.map((holder) => lineOf(source, holder));
+  const variables = variableColumns(lines);
+  const lastSlot = Math.max(0, ...lines.map(({ entries, executed }) => entries.at(-1)?.slot ?? executed));
+  const focus = focusOf(source, lines, lastSlot);
+  const slots = kind === 'logs' ? windowOf(focus, lastSlot) : [];
+  const rows = lines.map((line, index): GridRow => {
+    // Slots come first, because the small letters of a local view follow them.
+    const logged = slots.map((slot) => slotCell(source, lines, line, slot));
+    const cells = [...variables.map(({ name }) => variableCell(source, lines, line, name)), ...logged];
+    return { ...(ends[index] as GridRow), cells };
+  });
+  return {
+    kind,
+    title: source.run.assembly.manifest.board?.title ?? 'What each replica holds',
+    columns: [...variables, ...slots.map((slot) => ({ name: `slot ${slot}`, slot }))],
+    rows: groupedRows(rows),
+    account,
+    focus,
+    lastSlot: kind === 'logs' ? lastSlot : 0,
+    brackets: source.frame.viewer === undefined ? bracketsOf(source, lines, focus) : [],
+    key: valuesOf(source, lines, slots),
+    note: '',
+  };
+}
+
+function variableColumns(lines: readonly Line[]): readonly BoardColumn[] {
+  const all = lines.flatMap(({ variables }) => variables);
+  const columnOf = (name: string): BoardColumn => {
+    const own = all.filter((one) => one.name === name);
+    const longest = own[0]?.longest;
+    return {
+      name,
+      ...(longest && { longest }),
+      ...(own.some(({ isMinor }) => isMinor) && { isMinor: true }),
+    };
+  };
+  const isShown = (name: string): boolean => all.some((one) => one.name === name && !one.isIdle);
+  return [...new Set(all.map(({ name }) => name))].filter(isShown).map(columnOf);
+}
+
+/**
+ * The slot that matters: where honest replicas have decided differently, or else the first one that most of
+ * the running honest replicas have not executed.
+ */
+function focusOf({ frame }: BoardSource, lines: readonly Line[], lastSlot: Slot): Slot {
+  const broken = brokenHere(frame)?.slot ?? null;
+  if (broken !== null && broken > 0) return Math.min(broken, Math.max(1, lastSlot));
+  const running = lines.filter(({ isHonest, isUp }) => isHonest && isUp);
+  const executed = (running.length > 0 ? running : lines).map((line) => line.executed).sort((a, b) => b - a);
+  return Math.max(1, Math.min(lastSlot, (executed[Math.floor(executed.length / 2)] ?? 0) + 1));
+}
+
+function windowOf(focus: Slot, lastSlot: Slot): readonly Slot[] {
+  const last = Math.max(WINDOW, Math.min(lastSlot, focus + AHEAD));
+  return Array.from({ length: WINDOW }, (_, index) => last - WINDOW + 1 + index);
+}
+
+function valuesOf(source: BoardSource, lines: readonly Line[], slots: readonly Slot[]): GridBoard['key'] {
+  const inWindow = ({ slot }: Pick<BoardEntry, 'slot'>): boolean => slots.includes(slot);
+  const ofVariable = ({ values = [] }: BoardVariable): readonly Digest[] => values;
+  const shown = lines.flatMap(({ entries, variables, lost }) => [
+    ...[...entries, ...lost].filter(inWindow).flatMap(({ value }) => value ?? NO_OP),
+    ...variables.flatMap(ofVariable),
+  ]);
+  const isHeld = (digest: Digest): boolean =>
+    lines.some(({ entries }) => entries.some(({ value }) => value === digest));
+  const gone = lines.flatMap(({ lost }) => lost.filter(inWindow)).filter(({ value }) => !isHeld(value));
+  const letters = new Set(gone.map(({ value }) => letterOf(source, value)));
+  return keyOf(source, shown).map((one) => (letters.has(one.letter) ? { ...one, isLost: true } : one));
+}

@@ -1,0 +1,110 @@
+/** Why a cell is as it is: the last event that changed it, its rule, and the votes behind it. */
+import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
+import type { Digest } from '../../core/kernel/ids.ts';
+import { inMs } from '../../core/kernel/time-text.ts';
+import { fill } from '../../core/text/fill.ts';
+import type { BoardColumn, BoardWhy } from '../frames/board.ts';
+import { explain } from '../frames/text/explain.ts';
+import { stateOnDisk } from '../run/on-disk.ts';
+import { entryAt, lineOf, NO_OP, nameOf } from './cells.ts';
+import { keyOf, letterOf } from './key.ts';
+import { entriesOf, variablesOf } from './reading.ts';
+import type { BoardSource, Holder } from './source.ts';
+
+/** Each look goes back by this share of the distance so far, so that a long run needs few looks. */
+const STRIDE = 1 / 4;
+const MAX_SENTENCES = 2;
+
+export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn): BoardWhy {
+  const { id, held } = holder;
+  const line = lineOf(source, holder);
+  const entry = column.slot === undefined ? undefined : entryAt(line, column.slot);
+  const variable = line.variables.find(({ name }) => name === column.name);
+  const values = variable?.values ?? (entry ? [entry.value ?? NO_OP] : []);
+  // A local view hands out its small letters in the order of the log.
+  for (const one of line.entries) nameOf(source, one);
+  const pays = keyOf(source, values).map(({ letter, words }) => `${letter}: ${words}.`);
+  const isSaved = column.slot !== undefined && entry === undefined && column.slot <= line.executed;
+  const isNext = column.slot === line.executed + 1 && entry?.stage !== 'final';
+  const votes = (entry ?? variable)?.votes ?? null;
+  const waits = isNext || (variable !== undefined && votes === null);
+  const saved = 'The slot is part of a saved state, so the log no longer has it.';
+  return {
+    title: `R${id}, ${column.name}: ${held ? stateWords(source, entry, variable, isSaved) : 'no disk'}`,
+    meaning: [variable?.meaning, isSaved && saved, ...pays].filter(Boolean).join(' '),
+    ...eventOf(source, lastChange(source, holder, column), entry?.phase),
+    votes,
+    waiting: waits ? (source.frame.replicas[id]?.waiting ?? null) : null,
+  };
+}
+
+function stateWords(
+  source: BoardSource,
+  entry: BoardEntry | undefined,
+  variable: BoardVariable | undefined,
+  isSaved: boolean,
+): string {
+  if (entry !== undefined) return `${nameOf(source, entry)} is ${entry.phase}`;
+  const letters = (variable?.values ?? []).map((digest) => letterOf(source, digest));
+  return [...letters, variable?.text].filter(Boolean).join(', ') || (isSaved ? 'executed' : 'empty');
+}
+
+/** The index of the event that gave the cell its present content; null if it has had it from the start. */
+function lastChange(source: BoardSource, holder: Holder, column: BoardColumn): number | null {
+  const { cursor } = source.frame;
+  const at = (moment: number): string => contentAt(source, holder, column, moment);
+  const now = at(cursor);
+  let [differs, equal] = [cursor, cursor];
+  do {
+    if (differs === 0) return null;
+    equal = differs;
+    differs = Math.max(0, equal - Math.max(1, Math.floor((cursor - equal) * STRIDE)));
+  } while (at(differs) === now);
+  while (equal - differs > 1) {
+    const middle = (equal + differs) >> 1;
+    if (at(middle) === now) equal = middle;
+    else differs = middle;
+  }
+  return differs;
+}
+
+function contentAt({ run }: BoardSource, { id, ctx }: Holder, column: BoardColumn, cursor: number): string {
+  const { manifest } = run.assembly;
+  const state = (run.recording.stateAt(id, cursor) ?? stateOnDisk(run, id, cursor))?.protocol;
+  if (state === undefined) return 'no disk';
+  if (column.slot === undefined) {
+    const { text, values } = variablesOf(manifest, state, ctx).find(({ name }) => name === column.name) ?? {};
+    return JSON.stringify([text, values]);
+  }
+  const { value, phase, view } = entryAt({ entries: entriesOf(manifest, state, ctx) }, column.slot) ?? {};
+  const isSaved = phase === undefined && column.slot <= manifest.glyph(state, ctx).executedSlot;
+  return JSON.stringify([value, phase, view, isSaved]);
+}
+
+/** Of several rules in one step, the one that led to the cell's phase names the source. */
+function eventOf(
+  source: BoardSource,
+  index: number | null,
+  phase: string | undefined,
+): Pick<BoardWhy, 'event' | 'rule'> {
+  const { recording, wording } = source.run;
+  const event = index === null ? undefined : recording.event(index);
+  if (event === undefined) return { event: null, rule: null };
+  const fired = (event.kind === 'replica' ? event.effects : []).flatMap((effect) => {
+    const rule = effect.kind === 'cite' ? wording.manifest.rules[effect.rule] : undefined;
+    return effect.kind === 'cite' && rule !== undefined ? [{ ...rule, because: effect.because }] : [];
+  });
+  const own = fired.findIndex(({ state }) => state !== undefined && state === phase);
+  const told = own < 0 ? fired : fired.slice(0, own + 1);
+  const named = (digest: Digest): string | undefined => letterOf(source, digest) ?? undefined;
+  const sentences = told.slice(-MAX_SENTENCES).map(({ sentence, because }) => fill(sentence, because, named));
+  const rule = told.at(-1);
+  return {
+    event: {
+      index: event.index,
+      at: inMs(event.at),
+      words: sentences.join(' ') || explain(event, wording).sentence,
+    },
+    rule: rule === undefined ? null : { title: rule.title, source: rule.source },
+  };
+}

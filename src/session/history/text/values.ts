@@ -1,0 +1,56 @@
+/** Values in words. Each gets just enough detail to differ from the others beside it. */
+import type { Application, OperationReading } from '../../../core/kernel/application.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
+import { changeIn, isChange } from '../../../core/kernel/members.ts';
+import type { Request } from '../../../core/kernel/message.ts';
+import { memberChangeWords } from '../../../core/text/member-changes.ts';
+import { shortDigest } from '../../../core/text/names.ts';
+
+export type ReadOperation = Application['readOperation'];
+
+export interface Value {
+  readonly digest: Digest;
+  /** Null when only the digest is known. */
+  readonly requests: readonly Request[] | null;
+}
+
+interface Said {
+  /** "25 USD to account 2" */
+  readonly short: string;
+  readonly digest: Digest;
+  readonly request: Request | undefined;
+  readonly read: OperationReading | null;
+}
+
+const payment = ({ read }: Said): string => `payment ${Number(read?.nonce) + 1}`;
+
+/** From short to precise. The first that tells equal words apart is used. */
+const details: readonly ((said: Said) => string)[] = [
+  ({ short }) => short,
+  (said) => (said.read ? `${payment(said)}: ${said.short}` : said.short),
+  (said) => (said.read ? `${payment(said)} of account ${said.read.account}: ${said.short}` : said.short),
+  ({ short, request }) => (request ? `${short}, sent by ${request.client}` : short),
+  ({ short, request }) => (request ? `${short}, request ${request.timestamp} of ${request.client}` : short),
+];
+
+/** Null for a value whose requests are not known. */
+export function valuesInWords(values: readonly Value[], read: ReadOperation): readonly (string | null)[] {
+  const all = values.map((value) => saidOf(value, read));
+  return all.map((said) => {
+    if (said === null) return null;
+    const alike = all.filter((other): other is Said => other?.short === said.short);
+    const detail = details.find((words) => new Set(alike.map(words)).size === alike.length);
+    return detail?.(said) ?? `${said.short}, hash ${shortDigest(said.digest)}`;
+  });
+}
+
+function saidOf({ digest, requests }: Value, readOperation: ReadOperation): Said | null {
+  if (requests === null) return null;
+  const [request, ...more] = requests;
+  // A change of members is no operation of the ledger.
+  const change = requests.find(({ operation }) => isChange(operation));
+  if (change) return { short: memberChangeWords(changeIn(change.operation)), digest, request, read: null };
+  const read = request === undefined ? null : readOperation(request.operation);
+  const first = request === undefined ? 'nothing' : (read?.short ?? 'unreadable operation');
+  return { short: more.length === 0 ? first : `${first}, and ${more.length} more`, digest, request, read };
+}
