@@ -59,6 +59,7 @@ export function footLines(frame: Frame, namesRoles: boolean): Line[] {
   if (namesRoles) lines.push(...roleLines(frame));
   if (timers.size > 0 && isRing)
     lines.push({ forms: [`${[...timers].join(' or ')} timer`, 'timer'], tone: 'muted', sign: 'timer' });
+  if (frame.cuts.length > 0 && isRing) lines.push({ forms: ['cut'], tone: 'muted', sign: 'cut' });
   return lines;
 }
 

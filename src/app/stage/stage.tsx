@@ -26,6 +26,7 @@ import { showTip } from './messages/tip.ts';
 import { type StageScene, useMessageLayer } from './messages/use-message-layer.ts';
 import { useStagePointer } from './use-stage-pointer.ts';
 import { useWalk } from './walk.ts';
+import '../widgets/marks.css';
 import './stage.css';
 
 const MatrixStage = lazyPart(

@@ -62,9 +62,9 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
     const asking = clients.filter(({ request }) => request !== null).slice(0, CLIENTS_SHOWN);
     return asking.length === 0
       ? [{ forms: ['clients'], tone: 'muted' }]
-      : asking.map((one) => stateLine(one, one.id));
+      : asking.map((one) => stateLine(one, [`client ${one.id}`, one.id]));
   }
-  const lines = [stateLine(first, 'client')];
+  const lines = [stateLine(first, ['client'])];
   const { request } = first;
   if (request !== null)
     lines.push({ forms: wholeOrHalved(request.operation?.text ?? request.text), tone: 'muted' });
@@ -76,18 +76,17 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
 }
 
 /** "client: 1 of 2 replies", "c1: paid" */
-function stateLine({ request }: ClientFrame, name: string): Line {
-  if (request === null) return { forms: [name], tone: 'muted' };
+function stateLine({ request }: ClientFrame, names: readonly string[]): Line {
+  if (request === null) return { forms: names, tone: 'muted' };
   const { outcome, state, equal, threshold, asked } = request;
-  if (outcome !== null) {
-    const words = [outcome.replace(/:.*/, ''), state === 'rejected' ? 'refused' : 'done'];
-    return { forms: [...words.map((word) => `${name}: ${word}`), ...words], tone: 'plain' };
-  }
+  const named = (words: readonly string[]): Line => ({
+    forms: [...words.flatMap((word) => names.map((name) => `${name}: ${word}`)), ...words],
+    tone: outcome === null ? 'plain' : 'strong',
+  });
+  if (outcome !== null) return named([outcome.replace(/:.*/, ''), state === 'rejected' ? 'refused' : 'done']);
   const [held, needed] = [weightOf(request, equal), threshold].map(
     (votes) => shareOfVotes(votes, request) ?? votes,
   );
   const count = `${held} of ${asked === true ? '?' : needed}`;
-  const forms =
-    held === 0 && asked !== true ? [`${name} waits`] : [`${name}: ${count} replies`, `${name}: ${count}`];
-  return { forms: [...forms, count], tone: 'plain' };
+  return named(equal.length === 0 && asked !== true ? ['waits'] : [`${count} replies`, count]);
 }

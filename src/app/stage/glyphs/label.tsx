@@ -53,6 +53,7 @@ export function RowView({ row: { text, tone, sign, width }, x, top, share }: Row
 const SIGNS = {
   lock: ['M-5.5 -1.5h11v8h-11z', 'M-3 -1.5v-2a3 3 0 0 1 6 0v2'],
   timer: ['', 'M0 -5A5 5 0 1 1 -5 0'],
+  cut: ['', 'M-6 0H7'],
   broken: ['M-6 -6h12v12h-12z', 'M-3 -3L3 3M3 -3L-3 3'],
 } as const;
 

@@ -7,7 +7,7 @@ export interface Line {
   readonly forms: readonly string[];
   readonly tone: 'strong' | 'plain' | 'muted' | 'broken';
   /** A sign before the words. */
-  readonly sign?: 'lock' | 'timer' | 'broken';
+  readonly sign?: 'lock' | 'timer' | 'cut' | 'broken';
 }
 
 export interface Row extends Omit<Line, 'forms'> {

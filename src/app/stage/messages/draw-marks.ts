@@ -208,6 +208,7 @@ function drawExtras(pen: Pen, mark: Mark, palette: Palette): void {
     pen.stroke();
   }
   if (!mark.next) return;
+  pen.lineWidth = 1;
   pen.strokeStyle = palette.ink;
   // The box also encloses the pips and the second outline.
   const reach = half + (mark.double || mark.pips > 0 ? 8 : 4);

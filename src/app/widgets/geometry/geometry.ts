@@ -39,17 +39,18 @@ export const HALO = 9;
 const EDGE = 2;
 const CLIENT_RADIUS = 14;
 /** The ring is at most this much wider than high, or higher than wide. */
-const STRETCH = { wide: 1.35, high: 1.1 } as const;
-/** Width and number of lines of a replica's words, the most generous first. */
+const STRETCH = { wide: 1.25, high: 1.1 } as const;
+/** The sizes of a replica's words. `worth` compares them with a smaller ring: 0.9 is one tenth smaller. */
 const LABELS = [
-  [136, 4],
-  [120, 3],
-  [104, 3],
-  [88, 3],
-  [104, 2],
-  [88, 2],
-  [72, 2],
-  [72, 1],
+  { width: 136, rows: 4, worth: 1 },
+  { width: 136, rows: 3, worth: 0.99 },
+  { width: 120, rows: 3, worth: 0.95 },
+  { width: 104, rows: 3, worth: 0.88 },
+  { width: 88, rows: 3, worth: 0.76 },
+  { width: 104, rows: 2, worth: 0.7 },
+  { width: 88, rows: 2, worth: 0.62 },
+  { width: 72, rows: 2, worth: 0.55 },
+  { width: 72, rows: 1, worth: 0.4 },
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
@@ -102,7 +103,7 @@ function ringsIn(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count: number
   const maxX = Math.max(reach, (room.right - room.left) / 2 - reach);
   const full = Math.min(maxX, maxY);
   const sizes = SHRINK.flatMap((share) => {
-    const widths = [STRETCH.wide, 1.25, 1.15, 1.05, 1].map((by) => Math.min(maxX, by * share * full));
+    const widths = [STRETCH.wide, 1.17, 1.08, 1].map((by) => Math.min(maxX, by * share * full));
     const high = { x: share * full, y: Math.min(maxY, STRETCH.high * share * full) };
     return [high, ...widths.map((x) => ({ x, y: share * full }))];
   });
@@ -118,7 +119,7 @@ function ringsIn(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count: number
     });
 }
 
-/** The most generous words, and the largest ring that leaves room for them. */
+/** The best pair of a ring and of room for words. */
 function seated(
   all: readonly Ring[],
   hasWords: boolean,
@@ -126,11 +127,16 @@ function seated(
   const rings = all.filter(({ replicas, taken, reach }) =>
     replicas.every((at) => taken.every((box) => gapTo(box, at) >= reach)),
   );
-  for (const [width, rows] of hasWords ? LABELS : []) {
-    for (const seating of rings) {
-      const labels = labelBoxes(seating, width, rows);
-      if (labels !== null) return { seating, labels };
-    }
+  const tries = (hasWords ? LABELS : []).flatMap((size) =>
+    rings.map((seating) => ({
+      size,
+      seating,
+      worth: size.worth * Math.sqrt(seating.radii.x * seating.radii.y),
+    })),
+  );
+  for (const { size, seating } of tries.sort((a, b) => b.worth - a.worth)) {
+    const labels = labelBoxes(seating, size.width, size.rows);
+    if (labels !== null) return { seating, labels };
   }
   // `all` is never empty, hence the cast.
   return { seating: (rings[0] ?? all.at(-1)) as Ring, labels: [] };
