@@ -21,8 +21,9 @@ export const routes = {
         step: v.optional(wholeNumber(3), '1'),
         n: v.optional(wholeNumber(3)),
         seed: v.optional(seed),
+        present: v.optional(v.string()),
       },
-      'only a step, "n" and "seed"',
+      'only a step, "n", "seed" and "present"',
     ),
   ),
   /** The seed chooses the hidden liar. There are no commands, so all learners start from one session. */

@@ -13,7 +13,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.LearnScreen,
   ),
   lesson: lazyPart(
-    () => import('../../course/lessons/ui/lesson-screen.tsx'),
+    () => import('../screens/lesson/lesson-screen.tsx'),
     (module) => module.LessonScreen,
   ),
   protocol: lazyPart(

@@ -52,7 +52,7 @@ export type Measure =
   | { readonly measure: 'recipients'; readonly type: string }
   /** Length of the list that another measure gives. */
   | { readonly measure: 'count'; readonly of: Measure }
-  | { readonly measure: 'sum'; readonly of: readonly Amount[] }
+  | { readonly measure: 'sum' | 'product'; readonly of: readonly Amount[] }
   /** Events that executed requests of the slot. A slot that is decided again executes nothing. */
   | { readonly measure: 'executions'; readonly slot: Amount }
   /** Number of violated properties after the last event. With `property`, only this one counts. */

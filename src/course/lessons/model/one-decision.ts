@@ -1,27 +1,27 @@
-/** The first lesson: one request in the three phases of PBFT (OSDI'99 §4.2). */
+/** One request in the three phases of PBFT (OSDI'99 §4.2). */
 import { more } from './claims.ts';
 import type { Lesson } from './types.ts';
 
 /** The slot of the only request. */
 const slot = { measure: 'slot' } as const;
+const n = { measure: 'replicas' } as const;
+const quorum = { measure: 'quorum' } as const;
+const weak = { measure: 'weak-quorum' } as const;
+const peers = { measure: 'sum', of: [n, -1] } as const;
+const pairs = { measure: 'product', of: [n, peers] } as const;
 
 export const oneDecision: Lesson = {
   id: 'one-decision',
-  title: 'One decision, step by step',
-  about: 'How replicas that do not trust each other agree on one transfer.',
   scenario: 'first-light',
   steps: [
     {
       title: 'A request',
       text: [
-        'Account 1 wants to pay 25 USD to account 2, which has {had} USD. Its client, c0, asks {n} ' +
-          'replicas that keep the same ledger.',
-        'The REQUEST goes to R0, the primary: it leads view 0.',
+        'Account 1 wants to pay 25 USD to account 2.',
+        'Its client, c0, asks {n} replicas that keep the same ledger. The REQUEST goes to R0, the ' +
+          'leader.',
       ],
-      given: {
-        n: { measure: 'replicas' },
-        had: { measure: 'balance', replica: 2, account: 2, asset: 'USD' },
-      },
+      given: { n },
       ask: {
         ask: 'choice',
         text: 'What will R0 do with it?',
@@ -31,7 +31,7 @@ export const oneDecision: Lesson = {
             holds: more({ measure: 'sent', types: ['REPLY'] }, 0),
           },
           {
-            text: 'Give it a slot and propose it to the others.',
+            text: 'Give it a slot and propose it.',
             holds: more({ measure: 'sent', types: ['PRE-PREPARE'], from: 0 }, 0),
           },
           {
@@ -40,68 +40,68 @@ export const oneDecision: Lesson = {
           },
         ],
       },
-      run: { until: { until: 'message', type: 'REQUEST', to: 0 }, label: 'Run until R0 has the request' },
+      run: { until: 'message', type: 'REQUEST', to: 0 },
       found: { sent: { measure: 'sent', types: ['PRE-PREPARE'] }, slot },
-      explain:
-        'R0 gave the request slot {slot}, its place in the order that all replicas execute. It sent ' +
-        '{sent PRE-PREPARE}, one to each of the others.',
+      explain: [
+        'R0 gave the payment slot {slot}.',
+        'A slot is a place in the order that all replicas execute. R0 sent {sent PRE-PREPARE}, one ' +
+          'to each of the others.',
+      ],
     },
     {
       title: 'The backups accept',
       text: [
-        'The others are backups. A backup accepts the PRE-PREPARE if R0 leads this view, the slot is ' +
-          'free, and the client signed the request.',
-        'Then it sends a PREPARE to every other replica.',
+        'The other replicas check the proposal.',
+        'A backup accepts it if R0 leads, the slot is free, and the client has signed. Then it sends ' +
+          'a PREPARE to every other replica.',
       ],
       ask: {
         ask: 'number',
-        text: 'How many PREPAREs will be on their way when every backup has accepted?',
-        unit: 'PREPAREs',
+        text: 'How many PREPAREs will be sent in all?',
+        others: [peers, n, pairs],
         answer: { measure: 'sent', types: ['PREPARE'] },
       },
-      run: { until: { until: 'round' }, label: 'Run until all arrive' },
+      run: { until: 'round' },
       found: {
         sent: { measure: 'sent', types: ['PREPARE'] },
         senders: { measure: 'senders', types: ['PREPARE'] },
-        others: { measure: 'sum', of: [{ measure: 'replicas' }, -1] },
+        others: peers,
       },
-      explain:
-        '{senders} each sent one to {others} others, which makes {sent PREPARE}. R0 sent none, because ' +
-        'its PRE-PREPARE is its vote.',
+      explain: [
+        '{senders} each told {others} others: {sent PREPARE}.',
+        'R0 sent none, because its PRE-PREPARE is its vote.',
+      ],
     },
     {
       title: 'Prepared',
       text: [
-        'Of the {n} replicas, f = {f} may be faulty. R2 is prepared once it holds a quorum of votes for ' +
-          'the request: 2f + 1 = {quorum}. R2’s own PREPARE and R0’s PRE-PREPARE (“with R0”) count.',
-        'Then no other request can be prepared in this slot and view.',
+        'R2 is prepared when it holds a quorum: {quorum} of {n} votes.',
+        'Its own PREPARE counts, and so does R0’s PRE-PREPARE. Then no other payment can be prepared ' +
+          'in this slot and view.',
       ],
       given: {
-        f: { measure: 'faults' },
-        n: { measure: 'replicas' },
-        quorum: { measure: 'quorum' },
+        n,
+        quorum,
       },
       ask: {
         ask: 'number',
         text: 'How many PREPAREs must R2 receive from others?',
-        unit: 'PREPAREs',
+        others: [0, { measure: 'sum', of: [quorum, -1] }, quorum],
         answer: { measure: 'taken', types: ['PREPARE'], to: 2 },
       },
-      run: {
-        until: { until: 'phase', phase: 'prepared', replica: 2 },
-        label: 'Run until prepared',
-      },
+      run: { until: 'phase', phase: 'prepared', replica: 2 },
       found: { taken: { measure: 'taken', types: ['PREPARE'], to: 2 } },
-      explain:
-        'R2 received {taken PREPARE} from others. It now holds the PREPAREs of {signers}, and R0’s ' +
-        'PRE-PREPARE: {count} of {needed}. So it is prepared and sends a COMMIT to all.',
+      explain: [
+        'R2 needed {taken PREPARE} from others.',
+        'With its own vote and R0’s proposal it holds {count} of {needed}. So it is prepared, and ' +
+          'sends a COMMIT to all.',
+      ],
     },
     {
       title: 'Not all at once',
       text: [
-        'Messages that arrive at the same time are handled one after the other. The run has stopped ' +
-          'between two of them, and the framed one is next.',
-        'Each replica has its phase beside it. Its inner ring shows whose proposal or PREPARE it holds.',
+        'Messages arrive one after the other.',
+        'The run has stopped between two PREPAREs. The picture shows how far each replica has come.',
       ],
       ask: {
         ask: 'replica',
@@ -112,73 +112,72 @@ export const oneDecision: Lesson = {
         prepared: { measure: 'in-phase', phase: 'prepared', slot },
         waiting: { measure: 'in-phase', phase: 'pre-prepared', slot },
       },
-      explain:
-        'Prepared at this event: {prepared}. Only pre-prepared: {waiting}. A replica knows only the ' +
-        'messages that it has received, not all that were sent.',
+      explain: [
+        'Not prepared yet: {waiting}.',
+        '{prepared} are prepared. A replica knows only the messages that it has received, not all ' +
+          'that were sent.',
+      ],
     },
     {
       title: 'Committed',
       text: [
-        'R2 is prepared, but does not know which others are. Each prepared replica sends a COMMIT, and ' +
-          'R2 decides when it holds a quorum of them: 2f + 1.',
-        'Any two quorums share an honest replica, which never votes for two requests in the same slot ' +
-          'and view.',
+        'R2 is prepared, but it does not know who else is.',
+        'So each prepared replica sends a COMMIT. R2 decides when a quorum has told it.',
       ],
       ask: {
         ask: 'number',
         text: 'How many COMMITs, including its own, will R2 hold when it decides?',
-        unit: 'COMMITs',
+        others: [1, weak, n],
         hides: 'COMMIT',
         answer: { measure: 'count', of: { measure: 'signers' } },
       },
-      run: { until: { until: 'commit', replica: 2 }, label: 'Run until R2 decides' },
+      run: { until: 'commit', replica: 2 },
       found: {
-        signers: { measure: 'signers' },
-        n: { measure: 'replicas' },
+        n,
         held: { measure: 'count', of: { measure: 'signers' } },
-        time: { measure: 'time' },
-        slot,
         balance: { measure: 'balance', replica: 2, account: 2, asset: 'USD' },
       },
-      explain:
-        'At {time} ms R2 held COMMITs of {signers}: {held} of {n} replicas. It decided slot {slot} and ' +
-        'executed it. In its ledger, account 2 now has {balance} USD.',
+      explain: [
+        'R2 decided with {held} of {n} COMMITs, and paid.',
+        'Any two quorums share an honest replica, which never votes for two payments. In R2’s ' +
+          'ledger, account 2 now has {balance} USD.',
+      ],
     },
     {
       title: 'An answer to believe',
       text: [
-        'Each replica that has executed the transfer answers c0 with a REPLY. Up to f = {f} of them ' +
-          'may be lying.',
+        'Each replica that has paid sends c0 a REPLY.',
+        'But up to f = {f} of the replicas may be lying.',
       ],
       given: { f: { measure: 'faults' } },
       ask: {
         ask: 'number',
         text: 'How many equal replies will c0 wait for?',
-        unit: 'replies',
+        others: [1, quorum, n],
         hides: 'REPLY',
         answer: { measure: 'count', of: { measure: 'voters' } },
       },
-      run: { until: { until: 'accepted' }, label: 'Run until c0 believes it' },
+      run: { until: 'accepted' },
       found: {
         voters: { measure: 'voters' },
-        weak: { measure: 'weak-quorum' },
+        weak,
         latency: { measure: 'span', from: { until: 'submitted' }, to: { until: 'accepted' } },
       },
-      explain:
-        '{voters} gave the same answer. Among any f + 1 = {weak} replicas at least one is honest, ' +
-        'so c0 believes it, {latency} ms after it asked.',
+      explain: [
+        '{voters} gave the same answer, and c0 believes it.',
+        'Among any f + 1 = {weak} replicas at least one is honest. The payment took {latency} ms.',
+      ],
     },
     {
       title: 'What it cost',
       text: [
-        'The decision took three kinds of messages between replicas: PRE-PREPARE, PREPARE, COMMIT.',
-        'Think back, or go back: ← goes back one event, and Shift ← one Round, in which all messages ' +
-          'on their way arrive.',
+        'The payment is done. What did it cost?',
+        'The replicas sent each other three kinds of messages: PRE-PREPARE, PREPARE and COMMIT.',
       ],
       ask: {
         ask: 'number',
-        text: 'How many messages did the replicas send each other for this one transfer?',
-        unit: 'messages',
+        text: 'How many messages did the replicas send each other?',
+        others: [n, pairs, { measure: 'product', of: [3, pairs] }],
         answer: { measure: 'sent', types: ['PRE-PREPARE', 'PREPARE', 'COMMIT'] },
       },
       found: {
@@ -186,12 +185,13 @@ export const oneDecision: Lesson = {
         prepares: { measure: 'sent', types: ['PREPARE'] },
         commits: { measure: 'sent', types: ['COMMIT'] },
         all: { measure: 'sent', types: ['PRE-PREPARE', 'PREPARE', 'COMMIT'] },
-        n: { measure: 'replicas' },
+        n,
       },
-      explain:
-        '{proposals PRE-PREPARE}, {prepares PREPARE} and {commits COMMIT}: {all} among {n} replicas. ' +
-        'Each backup sends a PREPARE to all others, and each replica a COMMIT, so the cost grows with ' +
-        'the square of n.',
+      explain: [
+        '{all} messages among {n} replicas.',
+        'They were {proposals PRE-PREPARE}, {prepares PREPARE} and {commits COMMIT}. All tell all, ' +
+          'so the cost grows with the square of n.',
+      ],
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** The second lesson: the primary crashes, and a view change keeps all decisions (OSDI'99 §4.4). */
+/** The leader crashes, and a view change keeps all decisions (OSDI'99 §4.4). */
 import { all, equal, happens, more, not } from './claims.ts';
 import type { Measure } from './conditions.ts';
 import type { Lesson } from './types.ts';
@@ -27,20 +27,17 @@ const decision: Measure = {
 
 export const primaryDies: Lesson = {
   id: 'primary-dies',
-  title: 'The primary dies',
-  about: 'Who takes over, who allows it, and why nothing decided is forgotten.',
   scenario: 'primary-crash',
   steps: [
     {
       title: 'A crash',
       begin: { until: 'command', do: 'crash' },
       text: [
-        'R0 has led view 0, and {done} requests are executed. At {time} ms it has just crashed.',
-        'Its PRE-PREPAREs for slot {next} are still on their way.',
+        'The leader R0 has just crashed.',
+        '{done} payments are executed. R0’s PRE-PREPAREs for slot {next} are still on their way.',
       ],
       given: {
         done: executed,
-        time: { measure: 'time' },
         next,
       },
       slot: next,
@@ -53,7 +50,7 @@ export const primaryDies: Lesson = {
             holds: not(happens({ until: 'commit', slot: next })),
           },
           {
-            text: 'The others decide it without R0, still in view 0.',
+            text: 'The others decide it without R0.',
             holds: all(happens({ until: 'commit', slot: next }), equal({ measure: 'view' }, 0)),
           },
           {
@@ -62,27 +59,25 @@ export const primaryDies: Lesson = {
           },
         ],
       },
-      run: {
-        until: { until: 'any', of: [{ until: 'commit' }, { until: 'view' }] },
-        label: 'Run until something is decided',
-      },
+      run: { until: 'any', of: [{ until: 'commit' }, { until: 'view' }] },
       found: {
         signers: { measure: 'signers' },
         held: { measure: 'count', of: { measure: 'signers' } },
         n: { measure: 'replicas' },
         slot: { measure: 'slot' },
-        view: { measure: 'view' },
       },
-      explain:
-        'COMMITs of {signers} were enough, {held} of {n}: slot {slot} is decided in view {view}. After ' +
-        'its proposal, the primary is only one voter among others.',
+      explain: [
+        'Slot {slot} is decided without R0.',
+        'COMMITs of {signers} were enough: {held} of {n}. After its proposal, the leader is only one ' +
+          'voter among others.',
+      ],
     },
     {
       title: 'Silence',
       begin: { until: 'submitted' },
       text: [
-        'c0 has its answer and sends its next request. It does not know that R0 is down, and asks only R0.',
-        'No other replica knows of the request.',
+        'The client sends its next request to R0.',
+        'It does not know that R0 is down. No other replica knows of the request.',
       ],
       ask: {
         ask: 'choice',
@@ -105,69 +100,68 @@ export const primaryDies: Lesson = {
           },
         ],
       },
-      run: {
-        until: { until: 'any', of: [{ until: 'retried' }, { until: 'accepted' }] },
-        label: 'Run until c0 loses patience',
-      },
+      run: { until: 'any', of: [{ until: 'retried' }, { until: 'accepted' }] },
       found: {
         waited: { measure: 'span', from: { until: 'submitted' }, to: { until: 'retried' } },
-        all: { measure: 'recipients', type: 'REQUEST' },
       },
-      explain:
-        'After {waited} ms c0 sent the request to {all}. A client cannot tell a dead primary from a slow ' +
-        'one, and asking all replicas is right in both cases.',
+      explain: [
+        'After {waited} ms, c0 asked every replica.',
+        'A client cannot tell a dead leader from a slow one. Asking all replicas is right in both cases.',
+      ],
     },
     {
       title: 'Patience',
       begin: { until: 'round' },
-      text: ['Now every backup knows that a request waits, and each has started a timer of its own.'],
+      text: [
+        'Now every backup knows that a request waits.',
+        'Each has started a timer of its own. The arc around a replica shows the time that is left.',
+      ],
       ask: {
         ask: 'choice',
         text: 'What will a backup do when its timer fires?',
         choices: [
           {
-            text: 'Take over, and propose the request itself.',
+            text: 'Take over as the leader.',
             holds: more({ measure: 'sent', types: ['PRE-PREPARE', 'NEW-VIEW'] }, 0),
           },
           {
-            text: 'Pass the request on to R0 once more.',
+            text: 'Pass the request to R0 again.',
             holds: more({ measure: 'count', of: { measure: 'recipients', type: 'REQUEST' } }, 0),
           },
           {
-            text: 'Stop voting in this view, and tell all replicas what it has prepared.',
+            text: 'Leave this view, and tell all replicas.',
             holds: more({ measure: 'count', of: { measure: 'recipients', type: 'VIEW-CHANGE' } }, 0),
           },
         ],
       },
-      run: { until: { until: 'timer', timer: 'request' }, label: 'Run until a timer fires' },
+      run: { until: 'timer', timer: 'request' },
       found: {
         where: { measure: 'where' },
         waited: { measure: 'cited', rule: 'pbft/request-timeout', name: 'timeoutMs' },
-        all: { measure: 'recipients', type: 'VIEW-CHANGE' },
-        slots: { measure: 'cited', rule: 'pbft/start-view-change', name: 'slots' },
       },
-      explain:
-        '{where} had waited {waited} ms. It left view 0 and sent VIEW-CHANGE to {all}, with proof ' +
-        'of what it prepared since its last checkpoint: slot {slots}.',
+      explain: [
+        '{where} gave up on R0 after {waited} ms.',
+        'It left view 0 and sent a VIEW-CHANGE to all. That message proves what it has prepared ' +
+          'since its last checkpoint.',
+      ],
     },
     {
       title: 'Permission to lead',
       text: [
-        'The primary of view v is replica v mod n, so view 1 belongs to R1. But R1 may lead only ' +
-          'with the VIEW-CHANGEs of a quorum.',
-        'STATUS messages are routine: each replica tells the others how far it has come.',
+        'The leaders take turns, so view 1 belongs to R1.',
+        'But R1 may lead only if it can show that a quorum has left view 0.',
       ],
       ask: {
         ask: 'number',
         text: 'How many VIEW-CHANGEs, including its own, will R1 show?',
-        unit: 'VIEW-CHANGEs',
+        others: [1, { measure: 'weak-quorum' }, { measure: 'replicas' }],
         hides: 'VIEW-CHANGE',
         answer: {
           measure: 'count',
           of: { measure: 'cited', rule: 'pbft/send-new-view', name: 'signers' },
         },
       },
-      run: { until: { until: 'view' }, label: 'Run until a new view begins' },
+      run: { until: 'view' },
       found: {
         where: { measure: 'where' },
         signers: { measure: 'cited', rule: 'pbft/send-new-view', name: 'signers' },
@@ -177,15 +171,18 @@ export const primaryDies: Lesson = {
         },
         view: { measure: 'view' },
       },
-      explain:
-        '{where} leads view {view} with {held} VIEW-CHANGEs, from {signers}. They are signed and are part ' +
-        'of the NEW-VIEW, so every replica can check them.',
+      explain: [
+        '{where} leads view {view} with {held} VIEW-CHANGEs.',
+        'They are from {signers}. They are signed and are part of the NEW-VIEW, so every replica can ' +
+          'check them.',
+      ],
     },
     {
       title: 'Nothing is forgotten',
       text: [
-        'Slot {done} was executed in view 0. But the last checkpoint, a state that a quorum signed, is ' +
-          'at slot {stable}. Some replica may have missed the slots after it.',
+        'Slot {done} was executed in view 0. Did everybody get it?',
+        'The last checkpoint, a state that a quorum signed, is at slot {stable}. Some replica may ' +
+          'have missed the slots after it.',
       ],
       given: { done: executed, stable: { measure: 'stable', replica: 1 } },
       slot: executed,
@@ -198,39 +195,39 @@ export const primaryDies: Lesson = {
             holds: equal(votedAgain, 0),
           },
           {
-            text: 'The replicas vote on it again, but do not execute it again.',
+            text: 'A new vote, but no second payment.',
             holds: all(more(votedAgain, 0), equal(executedAgain, 0)),
           },
           {
-            text: 'The replicas vote on it again and execute it again.',
+            text: 'A new vote, and a second payment.',
             holds: more(executedAgain, 0),
           },
         ],
       },
-      run: { until: { until: 'commit' }, label: 'Run until a slot is executed' },
+      run: { until: 'commit' },
       found: {
-        prepares: votedAgain,
-        senders: { measure: 'senders', types: ['PREPARE'], slot: executed, view: 1 },
+        old: { measure: 'sum', of: [{ measure: 'slot' }, -1] },
         again: executedAgain,
         slot: { measure: 'slot' },
       },
-      explain:
-        'In the new view, {senders} sent {prepares PREPARE} for the old slot, with the same request. It ' +
-        'was executed again {again time}. Then came slot {slot}, with the request that had waited.',
+      explain: [
+        'They voted on slot {old} again, for the same payment.',
+        'It was executed again {again time}. Then came slot {slot}, with the request that had waited.',
+      ],
     },
     {
       title: 'Where the time went',
-      text: ['c0 has waited for its second answer since it asked the dead primary.'],
+      text: ['The client is about to get its answer.', 'It has waited since it asked the dead leader.'],
       ask: {
         ask: 'choice',
-        text: 'What will take longest?',
+        text: 'What has taken longest?',
         choices: [
           {
-            text: 'c0’s patience, before it asked all replicas.',
+            text: 'The client’s patience.',
             holds: all(more(clientsPatience, backupsPatience), more(clientsPatience, decision)),
           },
           {
-            text: 'The backups’ patience, before they gave up on R0.',
+            text: 'The backups’ patience.',
             holds: all(more(backupsPatience, clientsPatience), more(backupsPatience, decision)),
           },
           {
@@ -239,18 +236,18 @@ export const primaryDies: Lesson = {
           },
         ],
       },
-      run: { until: { until: 'accepted' }, label: 'Run until c0 has its answer' },
+      run: { until: 'accepted' },
       found: {
         all: { measure: 'span', from: { until: 'submitted' }, to: { until: 'accepted' } },
         client: clientsPatience,
-        travel: { measure: 'span', from: { until: 'retried' }, to: { until: 'rule', rule: 'pbft/request' } },
         backups: backupsPatience,
         decision,
       },
-      explain:
-        'c0 waited {all} ms: {client} ms until it asked all replicas, {travel} ms on the way, {backups} ms ' +
-        'until the timers fired, {decision} ms for the new view and the decision. Shorter timers would be ' +
-        'faster here, but they would also replace a primary that is only slow.',
+      explain: [
+        'c0 waited {all} ms, and {backups} ms of that for the backups’ timers.',
+        'Its own patience took {client} ms, the view change and decision {decision} ms. Shorter ' +
+          'timers would also replace a leader that is only slow.',
+      ],
     },
   ],
 };

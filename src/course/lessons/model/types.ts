@@ -3,14 +3,11 @@
  * explains what happened. Lessons contain no answers: the engine measures every number and checks every
  * choice in the run.
  */
-import type { Claim, Measure, Until } from './conditions.ts';
+import type { Amount, Claim, Measure, Until } from './conditions.ts';
 
 export interface Lesson {
-  /** Part of links such as `#/lesson/one-decision/3`. */
+  /** As in src/course/path/model/path.ts, which has its title. */
   readonly id: string;
-  readonly title: string;
-  /** One sentence for the list. */
-  readonly about: string;
   /** The id of a scenario of the catalogue. */
   readonly scenario: string;
   readonly steps: readonly Step[];
@@ -24,21 +21,24 @@ export interface Step {
   readonly title: string;
   /** The run goes to this point before the step begins. Default: the end of the previous step. */
   readonly begin?: Until;
-  readonly text: readonly string[];
+  readonly text: Caption;
   /** Blanks of `text` and of the question, measured over all events before the step. */
   readonly given?: Measures;
-  /** The slot that the stage shows. */
+  /** The slot that the ring shows. */
   readonly slot?: Measure;
   readonly ask: Question;
   /**
    * The run goes to this point after the learner's prediction. Without it, the question is about the events
    * so far.
    */
-  readonly run?: { readonly until: Until; readonly label: string };
+  readonly run?: Until;
   /** Blanks of `explain`, measured over the events of the step. */
   readonly found?: Measures;
-  readonly explain: string;
+  readonly explain: Caption;
 }
+
+/** A heading and the rest, at most 35 words together. */
+export type Caption = readonly [string, string];
 
 export type Measures = Readonly<Record<string, Measure>>;
 
@@ -46,8 +46,9 @@ export type Question =
   | {
       readonly ask: 'number';
       readonly text: string;
-      readonly unit?: string;
       readonly answer: Measure;
+      /** Offered beside the right answer. */
+      readonly others: readonly Amount[];
       /**
        * The question asks for the threshold of this message type. The page shows "?" until it is answered.
        */

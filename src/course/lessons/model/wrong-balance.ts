@@ -1,23 +1,23 @@
-/** The third lesson: a damaged ledger, how a replica notices it, and state transfer (OSDI'99 §4.3). */
+/** A damaged ledger, how a replica notices it, and state transfer (OSDI'99 §4.3). */
 import { all, equal, happens, less, more, not } from './claims.ts';
 import type { Lesson } from './types.ts';
 
 const votes = ['PREPARE', 'COMMIT'];
+const differs = { measure: 'differs', replica: 2 } as const;
+const balance = { measure: 'balance', replica: 2, account: 1, asset: 'USD' } as const;
 
 export const wrongBalance: Lesson = {
   id: 'wrong-balance',
-  title: 'A wrong balance: who notices, when, and how it heals',
-  about: 'A memory error in one replica, from the damage to the certified repair.',
   scenario: 'corrupted-state',
   steps: [
     {
       title: 'The damage',
       begin: { until: 'command', do: 'corrupt' },
       text: [
-        'At {time} ms a memory error damages R2’s ledger ({note}).',
-        'No message was sent, and the run goes on.',
+        'A memory error has just damaged R2’s ledger.',
+        'In R2, account 1 now has {wrong} USD. In the others it has {right} USD. No message was sent.',
       ],
-      given: { time: { measure: 'time' }, note: { measure: 'note' } },
+      given: { wrong: balance, right: { ...balance, replica: 1 } },
       ask: {
         ask: 'choice',
         text: 'What will happen to R2’s next votes?',
@@ -27,7 +27,7 @@ export const wrongBalance: Lesson = {
             holds: more({ measure: 'refused', types: votes, from: 2 }, 0),
           },
           {
-            text: 'R2 notices the damage and does not vote.',
+            text: 'R2 notices, and does not vote.',
             holds: equal({ measure: 'sent', types: votes, from: 2 }, 0),
           },
           {
@@ -39,44 +39,46 @@ export const wrongBalance: Lesson = {
           },
         ],
       },
-      run: { until: { until: 'commit', replica: 2 }, label: 'Run until R2 has executed a slot' },
+      run: { until: 'commit', replica: 2 },
       found: {
         counted: { measure: 'taken', types: votes, from: 2 },
         refused: { measure: 'refused', types: votes, from: 2 },
         slot: { measure: 'slot' },
       },
-      explain:
-        'The others have counted {counted vote} of R2 and refused {refused}, and slot {slot} is committed. ' +
-        'A vote names a request and its slot, not a balance.',
+      explain: [
+        'The others counted {counted vote} of R2, and refused {refused}.',
+        'Slot {slot} is committed. A vote names a payment and its slot, not a balance.',
+      ],
     },
     {
       title: 'Seen from outside',
       begin: { until: 'root-differs', replica: 2 },
       text: [
-        'No replica knows it yet, but this page sees every memory. The small pattern in the middle of a ' +
-          'replica stands for its state.',
-        'The page compares only replicas that have executed the same slots.',
+        'No replica knows of the damage, but you see every ledger.',
+        'Each row ends with the hash of the replica’s state. Replicas that have executed the same ' +
+          'slots should have the same hash.',
       ],
       ask: {
         ask: 'number',
         text: 'At which slot does R2’s state differ now?',
-        unit: '',
-        answer: { measure: 'differs', replica: 2 },
+        others: [1, { measure: 'sum', of: [differs, -1] }, { measure: 'checkpoint-interval' }],
+        answer: differs,
       },
       found: {
-        slot: { measure: 'differs', replica: 2 },
+        slot: differs,
         root: { measure: 'root', replica: 2 },
         other: { measure: 'other-root', replica: 2 },
       },
-      explain:
-        'At slot {slot}: R2’s state root begins with {root}, that of the others with {other}. Every later ' +
-        'root will differ too, because the wrong balance stays.',
+      explain: [
+        'At slot {slot}, R2’s state hash is {root}. The others have {other}.',
+        'Every later hash will differ too, because the wrong balance stays.',
+      ],
     },
     {
       title: 'What the client sees',
       text: [
-        'R2 executes every request on its wrong ledger, and answers c0 like the others. c0 believes ' +
-          '{weak} equal replies.',
+        'R2 executes every payment on its wrong ledger.',
+        'It answers c0 like the others. The client believes {weak} equal replies.',
       ],
       given: { weak: { measure: 'weak-quorum' } },
       ask: {
@@ -84,7 +86,7 @@ export const wrongBalance: Lesson = {
         text: 'Can R2’s reply be one of those that c0 believes?',
         choices: [
           {
-            text: 'Yes, it can equal the reply of another replica.',
+            text: 'Yes, it can equal another reply.',
             holds: happens({ until: 'accepted', voter: 2 }),
           },
           {
@@ -94,25 +96,24 @@ export const wrongBalance: Lesson = {
         ],
       },
       run: {
-        until: {
-          until: 'any',
-          of: [
-            { until: 'accepted', voter: 2 },
-            { until: 'sends', type: 'CHECKPOINT', replica: 2 },
-          ],
-        },
-        label: 'Run until the answer shows',
+        until: 'any',
+        of: [
+          { until: 'accepted', voter: 2 },
+          { until: 'sends', type: 'CHECKPOINT', replica: 2 },
+        ],
       },
       found: { voters: { measure: 'voters' } },
-      explain:
-        'The last result that c0 accepted came from {voters}. A reply contains the result of one request, ' +
-        'and account 1 had no part in this one.',
+      explain: [
+        'c0 believed the replies of {voters}.',
+        'A reply contains the result of one payment, and account 1 had no part in this one.',
+      ],
     },
     {
       title: 'A signed state',
       text: [
-        'Only a CHECKPOINT covers the whole state of a replica. Each replica sends one after every ' +
-          '{interval} slots. The last one that a quorum signed is at slot {stable}.',
+        'Only a CHECKPOINT covers a replica’s whole state.',
+        'Each replica signs one after every {interval} slots. The last one that a quorum signed is ' +
+          'at slot {stable}.',
       ],
       given: {
         interval: { measure: 'checkpoint-interval' },
@@ -121,53 +122,50 @@ export const wrongBalance: Lesson = {
       ask: {
         ask: 'number',
         text: 'After which slot will R2 sign a wrong state?',
-        unit: '',
+        others: [4, 6, { measure: 'product', of: [2, { measure: 'checkpoint-interval' }] }],
         answer: { measure: 'slot' },
       },
-      run: {
-        until: { until: 'sends', type: 'CHECKPOINT', replica: 2 },
-        label: 'Run until R2 sends a CHECKPOINT',
-      },
+      run: { until: 'sends', type: 'CHECKPOINT', replica: 2 },
       found: {
         slot: { measure: 'slot' },
         root: { measure: 'root', replica: 2 },
         other: { measure: 'other-root', replica: 2 },
       },
-      explain:
-        'After slot {slot} R2 signed {root} and sent it to all, because it does not know of the damage. ' +
-        'Replicas that have executed the same slots have {other}.',
+      explain: [
+        'After slot {slot}, R2 signed {root} and sent it to all.',
+        'It does not know of the damage. Replicas that have executed the same slots have {other}.',
+      ],
     },
     {
       title: 'Who notices',
       text: [
-        'The others sign their state at this slot too. With {quorum} equal CHECKPOINTs, the checkpoint is ' +
-          'stable.',
+        'The others sign their state at this slot too.',
+        'With {quorum} equal CHECKPOINTs, the checkpoint is stable.',
       ],
       given: { quorum: { measure: 'quorum' } },
       ask: {
         ask: 'replica',
-        text: 'Which replica will be the first to find that R2’s state is wrong?',
+        text: 'Which replica will notice first that R2’s state is wrong?',
         answer: { measure: 'where' },
       },
-      run: {
-        until: { until: 'rule', rule: 'pbft/diverged' },
-        label: 'Run until a replica notices',
-      },
+      run: { until: 'rule', rule: 'pbft/diverged' },
       found: {
         where: { measure: 'where' },
         held: { measure: 'cited', rule: 'pbft/checkpoint-vote', name: 'count' },
         slot: { measure: 'cited', rule: 'pbft/diverged', name: 'slot' },
         asked: { measure: 'recipients', type: 'FETCH' },
       },
-      explain:
-        '{where} notices it itself: {held} CHECKPOINTs for slot {slot} agree with each other, but not with ' +
-        'its own. It asks {asked} for the state. The others only leave its CHECKPOINT out.',
+      explain: [
+        '{where} notices it itself.',
+        '{held} CHECKPOINTs for slot {slot} agree with each other, but not with its own. It asks ' +
+          '{asked} for the state. The others only leave its CHECKPOINT out.',
+      ],
     },
     {
       title: 'The repair',
       text: [
-        'R2 asks one replica for the state, and that replica may lie. But a quorum has certified the ' +
-          'digest of the state.',
+        'R2 asks one replica for the state, and that replica may lie.',
+        'But a quorum has signed the hash of the right state.',
       ],
       ask: {
         ask: 'choice',
@@ -178,45 +176,47 @@ export const wrongBalance: Lesson = {
             holds: not(less({ measure: 'taken', types: ['STATE'], to: 2 }, { measure: 'weak-quorum' })),
           },
           {
-            text: 'One copy whose hashes give the certified root.',
+            text: 'One copy with the signed hash.',
             holds: all(
               equal({ measure: 'taken', types: ['STATE'], to: 2 }, 1),
               happens({ until: 'rule', rule: 'pbft/restored', replica: 2 }),
             ),
           },
           {
-            text: 'Every request since the beginning, to execute again.',
+            text: 'Every payment since the start.',
             holds: equal({ measure: 'taken', types: ['STATE'], to: 2 }, 0),
           },
         ],
       },
-      run: {
-        until: { until: 'rule', rule: 'pbft/restored', replica: 2 },
-        label: 'Run until R2 goes on',
-      },
+      run: { until: 'rule', rule: 'pbft/restored', replica: 2 },
       found: {
         sender: { measure: 'senders', types: ['STATE'] },
         states: { measure: 'taken', types: ['STATE'], to: 2 },
-        balance: { measure: 'balance', replica: 2, account: 1, asset: 'USD' },
+        balance,
         slot: { measure: 'cited', rule: 'pbft/restored', name: 'slot' },
       },
-      explain:
-        '{states STATE} from {sender} was enough. R2 computed every hash again and found the root that a ' +
-        'quorum signed for slot {slot}. Account 1 has {balance} USD again.',
+      explain: [
+        '{states STATE} from {sender} was enough.',
+        'R2 computed every hash again, and found the one that a quorum signed for slot {slot}. ' +
+          'Account 1 has {balance} USD again.',
+      ],
     },
     {
       title: 'What it broke',
-      text: ['The run goes on to its last request. Every property is checked after every event.'],
+      text: [
+        'R2 is repaired, and the run goes on to its last payment.',
+        'Every promise is checked after every event.',
+      ],
       ask: {
         ask: 'choice',
         text: 'Which promise will be broken at the end?',
         choices: [
           {
-            text: 'Agreement: two replicas executed different requests at one slot.',
+            text: 'Agreement: one payment in each slot.',
             holds: more({ measure: 'violations', property: 'agreement' }, 0),
           },
           {
-            text: 'Progress: a client waited too long.',
+            text: 'Progress: every client is answered.',
             holds: more({ measure: 'violations', property: 'progress' }, 0),
           },
           {
@@ -225,7 +225,7 @@ export const wrongBalance: Lesson = {
           },
         ],
       },
-      run: { until: { until: 'quiet' }, label: 'Run to the end' },
+      run: { until: 'quiet' },
       found: {
         violations: { measure: 'violations' },
         wrong: {
@@ -236,9 +236,11 @@ export const wrongBalance: Lesson = {
         f: { measure: 'faults' },
         weak: { measure: 'weak-quorum' },
       },
-      explain:
-        'There were {violations violation}. R2 was wrong for {wrong} ms. That is one fault, and the ' +
-        'protocol tolerates f = {f}. If {weak} replicas were wrong in the same way, c0 could believe them.',
+      explain: [
+        'There were {violations violation}.',
+        'R2 was wrong for {wrong} ms. That is one fault, and the protocol tolerates f = {f}. If ' +
+          '{weak} replicas were wrong in the same way, c0 could believe them.',
+      ],
     },
   ],
 };

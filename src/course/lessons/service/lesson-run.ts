@@ -9,8 +9,8 @@ import { openingCursor } from '../../../session/playback/moves.ts';
 import { stopWords } from '../../../session/playback/text/stops.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
 import { type PageSession, readSession, restartSession } from '../../../session/run/page-session.ts';
+import type { LessonRef } from '../../path/model/path.ts';
 import { findLesson } from '../model/lessons.ts';
-import type { LessonRef } from '../model/picture.ts';
 import type { Lesson, Step } from '../model/types.ts';
 import { reach } from './reach.ts';
 
@@ -61,7 +61,7 @@ async function nextMoment({ lesson, run, opening, moments }: LessonRun): Promise
   const before = moments.at(-1)?.end ?? opening;
   const begun = step.begin === undefined ? null : await reach(run, before, step.begin);
   const start = begun?.cursor ?? before;
-  const ended = step.run === undefined ? null : await reach(run, start, step.run.until);
+  const ended = step.run === undefined ? null : await reach(run, start, step.run);
   const stopped = begun?.stopped ?? ended?.stopped ?? null;
   if (stopped !== null)
     return { problem: `step ${moments.length + 1} is not reached in this run: ${stopWords(stopped)}` };

@@ -22,6 +22,8 @@ export function measure(given: Measure, window: Window): Value {
       return count(measure(given.of, window));
     case 'sum':
       return given.of.reduce<number>((sum, each) => sum + numberOf(each, window), 0);
+    case 'product':
+      return given.of.reduce<number>((product, each) => product * numberOf(each, window), 1);
     case 'executions':
       return executions(window, amountAt(window)(given.slot));
     case 'violations':

@@ -1,40 +1,35 @@
-/** Finds the right answer to a question by measuring the run. Lessons contain no answers. */
+/** Finds the answers to a question, and the right ones, by measuring the run. Lessons contain no answers. */
+import { endpointName } from '../../../core/text/names.ts';
+import type { LessonQuestion } from '../model/picture.ts';
 import type { Question } from '../model/types.ts';
 import { holds } from './claims.ts';
 import { measure, numberOf } from './measures.ts';
-import type { Window } from './window.ts';
+import { replicaIds, type Window } from './window.ts';
 
 export interface Solution {
-  /** The right answer in words. */
-  readonly answer: string;
-  /** `given` is a number, a replica, or the index of a choice. */
-  isRight(given: number): boolean;
-  words(given: number): string;
+  readonly answers: LessonQuestion['answers'];
+  readonly right: readonly number[];
 }
 
 export function solve(ask: Question, window: Window): Solution {
   switch (ask.ask) {
     case 'number': {
-      const right = numberOf(ask.answer, window);
-      return { answer: String(right), isRight: (given) => given === right, words: String };
+      const all = new Set([ask.answer, ...ask.others].map((amount) => numberOf(amount, window)));
+      const answers = [...all].sort((a, b) => a - b).map((value) => ({ value, text: String(value) }));
+      return { answers, right: [numberOf(ask.answer, window)] };
     }
     case 'replica': {
-      const right = measure(ask.answer, window);
-      const replicas: readonly unknown[] = Array.isArray(right) ? right : [];
+      const named = measure(ask.answer, window);
+      const ids = replicaIds(window.run);
       return {
-        answer: replicas.length === 0 ? 'none' : replicas.map((replica) => `R${replica}`).join(' or '),
-        isRight: (given) => replicas.includes(given),
-        words: (given) => `R${given}`,
+        answers: ids.map((value) => ({ value, text: endpointName(value) })),
+        right: ids.filter((id) => Array.isArray(named) && named.includes(id)),
       };
     }
-    case 'choice': {
-      const right = ask.choices.map((choice) => holds(choice.holds, window));
-      const texts = ask.choices.filter((_, index) => right[index]).map(({ text }) => text);
+    case 'choice':
       return {
-        answer: texts.length === 0 ? 'none of these' : texts.join(' / '),
-        isRight: (given) => right[given] === true,
-        words: (given) => ask.choices[given]?.text ?? '',
+        answers: ask.choices.map(({ text }, value) => ({ value, text })),
+        right: ask.choices.flatMap((choice, value) => (holds(choice.holds, window) ? [value] : [])),
       };
-    }
   }
 }

@@ -1,7 +1,7 @@
 /** Fills the blanks of a lesson's texts with measured values. */
 
 import { fill } from '../../../core/text/fill.ts';
-import type { Measures } from '../model/types.ts';
+import type { Caption, Measures } from '../model/types.ts';
 import { plain } from './measure-event.ts';
 import { measure } from './measures.ts';
 import type { Value } from './value.ts';
@@ -42,6 +42,14 @@ export function worded(text: string, values: Values): string {
   );
 }
 
+export function captioned([heading, rest]: Caption, values: Values): Caption {
+  return [worded(heading, values), worded(rest, values)];
+}
+
+/** A longer list of replicas is counted. */
+const MAX_NAMED = 4;
+
 function plainValue(value: Value): NonNullable<Value> {
+  if (Array.isArray(value) && value.length > MAX_NAMED) return `${value.length} replicas`;
   return typeof value === 'number' ? Math.round(value) : (value ?? '–');
 }

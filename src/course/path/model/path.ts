@@ -9,6 +9,8 @@ export interface LessonOutline {
   /** An estimate. */
   readonly minutes: number;
   readonly steps: number;
+  /** The lesson asks nothing: the guide leads through it. Its steps are chapters. */
+  readonly guided?: true;
 }
 
 /** A lesson, on its own scenario or with another seed or number of replicas. */
@@ -18,7 +20,6 @@ export interface LessonRef {
   readonly seed?: number;
 }
 
-/** The first lesson asks nothing: the guide leads through it. Its steps are chapters. */
 export const GUIDED: LessonOutline = {
   id: 'first-payment',
   title: 'One payment, and who can stop it',
@@ -26,6 +27,7 @@ export const GUIDED: LessonOutline = {
   protocol: 'pbft',
   minutes: 5,
   steps: 4,
+  guided: true,
 };
 
 export const path: readonly LessonOutline[] = [

@@ -1,0 +1,95 @@
+/**
+ * The layout that lessons and challenges share: where one is, words, the picture, and a foot with the task
+ * and the buttons. It fills the window, and the picture takes the room that the others leave.
+ */
+import type { ReactNode } from 'react';
+import { Crumbs } from '../../../app/parts/crumbs.tsx';
+import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
+import { DOORS, type Door } from '../../../app/routes/screens.ts';
+import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import './frame.css';
+
+export interface Press {
+  readonly label: string;
+  /** Null while it can do nothing. */
+  readonly act: (() => void) | null;
+}
+
+interface FrameProps {
+  readonly door: Door;
+  readonly here: string;
+  /** Stands at the end of the first line. */
+  readonly aside: ReactNode;
+  readonly head: ReactNode;
+  readonly task: ReactNode;
+  readonly buttons: readonly Press[];
+  readonly main: Press;
+  readonly busy: boolean;
+  readonly presenting?: boolean;
+  /** The picture. */
+  readonly children: ReactNode;
+}
+
+export function Frame(props: FrameProps) {
+  const { door, here, aside, head, task, buttons, main, busy, presenting, children } = props;
+  return (
+    <main className={`course course-${door}${presenting ? ' is-lecture' : ''}`} data-busy={busy}>
+      <Crumbs door={door} here={here}>
+        {aside}
+      </Crumbs>
+      {head}
+      <div className="course-picture">{children}</div>
+      <div className="course-foot">
+        <div className="course-task" data-in-view>
+          {task}
+        </div>
+        <div className="course-buttons">
+          {buttons.map((press) => (
+            <Button key={press.label} press={press} />
+          ))}
+          <ToSandbox />
+          <Button press={main} primary />
+        </div>
+      </div>
+      <LiveSentence />
+    </main>
+  );
+}
+
+/** A button that can do nothing keeps the focus. */
+function Button({ press: { label, act }, primary }: { readonly press: Press; readonly primary?: true }) {
+  return (
+    <button
+      type="button"
+      className={primary ? 'button large primary' : 'button large'}
+      aria-disabled={act === null}
+      data-in-view
+      onClick={() => act?.()}
+    >
+      {label}
+    </button>
+  );
+}
+
+interface NotOpenProps {
+  readonly door: Door;
+  readonly what: string;
+  /** Null while it loads. */
+  readonly problem: string | null;
+}
+
+export function NotOpen({ door, what, problem }: NotOpenProps) {
+  return (
+    <main className="reading" data-busy={problem === null}>
+      <h1 className={problem === null ? 'visually-hidden' : undefined}>
+        {problem === null ? `The ${what} is loading` : `This ${what} could not be opened`}
+      </h1>
+      {problem !== null && (
+        <p role="alert">
+          The address is wrong: {problem.replace(/\.$/, '')}. Choose one in{' '}
+          <a href={`#/${door}`}>{DOORS[door]}</a>.
+        </p>
+      )}
+    </main>
+  );
+}

@@ -1,0 +1,92 @@
+/** What all lessons share: a caption, dots for the steps, Back and one main button, and presenting. */
+import { Presentation, X } from 'lucide-react';
+import { type ReactNode, useEffect } from 'react';
+import { Told } from '../../../app/parts/term.tsx';
+import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { progressOf } from '../../path/ui/lesson-progress.ts';
+import { Frame, type Press } from './frame.tsx';
+import { type LessonPlace, replacePlace } from './lesson-place.ts';
+
+interface LessonFrameProps {
+  readonly place: LessonPlace;
+  /** The titles of all steps. */
+  readonly steps: readonly string[];
+  /** A heading and the rest. */
+  readonly caption: readonly [string, string];
+  readonly task: ReactNode;
+  readonly back: Press['act'];
+  readonly main: Press;
+  readonly busy: boolean;
+  readonly children: ReactNode;
+}
+
+export function LessonFrame({ place, steps, caption, back, ...rest }: LessonFrameProps) {
+  const { outline, presenting } = place;
+  const toggle = () => replacePlace({ ...place, presenting: !presenting });
+  const Icon = presenting ? X : Presentation;
+  const { act } = rest.main;
+  usePresenting(presenting, { PageDown: act, PageUp: back, l: toggle, Escape: presenting ? toggle : null });
+  const aside = (
+    <div className="course-aside">
+      <Dots place={place} steps={steps} />
+      <button type="button" className="button quiet course-present" onClick={toggle}>
+        <Icon size={16} aria-hidden="true" /> {presenting ? 'Stop presenting' : 'Present'}
+      </button>
+    </div>
+  );
+  const head = (
+    <div className="course-caption" aria-live="polite" data-in-view>
+      <h1>{caption[0]}</h1>
+      <p>
+        <Told text={caption[1]} />
+      </p>
+    </div>
+  );
+  const buttons = [{ label: 'Back', act: back }];
+  return <Frame door="learn" here={outline.title} {...{ aside, head, buttons, presenting }} {...rest} />;
+}
+
+/** One control for all dots: an invisible list lies over them. */
+function Dots({ place, steps }: Pick<LessonFrameProps, 'place' | 'steps'>) {
+  const done = progressOf(place.ref);
+  return (
+    <span className="course-dots">
+      {steps.map((title, at) => (
+        <i key={title} className={at + 1 === place.step ? 'is-here' : done[at + 1] && 'is-done'} />
+      ))}
+      <select
+        aria-label="Step"
+        value={place.step}
+        onChange={({ target }) => replacePlace({ ...place, step: Number(target.value) })}
+      >
+        {steps.map((title, at) => (
+          <option key={title} value={at + 1}>
+            {at + 1}. {title}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
+/** A presenter's remote control sends Page Down and Page Up. The store's lecture makes the theme light. */
+function usePresenting(isOn: boolean, keys: Readonly<Record<string, Press['act']>>): void {
+  const { store } = usePage();
+  useEffect(() => {
+    store.setState({ lecture: isOn ? { revealed: true, diagram: false, cue: null } : null });
+    return () => store.setState({ lecture: null });
+  }, [store, isOn]);
+  useEffect(() => {
+    const onKey = (press: KeyboardEvent) => {
+      const { key, target, ctrlKey, metaKey, altKey, defaultPrevented } = press;
+      const isTaken =
+        target instanceof Element && target.closest('input, select, dialog, [role=dialog], [role=menu]');
+      const act = key === 'l' && !store.getState().letterKeys ? null : keys[key];
+      if (!act || isTaken || ctrlKey || metaKey || altKey || defaultPrevented) return;
+      press.preventDefault();
+      act();
+    };
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  });
+}
