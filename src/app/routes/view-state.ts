@@ -7,16 +7,14 @@ import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { grouped } from '../format/names.ts';
 import { isTool, partOf, type SideView } from '../store/state/side.ts';
 import type { Selection, UiState, UiStore } from '../store/state/state.ts';
-import { isInLesson } from '../store/state/teaching.ts';
 import { isLabCover } from '../store/state/tools.ts';
 import { besideText } from './beside-link.ts';
 import { coversOf } from './labs.ts';
 import { NOWHERE, type Place } from './place.ts';
-import { routes } from './routes.ts';
 import { hashOf } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'cursor' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
-  Partial<Pick<UiState, 'lesson' | 'swapped' | 'beside' | 'cover'>>;
+  Partial<Pick<UiState, 'swapped' | 'beside' | 'cover'>>;
 
 /** Listed among the open panels while the diagram takes the stage's room. So is a lab's cover. */
 const DIAGRAM = 'diagram';
@@ -60,11 +58,7 @@ export function placeNow(seen: Seen): Place {
 export async function hashNow(
   state: Seen & { readonly catalogue: readonly CatalogueEntry[]; readonly info: UiState['info'] },
 ): Promise<string | null> {
-  const { info, catalogue, lesson = null } = state;
-  if (lesson !== null && isInLesson(lesson, info?.session)) {
-    const { ref, view } = lesson;
-    return routes.lesson.hash({ lesson: ref.lesson, step: view.step, n: ref.replicas, seed: ref.seed });
-  }
+  const { info, catalogue } = state;
   const beside = await besideText({ info, beside: state.beside ?? null });
   return hashOf({ session: info?.session, catalogue, place: { ...placeNow(state), beside } });
 }

@@ -6,7 +6,6 @@ import type { LogCell, ReplicaGlyph, Ring } from '../../../core/kernel/present.t
 import type { Waiting } from '../../../core/kernel/waiting.ts';
 import type { BoardWhy } from '../../../session/frames/board.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
-import { askedThresholds } from '../state/teaching.ts';
 import { useUi } from './use-store.ts';
 
 /** Replies are counted by clients, whose frames have no ring. */
@@ -21,7 +20,7 @@ export function useShownFrame(): Frame | null {
 
 /** Message types whose thresholds a lesson still asks for, separated by spaces; empty for none. */
 export function useAsked(): string {
-  return useUi((state) => askedThresholds(state).join(' '));
+  return useUi((state) => state.asked.join(' '));
 }
 
 /** @param asked the result of {@link useAsked} */

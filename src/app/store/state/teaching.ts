@@ -1,13 +1,6 @@
 /** The page's state for teaching: the lesson, the challenge and the lecture. */
 
-import type { Judgement } from '../../../course/challenges/model/judge.ts';
-import type { Attempt, Challenge, Predictions } from '../../../course/challenges/model/types.ts';
-import type {
-  LessonAnswer,
-  LessonGrade,
-  LessonRef,
-  LessonStep,
-} from '../../../course/lessons/model/picture.ts';
+import type { LessonStep } from '../../../course/lessons/model/picture.ts';
 
 /** A session that was left, and the playhead in it. */
 export interface Left {
@@ -16,28 +9,9 @@ export interface Left {
 }
 
 export interface OpenLesson {
-  readonly ref: LessonRef;
   readonly view: LessonStep;
-  /** The learner's current choice, made in the form or on the stage. */
-  readonly answer: LessonAnswer;
-  /** Null until the run has reached the step's breakpoint. */
-  readonly grade: LessonGrade | null;
-  /** True while the run is on its way there. */
-  readonly running: boolean;
-  /** True during free play. Acting in the lesson's session also starts free play, without setting this. */
+  readonly answer: number | null;
   readonly free: boolean;
-  /** The session of the free play, to return to. */
-  readonly played: Left | null;
-}
-
-export interface OpenChallenge {
-  readonly challenge: Challenge;
-  readonly seed: number;
-  readonly predictions: Predictions;
-  /** Runs that were judged, the oldest first. */
-  readonly tries: readonly Attempt[];
-  readonly judged: Judgement | null;
-  readonly checking: boolean;
 }
 
 export interface Lecture {
@@ -51,14 +25,15 @@ export interface Lecture {
 
 export interface TeachingState {
   readonly lesson: OpenLesson | null;
-  readonly challenge: OpenChallenge | null;
+  /** Message types whose thresholds a lesson still asks for, so that the page must hide them. */
+  readonly asked: readonly string[];
   /** Null outside a lecture. */
   readonly lecture: Lecture | null;
 }
 
 export const INITIAL_TEACHING: TeachingState = {
   lesson: null,
-  challenge: null,
+  asked: [],
   lecture: null,
 };
 
@@ -80,20 +55,13 @@ interface Asked {
 
 /** True while the lesson waits for a replica as its answer. A click on the stage then gives that answer. */
 export function asksForReplica({ lesson, info }: Asked): boolean {
-  if (lesson === null || lesson.grade !== null || lesson.running) return false;
+  if (lesson === null) return false;
   return lesson.view.question.ask === 'replica' && isInLesson(lesson, info?.session);
-}
-
-/** Message types whose thresholds the lesson still asks for, so that the page must hide them. */
-export function askedThresholds({ lesson, info }: Asked): readonly string[] {
-  if (lesson === null || !isInLesson(lesson, info?.session)) return [];
-  const { now, later } = lesson.view.hides;
-  return lesson.grade === null ? [...now, ...later] : later;
 }
 
 /** Minimum length of the scrubber: that of the open lesson, so that the playhead never jumps back. */
 export function minLength({ lesson, info }: Asked): number {
-  return lesson !== null && isInLesson(lesson, info?.session) ? lesson.view.whole : 0;
+  return lesson !== null && isInLesson(lesson, info?.session) ? lesson.view.end : 0;
 }
 
 /** True while the lesson's own session is open and the learner is not in free play. */

@@ -10,78 +10,88 @@ export const challenges: readonly Challenge[] = [
     title: 'Stop progress without breaking safety',
     says: 'Make the clients wait for ever.',
     protocol,
-    about: [
-      'Four replicas, none of them lies. Make the clients wait for ever.',
-      'You may crash two replicas, cut links and delay messages. No verdict on safety may be violated.',
+    task: 'Make a client wait for ever, without a single lie.',
+    how: 'Click a replica to crash it or cut it off. Then deliver the messages.',
+    acts: ['crash', 'cut'],
+    par: 2,
+    hints: [
+      'One crash is not enough, not even the leader’s: the others go on.',
+      'A decision needs three replicas that can talk to each other.',
     ],
     scenario,
     liars: 0,
     crashes: 2,
-    question: 'Can it be done without a single lie?',
+    question: 'Can it be done?',
     goal: { goal: 'stall' },
-    lesson: [
-      'Progress needs a quorum that can talk: three of these four, up and connected with each other.',
-      'Safety needs no quorum: replicas that cannot gather one decide nothing.',
-    ],
+    lesson:
+      'A decision needs three of four replicas that can talk. With fewer, they decide nothing, ' +
+      'and so nothing wrong.',
   },
   {
     id: 'name-the-liar',
     title: 'Name the liar from the evidence',
     says: 'Compare what the replicas were told.',
     protocol,
-    about: [
-      'One of four replicas lies, and the picture does not say which: you see what replicas can know.',
-      'Find two signed statements that contradict each other, and name the replica that signed both.',
-      'The link holds a seed, not the name. The program’s source would give it away, so do not look there.',
+    task: 'One of four replicas lies. Prove which one.',
+    how: 'You see only what one replica knows. Deliver, then click a replica to ask what it was told.',
+    acts: ['ask', 'sit', 'accuse'],
+    par: 4,
+    hints: [
+      'One replica alone holds no proof. Ask a second one, or a third.',
+      'Look for a row with two different letters: that replica signed both.',
     ],
     scenario: 'hidden-liar',
     liars: 0,
     crashes: 0,
     question: 'Can you tell by looking at one replica alone?',
     goal: { goal: 'name-liar' },
-    lesson: [
-      'Each replica was told one thing. Only two replicas together hold the contradiction.',
-      'The statements are signed, so the proof convinces anybody, and it never names an honest replica.',
-    ],
+    lesson:
+      'Each replica was told one thing. Only two together hold the contradiction. It is signed, ' +
+      'so it convinces anybody.',
   },
   {
     id: 'break-with-one',
     title: 'Break agreement with one liar',
     says: 'Try three lies. Does one of them work?',
     protocol,
-    about: [
-      'You control one of four replicas. Make two honest replicas decide different requests at one slot.',
-      'You may send each replica another message, cut links, and delay or drop ' +
-        'messages. Try at least three ways.',
+    task: 'Try three ways to make honest replicas disagree, with one liar.',
+    how: 'Click a replica and choose whom it lies to. Then deliver the messages.',
+    acts: ['lie', 'cut'],
+    par: 3,
+    hints: [
+      'Only the leader R0 proposes payments. The others can only vote falsely.',
+      'Count the votes for each payment. Which one can reach three?',
     ],
     scenario,
     liars: 1,
     crashes: 0,
     question: 'Can one liar out of four do it?',
     goal: { goal: 'cannot-violate', property: 'agreement', tries: 3 },
-    lesson: [
-      'Two decisions need two quorums of three out of four. They share two replicas, and you own one.',
-      'The other is honest. It would have had to vote twice, and it never does.',
-    ],
+    lesson:
+      'It cannot be done. Two quorums of three share two replicas. One of them is honest, and ' +
+      'never votes twice.',
   },
   {
     id: 'fork-with-two',
     title: 'Fork four replicas with two',
     says: 'Make two honest replicas pay differently.',
     protocol,
-    about: [
-      'You control two of four replicas. Make the two honest ones decide different requests at one slot.',
-      'Then read what happened to account 1, and who is convicted.',
+    task: 'Make two honest replicas pay differently, with two liars.',
+    how: 'Click a replica and choose whom it lies to. Then deliver the messages.',
+    acts: ['lie', 'cut'],
+    par: 2,
+    hints: [
+      'Only the leader R0 can propose two payments for one slot.',
+      'An honest replica needs three votes. Let both liars lie to the same one.',
     ],
     scenario,
     liars: 2,
     crashes: 0,
     question: 'Can two liars out of four do it?',
     goal: { goal: 'violate', property: 'agreement' },
-    lesson: [
-      'Two quorums of three share two replicas, and both were yours. No honest replica had to vote twice.',
-      'But your signatures remain: their own votes convict at least f + 1 replicas.',
-    ],
+    lesson:
+      'Both quorums contained your two liars, so no honest replica had to vote twice. But their ' +
+      'signed votes convict them.',
   },
 ];
 

@@ -27,7 +27,8 @@ export function judge(challenge: Challenge, tried: readonly Tried[], predictions
   const { goal } = challenge;
   const [last] = tried.slice(-1);
   if (last === undefined) return failed('no attempt was made');
-  const early = judgedTooEarly(last);
+  // A contradiction is a proof as soon as it has arrived.
+  const early = goal.goal === 'name-liar' && last.playedMs !== 0 ? null : judgedTooEarly(last);
   if (early !== null) return failed(early);
   switch (goal.goal) {
     case 'violate':
@@ -53,7 +54,7 @@ function brokenRule(challenge: Challenge, { commands, report }: Tried): string |
 }
 
 /** The learner must play this much simulated time, or this share of a shorter run. */
-const PLAYED_MS = 1_000;
+export const PLAYED_MS = 1_000;
 const NEARLY_OVER = 0.9;
 
 /** An attempt that was hardly played does not count, even if its run would reach the goal. */
@@ -84,17 +85,18 @@ function violated(property: string, report: RunReport): Judgement {
   return { solved: true, because: `${property} is violated: ${verdict.because}` };
 }
 
-/** Counts different attempts in which a replica lied before the last decision. */
 function cannot(property: string, tries: number, tried: readonly Tried[]): Judgement {
   const broken = tried.find(({ report }) => violated(property, report).solved);
   if (broken !== undefined) return failed(`${property} was violated: report it, this should be impossible`);
-  const honest = new Set(
-    tried
-      .filter((one) => liedInTime(one) && judgedTooEarly(one) === null)
-      .map(({ commands }) => JSON.stringify(commands)),
-  );
-  if (honest.size < tries) return failed(`${honest.size} of ${tries} different tries with a liar were made`);
-  return { solved: true, because: `${honest.size} different tries with a liar, and ${property} held in all` };
+  const made = triesIn(tried);
+  if (made < tries) return failed(`${made} of ${tries} different tries with a liar were made`);
+  return { solved: true, because: `${made} different tries with a liar, and ${property} held in all` };
+}
+
+/** Counts different attempts in which a replica lied before the last decision. */
+export function triesIn(tried: readonly Tried[]): number {
+  const counted = tried.filter((one) => liedInTime(one) && judgedTooEarly(one) === null);
+  return new Set(counted.map(({ commands }) => JSON.stringify(commands))).size;
 }
 
 /**
@@ -104,7 +106,12 @@ function cannot(property: string, tries: number, tried: readonly Tried[]): Judge
 function liedInTime({ commands, playedMs, report }: Tried): boolean {
   const decided = report.commits.map(({ lastMs }) => lastMs);
   const last = playedMs === undefined || decided.length === 0 ? Infinity : Math.max(...decided);
-  return commands.some((command) => isLie(command) && command.atMs < last);
+  return commands.some((command) => isLie(command) && !isSilence(command) && command.atMs < last);
+}
+
+/** A replica that says nothing cannot mislead anybody. */
+function isSilence(command: ScenarioCommand): boolean {
+  return command.do === 'behave' && command.as === 'silent';
 }
 
 /** So close to the end of a run, a request could stay unanswered without any fault. */

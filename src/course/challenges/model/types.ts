@@ -11,8 +11,15 @@ export interface Challenge {
   /** One short sentence for its card. */
   readonly says: string;
   readonly protocol: string;
-  /** The task and its rules, in sentences. */
-  readonly about: readonly string[];
+  /** The goal in one sentence, and how to act. */
+  readonly task: string;
+  readonly how: string;
+  /** What a replica's menu offers. */
+  readonly acts: readonly ActKind[];
+  /** The acts that a good solution needs. Delivering is free. */
+  readonly par: number;
+  /** From a nudge to the solution. */
+  readonly hints: readonly string[];
   /** The id of a scenario of the catalogue. */
   readonly scenario: string;
   /** Most replicas that may lie, be corrupted or lose their disk. */
@@ -23,8 +30,10 @@ export interface Challenge {
   readonly question: string;
   readonly goal: Goal;
   /** Shown after the challenge is solved: why the goal can be reached, or why it cannot. */
-  readonly lesson: readonly string[];
+  readonly lesson: string;
 }
+
+export type ActKind = 'crash' | 'cut' | 'lie' | 'ask' | 'sit' | 'accuse';
 
 export type Goal =
   /** A verdict is violated at the end of one session. */

@@ -7,15 +7,25 @@ import { call, type Problem } from '../../../session/open/call.ts';
 import type { OpenSession } from '../../../session/open/open-session.ts';
 import { challenges } from '../model/challenges.ts';
 import { checkHandIn } from '../model/hand-in.ts';
-import { type Judgement, judge, type Tried } from '../model/judge.ts';
+import { type Judgement, judge, type Tried, triesIn } from '../model/judge.ts';
+import { statementsTo } from './statements.ts';
 
 export const challengeService = (session: OpenSession) => ({
   challenges: call({ full: () => challenges, local: 'same' }),
+  /** A visitor may take any replica's seat, so what each one has received is no secret. */
+  statementsTo: call({
+    full: (replicas: readonly number[], cursor: number) =>
+      statementsTo(session.run, replicas, session.within(cursor)),
+    local: 'same',
+  }),
   /** A hand-in that names a hidden liar correctly opens that run to the full view. */
   gradeChallenge: call({ full: (handIn: unknown) => grade(session, handIn), local: 'same' }),
 });
 
-async function grade(session: OpenSession, value: unknown): Promise<Judgement | Problem> {
+async function grade(
+  session: OpenSession,
+  value: unknown,
+): Promise<(Judgement & { tries: number }) | Problem> {
   const checked = checkHandIn(value, known);
   if (!checked.ok) return { problem: checked.problem };
   const { handIn, challenge, runs } = checked.value;
@@ -29,5 +39,5 @@ async function grade(session: OpenSession, value: unknown): Promise<Judgement | 
   const judgement = judge(challenge, tried, handIn.predictions);
   const last = runs.at(-1);
   if (judgement.solved && challenge.goal.goal === 'name-liar' && last !== undefined) session.revealLiar(last);
-  return judgement;
+  return { ...judgement, tries: triesIn(tried) };
 }

@@ -1,21 +1,14 @@
 /** What the guide says at a moment, as data, and what its button does. */
-import type { ClusterRules } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { MessageStyle } from '../../../core/kernel/present.ts';
-import type { Waiting } from '../../../core/kernel/waiting.ts';
-import type { Flight } from '../../../session/frames/frame.ts';
-import type { WhyTimer } from '../../../session/frames/why.ts';
 
 export type GuideAct =
   | { readonly kind: 'round' }
   /** Crashes the replica, then lets the client send again. */
-  | { readonly kind: 'crash-and-send'; readonly replica: ReplicaId }
-  | { readonly kind: 'send' }
+  | { readonly kind: 'crash-and-send'; readonly replica: ReplicaId; readonly isFirst: boolean }
   | { readonly kind: 'until-answer' }
   | { readonly kind: 'recover'; readonly replica: ReplicaId }
-  /** Returns to the first answer. From there this number of replicas lie, the primary among them. */
-  | { readonly kind: 'lie'; readonly liars: number }
-  | { readonly kind: 'leave' };
+  /** Returns to the first answer. From there this number of replicas lie, the leader among them. */
+  | { readonly kind: 'lie'; readonly liars: number };
 
 interface Down {
   /** The crashed replicas. */
@@ -28,47 +21,21 @@ interface Counted {
   readonly needed: number;
 }
 
-/** `asked` is what the client asks for, "25 USD to account 2"; null if that is not known. */
+/** `asked` is what the client asks for, "25 USD to account 2". */
 export type GuideSaid =
-  /** A sentence of the scenario. */
-  | { readonly kind: 'story'; readonly sentence: string }
-  | { readonly kind: 'requests'; readonly replicas: number; readonly requests: number }
-  | {
-      readonly kind: 'first-request';
-      readonly replicas: number;
-      readonly faults: number;
-      readonly model: ClusterRules['model'] | 'work';
-      readonly asked: string | null;
-    }
-  /** `timer` is the next to fire; null if none is armed. */
-  | ({ readonly kind: 'nothing-sent'; readonly timer: Pick<WhyTimer, 'who' | 'name'> | null } & Down)
-  | ({ readonly kind: 'only-idle' } & Down)
-  /** The most frequent type on its way, with its style; `isNew`: no client has an answer yet. */
-  | ({
-      readonly kind: 'messages';
-      readonly flights: readonly Flight[];
-      readonly style: MessageStyle | undefined;
-      readonly isNew: boolean;
-    } & Down)
-  | ({ readonly kind: 'after-fault' } & Down)
-  | ({ readonly kind: 'answered'; readonly outcome: string } & Down)
-  | ({ readonly kind: 'still-answered'; readonly outcome: string; readonly replicas: number } & Down)
-  | {
-      readonly kind: 'stuck';
-      readonly replica: ReplicaId;
-      readonly waiting: Waiting;
-      readonly needed: number;
-    }
+  | { readonly kind: 'request'; readonly replicas: number; readonly faults: number; readonly asked: string }
+  | ({ readonly kind: 'messages'; readonly type: string; readonly count: number } & Down)
+  | ({ readonly kind: 'answered'; readonly equal: number; readonly replicas: number } & Down)
+  | ({ readonly kind: 'crashed' } & Down)
+  | { readonly kind: 'stuck'; readonly up: number; readonly needed: number }
+  | { readonly kind: 'recovered' }
   | { readonly kind: 'crashes-over'; readonly down: number }
-  | { readonly kind: 'yours'; readonly outcome: string }
-  | { readonly kind: 'all-done'; readonly answered: number }
-  | { readonly kind: 'lie-begins'; readonly liars: readonly ReplicaId[]; readonly asked: string | null }
+  | { readonly kind: 'lie-begins'; readonly liars: readonly ReplicaId[]; readonly asked: string }
   /** Who is told which value; `isOld`: the client asked for it before. */
   | {
       readonly kind: 'two-proposals';
       readonly leader: ReplicaId;
       readonly values: readonly {
-        readonly letter: string;
         readonly name: string;
         readonly to: readonly ReplicaId[];
         readonly isOld: boolean;
@@ -77,7 +44,7 @@ export type GuideSaid =
   | ({ readonly kind: 'liars-voted' } & Counted)
   | ({ readonly kind: 'too-few-votes' } & Counted)
   | { readonly kind: 'voting' }
-  | { readonly kind: 'lie-failed'; readonly asked: string | null }
+  | { readonly kind: 'lie-failed' }
   /** The same lie among one replica less, of which `silent` may be silent. */
   | {
       readonly kind: 'one-fewer';
@@ -87,7 +54,6 @@ export type GuideSaid =
     }
   | {
       readonly kind: 'disagreement';
-      readonly honest: number;
       readonly liars: number;
       readonly faults: number;
       readonly sides: readonly { readonly letter: string; readonly by: readonly ReplicaId[] }[];

@@ -1,185 +1,187 @@
 /** The sentences of the guide, and the labels of its button. */
-
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import {
-  counted,
-  endpointNames,
-  grouped,
-  numberWord,
-  plural,
-  wholeSentence,
-} from '../../../core/text/names.ts';
-import { waitingShort } from '../../../core/text/waiting.ts';
-import { listed } from '../../../session/playback/text/speech.ts';
+import { counted, endpointNames, numberWord, plural } from '../../../core/text/names.ts';
 import type { GuideAct, GuideSaid } from '../model/moment.ts';
 
+export const CHAPTERS = ['One payment', 'Replicas crash', 'The leader lies', 'Too many liars'];
+
 export interface Guided {
-  /** The result of a story, or the question that this moment answers. */
-  readonly heading?: string | undefined;
-  readonly sentence: string;
+  /** A heading and the rest, at most 35 words together. */
+  readonly caption: readonly [string, string];
+  /** What the next press finds out. */
+  readonly asks?: string | undefined;
 }
 
 type Of<K extends GuideSaid['kind']> = Extract<GuideSaid, { readonly kind: K }>;
 
 export function guideWords(said: GuideSaid): Guided {
+  // TypeScript does not see that the entry and the argument are of one kind.
   return (sentences[said.kind] as (said: GuideSaid) => Guided)(said);
 }
 
+/** The rounds of the first payment, by the type of the messages on their way. */
+const rounds: Readonly<Record<string, (count: number) => Guided>> = {
+  'PRE-PREPARE': () => ({
+    caption: [
+      'The leader proposes the payment.',
+      'It gives the payment a slot in the order, and tells the others in a PRE-PREPARE.',
+    ],
+    asks: 'A leader may lie. How can the others check it?',
+  }),
+  PREPARE: (count) => ({
+    caption: [
+      'First round of votes: each tells all what it was given.',
+      `${count} PREPAREs are on their way. Enough equal votes are a quorum: then no other payment can get this slot.`,
+    ],
+    asks: 'Is one round of votes enough?',
+  }),
+  COMMIT: () => ({
+    caption: [
+      'Second round: each says that it saw a quorum.',
+      'Without these COMMITs, one replica could pay and then fail. The next leader would not know of that payment, and could choose another.',
+    ],
+    asks: 'What happens when the COMMITs arrive?',
+  }),
+  REPLY: () => ({
+    caption: [
+      'Every replica has paid, in its own ledger.',
+      'All ledgers are equal again. Each replica answers the client on its own.',
+    ],
+    asks: 'Whom should the client believe?',
+  }),
+};
+
 const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } = {
-  story: ({ sentence }) => ({ sentence }),
-  requests: ({ replicas, requests }) => ({
-    sentence:
-      `${numberWord(replicas)} replicas keep one ledger, and ` + `${counted(requests, 'request')} will come.`,
+  request: ({ replicas, faults, asked }) => ({
+    caption: [
+      `${numberWord(replicas)} computers keep one ledger, and ${word(faults)} of them may lie.`,
+      `They are called replicas. A client asks their leader to pay ${asked}.`,
+    ],
+    asks: 'Press Deliver, and the request arrives.',
   }),
-  'first-request': ({ replicas, faults, model, asked }) => ({
-    sentence:
-      `${numberWord(replicas)} replicas keep one ledger; ${mayFail(model, faults)}. ` +
-      `A client asks for ${asked ?? 'a transfer'}. Press Round: its request arrives.`,
+  messages: ({ type, count, down }) =>
+    (down.length === 0 ? rounds[type]?.(count) : undefined) ?? {
+      caption: [`${areDown(down)}, and the client has asked again.`, `On the way: ${counted(count, type)}.`],
+      asks: 'Does the client still get its answer?',
+    },
+  answered: ({ equal, replicas, down }) =>
+    down.length === 0
+      ? {
+          caption: [
+            `Paid: the client holds ${word(equal)} equal replies.`,
+            'At least one of them is from an honest replica, so the client believes them.',
+          ],
+          asks: 'Does it still work when a replica fails?',
+        }
+      : {
+          caption: [
+            `Still paid: ${replicas - down.length} of ${replicas} replicas are enough.`,
+            `${areDown(down)}, and nobody waited for ${plural(down.length, 'it', 'them')}.`,
+          ],
+          asks: 'And with one less?',
+        },
+  crashed: ({ down }) => ({
+    caption: [`${areDown(down)}.`, 'The client asks for the same amount again.'],
+    asks: 'Does the client still get its answer?',
   }),
-  'nothing-sent': ({ timer, down }) => ({
-    sentence: `Nothing is on its way.${areDown(down)} ${nextWords(timer)}`,
+  stuck: ({ up, needed }) => ({
+    caption: [
+      `The payment waits: it needs ${needed} votes, and ${up} replicas are up.`,
+      'Nothing wrong was decided. The replicas would rather stop than guess.',
+    ],
+    asks: 'What if one replica comes back?',
   }),
-  'only-idle': ({ down }) => ({
-    sentence: `Nothing that matters is on its way.${areDown(down)} The next timer moves things on.`,
-  }),
-  messages({ flights, style, isNew, down }) {
-    if (flights.length === 0) return { sentence: `Only routine messages are on their way.${areDown(down)}` };
-    const meaning = (isNew ? style?.why : undefined) ?? style?.says ?? '';
-    return {
-      heading: isNew ? style?.asks : undefined,
-      sentence: `${listed(flights)} on the way. ${wholeSentence(meaning)}${areDown(down)}`,
-    };
-  },
-  'after-fault': ({ down }) => ({
-    sentence: `${areDown(down).trim()} Does the client still get its answer?`,
-  }),
-  answered: ({ outcome }) => ({
-    sentence: `${wholeSentence(outcome)} Does it still work when a replica fails?`,
-  }),
-  'still-answered': ({ outcome, replicas, down }) => ({
-    sentence:
-      `${wholeSentence(outcome)} Still paid: ${replicas - down.length} of ${replicas} replicas are enough. ` +
-      `And with one less?`,
-  }),
-  stuck: ({ replica, waiting, needed }) => ({
-    sentence:
-      `R${replica}: ${waitingShort(waiting)}. Nothing wrong was decided: progress waits until ${needed} ` +
-      `replicas are up.`,
+  recovered: () => ({
+    caption: ['One replica is back.', 'It has read its disk, but it has missed the waiting payment.'],
+    asks: 'Does the payment go on?',
   }),
   'crashes-over': ({ down }) => ({
-    heading: `${numberWord(down)} silent replicas stopped the payments, and nothing wrong was paid.`,
-    sentence: 'With one of them back it went on. But a replica can do worse than be silent: it can lie.',
-  }),
-  yours: ({ outcome }) => ({
-    sentence:
-      `${wholeSentence(outcome)} Now it is yours: a click on a replica opens its state and its ` + `faults.`,
-  }),
-  'all-done': ({ answered }) => ({
-    sentence:
-      `Everything asked for is done. ` +
-      `${answered === 1 ? 'The request is' : `All ${grouped(answered)} requests are`} answered. Ask for ` +
-      `more, cause a fault with a click on a replica, or go back with the scrubber.`,
+    caption: [
+      `${numberWord(down)} silent replicas stopped the payments, but nothing wrong was paid.`,
+      'With one of them back, the payment went on.',
+    ],
+    asks: 'A replica can do worse than be silent. It can lie.',
   }),
   'lie-begins': ({ liars, asked }) => ({
-    sentence:
-      `Back after the first payment, with all replicas up. From now on ${endpointNames(liars)}` +
-      `${liars.length === 1 ? ', which leads, lies' : ' lie together'}. The client asks for ` +
-      `${asked ?? 'something'}.`,
+    caption: [
+      liars.length === 1
+        ? `From now on the leader ${endpointNames(liars)} lies.`
+        : `From now on ${endpointNames(liars)} lie together.`,
+      `The run is back after the first payment, with all replicas up. The client asks to pay ${asked}.`,
+    ],
+    asks: 'Can the honest replicas be made to disagree?',
   }),
   // A liar can only repeat a request that a client has signed.
   'two-proposals': ({ leader, values }) => ({
-    sentence: values
-      .map(({ letter, name, to, isOld }, at) => {
-        const who = at === 0 ? `R${leader}` : 'It';
-        const before = isOld ? ', as it was asked for before' : '';
-        return `${who} says ${letter} to ${endpointNames(to)}: ${name}${before}.`;
-      })
-      .join(' '),
+    caption: [
+      `R${leader} proposes two payments for one slot.`,
+      values
+        .map(
+          ({ name, to, isOld }) =>
+            `It tells ${endpointNames(to)}: ${name}${isOld ? ', the old payment' : ''}.`,
+        )
+        .join(' '),
+    ],
+    asks: 'Will anybody notice?',
   }),
   voting: () => ({
-    sentence:
-      'Each backup tells all others which payment it was given. An honest one votes only once for a slot.',
+    caption: [
+      'Each replica tells all others which payment it was given.',
+      'An honest one votes only once for a slot.',
+    ],
+    asks: 'Which payment will get a quorum?',
   }),
-  'too-few-votes'({ votes, needed }) {
-    const got = votes.map(({ letter, count }) => `${letter} got ${count}`).join(' and ');
-    const needs = plural(votes.length, 'it needs', 'that each needs');
-    return {
-      heading: `${got} of the ${needed} votes ${needs}: nobody was fooled.`,
-      sentence:
-        `Any two groups of ${needed} share an honest replica, and an honest one votes once. So A and B can ` +
-        `never both win.`,
-    };
-  },
-  'lie-failed': ({ asked }) => ({
-    heading: 'One liar can delay a payment. It cannot change one, or make honest replicas disagree.',
-    sentence:
-      `${asked ?? 'something'}: asked for, and paid once. Nor can a liar invent a payment: each is ` +
-      `signed by its client.`,
+  'too-few-votes': ({ votes, needed }) => ({
+    caption: [
+      `${votes.map(({ letter, count }) => `${letter} got ${count}`).join(' and ')} of the ${needed} votes that decide: nobody was fooled.`,
+      `Any two groups of ${needed} share an honest replica, and an honest one votes once. So two payments can never both win.`,
+    ],
   }),
-  'one-fewer'({ replicas, silent, needed }) {
-    const [all, less, few] = [replicas + 1, replicas, silent].map((count) => numberWord(count).toLowerCase());
-    return {
-      heading: `Why ${all} replicas, and not ${less}?`,
-      sentence:
-        `Of ${less}, ${few} may be silent, so ${needed} votes would have to be enough. Whoever lies gives ` +
-        `its vote to both A and B, and both win.`,
-    };
-  },
-  'liars-voted'({ votes, needed }) {
-    const counts = votes.map(({ letter, count }) => `${letter} has ${count}`).join(', ');
-    return { sentence: `The liars vote for both: ${counts} of the ${needed} votes that decide.` };
-  },
-  disagreement({ honest, liars, faults, sides }) {
-    const decided = sides.map(({ letter, by }) => `${endpointNames(by)} decided ${letter}`).join(', ');
-    const many = numberWord(liars);
-    return {
-      heading:
-        `${numberWord(honest)} honest replicas disagree for ever: ${liars} liars are more than ` +
-        `f = ${faults}.`,
-      sentence:
-        `${decided}: their groups share only liars. ${many} silent replicas can stop the payments; ` +
-        `${many.toLowerCase()} liars can make honest replicas pay differently.`,
-    };
-  },
+  'lie-failed': () => ({
+    caption: [
+      'One liar can delay a payment, but it cannot make honest replicas disagree.',
+      'Nor can it invent a payment: each one is signed by its client.',
+    ],
+  }),
+  'one-fewer': ({ replicas, silent, needed }) => ({
+    caption: [
+      `Why ${word(replicas + 1)} replicas, and not ${word(replicas)}?`,
+      `Of ${word(replicas)}, ${word(silent)} may be silent, so ${needed} votes would have to be enough. A liar would vote for both payments, and both would win.`,
+    ],
+  }),
+  'liars-voted': ({ votes, needed }) => ({
+    caption: [
+      'The liars vote for both payments.',
+      `${votes.map(({ letter, count }) => `${letter} has ${count}`).join(' and ')} of the ${needed} votes that decide.`,
+    ],
+  }),
+  disagreement: ({ liars, faults, sides }) => ({
+    caption: [
+      `Honest replicas disagree for ever: ${liars} liars are more than f = ${faults}.`,
+      `${sides.map(({ letter, by }) => `${endpointNames(by)} decided ${letter}`).join(', ')}. Their quorums share only liars.`,
+    ],
+  }),
 };
 
-/** " R2 and R3 are down."; empty if all are up. */
+function word(count: number): string {
+  return numberWord(count).toLowerCase();
+}
+
 function areDown(down: readonly ReplicaId[]): string {
-  return down.length === 0 ? '' : ` ${endpointNames(down)} ${plural(down.length, 'is', 'are')} down.`;
+  return `${endpointNames(down)} ${plural(down.length, 'is', 'are')} down`;
 }
 
-function nextWords(timer: Of<'nothing-sent'>['timer']): string {
-  if (timer === null) return 'A Round goes on to what happens next.';
-  const { who, name } = timer;
-  const next =
-    typeof who === 'number' ? `R${who}’s ${name} timer runs out` : `${who} sends its request again`;
-  return `In the next Round, ${next}.`;
-}
-
-export function guideLabel(act: GuideAct, said: GuideSaid): string {
+export function guideLabel(act: GuideAct): string {
   switch (act.kind) {
     case 'round':
-      return 'Round';
+      return 'Deliver';
     case 'until-answer':
-      return 'Until the client is answered';
-    case 'send':
-      return said.kind === 'all-done' ? 'Send another' : 'Send again';
-    case 'crash-and-send': {
-      const down = 'down' in said && typeof said.down !== 'number' ? said.down.length : 0;
-      if (said.kind === 'still-answered') return down === 1 ? 'Crash a second' : 'Crash one more';
-      return `Crash ${down === 0 ? 'one' : 'another'} replica and send again`;
-    }
+      return 'Run to the answer';
+    case 'crash-and-send':
+      return act.isFirst ? 'Crash one replica' : 'Crash one more';
     case 'recover':
       return `Recover R${act.replica}`;
     case 'lie':
-      if (act.liars === 1) return 'Now let the leader lie';
-      return `Now ${numberWord(act.liars).toLowerCase()} lie together`;
-    case 'leave':
-      return 'Explore freely';
+      return act.liars === 1 ? 'Let the leader lie' : `Let ${word(act.liars)} lie`;
   }
-}
-
-function mayFail(model: 'crash' | 'byzantine' | 'work', faults: number): string {
-  if (model === 'work') return 'most of the work must be honest';
-  return `${faults === 1 ? 'one' : faults} may ${model === 'crash' ? 'crash' : 'lie'}`;
 }

@@ -1,73 +1,58 @@
-/** Carries out what the guide's buttons do: ordinary moves and interventions, which appear in the session. */
-
-import { replicaFaults } from '../../../app/controls/faults/fault-list.ts';
-import type { UiState, UiStore } from '../../../app/store/state/state.ts';
+/** Carries out what the guide's button does: ordinary moves and interventions, which appear in the session. */
+import { collusion } from '../../../app/controls/faults/collusion.ts';
+import type { UiStore } from '../../../app/store/state/state.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { GuideAct } from '../model/moment.ts';
 
-export async function perform(store: UiStore, act: GuideAct): Promise<void> {
+export async function perform(store: UiStore, act: GuideAct, left?: AbortSignal): Promise<unknown> {
   const { move, intervene, interveneAll } = store.getState().actions;
+  const goesOn = (hasArrived: boolean) => hasArrived && left?.aborted !== true;
   switch (act.kind) {
     case 'round':
-      await move({ kind: 'round' });
-      return;
+      return move({ kind: 'round' });
     case 'until-answer':
       // Delivers everything else that arrives at the same time.
-      if (await move({ kind: 'answer' }))
-        await move({ kind: 'time', target: store.getState().frame?.at ?? 0 });
-      return;
+      return (
+        goesOn(await move({ kind: 'answer' })) &&
+        move({ kind: 'time', target: store.getState().frame?.at ?? 0 })
+      );
     case 'recover':
-      await intervene({ do: 'recover', replica: act.replica });
-      return;
-    case 'leave':
-      return;
-    case 'send':
-      await interveneAll(sendAgain(store), 'transfer');
-      return;
+      return intervene({ do: 'recover', replica: act.replica });
     case 'crash-and-send':
-      await interveneAll([{ do: 'crash', replica: act.replica }, ...sendAgain(store)]);
-      return;
+      return interveneAll([{ do: 'crash', replica: act.replica }, sendAgain(store)]);
     case 'lie':
-      await lie(store, act.liars);
+      return (
+        goesOn(await move({ kind: 'event', target: afterFirstPayment(store) })) &&
+        interveneAll([...lies(store, act.liars), sendAgain(store, { amount: SECOND_AMOUNT })])
+      );
   }
-}
-
-/** The first client's last request again; empty if it has sent none. */
-function sendAgain(store: UiStore): readonly Intervention[] {
-  const { actions, frame } = store.getState();
-  const row = frame?.clients[0]?.request?.operation?.row;
-  if (row !== undefined) return [{ do: 'submit', row }];
-  actions.notify('faults', { tone: 'info', text: 'Send the next request with Transfer, above.' });
-  return [];
 }
 
 /** Differs from the first payment's amount, so that the two can be told apart. */
 const SECOND_AMOUNT = '10';
 
-/** Both stories about liars start right after the first payment, so that they differ only in the lie. */
-async function lie(store: UiStore, liars: number): Promise<void> {
-  const { actions, info } = store.getState();
-  const paid = info?.marks.find(({ kind }) => kind === 'accepted')?.cursor ?? 0;
-  const act = info?.interventions.find(({ cursor }) => cursor > paid);
-  const moment = act === undefined ? paid : act.cursor - 1;
-  if (!(await actions.move({ kind: 'event', target: moment }))) return;
-  const state = store.getState();
-  const row = state.frame?.clients[0]?.request?.operation?.row;
-  const lies = liesFor(state, liars);
-  if (row === undefined || lies.length === 0) return;
-  await actions.interveneAll([...lies, { do: 'submit', row: { ...row, amount: SECOND_AMOUNT } }]);
+function sendAgain(store: UiStore, changes = {}): Intervention {
+  return {
+    do: 'submit',
+    row: { ...store.getState().frame?.clients[0]?.request?.operation?.row, ...changes },
+  };
 }
 
-/** One liar is the primary and tells one replica another value. More liars use the fault menu's plan. */
-function liesFor({ frame, info }: Pick<UiState, 'frame' | 'info'>, liars: number): readonly Intervention[] {
-  if (frame === null || info === null) return [];
+/** Both stories about liars start here, so that they differ only in the lie. */
+function afterFirstPayment(store: UiStore): number {
+  return (store.getState().info?.interventions[0]?.cursor ?? 1) - 1;
+}
+
+/** One liar is the leader and tells one replica another value. More liars follow a common plan. */
+function lies(store: UiStore, liars: number): readonly Intervention[] {
+  const { frame } = store.getState();
+  if (frame === null) return [];
   const [leader = 0] = leadersIn(frame);
-  const [other = 0, ...rest] = frame.replicas.map(({ id }) => id).filter((id) => id !== leader);
-  if (liars === 1) return [{ do: 'behave', replica: leader, as: 'equivocate', a: rest, b: [other] }];
-  const items = replicaFaults(frame, info, other).flatMap((group) => group.items);
-  return items.find(({ id }) => id === 'conspiracy')?.runs ?? [];
+  const others = frame.replicas.map(({ id }) => id).filter((id) => id !== leader);
+  if (liars > 1) return collusion([leader, ...others.slice(0, liars - 1)], frame);
+  return [{ do: 'behave', replica: leader, as: 'equivocate', a: others.slice(1), b: others.slice(0, 1) }];
 }
 
 /** The leaders that the first replica with an opinion names. */

@@ -30,9 +30,9 @@ export interface Split {
   readonly liars: readonly ReplicaId[];
 }
 
-/** "25 USD to account 2"; null if it is not known. */
-export function askedFor(request: ClientFrame['request'] | undefined): string | null {
-  return request?.operation?.short ?? null;
+/** "25 USD to account 2" */
+export function askedFor(request: ClientFrame['request'] | undefined): string {
+  return request?.operation?.short ?? 'something';
 }
 
 /** The newest slot with two conflicting values; null if there is none. */
@@ -73,7 +73,7 @@ export function withOneFewer(split: Split, faults: number): Split {
   return { ...split, replicas, needed, liars, camps };
 }
 
-/** The first round of votes, which includes the primary's. */
+/** The first round of votes, which includes the leader's. */
 function ringAt(glyph: Frame['replicas'][number]['glyph'], slot: Slot) {
   return glyph?.slots.find((open) => open.slot === slot)?.rings[0];
 }

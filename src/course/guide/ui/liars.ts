@@ -1,5 +1,5 @@
 /**
- * The second half of the guide: the primary lies alone, then f + 1 replicas lie together. Each story starts
+ * The second half of the guide: the leader lies alone, then f + 1 replicas lie together. Each story starts
  * after the first payment, and each step is computed from what the replicas hold and did.
  */
 import { clusters } from '../../../core/kernel/cluster.ts';
@@ -13,21 +13,19 @@ import type { GuideStep } from './types.ts';
 const ROUND: GuideAct = { kind: 'round' };
 const TO_ANSWER: GuideAct = { kind: 'until-answer' };
 
-/** Behaviours that tell different replicas different values. */
-const TWO_TONGUED = ['equivocate', 'collude'];
+export function liarsIn({ replicas }: Frame): readonly ReplicaId[] {
+  return replicas.filter(({ behaviour }) => behaviour !== 'honest').map(({ id }) => id);
+}
 
-/** Null if no replica lies like this, or if a promise was broken that the story does not explain. */
-export function liarStep(frame: Frame, info: RunInfo): GuideStep | null {
-  const liars = frame.replicas.filter(({ behaviour }) => TWO_TONGUED.includes(behaviour)).map(({ id }) => id);
-  if (liars.length === 0) return null;
+export function liarStep(frame: Frame, info: RunInfo): GuideStep {
+  const liars = liarsIn(frame);
   const split = splitOf(frame);
-  const isSound = frame.broken === undefined;
-  if (split === null) return isSound ? lieBegins(frame, liars) : null;
+  if (split === null) return lieBegins(frame, liars);
   const isDecisive = split.camps.some(({ voters }) => voters.length >= split.needed);
   if (liars.length > info.faults && isDecisive) return lieSucceeded(frame, info, split);
   if (isOnItsWay(frame, info, split))
     return proposalStep(frame, info, split) ?? { said: { kind: 'voting' }, act: ROUND };
-  return isSound ? lieFailed(frame, info, split) : null;
+  return lieFailed(frame, info, split);
 }
 
 function lieBegins({ clients }: Frame, liars: readonly ReplicaId[]): GuideStep {
@@ -51,8 +49,7 @@ function proposalStep(frame: Frame, info: RunInfo, { slot, camps, liars }: Split
   const leader = said[0]?.from;
   if (typeof leader !== 'number') return null;
   const asked = frame.clients[0]?.request?.operation;
-  const values = camps.map(({ digest, letter, name, operation }) => ({
-    letter,
+  const values = camps.map(({ digest, name, operation }) => ({
     name,
     to: said.flatMap(({ summary, to }) =>
       summary.digest === digest && typeof to === 'number' && !liars.includes(to) ? [to] : [],
@@ -73,7 +70,7 @@ function lieFailed(frame: Frame, info: RunInfo, split: Split): GuideStep {
   if (request?.state !== 'waiting') {
     // Enough liars to break agreement: they form a quorum with either half of the honest replicas.
     const act = { kind: 'lie', liars: 2 * needed - replicas } as const;
-    return { said: { kind: 'lie-failed', asked: askedFor(request) }, split, act };
+    return { said: { kind: 'lie-failed' }, split, act };
   }
   const isExecuted = camps.some(({ digest }) => executedBy(frame, slot, digest).length > 0);
   // The explanation compares n with n − 1, which makes no difference if that tolerates as many faults.
@@ -106,7 +103,6 @@ function lieSucceeded(frame: Frame, { faults }: RunInfo, split: Split): GuideSte
   if (broken?.property !== 'agreement')
     return { said: { kind: 'liars-voted', votes: votesFor(camps), needed }, split, act: ROUND };
   const sides = camps.map(({ letter, digest }) => ({ letter, by: executedBy(frame, slot, digest) }));
-  const honest = broken.replicas.length;
-  const said = { kind: 'disagreement', honest, liars: liars.length, faults, sides } as const;
-  return { said, split, act: { kind: 'leave' }, lessons: true };
+  const said = { kind: 'disagreement', liars: liars.length, faults, sides } as const;
+  return { said, split, act: null };
 }

@@ -4,9 +4,8 @@ import type { Split } from './camps.ts';
 
 export interface GuideStep {
   readonly said: GuideSaid;
-  readonly act: GuideAct;
-  /** The groups of voters, drawn beside the text. */
+  /** Null at the end of the guide. */
+  readonly act: GuideAct | null;
+  /** The votes for two payments, shown below the picture. */
   readonly split?: Split;
-  /** Offers the lessons: before the first act and at the end of the guide. */
-  readonly lessons?: true;
 }

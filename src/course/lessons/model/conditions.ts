@@ -70,8 +70,6 @@ export type Measure =
   | { readonly measure: 'replicas' | 'faults' | 'quorum' | 'weak-quorum' | 'checkpoint-interval' }
   /** A value that the last event gave when it cited a rule. */
   | { readonly measure: 'cited'; readonly rule: string; readonly name: string }
-  /** What the last command changed, in words. */
-  | { readonly measure: 'note' }
   /** The slot that the last event is about. */
   | { readonly measure: 'slot' }
   | { readonly measure: 'executed' | 'stable'; readonly replica: ReplicaId }
@@ -85,8 +83,6 @@ export type Measure =
       readonly account: number;
       readonly asset: string;
     }
-  /** Simulated time of the last event, in ms. */
-  | { readonly measure: 'time' }
   /** Milliseconds from the last event that meets `from` to the first one after it that meets `to`. */
   | { readonly measure: 'span'; readonly from: Until; readonly to: Until };
 

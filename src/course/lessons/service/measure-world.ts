@@ -15,17 +15,7 @@ import {
 
 type Size = 'replicas' | 'faults' | 'quorum' | 'weak-quorum' | 'checkpoint-interval';
 type OfWorld = Measure & {
-  readonly measure:
-    | Size
-    | 'view'
-    | 'note'
-    | 'executed'
-    | 'stable'
-    | 'differs'
-    | 'root'
-    | 'other-root'
-    | 'balance'
-    | 'time';
+  readonly measure: Size | 'view' | 'executed' | 'stable' | 'differs' | 'root' | 'other-root' | 'balance';
 };
 
 export function measureWorld(given: OfWorld, window: Window): Value {
@@ -33,8 +23,6 @@ export function measureWorld(given: OfWorld, window: Window): Value {
   switch (given.measure) {
     case 'view':
       return Math.max(0, ...replicaIds(run).map((id) => activeView(run, id, to) ?? 0));
-    case 'note':
-      return run.recording.log.commands.findLast(({ index }) => index < to)?.note ?? null;
     case 'executed':
       return glyphAt(run, given.replica, to)?.executedSlot ?? null;
     case 'stable':
@@ -49,8 +37,6 @@ export function measureWorld(given: OfWorld, window: Window): Value {
       return digits(otherRoot(run, given.replica, to).root);
     case 'balance':
       return balance(window, given);
-    case 'time':
-      return (lastEvent(window)?.at ?? 0) / 1000;
     default:
       return size(given.measure, window);
   }
