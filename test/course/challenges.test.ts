@@ -120,6 +120,11 @@ describe('break agreement with one liar', () => {
     expect(judge(one, [first, first, first], {}).solved).toBe(false);
   });
 
+  it('is not solved by silencing three replicas in turn', async () => {
+    const silent = (replica: number) => tried(one.id, [{ atMs: 0, do: 'behave', replica, as: 'silent' }]);
+    expect(judge(one, await Promise.all([0, 1, 2].map(silent)), {}).solved).toBe(false);
+  });
+
   it('sessions without a lie, or with one after the last decision, are no tries', async () => {
     const idle = await tried(one.id, []);
     expect(judge(one, [idle, idle, idle], {}).solved).toBe(false);

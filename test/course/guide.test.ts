@@ -1,113 +1,65 @@
 /** The guide from the first press to the last, on the real engine: what it concludes is what happened. */
-
 import { expect, it } from 'vitest';
-import { guideWords } from '../../src/course/guide/text/guide.ts';
+import { CHAPTERS, guideLabel, guideWords } from '../../src/course/guide/text/guide.ts';
 import { withOneFewer } from '../../src/course/guide/ui/camps.ts';
-import { guideAt } from '../../src/course/guide/ui/steps.ts';
-import type { GuideStep } from '../../src/course/guide/ui/types.ts';
-import { guided } from '../support/app/guide.ts';
+import { openChapter, press, stepBack, type Walk } from '../../src/course/guide/ui/walk.ts';
+import { GUIDED } from '../../src/course/path/model/path.ts';
+import { coursePage, expectShort, good } from '../support/app/course.ts';
+import { goldenWords } from '../support/golden-words.ts';
 
-const votersOf = ({ split }: GuideStep) => split?.camps.map(({ voters }) => voters);
+const says = goldenWords();
+const ref = { lesson: GUIDED.id };
+
+async function walked(replicas: number) {
+  const page = coursePage();
+  let walk = good(await openChapter(page, { ...ref, replicas }, 1));
+  const steps = [walk];
+  while (walk.act !== null && steps.length < 50) {
+    walk = await press(page, walk);
+    steps.push(walk);
+  }
+  const saying = (kind: Walk['said']['kind']) => steps.find(({ said }) => said.kind === kind);
+  return { steps, saying, frame: page.store.getState().frame };
+}
+
+const votersOf = (step: Walk | undefined) => step?.split?.camps.map(({ voters }) => voters.join(''));
 
 it('leads from the first payment over silent replicas to the liars', async () => {
-  const { store, press, step, until } = await guided();
-  for (const kind of ['crash-and-send', 'crash-and-send', 'recover', 'lie'] as const) {
-    await until(kind);
-    if (kind !== 'lie') await press();
+  const { steps, saying, frame } = await walked(4);
+  for (const { chapter, said, act } of steps) {
+    const { caption, asks = '' } = guideWords(said);
+    says(`${chapter} | ${caption.join(' ')} | ${asks} | ${act && guideLabel(act)}`);
   }
-  // One liar: R1 hears another payment than the rest.
-  await press();
-  for (let round = 0; round < 3; round++) await press();
-  const counted = step();
-  expect(votersOf(counted)).toEqual([
-    [0, 2, 3],
-    [0, 1],
-  ]);
-  expect(guideWords(counted.said).heading).toMatch(/B.*2 of.*3/);
-  const fewer = await until('until-answer');
-  expect(fewer.split).toMatchObject({ replicas: 3, needed: 2, liars: [0] });
-  expect(votersOf(fewer)).toEqual([
-    [0, 2],
-    [0, 1],
-  ]);
-  const answered = await until('lie');
-  expect(store.getState().frame?.clients[0]).toMatchObject({ accepted: 2 });
-  expect(answered.split?.camps.map(({ name }) => name)).toEqual([
-    '10 USD to account 2',
-    '25 USD to account 2',
-  ]);
-  // Two liars: the same moment, the same payment.
-  await press();
-  const end = await until('leave');
-  expect(votersOf(end)).toEqual([
-    [0, 1, 2],
-    [0, 1, 3],
-  ]);
-  expect(end.split?.liars).toEqual([0, 1]);
-  expect(store.getState().frame?.broken).toMatchObject({ property: 'agreement', replicas: [3, 2] });
+  expect(votersOf(saying('too-few-votes'))).toEqual(['023', '01']);
+  expect(votersOf(saying('one-fewer'))).toEqual(['02', '01']);
+  expect(votersOf(saying('disagreement'))).toEqual(['012', '013']);
+  expect(frame?.broken).toMatchObject({ property: 'agreement', replicas: [3, 2] });
 });
 
-it('concludes from the votes of the run: with another lie no value has enough', async () => {
-  const { actions, press, until, step } = await guided();
-  await until('crash-and-send');
-  await actions.intervene({ do: 'behave', replica: 0, as: 'equivocate', a: [1], b: [2] });
-  const row = { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: '10' };
-  await actions.intervene({ do: 'submit', row });
-  for (let round = 0; round < 3; round++) await press();
-  expect(votersOf(step())).toEqual([
-    [0, 1],
-    [0, 2],
-  ]);
-  expect(guideWords(step().said).heading).toMatch(/A.*2.*B.*2/);
+it.each([
+  [4, 2, 2],
+  [5, 2, 3],
+  [6, 2, 2],
+  [7, 3, 3],
+])('with %i replicas, %i crashes stop the payments and %i liars fork them', async (replicas, down, liars) => {
+  const { steps, saying } = await walked(replicas);
+  expect(saying('crashes-over')?.said).toMatchObject({ down });
+  expect(steps.at(-1)?.said).toMatchObject({ kind: 'disagreement', liars });
+  expect([...new Set(steps.map(({ chapter }) => chapter))]).toEqual(CHAPTERS.map((_, at) => at + 1));
+  // One replica less makes a difference only if it tolerates fewer faults.
+  expect(saying('one-fewer') !== undefined).toBe(replicas % 3 === 1);
+  for (const { said } of steps) expectShort(guideWords(said).caption);
 });
 
-it('steps aside where something else was broken', async () => {
-  const { store, until } = await guided();
-  await until('crash-and-send');
-  const { landed, info } = store.getState();
-  if (landed === null || info === null) throw new Error('nothing is open');
-  const broken = {
-    property: 'progress',
-    kind: 'eventually',
-    promise: '',
-    because: '',
-    replicas: [],
-    event: 1,
-    slot: 1,
-    faulty: { now: [], limit: 1, lied: true },
-  } as const;
-  expect(guideAt({ ...landed, broken }, info)).toBeNull();
-});
-
-it('with five replicas it takes three liars, and nobody asks why there are not four', async () => {
-  const { actions, press, step, until } = await guided();
-  await actions.restart({ replicas: 5 });
-  for (const kind of ['crash-and-send', 'crash-and-send', 'recover', 'lie'] as const) {
-    await until(kind);
-    await press();
-  }
-  while (step().act.kind !== 'lie') {
-    expect(step().split?.replicas ?? 5).toBe(5);
-    await press();
-  }
-  await press();
-  const { split, said } = await until('leave');
-  expect(split?.liars).toHaveLength(3);
-  expect(guideWords(said).sentence).toMatch(/^R\d.*A, R\d.*B/);
-});
-
-it('does not say that so many stopped the payments as never were down', async () => {
-  const { store, actions, press, until } = await guided();
-  await actions.restart({ replicas: 7 });
-  for (const _ of [1, 2, 3]) {
-    expect(store.getState().frame?.clients[0]?.request?.state).toBe('waiting');
-    await until('crash-and-send');
-    await press();
-  }
-  expect(store.getState().frame?.faulty.now).toEqual([4, 5, 6]);
-  await until('recover');
-  await press();
-  expect(guideWords((await until('lie')).said).heading).toContain('Three silent replicas');
+it('opens at a chapter, and goes back over the act that began it', async () => {
+  const page = coursePage();
+  const third = good(await openChapter(page, ref, 3));
+  expect(third.said).toMatchObject({ kind: 'lie-begins', liars: [0] });
+  const before = good(await stepBack(page, third));
+  expect([before.chapter, before.said.kind]).toEqual([2, 'crashes-over']);
+  expect((await press(page, before)).said).toEqual(third.said);
+  expect(page.store.getState().speed).toBe(1);
+  expect(await openChapter(page, { ...ref, replicas: 64 }, 1)).toHaveProperty('problem');
 });
 
 it('finds no honest replica in both groups of one replica fewer, whatever f is', () => {

@@ -2,164 +2,105 @@
  * Every step of every lesson on the real engine: what is right is found on the run, so another run has other
  * answers.
  */
-
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { placeIn } from '../../src/course/frame/ui/lesson-place.ts';
 import { lessons } from '../../src/course/lessons/model/lessons.ts';
-import type {
-  LessonGrade,
-  LessonQuestion,
-  LessonRef,
-  LessonStep,
-} from '../../src/course/lessons/model/picture.ts';
+import { openStep, runStep } from '../../src/course/lessons/ui/lesson-actions.ts';
+import { type LessonRef, path } from '../../src/course/path/model/path.ts';
+import { progressOf } from '../../src/course/path/ui/lesson-progress.ts';
 import { createEngine } from '../../src/engine/engine.ts';
-import type { Problem } from '../../src/session/open/call.ts';
+import { coursePage, expectShort, good } from '../support/app/course.ts';
 import { goldenWords } from '../support/golden-words.ts';
 
 const says = goldenWords();
-
 const engine = createEngine();
 
-function good<T extends object>(answer: T | Problem): T {
-  if ('problem' in answer) throw new Error(answer.problem);
-  return answer as T;
-}
-
-const step = async (ref: LessonRef, number: number): Promise<LessonStep> =>
-  good(await engine.lessonStep(ref, number));
-const grade = async (ref: LessonRef, number: number, answer: number | null): Promise<LessonGrade> =>
+const step = async (ref: LessonRef, number: number) => good(await engine.lessonStep(ref, number));
+const grade = async (ref: LessonRef, number: number, answer: number | null = null) =>
   good(await engine.gradeLesson(ref, number, answer));
 
-/** Everything that a learner could answer, numbers up to a bound. */
-function answersTo(question: LessonQuestion): readonly number[] {
-  const count =
-    question.ask === 'choice'
-      ? question.choices.length
-      : question.ask === 'replica'
-        ? question.replicas
-        : 200;
-  return Array.from({ length: count }, (_, answer) => answer);
-}
-
-async function rightAnswers(ref: LessonRef, number: number): Promise<readonly number[]> {
-  const { question } = await step(ref, number);
-  const right: number[] = [];
-  for (const answer of answersTo(question)) {
-    if ((await grade(ref, number, answer)).correct === true) right.push(answer);
-  }
-  return right;
-}
-
-async function allAnswers(ref: LessonRef): Promise<readonly string[]> {
-  const { steps } = await step(ref, 1);
-  const answers: string[] = [];
-  for (let number = 1; number <= steps.length; number++) {
-    answers.push((await grade(ref, number, null)).answer);
-  }
-  return answers;
-}
-
-const places = lessons.flatMap(({ id, steps }) =>
-  steps.map(({ title }, index) => ({ id, number: index + 1, title })),
-);
+const places = lessons.flatMap(({ id, steps }) => steps.map((_, at) => ({ id, number: at + 1 })));
 
 describe.each([{}, { replicas: 7 }, { seed: 7 }])('with %o', (variant) => {
-  it.each(places)('$id/$number, $title, has one right answer and wrong ones', async ({ id, number }) => {
+  it.each(places)('$id/$number offers right and wrong answers in short words', async ({ id, number }) => {
     const ref = { lesson: id, ...variant };
-    const { question } = await step(ref, number);
-    const right = await rightAnswers(ref, number);
-    if (question.ask === 'replica') expect(right.length).toBeGreaterThan(0);
-    else expect(right).toHaveLength(1);
-    expect(right.length).toBeLessThan(answersTo(question).length);
-  });
-
-  it.each(places)('$id/$number, $title, leaves no blank', async ({ id, number }) => {
-    const ref = { lesson: id, ...variant };
-    const { text, question, run } = await step(ref, number);
-    const { explanation, event } = await grade(ref, number, null);
-    const choices = question.ask === 'choice' ? question.choices : [];
-    for (const words of [...text, question.text, ...choices, explanation]) {
-      expect(words).not.toMatch(/[{}]|NaN|undefined|null|–/);
-      // Nobody reads microseconds.
-      expect(words).not.toMatch(/\d\.\d{3}/);
-    }
-    expect(event === null).toBe(run === null);
+    const { text, question } = await step(ref, number);
+    const { right, explanation } = await grade(ref, number);
+    const offered = question.answers.map(({ value }) => value);
+    expect(offered).toEqual(expect.arrayContaining([...right]));
+    expect(question.ask === 'replica' ? Math.min(1, right.length) : right.length).toBe(1);
+    expect(right.length).toBeLessThan(offered.length);
+    for (const value of offered)
+      expect((await grade(ref, number, value)).correct).toBe(right.includes(value));
+    for (const words of [text, explanation, [question.text], question.answers.map((one) => one.text)])
+      expectShort(words);
   });
 });
 
 describe('nothing is written down: another run has other answers', () => {
-  let own: readonly (readonly string[])[];
-  beforeAll(async () => {
-    own = await Promise.all(lessons.map(({ id }) => allAnswers({ lesson: id })));
+  it.each(places)('$id/$number', async ({ id, number }) => {
+    const { text, question } = await step({ lesson: id }, number);
+    const { right, explanation } = await grade({ lesson: id }, number);
+    const answers = question.answers.map((one) => (right.includes(one.value) ? `[${one.text}]` : one.text));
+    says([text.join(' '), answers.join(' / '), explanation.join(' ')].join(' | '));
   });
 
-  it('with four replicas', () => {
-    for (const answers of own) says(answers.join(' | '));
-  });
-
-  it('with seven replicas every count of the first lesson is another one', async () => {
-    const answers = await allAnswers({ lesson: 'one-decision', replicas: 7 });
-    expect(answers.slice(1)).toEqual(['36', '3', 'R3 or R4 or R5 or R6', '5', '3', '84']);
-    expect((await allAnswers({ lesson: 'primary-dies', replicas: 7 }))[3]).toBe('5');
+  it('with seven replicas every count is another one', async () => {
+    const right = async (lesson: string, number: number) =>
+      (await grade({ lesson, replicas: 7 }, number)).right;
+    const counts = await Promise.all([2, 3, 4, 5, 6, 7].map((number) => right('one-decision', number)));
+    expect(counts).toEqual([[36], [3], [3, 4, 5, 6], [5], [3], [84]]);
+    expect(await right('primary-dies', 4)).toEqual([5]);
   });
 
   it('with another seed other replicas answer first', async () => {
-    const mine = await grade({ lesson: 'wrong-balance' }, 3, null);
-    const other = await grade({ lesson: 'wrong-balance', seed: 7 }, 3, null);
-    expect(mine.explanation).toContain('R0 and R2');
-    expect(other.explanation).toContain('R2 and R3');
+    expect((await grade({ lesson: 'wrong-balance' }, 3)).explanation[0]).toContain('R0 and R2');
+    expect((await grade({ lesson: 'wrong-balance', seed: 7 }, 3)).explanation[0]).toContain('R2 and R3');
   });
 });
 
-describe('a lesson beside the open run', () => {
-  it('does not move its edge, and means the same events by its cursors', async () => {
-    const opened = good(await engine.open({ kind: 'catalogue', id: 'primary-crash' }, 'inline'));
-    const { start, end } = await step({ lesson: 'primary-dies' }, 4);
-    const { event, cursor } = await grade({ lesson: 'primary-dies' }, 4, 3);
-    expect(end).toBe(cursor);
-    expect((await engine.move(opened.frame.cursor, { kind: 'step' })).info.length).toBeLessThan(start);
-    const there = await engine.move(0, { kind: 'event', target: cursor });
-    expect(there.frame.line).toEqual(event);
+it('the path lists every lesson with its number of steps', () => {
+  const listed = path.filter(({ guided }) => !guided).map(({ id, steps }) => [id, steps]);
+  expect(listed).toEqual(lessons.map(({ id, steps }) => [id, steps.length]));
+});
+
+describe('on the page', () => {
+  const ref = { lesson: 'primary-dies' };
+
+  it('a step opens at its start, shows no later event, and runs to its breakpoint', async () => {
+    const page = coursePage();
+    await page.actions.open({ kind: 'catalogue', id: 'first-light' });
+    const open = good(await openStep(page, ref, 4));
+    expect(page.store.getState()).toMatchObject({
+      cursor: open.view.start,
+      info: { session: open.view.session },
+    });
+    expect(page.store.getState().info?.length).toBeLessThan(open.view.end);
+    const ran = good(await runStep(page, { ...open, answer: 2 }));
+    expect(page.store.getState().cursor).toBe(open.view.end);
+    expect(ran.grade).toMatchObject({ correct: false, right: [3] });
+    expect(progressOf(ref)).toEqual({ 4: 'wrong' });
+    expect(good(await openStep(page, ref, 5, ran)).view.start).toBe(open.view.end);
   });
 
-  it('is the session that its step names', async () => {
-    const { session } = await step({ lesson: 'one-decision', replicas: 7 }, 1);
-    const opened = good(await engine.open({ kind: 'json', value: session }, 'inline'));
-    expect(opened.info.replicas).toBe(7);
-    expect(opened.info.session).toEqual(session);
-    const plain = await step({ lesson: 'one-decision' }, 1);
-    expect(good(await engine.open({ kind: 'catalogue', id: 'first-light' }, 'inline')).info.session).toEqual(
-      plain.session,
-    );
-  });
-
-  it('goes on from step to step without a gap, but where it says so', async () => {
-    for (const { id, steps } of lessons) {
-      for (let number = 2; number <= steps.length; number++) {
-        const [before, now] = [await step({ lesson: id }, number - 1), await step({ lesson: id }, number)];
-        if (steps[number - 1]?.begin === undefined) expect(now.start).toBe(before.end);
-        else expect(now.start).toBeGreaterThan(before.end);
-      }
-    }
+  it('a released address names its step, size and seed', () => {
+    expect(placeIn('#/lesson/primary-dies/4?n=7&seed=3')).toMatchObject({
+      ref: { ...ref, replicas: 7, seed: 3 },
+      step: 4,
+      presenting: false,
+    });
+    for (const rest of ['nothing', 'primary-dies/7', 'primary-dies/0', 'primary-dies?x=1'])
+      expect(placeIn(`#/lesson/${rest}`)).toHaveProperty('problem');
   });
 });
 
-describe('bad input', () => {
-  it('is refused in a sentence', async () => {
-    expect(await engine.lessonStep({ lesson: 'nothing' }, 1)).toEqual({
-      problem: expect.stringContaining('"nothing"'),
-    });
-    expect(await engine.lessonStep({ lesson: 'one-decision' }, 8)).toEqual({
-      problem: expect.stringMatching(/1 to 7.*8/),
-    });
-    for (const number of [0, -1, 1.5, Number.NaN]) {
-      expect(await engine.gradeLesson({ lesson: 'one-decision' }, number, 1)).toHaveProperty('problem');
-    }
-    expect(await engine.lessonStep({ lesson: 'one-decision', replicas: 3 }, 1)).toHaveProperty('problem');
+it('bad input is refused in a sentence', async () => {
+  expect(await engine.lessonStep({ lesson: 'nothing' }, 1)).toEqual({
+    problem: expect.stringContaining('"nothing"'),
   });
-
-  it('an answer that is none is wrong, and skipping is neither', async () => {
-    expect(await grade({ lesson: 'one-decision' }, 2, Number.NaN)).toMatchObject({ correct: false });
-    expect(await grade({ lesson: 'one-decision' }, 1, 99)).toMatchObject({ correct: false, given: '' });
-    expect(await grade({ lesson: 'one-decision' }, 1, null)).toMatchObject({ correct: null, given: null });
-  });
+  for (const number of [0, 8, 1.5, Number.NaN])
+    expect(await engine.gradeLesson({ lesson: 'one-decision' }, number, 1)).toHaveProperty('problem');
+  expect(await engine.lessonStep({ lesson: 'one-decision', replicas: 999 }, 1)).toHaveProperty('problem');
+  expect(await grade({ lesson: 'one-decision' }, 2, Number.NaN)).toMatchObject({ correct: false });
+  expect(await grade({ lesson: 'one-decision' }, 1, null)).toMatchObject({ correct: null });
 });

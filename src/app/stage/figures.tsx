@@ -7,7 +7,6 @@ import { describeReplica } from './glyphs/description.ts';
 import { ReplicaGlyphView } from './glyphs/replica.tsx';
 import type { Telling } from './glyphs/replica-lines.ts';
 import { rootMarks } from './glyphs/root-mark.ts';
-import { answerOnStage } from './point-at.ts';
 
 interface FiguresProps {
   readonly telling: Telling;
@@ -19,7 +18,6 @@ interface FiguresProps {
 export function Figures({ telling, layout, walking }: FiguresProps) {
   const { frame } = telling;
   const selection = useUi((state) => state.selection);
-  const answer = useUi(answerOnStage);
   const { marked } = useGestures();
   const marks = rootMarks(frame);
   const selected = selection?.kind === 'replica' ? selection.replica : null;
@@ -43,7 +41,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
           layout={layout}
           telling={telling}
           said={describeReplica(replica, telling, marks[replica.id])}
-          selected={marked?.includes(replica.id) ?? (replica.id === selected || replica.id === answer)}
+          selected={marked?.includes(replica.id) ?? replica.id === selected}
           tabbable={!walking && replica.id === (selected ?? 0)}
         />
       ))}

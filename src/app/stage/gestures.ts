@@ -1,6 +1,6 @@
 /**
- * What pointer and keys do on the ring. Without any of these, a visitor only looks: a click selects a replica
- * or answers a lesson.
+ * What pointer and keys do on the ring. Without any of these, a visitor only looks: a click selects a
+ * replica.
  */
 import { createContext, useContext } from 'react';
 import type { ReplicaId } from '../../core/kernel/ids.ts';

@@ -111,7 +111,7 @@ export function createFakeEngine(): FakeEngine {
     compareLedgers: async () => problem,
     traceHash: async () => '0'.repeat(64),
     annotate: async () => problem,
-    lessons: async () => [],
+    statementsTo: async () => [],
     lessonStep: async () => problem,
     gradeLesson: async () => problem,
     replay: async () => problem,

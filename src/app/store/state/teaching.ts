@@ -1,17 +1,9 @@
-/** The page's state for teaching: the lesson, the challenge and the lecture. */
-
-import type { LessonStep } from '../../../course/lessons/model/picture.ts';
+/** The page's state for teaching: what a lesson hides, and the lecture. */
 
 /** A session that was left, and the playhead in it. */
 export interface Left {
   readonly session: unknown;
   readonly cursor: number;
-}
-
-export interface OpenLesson {
-  readonly view: LessonStep;
-  readonly answer: number | null;
-  readonly free: boolean;
 }
 
 export interface Lecture {
@@ -24,7 +16,6 @@ export interface Lecture {
 }
 
 export interface TeachingState {
-  readonly lesson: OpenLesson | null;
   /** Message types whose thresholds a lesson still asks for, so that the page must hide them. */
   readonly asked: readonly string[];
   /** Null outside a lecture. */
@@ -32,7 +23,6 @@ export interface TeachingState {
 }
 
 export const INITIAL_TEACHING: TeachingState = {
-  lesson: null,
   asked: [],
   lecture: null,
 };
@@ -46,25 +36,4 @@ export function runOf(session: unknown): string {
 /** Number of events to show. A lecture hides those after the playhead until they are revealed. */
 export function shownUpTo(lecture: Lecture | null, length: number, cursor: number): number {
   return lecture === null || lecture.revealed ? length : cursor;
-}
-
-interface Asked {
-  readonly lesson: OpenLesson | null;
-  readonly info: { readonly session: unknown } | null;
-}
-
-/** True while the lesson waits for a replica as its answer. A click on the stage then gives that answer. */
-export function asksForReplica({ lesson, info }: Asked): boolean {
-  if (lesson === null) return false;
-  return lesson.view.question.ask === 'replica' && isInLesson(lesson, info?.session);
-}
-
-/** Minimum length of the scrubber: that of the open lesson, so that the playhead never jumps back. */
-export function minLength({ lesson, info }: Asked): number {
-  return lesson !== null && isInLesson(lesson, info?.session) ? lesson.view.end : 0;
-}
-
-/** True while the lesson's own session is open and the learner is not in free play. */
-export function isInLesson(lesson: OpenLesson | null, session: unknown): boolean {
-  return lesson !== null && !lesson.free && runOf(session) === runOf(lesson.view.session);
 }

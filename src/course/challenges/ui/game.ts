@@ -21,7 +21,9 @@ interface Turn {
   readonly statements: readonly Statement[];
 }
 
-/** `tried`: the run counts as one more try. `again`: it does not. `innocent`: the wrong replica was accused. */
+/**
+ * `tried`: the run counts as one more try. `again`: it does not. `innocent`: the wrong replica was accused.
+ */
 export type Outcome = 'solved' | 'answered' | 'tried' | 'again' | 'innocent';
 
 export interface Game extends Turn {

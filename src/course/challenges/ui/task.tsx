@@ -1,4 +1,6 @@
-/** Below the picture of a challenge: how to play and a prediction, later what happens, at last the hand-in. */
+/**
+ * Below the picture of a challenge: how to play and a prediction, later what happens, at last the hand-in.
+ */
 import { useState } from 'react';
 import { Caption } from '../../../app/picture/caption.tsx';
 import { download } from '../../../app/widgets/download.ts';

@@ -1,4 +1,6 @@
-/** Carries out what the guide's button does: ordinary moves and interventions, which appear in the session. */
+/**
+ * Carries out what the guide's button does: ordinary moves and interventions, which appear in the session.
+ */
 import { collusion } from '../../../app/controls/faults/collusion.ts';
 import type { UiStore } from '../../../app/store/state/state.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';

@@ -3,7 +3,6 @@
  * presses. This file covers the first payment and crashed replicas; liars.ts covers the rest.
  */
 
-import { OPENING } from '../../../app/store/state/opening.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { GuideAct } from '../model/moment.ts';

@@ -19,7 +19,6 @@ import { useEnding } from '../../../app/store/hooks/use-ending.ts';
 import { useLectureZoom } from '../../../app/store/hooks/use-lecture.ts';
 import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import type { Lecture } from '../../../app/store/state/teaching.ts';
-import { isInLesson } from '../../../app/store/state/teaching.ts';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import type { Note } from '../../../core/scenario/types.ts';
 import { focusSlot, lastSlot } from '../../../session/frames/focus.ts';
@@ -79,14 +78,8 @@ function useSentence({ revealed, cue }: Lecture): string {
   const line = useUi((state) => state.landed?.line?.sentence ?? null);
   const spoken = useUi((state) => state.spoken);
   const title = useUi((state) => state.info?.scenario.title ?? '');
-  const lesson = useUi((state) => state.lesson);
   const ending = useEnding();
-  const session = useUi((state) => state.info?.session);
-  const inLesson = isInLesson(lesson, session) ? lesson : null;
   const note = noteAt(notes, cursor) ?? (cue === null ? null : noteAt(notes, cue.cursor));
-  if (inLesson !== null && note === null) {
-    return inLesson.grade !== null && revealed ? inLesson.grade.explanation : inLesson.view.question.text;
-  }
   if (!revealed) return note?.text ?? (cursor === 0 ? title : 'What happens next?');
   return `${spoken || line || title}\n${ending}`.trim();
 }

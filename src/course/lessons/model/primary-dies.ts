@@ -244,9 +244,9 @@ export const primaryDies: Lesson = {
         decision,
       },
       explain: [
-        'c0 waited {all} ms, and {backups} ms of that for the backups’ timers.',
-        'Its own patience took {client} ms, the view change and decision {decision} ms. Shorter ' +
-          'timers would also replace a leader that is only slow.',
+        'The backups’ timers took {backups} of {all} ms.',
+        'The client’s patience took {client} ms, the view change and decision {decision} ms. Shorter timers ' +
+          'would also replace a leader that is only slow.',
       ],
     },
   ],

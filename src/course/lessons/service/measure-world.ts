@@ -2,16 +2,7 @@
 import { unreachable } from '../../../core/kernel/assert.ts';
 import type { Measure } from '../model/conditions.ts';
 import type { Value } from './value.ts';
-import {
-  activeView,
-  glyphAt,
-  lastEvent,
-  otherRoot,
-  replicaIds,
-  rootAt,
-  stateAt,
-  type Window,
-} from './window.ts';
+import { activeView, glyphAt, otherRoot, replicaIds, rootAt, stateAt, type Window } from './window.ts';
 
 type Size = 'replicas' | 'faults' | 'quorum' | 'weak-quorum' | 'checkpoint-interval';
 type OfWorld = Measure & {

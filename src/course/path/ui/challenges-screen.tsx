@@ -5,7 +5,7 @@ import { challengeEntries } from './entries.ts';
 
 export function ChallengesScreen() {
   return (
-    <IndexScreen door="challenges" says="You get a goal, and the run judges you.">
+    <IndexScreen door="challenges" says="Now you are the attacker. You get a goal, and the run judges you.">
       <Cards entries={challengeEntries()} />
     </IndexScreen>
   );

@@ -1,6 +1,141 @@
-/** The screen behind the link "Teach". */
+/** The screen behind the link "Teach": what a teacher can do, each with an example. */
+import { type ReactNode, useState } from 'react';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
+import { NOWHERE } from '../../../app/routes/place.ts';
+import { routes } from '../../../app/routes/routes.ts';
+import { hashOf } from '../../../app/routes/session-link.ts';
+import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import { EDITION } from '../../../core/scenario/edition.ts';
+import { challenges } from '../../challenges/model/challenges.ts';
+import { path } from '../model/path.ts';
+import '../../../app/widgets/shared.css';
+import './teach.css';
+
+const EXAMPLE = { protocol: 'pbft', scenario: 'primary-crash', at: 147 };
+const moment = `#/${EXAMPLE.protocol}/${EXAMPLE.scenario}?edition=${EDITION}&at=${EXAMPLE.at}`;
 
 export function TeachScreen() {
-  return <IndexScreen door="teach" says="Show a run in a lecture, or set it as homework." />;
+  return (
+    <IndexScreen
+      door="teach"
+      says="Show a run in a lecture, or set it as homework. Students need only a link."
+    >
+      <InALecture />
+      <AsHomework />
+    </IndexScreen>
+  );
+}
+
+function InALecture() {
+  return (
+    <section className="teach">
+      <h2>In a lecture</h2>
+      <Way title="Present a lesson" says="It fills the window. Page Down and Page Up lead through it.">
+        {path.map(({ id, title }) => (
+          <a key={id} href={routes.lesson.hash({ lesson: id, present: 1 })}>
+            {title}
+          </a>
+        ))}
+      </Way>
+      <Way
+        title="Present your own run"
+        says="In the sandbox, pin a note at each moment where you want to stop. Then press “Give a lecture”."
+      >
+        <NotesLink />
+      </Way>
+      <Way title="Save figures" says="“Share” in the menu saves the picture and the diagram as SVG or PNG.">
+        <a href={`${moment}&open=timeline`}>Open a picture with its diagram</a>
+      </Way>
+      <Way
+        title="Share a moment"
+        says="The sandbox’s address holds the run, your faults and the moment. Put it on a slide."
+      >
+        <a href={moment}>The leader has just crashed</a>
+      </Way>
+    </section>
+  );
+}
+
+function AsHomework() {
+  return (
+    <section className="teach">
+      <h2>As homework</h2>
+      <Way title="Set a challenge" says="Equal seeds give equal runs. The seed also chooses a hidden liar.">
+        <ChallengeLinks />
+      </Way>
+      <Way
+        title="Grade hand-ins"
+        says="Whoever solves a challenge can save a file. This command replays each file, and trusts no claim in it."
+      >
+        <code>npx quorumscope grade hand-ins/*.json</code>
+        <a href="#/challenges">Solve a challenge to get a file</a>
+      </Way>
+      <Way
+        title="Let students write a protocol"
+        says="They start from a template or from a built-in protocol. A search attacks it whenever they save."
+      >
+        <code>npx quorumscope new mine</code>
+        <code>npx quorumscope try mine.ts</code>
+        <a href="#/learn">See the built-in protocols</a>
+      </Way>
+    </section>
+  );
+}
+
+function Way({
+  title,
+  says,
+  children,
+}: {
+  readonly title: string;
+  readonly says: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className="teach-way">
+      <h3>{title}</h3>
+      <p>{says}</p>
+      {children}
+    </div>
+  );
+}
+
+const NOTES = [
+  { cursor: EXAMPLE.at, text: 'The leader has crashed. What happens to its last proposal?', cue: true },
+  { cursor: 180, text: 'The client asks the dead leader. Who will notice?', cue: true },
+];
+
+function NotesLink() {
+  const { value: hash } = useAsk('notes', async (engine) => {
+    const session = {
+      version: 1,
+      session: { scenario: EXAMPLE.scenario, edition: EDITION, commands: [], notes: NOTES },
+    };
+    const place = { ...NOWHERE, at: EXAMPLE.at, panels: ['feed'], tab: 'notes' } as const;
+    return hashOf({ session, catalogue: await engine.catalogue(), place });
+  });
+  return hash !== null && <a href={hash}>Open a run with two notes</a>;
+}
+
+function ChallengeLinks() {
+  const [seed, setSeed] = useState('42');
+  return (
+    <>
+      <label>
+        Seed of these links{' '}
+        <input
+          className="input"
+          inputMode="numeric"
+          size={10}
+          value={seed}
+          onChange={({ target }) => /^\d{0,9}$/.test(target.value) && setSeed(target.value)}
+        />
+      </label>
+      {challenges.map(({ id, title }) => (
+        <a key={id} href={routes.challenge.hash({ id, seed: seed || undefined })}>
+          {title}
+        </a>
+      ))}
+    </>
+  );
 }
