@@ -2,9 +2,9 @@
  * Rollup, validium and simulated validity proof side by side: how long Alice waits, and what a theft costs.
  */
 import { useMemo } from 'react';
+import { type Case, type Kind, playCase } from '../game/cases.ts';
 import { withdrawalWords, compareWords as words } from '../text/compared.ts';
 import { deedWords, playsWords } from '../text/rollup.ts';
-import { type Case, type Kind, playCase } from './cases.ts';
 import { Links } from './links.tsx';
 import { Outcome } from './outcome.tsx';
 import { Simulated } from './simulated.tsx';

@@ -2,6 +2,8 @@
  * The dispute as a picture: a row for each stretch, half as long as the one above it, and the last one once
  * more over the whole width, with what each side says of its ends.
  */
+
+import type { Claim, Search } from '../game/search.ts';
 import {
   afterWords,
   type RollupSide,
@@ -10,7 +12,6 @@ import {
   stepWords,
   stretchWords,
 } from '../text/rollup.ts';
-import type { Claim, Search } from './search.ts';
 
 interface DisputeProps {
   readonly searches: readonly Search[];

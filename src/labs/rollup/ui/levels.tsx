@@ -1,8 +1,8 @@
 /** The four levels of finality, with those that the payments have reached, and why a withdrawal waits. */
 
+import type { Reached } from '../game/deeds.ts';
 import { provedLevels, type RollupLevel, rollupLevels, withdrawalWords } from '../text/compared.ts';
 import { rollupHeadings } from '../text/rollup.ts';
-import type { Reached } from './deeds.ts';
 
 const levels = Object.keys(rollupLevels) as RollupLevel[];
 

@@ -1,6 +1,7 @@
 /** The end of a story in dollars. */
 
 import { dollarWords } from '../../../core/text/dollars.ts';
+import type { End } from '../game/game.ts';
 import {
   gainedWords,
   personName,
@@ -8,7 +9,6 @@ import {
   type RollupSide,
   rollupHeadings,
 } from '../text/rollup.ts';
-import type { End } from './game.ts';
 
 const people: readonly RollupPerson[] = ['sequencer', 'watcher', 'alice', 'bob'];
 

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useOpener } from '../../../app/routes/use-opener.ts';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
+import { type Game, type Moment, startGame } from '../game/game.ts';
 import { isProved, stories } from '../model/play/stories.ts';
 import {
   deedWords,
@@ -14,7 +15,6 @@ import {
 } from '../text/rollup.ts';
 import { type RollupLie, rollupLies, startWords } from '../text/stories.ts';
 import { Dispute } from './dispute.tsx';
-import { type Game, type Moment, startGame } from './game.ts';
 import { Levels } from './levels.tsx';
 import { Outcome } from './outcome.tsx';
 import { Simulated } from './simulated.tsx';

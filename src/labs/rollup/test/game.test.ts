@@ -1,12 +1,12 @@
 /** The stories of the page of rollups: what follows from each decision, in dollars. */
 import { expect, it } from 'vitest';
-import { known } from '../../../../assembly/known.ts';
-import { runScenario } from '../../../../assembly/run.ts';
-import { validateScenario } from '../../../../core/scenario/validate.ts';
-import type { RollupChoice, RollupMoral, RollupSide } from '../../text/rollup.ts';
-import type { RollupLie } from '../../text/stories.ts';
-import { playCase } from '../../ui/cases.ts';
-import { type Game, startGame } from '../../ui/game.ts';
+import { known } from '../../../assembly/known.ts';
+import { runScenario } from '../../../assembly/run.ts';
+import { validateScenario } from '../../../core/scenario/validate.ts';
+import { playCase } from '../game/cases.ts';
+import { type Game, startGame } from '../game/game.ts';
+import type { RollupChoice, RollupMoral, RollupSide } from '../text/rollup.ts';
+import type { RollupLie } from '../text/stories.ts';
 
 /** Plays to the end. Takes a wanted choice where there is one, and else agrees exactly with what is true. */
 function playOn(game: Game, wanted: readonly RollupChoice[]): void {
