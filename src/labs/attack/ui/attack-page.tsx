@@ -5,6 +5,7 @@ import { LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
 import type { Attack } from '../../../explore/attack/types.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
@@ -63,11 +64,11 @@ function Search({ form }: { readonly form: AttackForm }) {
   );
 }
 
-/** An attack that takes longer than this to show opens where the promise breaks. */
+/** A longer attack opens where the promise breaks, and so does any attack with reduced motion. */
 const PLAYED_EVENTS = 400;
 
 function Played({ attack: { session, event } }: { readonly attack: Attack }) {
   const source = useMemo((): SessionSource => ({ kind: 'json', value: session }), [session]);
-  const isShort = event < PLAYED_EVENTS;
-  return <Player source={source} at={isShort ? undefined : event + 1} from={0} autoplay={isShort} />;
+  const plays = !useReducedMotion() && event < PLAYED_EVENTS;
+  return <Player source={source} at={plays ? undefined : event + 1} from={0} autoplay={plays} />;
 }

@@ -6,7 +6,7 @@ export const entry: LabEntry = {
   order: 40,
   name: 'Find an attack',
   title: 'Can the computer break a protocol?',
-  says: 'It plays the liars and the network against the real code.',
+  says: 'To find an attack, it plays the liars and the network against the real code.',
   figure: (
     <>
       <path className="thin" d="M30 36L76 14L122 8M76 14L122 26M76 54L122 64M122 44L168 58" />

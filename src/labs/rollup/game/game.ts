@@ -33,6 +33,8 @@ export interface Moment {
   /** Counted from the start of the story. */
   readonly tick: number;
   readonly end: End | null;
+  /** Provers decide in this story, and no challenger. */
+  readonly isProved: boolean;
 }
 
 export interface End extends Gained {
@@ -63,6 +65,7 @@ export function startGame(lie: RollupLie, side: RollupSide, size: number, story 
     reached: row?.kind === 'batch' ? { receipt: 0 } : {},
     tick: 0,
     end: null,
+    isProved: isProved(story),
   };
   const send = (instead?: Row): void => {
     const before = searchIn(telling);

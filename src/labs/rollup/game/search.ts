@@ -3,9 +3,11 @@
  * what.
  */
 import type { Digest } from '../../../core/kernel/ids.ts';
+import { balanceOf, readAccount } from '../../../core/ledger/state/account.ts';
 import { viewOf } from '../../../core/ledger/state/view.ts';
 import { batches, disputes, readRollup, type Stretch } from '../model/bridge/book.ts';
 import { middleOf } from '../model/bridge/disputes.ts';
+import { usd } from '../model/bridge/money.ts';
 import type { Actor, Run } from '../model/play/runs.ts';
 import { people, type Telling } from '../model/play/stories.ts';
 import type { RollupPerson, RollupStep } from '../text/rollup.ts';
@@ -15,6 +17,8 @@ export interface Claim {
   readonly step: number;
   readonly sequencer: Digest;
   readonly watcher: Digest;
+  /** The USD of Alice in the states behind these roots. An invented root has none. */
+  readonly alice: Readonly<Record<Digest, bigint>>;
 }
 
 export interface Search {
@@ -46,6 +50,11 @@ export function searchIn({ scene, cast }: Telling): Search | null {
     sequencer: claimed ?? rootAt(books, place),
     // Everybody knows the root of the batch before.
     watcher: truth || place > 0n ? rootAt(truth, place) : batch.from,
+    alice: Object.fromEntries(
+      [books, truth]
+        .flatMap((run) => run?.states[Number(place)] ?? [])
+        .map((inside) => [inside.hash, balanceOf(readAccount(viewOf(inside), people.alice), usd)]),
+    ),
   });
   const isOne = isOn && about.high - about.low === 1n;
   return {

@@ -1,8 +1,12 @@
 /** What the page of rollups says about waiting, about three kinds of rollup, and about their costs. */
 
-export const rollupParts = { '': 'Play', compare: 'Why wait a week?', costs: 'What does it save?' } as const;
+export const rollupParts = {
+  '': 'Play a story',
+  compare: 'Why wait a week?',
+  costs: 'What does it save?',
+} as const;
 
-export const rollupLevels = {
+const rollupLevels = {
   receipt: {
     name: 'Receipt',
     says: 'The sequencer executed it.',
@@ -29,7 +33,7 @@ export const rollupLevels = {
   },
 };
 
-export const provedLevels: typeof rollupLevels = {
+const provedLevels: typeof rollupLevels = {
   ...rollupLevels,
   posted: { ...rollupLevels.posted, risk: 'Without a proof it is undone.' },
   final: {
@@ -42,17 +46,45 @@ export const provedLevels: typeof rollupLevels = {
 
 export type RollupLevel = keyof typeof rollupLevels;
 
+/** From the first level to the last. */
+export function levelsOf(isProved: boolean) {
+  const words = isProved ? provedLevels : rollupLevels;
+  return (Object.keys(words) as RollupLevel[]).map((level) => ({ level, ...words[level] }));
+}
+
 export const withdrawalWords = {
-  tick: (tick: number | undefined) => (tick === undefined ? '' : `tick ${tick}`),
+  tick: (tick: number | undefined) => (tick === undefined ? '' : ` in tick ${tick}`),
   real: (time: string) => `In real rollups: ${time}.`,
   question: 'Why does a withdrawal take a week?',
   why:
-    'The main ledger does not check the payments, and cannot take back money that it has paid out. So it ' +
-    'waits until everybody had time to prove a lie. A week is enough even if a thief blocks the ' +
-    'challengers for days.',
-  proved: 'With a proof it does not. The main ledger checks the proof, and need not wait for challengers.',
+    'The main ledger checks no payment, and cannot take money back. So it waits until everybody had time ' +
+    'to prove a lie, even if a thief blocks the challengers for days.',
   clock: 'Here the week is 20 ticks. Each request to the main ledger is one tick.',
 } as const;
+
+interface Ending {
+  readonly kind: string;
+  readonly paid: number | undefined;
+  readonly end: { readonly gains: { readonly alice: bigint; readonly sequencer: bigint } };
+}
+
+function compared(endings: readonly Ending[]) {
+  const robbed = endings.filter(({ end }) => end.gains.alice < 0n).map(({ kind }) => kind);
+  if (robbed.length > 0) {
+    const why = 'Waiting helps only if somebody can check the payments, and does.';
+    return { says: `In a ${robbed.join(' and a ')}, the theft is final.`, why, isBroken: true };
+  }
+  if (endings.some(({ end }) => end.gains.sequencer < 0n)) {
+    const why = 'The challenger or the provers stop the batch before anything is paid out.';
+    return { says: 'The theft fails everywhere.', why, isBroken: false };
+  }
+  const waits = endings.flatMap(({ paid }) => paid ?? []);
+  const says =
+    waits.length === 0
+      ? 'Alice withdraws …'
+      : `A proof shortens the wait from ${Math.max(...waits)} ticks to ${Math.min(...waits)}.`;
+  return { says, why: withdrawalWords.why, isBroken: false };
+}
 
 export const compareWords = {
   kinds: {
@@ -63,11 +95,13 @@ export const compareWords = {
       says: 'Posts all payments, and a proof.',
     },
   },
-  what: 'What happens?',
+  answer: compared,
+  steps: (kind: string) => `${kind}: step by step`,
+  what: 'What happens',
   cases: {
     honest: 'Alice withdraws',
-    hidden: 'The sequencer steals and hides the payments',
-    unasked: 'The same, and nobody asks for them',
+    hidden: 'A theft with hidden payments',
+    unasked: 'The same, and nobody asks',
   },
   paid: (ticks: number) => `Alice waits ${ticks} ticks.`,
   safe: 'Alice keeps her money.',
@@ -75,8 +109,13 @@ export const compareWords = {
 } as const;
 
 export const costWords = {
-  title: 'What one payment costs the replicas',
-  batch: 'Payments in a batch:',
+  title: 'What does one payment cost the replicas?',
+  says: 'The same payments are ordered one by one, and in a batch.',
+  saves: (messages: number, bytes: number) =>
+    `A rollup needs ${Math.round(messages)} times fewer messages, but still ${Math.round(100 * bytes)} % of the bytes.`,
+  because: 'A batch shares its messages. But each payment keeps its signature, unless there is a proof.',
+  table: 'All numbers, measured and by formula',
+  batch: 'Payments in a batch',
   running: 'The replicas order the payments …',
   replicas: 'Replicas',
   where: 'The payment is',

@@ -4,12 +4,11 @@ import { dollarWords } from '../../../core/text/dollars.ts';
 import { counted, grouped } from '../../../core/text/names.ts';
 
 export const rollupHeadings = {
-  page: 'Rollup',
-  says: 'A rollup executes payments outside the main ledger, which only records them and their result.',
-  side: 'Whom do you play?',
-  lie: 'What goes wrong? Choose a story.',
-  proofs: 'Or let provers check each batch: a validity proof',
-  others: 'Another story',
+  side: 'You play',
+  lie: 'What goes wrong',
+  purpose: 'What a rollup is for',
+  back: 'Back to the story',
+  alice: 'Alice has',
   wait: 'The sequencer executes 1,000 payments …',
   dispute: 'The dispute',
   levels: 'How safe are the payments now?',
@@ -24,8 +23,16 @@ export type RollupSide = 'watcher' | 'sequencer';
 export type RollupPerson = RollupSide | 'alice' | 'bob';
 
 export const rollupPurpose =
-  'A rollup makes payments cheap: one account, the sequencer, executes thousands of them, and the replicas ' +
-  'of the main ledger store only the result. But who checks the result?';
+  'A rollup makes payments cheap. One account, the sequencer, executes thousands of them. The replicas of ' +
+  'the main ledger store the payments and their result, but do not execute them. So somebody else must ' +
+  'check the result.';
+
+export const rollupRoles: Readonly<Record<RollupPerson, string>> = {
+  alice: 'Keeps money in the rollup',
+  bob: 'Keeps money in the rollup',
+  sequencer: 'Executes all payments, and posts the result',
+  watcher: 'Executes them again, and may object',
+};
 
 export const rollupSides: Readonly<Record<RollupSide, { readonly name: string; readonly says: string }>> = {
   watcher: {
@@ -167,6 +174,11 @@ export function saysWords(person: RollupSide, side: RollupSide): string {
   return subject(person, side)(person === 'watcher' ? 'get' : 'say');
 }
 
+/** What Alice has behind a root, if anybody can open it. */
+export function aliceWords(usd: bigint | undefined): string {
+  return usd === undefined ? 'unknown' : dollarWords(usd);
+}
+
 /** "+5,000 USD" */
 export function gainedWords(gain: bigint): string {
   return `${gain > 0n ? '+' : gain < 0n ? '−' : ''}${dollarWords(gain)}`;
@@ -217,7 +229,7 @@ const morals = {
 } as const;
 
 /** "You", "The sequencer", "Alice" */
-export function personName(person: RollupPerson, side: RollupSide): string {
+export function personName(person: RollupPerson, side: RollupSide | null): string {
   return person === side ? 'You' : names[person];
 }
 

@@ -6,6 +6,8 @@ export const simulatedProof =
   'SIMULATED PROOF: a receipt that provers sign after they executed the batch. It is sound only if two of ' +
   'the three are honest. A real validity proof is sound against everybody.';
 
+export const simulatedLabel = 'SIMULATED PROOF: it is sound only if two of the three provers are honest.';
+
 export const rollupLies = {
   'false-root': { name: 'A false result', says: 'The sequencer pays itself 15,000 USD of Alice.' },
   'hidden-data': { name: 'Hidden payments', says: 'The sequencer also wants to hide all payments.' },

@@ -1,57 +1,86 @@
 /**
  * Rollup, validium and simulated validity proof side by side: how long Alice waits, and what a theft costs.
  */
-import { useMemo } from 'react';
-import { type Case, type Kind, playCase } from '../game/cases.ts';
+import { Choice } from '../../../app/lab/choice.tsx';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
+import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import type { Case, Played } from '../game/cases.ts';
 import { withdrawalWords, compareWords as words } from '../text/compared.ts';
 import { deedWords, playsWords } from '../text/rollup.ts';
+import { simulatedProof } from '../text/stories.ts';
+import { rollupCalls } from './calls.ts';
+import { entry } from './entry.tsx';
 import { Links } from './links.tsx';
-import { Outcome } from './outcome.tsx';
-import { Simulated } from './simulated.tsx';
+import { People } from './people.tsx';
+import { route } from './route.ts';
 
-const kinds = Object.keys(words.kinds) as Kind[];
 const cases = Object.keys(words.cases) as Case[];
 
-export function Compare({ asked }: { readonly asked: string | undefined }) {
+export function Compare({ asked }: { readonly asked: string }) {
   const what = cases.find((one) => one === asked) ?? 'honest';
+  const { value, loading } = useAsk(what, (engine) => rollupCalls(engine).cases(what));
+  const played = value ?? [];
+  const longest = Math.max(1, ...played.map(({ paid = 0 }) => paid));
+  const { says, why, isBroken } = words.answer(played);
   return (
-    <div className="rlp-play">
-      <h2>{withdrawalWords.question}</h2>
-      <p className="rlp-lead">{withdrawalWords.why}</p>
-      <Links label={words.what} base="#/rollup/compare" names={words.cases} chosen={what} />
-      <div className="rlp-kinds">
-        {kinds.map((kind) => (
-          <Column key={kind} kind={kind} what={what} />
+    <LabPage
+      entry={{ name: entry.name, title: withdrawalWords.question, says: withdrawalWords.clock }}
+      link={<Links here="compare" />}
+      controls={
+        <Choice
+          label={words.what}
+          value={what}
+          options={cases}
+          textOf={(one) => words.cases[one]}
+          onChange={(choice) => location.assign(route.hash({ part: 'compare', choice }))}
+        />
+      }
+      conclusion={
+        <Conclusion says={says} isBroken={isBroken} isBusy={loading}>
+          <p>{why}</p>
+        </Conclusion>
+      }
+      details={<Details played={played} />}
+    >
+      <div className="rlp-picture rlp-kinds">
+        {played.map((one) => (
+          <Kind key={one.kind} played={one} longest={longest} />
         ))}
       </div>
-      <p>
-        {what !== 'honest' && playsWords('watcher')} {withdrawalWords.clock}
-      </p>
-      <Simulated />
-    </div>
+    </LabPage>
   );
 }
 
-function Column({ kind, what }: { readonly kind: Kind; readonly what: Case }) {
-  const { deeds, end, paid } = useMemo(() => playCase(kind, what), [kind, what]);
+function Kind({ played, longest }: { readonly played: Played; readonly longest: number }) {
+  const { kind, end, paid = 0 } = played;
   const isRobbed = end.gains.alice < 0n;
+  const isHonest = end.gains.sequencer === 0n;
   return (
     <section aria-label={words.kinds[kind].name}>
-      <header>
-        <h3>{words.kinds[kind].name}</h3>
-        <p>{words.kinds[kind].says}</p>
-      </header>
-      <p className={`rlp-verdict ${isRobbed ? 'is-loss' : ''}`}>
-        {isRobbed ? words.robbed : paid === undefined ? words.safe : words.paid(paid)}
+      <p>
+        <strong>{words.kinds[kind].name}.</strong> {words.kinds[kind].says}
       </p>
-      <ol>
-        {deeds
-          .map((deed) => deedWords(deed, 'watcher'))
-          .map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-      </ol>
-      {what !== 'honest' && <Outcome end={end} side="watcher" />}
+      <p className={isRobbed ? 'rlp-gain is-robbed' : 'rlp-gain'}>
+        {isRobbed ? words.robbed : isHonest ? words.paid(paid) : words.safe}
+      </p>
+      {isHonest && <i style={{ width: `${(100 * paid) / longest}%` }} />}
     </section>
+  );
+}
+
+function Details({ played }: { readonly played: readonly Played[] }) {
+  return (
+    <>
+      {played.map(({ kind, deeds, end }) => (
+        <Fold key={kind} title={words.steps(words.kinds[kind].name)}>
+          <p>
+            {playsWords('watcher')} {deeds.map((deed) => deedWords(deed, 'watcher')).join(' ')}
+          </p>
+          <People end={end} side="watcher" />
+          {kind === 'simulated-validity' && <p>{simulatedProof}</p>}
+        </Fold>
+      ))}
+    </>
   );
 }

@@ -1,37 +1,105 @@
 /** What a payment costs with and without a rollup: measured in runs, beside the formula. */
 
+import { useState } from 'react';
+import { Bar } from '../../../app/lab/bar.tsx';
+import { Choice } from '../../../app/lab/choice.tsx';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
-import { labCalls } from '../../../engine/lab-calls.ts';
+import { grouped } from '../../../core/text/names.ts';
 import type { PaymentCost } from '../model/costs/payment-cost.ts';
-import type { service } from '../service.ts';
 import { costWords as words } from '../text/compared.ts';
+import { simulatedProof } from '../text/stories.ts';
+import { rollupCalls } from './calls.ts';
+import { entry } from './entry.tsx';
 import { Links } from './links.tsx';
-import { Simulated } from './simulated.tsx';
+import { route } from './route.ts';
 
-const sizes = { 10: '10', 100: '100', 1000: '1,000' };
+const sizes = [10, 100, 1_000];
 const efforts = ['messages', 'bytes', 'executions'] as const;
 const columns = efforts.flatMap((effort) =>
   (['measured', 'formula'] as const).map((source) => ({ effort, source })),
 );
 
-export function Costs({ asked = '' }: { readonly asked: string | undefined }) {
-  const size = Object.hasOwn(sizes, asked) ? asked : '100';
-  const { value, problem, loading } = useAsk(size, (engine) =>
-    labCalls<typeof service>(engine, 'rollup').paymentCosts(Number(size)),
+export function Costs({ asked }: { readonly asked: string }) {
+  const size = sizes.find((one) => `${one}` === asked) ?? 100;
+  const [replicas, setReplicas] = useState(4);
+  const { value, problem, loading } = useAsk(`${size}`, (engine) => rollupCalls(engine).paymentCosts(size));
+  const costs = value ?? [];
+  const shown = costs.filter((cost) => cost.replicas === replicas);
+  const [direct, batched] = shown.map(({ measured }) => measured);
+  const saves =
+    direct && batched && words.saves(direct.messages / batched.messages, batched.bytes / direct.bytes);
+  const controls = (
+    <>
+      <Choice
+        label={words.batch}
+        value={size}
+        options={sizes}
+        textOf={grouped}
+        onChange={(choice) => location.assign(route.hash({ part: 'costs', choice }))}
+      />
+      <Choice
+        label={words.replicas}
+        value={replicas}
+        options={costs.map((cost) => cost.replicas)}
+        onChange={setReplicas}
+      />
+    </>
   );
   return (
-    <div className="rlp-play">
-      <h2>{words.title}</h2>
-      <p className="rlp-lead">{words.lesson}</p>
-      <Links label={words.batch} base="#/rollup/costs" names={sizes} chosen={size} />
-      {problem !== null && <p className="problem">{problem}</p>}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table */}
-      <section className="rlp-costs" aria-label={words.title} aria-busy={loading} tabIndex={0}>
-        {value === null ? <p>{words.running}</p> : <Table costs={value} />}
-      </section>
-      <Simulated />
-      {value?.[0] && <p>{words.method(value[0].protocol)}</p>}
+    <LabPage
+      entry={{ name: entry.name, title: words.title, says: words.says }}
+      link={<Links here="costs" />}
+      controls={controls}
+      conclusion={
+        <Conclusion says={problem ?? saves ?? words.running} isBusy={loading}>
+          <p>{words.because}</p>
+        </Conclusion>
+      }
+      details={<Details costs={costs} />}
+    >
+      <Bars costs={shown} />
+    </LabPage>
+  );
+}
+
+function Bars({ costs }: { readonly costs: readonly PaymentCost[] }) {
+  return (
+    <div className="rlp-picture rlp-kinds">
+      {efforts.map((effort) => (
+        <section key={effort}>
+          <h2>{words.efforts[effort]}</h2>
+          {costs.map(({ mode, measured }) => (
+            <Bar
+              key={mode}
+              name={words.modes[mode]}
+              value={measured[effort]}
+              text={amountText(measured, effort)}
+              among={costs.map((cost) => cost.measured[effort])}
+            />
+          ))}
+        </section>
+      ))}
     </div>
+  );
+}
+
+function amountText(amounts: PaymentCost['measured'], effort: (typeof efforts)[number]): string {
+  return amounts[effort].toLocaleString('en', { maximumFractionDigits: effort === 'bytes' ? 0 : 3 });
+}
+
+function Details({ costs }: { readonly costs: readonly PaymentCost[] }) {
+  return (
+    <Fold title={words.table}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table */}
+      <section className="rlp-costs" aria-label={words.table} tabIndex={0}>
+        <Table costs={costs} />
+      </section>
+      <p>{words.lesson}</p>
+      {costs[0] && <p>{words.method(costs[0].protocol)}</p>}
+      <p>{simulatedProof}</p>
+    </Fold>
   );
 }
 
@@ -65,9 +133,7 @@ function Table({ costs }: { readonly costs: readonly PaymentCost[] }) {
             <td className="is-text">{words.modes[cost.mode]}</td>
             {columns.map(({ effort, source }) => (
               <td key={effort + source} className={`is-${source}`}>
-                {cost[source][effort].toLocaleString('en', {
-                  maximumFractionDigits: effort === 'bytes' ? 0 : 3,
-                })}
+                {amountText(cost[source], effort)}
               </td>
             ))}
           </tr>

@@ -6,6 +6,7 @@
 import type { Claim, Search } from '../game/search.ts';
 import {
   afterWords,
+  aliceWords,
   type RollupSide,
   rollupHeadings,
   saysWords,
@@ -15,31 +16,26 @@ import {
 
 interface DisputeProps {
   readonly searches: readonly Search[];
+  /** The last one of them. */
+  readonly now: Search;
   readonly side: RollupSide;
 }
 
-export function Dispute({ searches, side }: DisputeProps) {
-  const now = searches.at(-1);
-  if (!now || (!now.isOn && now.high.sequencer === now.high.watcher)) return null;
-  const { isOn, low, middle, high, last } = now;
+export function Dispute({ searches, now, side }: DisputeProps) {
+  const { isOn, low, high, last } = now;
   return (
     <figure className="rlp-dispute" aria-label={rollupHeadings.dispute}>
       {isOn && <Halves searches={searches} now={now} />}
       <p className="rlp-stretch">
         {last ? stepWords(high.step, last, side) : stretchWords(low.step, high.step, isOn)}
       </p>
-      <dl className="rlp-claims">
-        {[low, middle, high].map(
-          (claim) =>
-            claim && <Claims key={claim.step} claim={claim} side={side} isAsked={claim === middle} />,
-        )}
-      </dl>
+      <Claims now={now} side={side} />
     </figure>
   );
 }
 
 /** The rows to scale, and below them what leads from the last one to the bar. */
-function Halves({ searches, now }: Pick<DisputeProps, 'searches'> & { readonly now: Search }) {
+function Halves({ searches, now }: Omit<DisputeProps, 'side'>) {
   const percent = (step: number) => (step / now.steps) * 100;
   return (
     <div className="rlp-halves" aria-hidden="true">
@@ -60,24 +56,35 @@ function Halves({ searches, now }: Pick<DisputeProps, 'searches'> & { readonly n
   );
 }
 
-interface ClaimsProps {
-  readonly claim: Claim;
-  readonly side: RollupSide;
-  /** The visitor has to compare these, so nothing gives the answer away. */
-  readonly isAsked: boolean;
-}
-
-function Claims({ claim, side, isAsked }: ClaimsProps) {
-  const isDisputed = claim.watcher !== '' && claim.sequencer !== claim.watcher;
-  const look = isAsked ? 'is-asked' : isDisputed ? 'is-disputed' : '';
+/** The visitor has to compare the column in the middle, so nothing gives the answer away. */
+function Claims({ now: { low, middle, high }, side }: Omit<DisputeProps, 'searches'>) {
+  const claims = [low, middle, high].filter((claim) => claim !== null);
+  const look = (claim: Claim) => (claim === middle ? 'is-asked' : undefined);
   return (
-    <div className={look}>
-      <dt>{afterWords(claim.step)}</dt>
-      {(['sequencer', 'watcher'] as const).map((one) => (
-        <dd key={one}>
-          {saysWords(one, side)} <code>{claim[one].slice(0, 8) || '?'}</code>
-        </dd>
-      ))}
-    </div>
+    <table className="rlp-claims">
+      <thead>
+        <tr>
+          <td>{rollupHeadings.alice}</td>
+          {claims.map((claim) => (
+            <th key={claim.step} scope="col" className={look(claim)}>
+              {afterWords(claim.step)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {(['sequencer', 'watcher'] as const).map((one) => (
+          <tr key={one}>
+            <th scope="row">{saysWords(one, side)}</th>
+            {claims.map((claim) => (
+              <td key={claim.step} className={look(claim)}>
+                {aliceWords(claim.alice[claim[one]])}{' '}
+                {claim[one] && <code>root {claim[one].slice(0, 4)}</code>}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

@@ -1,36 +1,42 @@
-/** The four levels of finality, with those that the payments have reached, and why a withdrawal waits. */
+/** The four levels of finality, with those that the payments have reached. */
 
-import type { Reached } from '../game/deeds.ts';
-import { provedLevels, type RollupLevel, rollupLevels, withdrawalWords } from '../text/compared.ts';
+import type { Moment } from '../game/game.ts';
+import { levelsOf, withdrawalWords } from '../text/compared.ts';
 import { rollupHeadings } from '../text/rollup.ts';
 
-const levels = Object.keys(rollupLevels) as RollupLevel[];
+type LevelsProps = Pick<Moment, 'reached' | 'isProved'>;
 
-export function Levels({ reached, isProved }: { readonly reached: Reached; readonly isProved: boolean }) {
-  const words = isProved ? provedLevels : rollupLevels;
-  const why = isProved ? withdrawalWords.proved : withdrawalWords.why;
-  const now = levels.findLast((level) => reached[level] !== undefined);
+export function Levels({ reached, isProved }: LevelsProps) {
+  const levels = levelsOf(isProved);
+  const now = levels.findLast(({ level }) => reached[level] !== undefined);
   return (
-    <section className="rlp-safety" aria-labelledby="rlp-levels">
-      <h3 id="rlp-levels">{rollupHeadings.levels}</h3>
-      <ol className="rlp-levels">
-        {levels.map((level) => (
-          <li
-            key={level}
-            className={reached[level] === undefined ? '' : 'is-reached'}
-            aria-current={level === now ? 'step' : undefined}
-          >
-            <span className="rlp-tick">{withdrawalWords.tick(reached[level])}</span>
-            <strong>{words[level].name}</strong>
-            <span>{words[level].says}</span>
-            <span>{words[level].risk}</span>
-            <span>{withdrawalWords.real(words[level].real)}</span>
-          </li>
-        ))}
-      </ol>
-      <p>
-        <strong>{withdrawalWords.question}</strong> {why} {withdrawalWords.clock}
-      </p>
-    </section>
+    <ol className="rlp-levels" aria-label={rollupHeadings.levels}>
+      {levels.map(({ level, name, says }) => (
+        <li
+          key={level}
+          className={reached[level] === undefined ? '' : 'is-reached'}
+          aria-current={level === now?.level ? 'step' : undefined}
+        >
+          <strong>{name}</strong> <span>{says}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+export function LevelTable({ reached, isProved }: LevelsProps) {
+  return (
+    <>
+      {levelsOf(isProved).map(({ level, name, says, risk, real }) => (
+        <p key={level}>
+          <strong>
+            {name}
+            {withdrawalWords.tick(reached[level])}.
+          </strong>{' '}
+          {says} {risk} {withdrawalWords.real(real)}
+        </p>
+      ))}
+      <p>{withdrawalWords.clock}</p>
+    </>
   );
 }

@@ -1,22 +1,18 @@
-/** A choice between some addresses, with the present one marked. */
-interface LinksProps {
-  readonly label: string;
-  /** The address without the chosen part. */
-  readonly base: string;
-  /** The text of each choice. */
-  readonly names: Readonly<Record<string, string>>;
-  readonly chosen: string;
-}
+/** The links from one page of the rollup to the two others. */
+import { rollupParts } from '../text/compared.ts';
+import { route } from './route.ts';
 
-export function Links({ label, base, names, chosen }: LinksProps) {
+export function Links({ here }: { readonly here: keyof typeof rollupParts }) {
   return (
-    <nav className="rlp-links" aria-label={label}>
-      <span>{label}</span>
-      {Object.entries(names).map(([part, name]) => (
-        <a key={part} className="button" href={`${base}/${part}`} aria-current={part === chosen || undefined}>
-          {name}
-        </a>
-      ))}
+    <nav className="rlp-links" aria-label="More about rollups">
+      {Object.entries(rollupParts).map(
+        ([part, name]) =>
+          part !== here && (
+            <a key={part} href={route.hash({ part: part || undefined })}>
+              {name}
+            </a>
+          ),
+      )}
     </nav>
   );
 }

@@ -1,126 +1,128 @@
 /** One story: what happened, what the visitor can do now, and the picture of the dispute. */
-import { useEffect, useRef, useState } from 'react';
-import { useOpener } from '../../../app/routes/use-opener.ts';
-import { useActions } from '../../../app/store/hooks/use-store.ts';
-import { type Game, type Moment, startGame } from '../game/game.ts';
-import { isProved, stories } from '../model/play/stories.ts';
+import { useState } from 'react';
+import { Choice } from '../../../app/lab/choice.tsx';
+import { Fold } from '../../../app/lab/fold.tsx';
+import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
+import { Player } from '../../../app/player/player.tsx';
+import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import type { Moment } from '../game/game.ts';
+import type { Decisions } from '../service/table.ts';
 import {
-  deedWords,
-  moralWords,
-  playsWords,
-  questionWords,
+  type RollupChoice,
   type RollupSide,
-  rollupChoices,
   rollupHeadings,
+  rollupPurpose,
+  rollupSides,
 } from '../text/rollup.ts';
-import { type RollupLie, rollupLies, startWords } from '../text/stories.ts';
-import { Dispute } from './dispute.tsx';
-import { Levels } from './levels.tsx';
-import { Outcome } from './outcome.tsx';
-import { Simulated } from './simulated.tsx';
+import { standWords } from '../text/stand.ts';
+import { type RollupLie, rollupLies, simulatedProof } from '../text/stories.ts';
+import { rollupCalls } from './calls.ts';
+import { entry } from './entry.tsx';
+import { LevelTable } from './levels.tsx';
+import { Links } from './links.tsx';
+import { route } from './route.ts';
+import { Story } from './story.tsx';
 
-interface PlayProps {
-  readonly side: RollupSide;
-  readonly lie: RollupLie;
-}
+type PlayProps = Omit<Decisions, 'choices'>;
+
+const sides = Object.keys(rollupSides) as RollupSide[];
+const lies = Object.keys(rollupLies) as RollupLie[];
 
 export function Play({ side, lie }: PlayProps) {
-  const [round, setRound] = useState(0);
+  const story = `${side}/${lie}`;
+  const fresh = { story, choices: [] as readonly RollupChoice[], isOrdered: false };
+  const [kept, keep] = useState(fresh);
+  const { choices, isOrdered } = kept.story === story ? kept : fresh;
+  const decisions = { side, lie, choices };
+  const { value, problem, loading } = useAsk(JSON.stringify(decisions), async (engine) => ({
+    story,
+    moment: await rollupCalls(engine).moment(decisions),
+  }));
+  const moment = value?.story === story ? value.moment : null;
   return (
-    <article className="rlp-play">
-      <header className="rlp-about">
-        <h2>{rollupLies[lie].name}</h2>
-        <p className="hint">{playsWords(side)}</p>
-        <a href="#/rollup">{rollupHeadings.others}</a>
-      </header>
-      {isProved(stories[lie]) && <Simulated />}
-      <Story key={round} side={side} lie={lie} onRestart={() => setRound(round + 1)} />
-    </article>
+    <LabPage
+      entry={entry}
+      link={<Links here="" />}
+      controls={<Controls side={side} lie={lie} />}
+      conclusion={<Stand moment={moment} />}
+      details={<Details side={side} lie={lie} moment={moment} />}
+    >
+      {problem !== null && <p className="problem">{problem}</p>}
+      {isOrdered && <Ordered decisions={decisions} onBack={() => keep({ ...kept, isOrdered: false })} />}
+      {!isOrdered && moment !== null && (
+        <Story
+          {...{ side, lie, moment }}
+          onChoose={(choice) => loading || keep({ ...fresh, choices: [...choices, choice] })}
+          onOrder={() => keep({ ...kept, isOrdered: true })}
+          onRestart={() => keep(fresh)}
+        />
+      )}
+    </LabPage>
   );
 }
 
-interface StoryProps extends PlayProps {
-  readonly onRestart: () => void;
-}
-
-function Story({ onRestart, ...props }: StoryProps) {
-  const { side, lie } = props;
-  const game = useRef<Game>(null);
-  const [moment, setMoment] = useState<Moment | null>(null);
-  // The page first says that 1,000 payments are executed, because that takes a moment.
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      game.current = startGame(lie, side, 1_000);
-      setMoment(game.current.moment);
-    }, 30);
-    return () => clearTimeout(timer);
-  }, [lie, side]);
-  if (game.current === null || moment === null) return <p>{rollupHeadings.wait}</p>;
+function Controls({ side, lie }: PlayProps) {
   return (
     <>
-      <Narration {...props} moment={moment} />
-      <Buttons game={game.current} moment={moment} onChange={setMoment} onRestart={onRestart} />
-      {moment.end && <Outcome end={moment.end} side={side} />}
-      <Dispute searches={moment.searches} side={side} />
-      <Levels reached={moment.reached} isProved={isProved(stories[lie])} />
+      <Choice
+        label={rollupHeadings.lie}
+        value={lie}
+        options={lies}
+        textOf={(one) => rollupLies[one].name}
+        onChange={(choice) => location.assign(route.hash({ part: side, choice }))}
+      />
+      <Choice
+        label={rollupHeadings.side}
+        value={side}
+        options={sides}
+        textOf={(one) => rollupSides[one].name}
+        onChange={(part) => location.assign(route.hash({ part, choice: lie }))}
+      />
     </>
   );
 }
 
-function Narration({ side, lie, moment }: PlayProps & { readonly moment: Moment }) {
-  const { deeds, choices, searches, tick, end } = moment;
-  const step = searches.at(-1)?.middle?.step ?? 0;
-  const question = end ? moralWords(end.moral) : questionWords(choices[0] ?? 'next', step);
+function Stand({ moment }: { readonly moment: Moment | null }) {
+  if (moment === null) return <Conclusion says={rollupHeadings.wait} isBusy />;
+  const { says, why, isBroken } = standWords(moment);
   return (
-    <div className="rlp-narration" role="status">
-      {tick === 0 && <p>{startWords(lie, side)}</p>}
-      <p>{deeds.map((deed) => deedWords(deed, side)).join(' ')}</p>
-      {question !== '' && <p className="rlp-question">{question}</p>}
-    </div>
+    <Conclusion says={says} isBroken={isBroken}>
+      <p>{why}</p>
+    </Conclusion>
   );
 }
 
-interface ButtonsProps {
-  readonly game: Game;
-  readonly moment: Moment;
-  readonly onChange: (moment: Moment) => void;
-  readonly onRestart: () => void;
+function Details({ side, lie, moment }: PlayProps & { readonly moment: Moment | null }) {
+  return (
+    <>
+      <Fold title={rollupHeadings.purpose}>
+        <p>{rollupPurpose}</p>
+        <p>
+          {rollupLies[lie].says} {rollupSides[side].says}
+        </p>
+        {moment?.isProved && <p>{simulatedProof}</p>}
+      </Fold>
+      {moment !== null && (
+        <Fold title={rollupHeadings.levels}>
+          <LevelTable {...moment} />
+        </Fold>
+      )}
+    </>
+  );
 }
 
-/** The first button stays the same element, so the keyboard's focus stays on it. */
-function Buttons({ game, moment, onChange, onRestart }: ButtonsProps) {
-  const open = useOpener();
-  const { move } = useActions();
-  const toStage = async () => {
-    const isOpen = await open((protocol) => game.runWith(protocol));
-    if (isOpen) await move({ kind: 'time', target: game.startsAt });
-  };
-  const buttons = moment.end
-    ? [
-        { text: rollupHeadings.stage, press: () => void toStage() },
-        { text: rollupHeadings.again, press: onRestart },
-      ]
-    : moment.choices.map((choice) => ({
-        text: rollupChoices[choice],
-        press() {
-          game.choose(choice);
-          onChange(game.moment);
-        },
-      }));
-  const isEqual = moment.choices[0] === 'right' || moment.choices[0] === 'books';
+/** Four replicas order the rows that the decisions have made. */
+function Ordered({ decisions, onBack }: { readonly decisions: Decisions; readonly onBack: () => void }) {
+  const { value, problem } = useAsk('once', (engine) => rollupCalls(engine).run(decisions));
   return (
-    <div className="rlp-buttons">
-      {buttons.map(({ text, press }, at) => (
-        <button
-          // biome-ignore lint/suspicious/noArrayIndexKey: the place is what stays
-          key={at}
-          type="button"
-          className={`button ${at === 0 || (isEqual && at === 1) ? 'primary' : ''}`}
-          onClick={press}
-        >
-          {text}
+    <>
+      <p className="rlp-back">
+        <button type="button" className="button" onClick={onBack}>
+          {rollupHeadings.back}
         </button>
-      ))}
-    </div>
+        {problem}
+      </p>
+      {value !== null && <Player source={value.source} at={value.at} autoplay />}
+    </>
   );
 }

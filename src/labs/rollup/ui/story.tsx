@@ -1,0 +1,75 @@
+/** The figure of a story: what just happened, where the batch stands, and the visitor's buttons. */
+import '../../../app/player/player.css';
+import type { Moment } from '../game/game.ts';
+import {
+  deedWords,
+  questionWords,
+  type RollupChoice,
+  type RollupSide,
+  rollupChoices,
+  rollupHeadings,
+} from '../text/rollup.ts';
+import { type RollupLie, simulatedLabel, startWords } from '../text/stories.ts';
+import { Dispute } from './dispute.tsx';
+import { Levels } from './levels.tsx';
+import { People } from './people.tsx';
+
+interface StoryProps {
+  readonly side: RollupSide;
+  readonly lie: RollupLie;
+  readonly moment: Moment;
+  readonly onChoose: (choice: RollupChoice) => void;
+  readonly onOrder: () => void;
+  readonly onRestart: () => void;
+}
+
+export function Story(props: StoryProps) {
+  const { side, lie, moment } = props;
+  const { deeds, choices, searches, tick, end, isProved } = moment;
+  const now = searches.at(-1);
+  const isDisputed = now !== undefined && (now.isOn || now.high.sequencer !== now.high.watcher);
+  return (
+    <section className="player" aria-label="Story">
+      <p className="lab-caption rlp-narration" role="status">
+        {tick === 0 ? startWords(lie, side) : deeds.map((deed) => deedWords(deed, side)).join(' ')}{' '}
+        <strong>{questionWords(choices[0] ?? 'next', now?.middle?.step ?? 0)}</strong>
+      </p>
+      <div className="rlp-picture">
+        <Levels {...moment} />
+        {end === null && isDisputed ? (
+          <Dispute searches={searches} now={now} side={side} />
+        ) : (
+          <People end={end} side={side} />
+        )}
+        {isProved && <p className="rlp-simulated">{simulatedLabel}</p>}
+      </div>
+      <Buttons {...props} />
+    </section>
+  );
+}
+
+/** The first button stays the same element, so the keyboard's focus stays on it. */
+function Buttons({ moment, onChoose, onOrder, onRestart }: StoryProps) {
+  const buttons = moment.end
+    ? [
+        { text: rollupHeadings.again, press: onRestart },
+        { text: rollupHeadings.stage, press: onOrder },
+      ]
+    : moment.choices.map((choice) => ({ text: rollupChoices[choice], press: () => onChoose(choice) }));
+  const isEqual = moment.choices[0] === 'right' || moment.choices[0] === 'books';
+  return (
+    <div className="player-buttons">
+      {buttons.map(({ text, press }, at) => (
+        <button
+          // biome-ignore lint/suspicious/noArrayIndexKey: the place is what stays
+          key={at}
+          type="button"
+          className={`button large ${at === 0 || (isEqual && at === 1) ? 'primary' : ''}`}
+          onClick={press}
+        >
+          {text}
+        </button>
+      ))}
+    </div>
+  );
+}
