@@ -1,18 +1,16 @@
 /**
- * The page's build. `base: './'` makes it work from any folder of any static host; workers are modules with
- * their own hashed file.
+ * The page's build. `base: './'` makes it work from any folder of any static host. scripts/chunks.mjs
+ * cuts it into files.
  */
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { fewFiles, preloaded, workersInOneBuild } from './scripts/chunks.mjs';
 import { licences } from './scripts/licences.mjs';
 import { offline } from './scripts/offline.mjs';
 
-const { inBuild, inWorker } = licences();
-
 export default defineConfig({
   base: './',
-  plugins: [react(), plainWhileDeveloping(), inBuild, offline()],
-  worker: { format: 'es', plugins: inWorker },
+  plugins: [react(), plainWhileDeveloping(), workersInOneBuild(), licences(), offline()],
   build: {
     target: 'es2023',
     // The Content-Security-Policy allows no script or style from a data: address, and small files compress
@@ -20,7 +18,12 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // Nor does it allow the inline script that this polyfill would be; every browser with es2023 preloads
     // modules.
-    modulePreload: { polyfill: false },
+    modulePreload: { polyfill: false, resolveDependencies: preloaded },
+    rolldownOptions: {
+      // `loadProtocol()` finds a protocol by its folder, and its pattern also fits the kit.
+      checks: { ineffectiveDynamicImport: false },
+      output: { codeSplitting: fewFiles() },
+    },
     reportCompressedSize: false,
   },
   server: { host: '127.0.0.1' },

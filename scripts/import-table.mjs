@@ -95,7 +95,14 @@ export const IMPORT_TABLE = [
   { files: 'protocols/*', rooms: ['protocols/kit/index.ts'], packages: [] },
   {
     files: 'assembly',
-    rooms: ['core', 'protocols/registry.ts', 'protocols/pack.ts', 'protocols/kit', 'labs/labs.ts'],
+    rooms: [
+      'core',
+      'protocols/registry.ts',
+      'protocols/pack.ts',
+      'protocols/*/index.ts',
+      'protocols/kit',
+      'labs/labs.ts',
+    ],
     packages: [],
   },
   {

@@ -1,35 +1,19 @@
-/**
- * Writes licenses.md into a build: the licence of each package that it bundles. Vite's own option leaves out
- * what only workers import, because each worker is a build of its own.
- */
+/** Writes licenses.md into a build: the licence and the notices of each package that it bundles. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/**
- * Returns a plugin for the build, and a function that returns the plugins for the build of a worker.
- * @returns {{ inBuild: import('vite').Plugin, inWorker: () => import('vite').Plugin[] }}
- */
+const PACKAGE = /^[^\0]*node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/;
+
+/** @returns {import('vite').Plugin} */
 export function licences() {
-  /** @type {Set<string>} */
-  const folders = new Set();
-  /** @param {import('rolldown').OutputBundle} bundle */
-  function collect(bundle) {
-    for (const file of Object.values(bundle))
-      for (const id of file.type === 'chunk' ? file.moduleIds : []) {
-        const [folder] = /^[^\0]*node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(id) ?? [];
-        if (folder !== undefined) folders.add(folder);
-      }
-  }
   return {
-    inWorker: () => [{ name: 'licences-of-worker', generateBundle: (_options, bundle) => collect(bundle) }],
-    inBuild: {
-      name: 'licences',
-      generateBundle(_options, bundle) {
-        collect(bundle);
-        const parts = new Set([...folders].map(licenceOf).sort());
-        const source = ['# Licences of the bundled packages\n', ...parts].join('\n');
-        this.emitFile({ type: 'asset', fileName: 'licenses.md', source });
-      },
+    name: 'licences',
+    generateBundle(_options, bundle) {
+      const ids = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+      const folders = new Set(ids.flatMap((id) => PACKAGE.exec(id)?.[0] ?? []));
+      const parts = new Set([...folders].map(licenceOf).sort());
+      const source = ['# Licences of the bundled packages\n', ...parts].join('\n');
+      this.emitFile({ type: 'asset', fileName: 'licenses.md', source });
     },
   };
 }

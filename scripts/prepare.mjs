@@ -45,7 +45,7 @@ async function buildLibrary(folder) {
     root: ROOT,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [licences().inBuild],
+    plugins: [licences()],
     ssr: { noExternal: true },
     // TypeScript's compiler asks for its own path as it loads.
     define: { __filename: 'import.meta.filename' },

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { declaration } from '../src/assembly/ledger.ts';
+import { declaration } from '../src/assembly/ledger-modules.ts';
 import { readFlags } from './flags.mjs';
 import { scenarioDeclarations } from './reference/schema-types.ts';
 import { fromRoot, ROOT } from './run.mjs';

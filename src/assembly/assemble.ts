@@ -14,8 +14,9 @@ import type { ScenarioCommand } from '../core/scenario/types.ts';
 import { Engine } from '../core/sim/engine.ts';
 import { createMonitor } from '../core/sim/monitor.ts';
 import type { Invariant } from '../core/sim/properties/execution-audit.ts';
-import { ledgerModules, modulesIn } from './ledger.ts';
-import { manifestOf } from './manifest-of.ts';
+import { modulesIn } from './ledger.ts';
+import { loadProtocol } from './load-protocol.ts';
+import { loaded } from './loaded.ts';
 import { partsOf } from './parts-of.ts';
 
 export interface Assembly extends Judged {
@@ -44,7 +45,7 @@ export async function assemble(
 ): Promise<Assembly> {
   const { id, options } = source.scenario.protocol;
   const authenticator = await createAuthenticator(options.authenticator, source.seed);
-  const planner = createPlanner(source, authenticator, ledgerModules, manifestOf(id));
+  const planner = createPlanner(source, authenticator, loaded.ledgerModules, await loadProtocol(id));
   const host = await partsOf(planner(source.commands), authenticator);
   const parts = { ...host, hashes, ...(await auditOf(host)) };
   const inline = new InlineHost(parts, { keepsVersions });
@@ -68,7 +69,8 @@ async function auditOf({ plan, application, flawed, authenticator }: HostParts):
 /** True if the ledger of a run can execute these commands too. */
 export function canExecute({ plan }: Assembly, commands: readonly ScenarioCommand[]): boolean {
   const present = modulesIn(plan);
-  return modulesFor(ledgerModules, submitted(commands)).every((module) => present.includes(module));
+  const needed = modulesFor(loaded.ledgerModules, submitted(commands));
+  return needed.every((module) => present.includes(module));
 }
 
 /** Builds the same run from its beginning with other commands, and reuses the other parts. */

@@ -5,7 +5,7 @@
 import type { LieParameter } from '../core/kernel/lie.ts';
 import type { Manifest } from '../core/kernel/protocol.ts';
 import type { Known, KnownProtocol } from '../core/scenario/types.ts';
-import { declaration } from './ledger.ts';
+import { declaration } from './ledger-modules.ts';
 import { firstScenario } from './own/first-scenario.ts';
 import { manifestFrom, type ProtocolModule } from './own/manifest.ts';
 import { protocols, register } from './protocols.ts';

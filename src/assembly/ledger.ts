@@ -1,26 +1,21 @@
-/** The ledger modules of the labs, and the ledgers of a plan's replicas. */
+/** The ledgers of a plan's replicas, with the modules of the labs that the plan uses. */
 import type { Application } from '../core/kernel/application.ts';
 import type { ReplicaId } from '../core/kernel/ids.ts';
-import type { Declaration } from '../core/kernel/operation.ts';
 import { createLedger } from '../core/ledger/application.ts';
 import type { LedgerGenesis, SignatureVerifier } from '../core/ledger/keys.ts';
 import type { LedgerRules } from '../core/ledger/ledger-rules.ts';
 import type { BuildLedger, LedgerModule } from '../core/ledger/module.ts';
-import { declarationOf, hasBug, rulesOf } from '../core/ledger/modules.ts';
+import { hasBug, rulesOf } from '../core/ledger/modules.ts';
 import { rememberExecutions } from '../core/ledger/remember.ts';
 import type { HostParts } from '../core/run/replica-process.ts';
 import { withMembers } from '../core/run/with-members.ts';
 import type { RunPlan } from '../core/sim/plan.ts';
-import { labs } from '../labs/labs.ts';
-
-export const ledgerModules: readonly LedgerModule[] = labs.flatMap(({ ledger }) => ledger ?? []);
-
-export const declaration: Declaration = declarationOf(ledgerModules);
+import { loaded } from './loaded.ts';
 
 /** The modules that the ledger of a run has. */
 export function modulesIn(plan: RunPlan): readonly LedgerModule[] {
   const { modules = [] } = genesisIn(plan);
-  return ledgerModules.filter(({ id }) => modules.includes(id));
+  return loaded.ledgerModules.filter(({ id }) => modules.includes(id));
 }
 
 /** The planted bugs of one replica's ledger. */
@@ -40,6 +35,7 @@ export async function ledgersOf(
   plan: RunPlan,
   verifier: SignatureVerifier,
 ): Promise<Pick<HostParts, 'application' | 'flawed'>> {
+  if (genesisIn(plan).modules?.length) await import('./ledger-modules.ts');
   const modules = modulesIn(plan);
   const rules = await loadRules(modules, verifier);
   const sound: BuildLedger = (given) => createLedger(genesisIn(plan), verifier, given);

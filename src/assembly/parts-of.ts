@@ -7,9 +7,9 @@ import { createVerifier } from '../core/ledger/keys.ts';
 import type { HostParts } from '../core/run/replica-process.ts';
 import type { RunPlan } from '../core/sim/plan.ts';
 import { ledgersOf } from './ledger.ts';
-import { manifestOf } from './manifest-of.ts';
+import { loadProtocol } from './load-protocol.ts';
 
 export async function partsOf(plan: RunPlan, authenticator: Authenticator): Promise<HostParts> {
   const ledgers = await ledgersOf(plan, createVerifier(authenticator));
-  return { plan, manifest: manifestOf(plan.protocol), ...ledgers, authenticator, hashes: true };
+  return { plan, manifest: await loadProtocol(plan.protocol), ...ledgers, authenticator, hashes: true };
 }

@@ -3,16 +3,19 @@ import type { Manifest } from '../core/kernel/protocol.ts';
 import { withGenericBehaviours } from '../core/replica/behaviours/generic.ts';
 import type { Pack } from '../protocols/pack.ts';
 import * as registry from '../protocols/registry.ts';
+import { loaded } from './loaded.ts';
 
 export const packs: readonly Pack[] = Object.values(registry).sort((a, b) => a.order - b.order);
 
 export const builtIn = byId(packs.map(({ definition }) => definition));
 
 export let protocols = builtIn;
+loaded.protocols = protocols;
 
 /** Protocols from a user's files come first, in place of any earlier ones. */
 export function register(own: readonly Manifest[]): void {
   protocols = { ...byId(own), ...builtIn };
+  loaded.protocols = protocols;
 }
 
 /** Adds the lies that every protocol has. */

@@ -5,11 +5,9 @@ import { createAuthenticator } from '../core/kernel/crypto/authenticator.ts';
 import { ReplicaProcess } from '../core/run/replica-process.ts';
 import type { ReplicaAnswer, ReplicaCall } from '../core/run/worker-calls.ts';
 import { partsOf } from './parts-of.ts';
-// This adds the protocol of a user's file, if there is one.
-import './known.ts';
 
 let runner: ReplicaProcess | null = null;
-/** Calls are answered in order, although the first one has to wait for the curve to load. */
+/** Calls are answered in order, although the first one has to wait for the protocol to load. */
 let before: Promise<unknown> = Promise.resolve();
 
 self.addEventListener('message', ({ data }: MessageEvent<ReplicaCall>) => {
@@ -24,6 +22,8 @@ self.addEventListener('message', ({ data }: MessageEvent<ReplicaCall>) => {
 
 async function answer(call: ReplicaCall): Promise<ReplicaAnswer> {
   if (call.kind === 'begin') {
+    // Only the server of `quorumscope try` sets this value.
+    if ('ownProtocol' in globalThis) await import('./known.ts');
     const authenticator = await createAuthenticator(call.plan.authenticator, call.plan.seed);
     runner = new ReplicaProcess(await partsOf(call.plan, authenticator), call.self);
     if (call.saved !== null) runner.saved = call.saved;

@@ -2,7 +2,7 @@
 import type { Checked } from '../core/scenario/problem.ts';
 import { type RowsFile, readWorkload } from '../core/scenario/rows/workload.ts';
 import type { Row, Scenario } from '../core/scenario/types.ts';
-import { ledgerModules } from './ledger.ts';
+import { ledgerModules } from './ledger-modules.ts';
 
 const builtins = Object.fromEntries(ledgerModules.flatMap(({ workloads = {} }) => Object.entries(workloads)));
 

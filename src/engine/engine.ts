@@ -3,7 +3,6 @@
  * and its history, so the page keeps nothing large (ADR 1). A new call needs only the file of its service.
  */
 
-import { invariant } from '../core/kernel/assert.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
 import { challengeService } from '../course/challenges/service/challenges.ts';
 import { lessonService } from '../course/lessons/service/lessons.ts';
@@ -14,20 +13,17 @@ import { branchService } from '../session/branches/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
 import { lieService } from '../session/lies/service.ts';
 import { type Keeping, limits } from '../session/limits.ts';
-import { loadingService } from '../session/loading/service.ts';
 import { localViewService } from '../session/local-view/service.ts';
-import { answer, type Remote, type Service } from '../session/open/call.ts';
-import { OpenSession } from '../session/open/open-session.ts';
-import { playbackService } from '../session/playback/service.ts';
+import type { Remote, Service } from '../session/open/call.ts';
+import type { OpenSession } from '../session/open/open-session.ts';
 import { timelineService } from '../session/timeline/service.ts';
 import { verdictService } from '../session/verdicts/service.ts';
-import { commentaryOf } from './captions.ts';
+import { callsOf, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
-import { labCaller, narratorsOf } from './labs.ts';
+import { labCaller } from './labs.ts';
 
 const services = [
-  loadingService,
-  playbackService,
+  ...firstServices,
   actsService,
   branchService,
   comparisonService,
@@ -52,12 +48,10 @@ export interface Engine extends Remote<CallsOf<typeof services>>, LabCaller {}
 
 /** Without `startWorker`, all replicas run on the engine's thread. */
 export function createEngine(startWorker: StartWorker | null = null, keeping: Keeping = limits): Engine {
-  const session = new OpenSession(startWorker, keeping, narratorsOf, commentaryOf);
-  const engine: Record<string, unknown> = { ...labCaller(session) };
-  for (const service of services as readonly Service[])
-    for (const [name, call] of Object.entries(service(session))) {
-      invariant(!(name in engine), `expected one call named ${name}, found two`);
-      engine[name] = (...asked: unknown[]) => answer(session, call, asked);
-    }
-  return engine as unknown as Engine;
+  return engineOf(createSession(startWorker, keeping));
+}
+
+export function engineOf(session: OpenSession): Engine {
+  // The type of the engine follows from the same list.
+  return { ...labCaller(session), ...callsOf(session, services) } as unknown as Engine;
 }

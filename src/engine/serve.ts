@@ -1,9 +1,10 @@
 /** The engine's end of the worker border. It answers calls one at a time, in the order in which they came. */
 
 import { createBirpc } from 'birpc';
+import { invariant } from '../core/kernel/assert.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
 import type { Port, RpcMessage } from '../session/threads/connect.ts';
-import { createEngine } from './engine.ts';
+import { callsOf, createSession, firstServices } from './first-calls.ts';
 import { shortensMarks } from './marks-once.ts';
 
 export function serveEngine(port: Port, startWorker: StartWorker | null = null): void {
@@ -14,10 +15,21 @@ export function serveEngine(port: Port, startWorker: StartWorker | null = null):
     before = answered.catch(() => null);
     return answered;
   };
-  createBirpc(createEngine(startWorker), {
+  const session = createSession(startWorker);
+  const calls = callsOf(session, firstServices);
+  const answer = async (name: string, asked: unknown[]): Promise<unknown> => {
+    if (!Object.hasOwn(calls, name)) Object.assign(calls, (await import('./engine.ts')).engineOf(session));
+    const call = calls[name];
+    invariant(call !== undefined, `expected a call of the engine, found ${name}`);
+    return call(...asked);
+  };
+  createBirpc(calls, {
     on: port.on,
     post: (message: RpcMessage) => port.post(message, columnsOf(message.r)),
-    resolver: (_name, call) => call && ((...asked) => inTurn(() => call(...asked))),
+    resolver:
+      (name) =>
+      (...asked) =>
+        inTurn(() => answer(name, asked)),
     // The page then gets the error of an answer that cannot be sent, and does not wait for ever.
     onGeneralError: () => true,
   });

@@ -13,7 +13,7 @@ import { openAddress } from '../../src/app/screens/sandbox/open-address.ts';
 import { readRecord, type SessionRecord, sourceOf } from '../../src/app/storage/record.ts';
 import { catalogueIds, findScenario } from '../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../src/assembly/known.ts';
-import { lastMs } from '../../src/core/scenario/rows/workload.ts';
+import { lastMs } from '../../src/core/scenario/last-ms.ts';
 import type { Row, Scenario } from '../../src/core/scenario/types.ts';
 import { parseFile } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';

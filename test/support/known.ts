@@ -1,6 +1,6 @@
 /** A description of protocols for tests that do not need the registry. */
 
-import { declaration } from '../../src/assembly/ledger.ts';
+import { declaration } from '../../src/assembly/ledger-modules.ts';
 import { byzantineCluster } from '../../src/core/kernel/cluster.ts';
 import type { Known } from '../../src/core/scenario/types.ts';
 

@@ -11,10 +11,10 @@ import type { SimCommand } from '../kernel/trace.ts';
 import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
+import { lastMs } from '../scenario/last-ms.ts';
 import { writtenOut } from '../scenario/network-links.ts';
 import { type SingleCommand, singleCommands } from '../scenario/operators.ts';
 import { verdictName } from '../scenario/renamed-verdicts.ts';
-import { lastMs } from '../scenario/rows/workload.ts';
 import {
   type DelayMs,
   microseconds,

@@ -11,7 +11,8 @@ import { viewOf } from '../../core/ledger/state/view.ts';
 import { drive } from '../../core/run/drive.ts';
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { call, type Problem } from '../../session/open/call.ts';
-import { readSession, sessionFile } from '../../session/run/page-session.ts';
+import { readSession } from '../../session/run/page-session.ts';
+import { sessionFile } from '../../session/run/session-data.ts';
 import { type Cut, cutScenario, payees } from './model/cut.ts';
 import { type CutRun, cutStory } from './model/outcome.ts';
 

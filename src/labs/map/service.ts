@@ -9,7 +9,8 @@ import { kilometres, microsecondsPerKm } from '../../core/scenario/places/distan
 import { neighboursOf } from '../../core/sim/network/graph.ts';
 import { connectedGroups } from '../../core/sim/world/connected.ts';
 import { call, type Problem } from '../../session/open/call.ts';
-import { readSession, sessionFile } from '../../session/run/page-session.ts';
+import { readSession } from '../../session/run/page-session.ts';
+import { sessionFile } from '../../session/run/session-data.ts';
 import { isAnswer, paymentCost } from './model/cost.ts';
 import { cityOf, type Placement, topologyOf } from './model/placement.ts';
 import type { MapRun } from './model/run.ts';

@@ -7,7 +7,8 @@ import type { Moved } from '../open/moved.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { forkedAt, isSameRun, withInterventions } from '../run/page-session.ts';
+import { forkedAt, withInterventions } from '../run/page-session.ts';
+import { isSameRun } from '../run/session-data.ts';
 import { forkRun } from './fork.ts';
 import { type Intervention, isBefore, lastAct, placed, settled } from './intervention.ts';
 

@@ -8,7 +8,7 @@ import { call, LIAR_HIDDEN, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { RunInfo } from '../open/run-info.ts';
 import { runInfo } from '../open/run-info-of.ts';
-import { isSameRun } from '../run/page-session.ts';
+import { isSameRun } from '../run/session-data.ts';
 import { isSameProtocol, wayBeside } from './beside.ts';
 import { type Comparison, compareRuns } from './compare.ts';
 import { underProtocol } from './under-protocol.ts';

@@ -3,7 +3,8 @@
 import type { OpenSession } from '../open/open-session.ts';
 import { moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { isSameRun, type PageSession } from '../run/page-session.ts';
+import type { PageSession } from '../run/page-session.ts';
+import { isSameRun } from '../run/session-data.ts';
 
 /** Simulates up to `cursor`. If only the acts differ, it takes over the open run's events before that. */
 export async function forkRun(session: OpenSession, changed: PageSession, cursor: number): Promise<PageRun> {

@@ -1,6 +1,7 @@
 /** The calls that open a session, restart it, or replace its notes. */
 
-import type { Note } from '../../core/scenario/types.ts';
+import { EDITION } from '../../core/scenario/edition.ts';
+import type { Note, Scenario } from '../../core/scenario/types.ts';
 import { actsInSession } from '../branches/carried.ts';
 import { movedTo } from '../local-view/shown.ts';
 import type { Visit } from '../open/branches.ts';
@@ -11,24 +12,21 @@ import type { HostKind } from '../open/run-info.ts';
 import { restartWords } from '../open/text/acts.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import {
-  catalogueEntries,
-  correctionsFor,
-  type PageSession,
-  readSession,
-  restartSession,
-  withNotes,
-} from '../run/page-session.ts';
+import type { PageSession } from '../run/page-session.ts';
 import type { RestartWith, SessionSource } from '../run/sources.ts';
 
+/** It brings the checks, the catalogue and all protocols, which a checked scenario does not need. */
+const reading = () => import('../run/page-session.ts');
+
 export const loadingService = (session: OpenSession) => ({
-  catalogue: call({ full: catalogueEntries, local: 'same' }),
+  catalogue: call({ full: async () => (await reading()).catalogueEntries(), local: 'same' }),
   open: call({
     async full(source: SessionSource, host: HostKind, cursor?: number): Promise<Moved | Problem> {
-      const opened = readSession(source);
+      const opened =
+        source.kind === 'checked' ? untouched(source.scenario) : (await reading()).readSession(source);
       if ('problem' in opened) return opened;
       session.host = host;
-      const corrected = correctionsFor(opened, cursor);
+      const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
       return { ...(await startOver(session, opened, cursor)), ...(corrected.length > 0 && { corrected }) };
     },
     local: 'same',
@@ -37,7 +35,7 @@ export const loadingService = (session: OpenSession) => ({
   restart: call({
     async full(changes: RestartWith, cursor: number = 0): Promise<Moved | Problem> {
       const before = session.run.session;
-      const next = restartSession(before, changes);
+      const next = (await reading()).restartSession(before, changes);
       if ('problem' in next) return next;
       const act = { first: restartWords(changes), parts: 1 };
       const visit = { session: before, cursor: session.within(cursor), act, branch: null };
@@ -47,8 +45,8 @@ export const loadingService = (session: OpenSession) => ({
   }),
   /** Replaces the notes of the open session. */
   annotate: call({
-    full(cursor: number, notes: readonly Note[]): Moved | Problem {
-      const noted = withNotes(session.run.session, notes);
+    async full(cursor: number, notes: readonly Note[]): Promise<Moved | Problem> {
+      const noted = (await reading()).withNotes(session.run.session, notes);
       if ('problem' in noted) return noted;
       session.run.session = noted;
       return movedTo(session, session.within(cursor));
@@ -56,6 +54,12 @@ export const loadingService = (session: OpenSession) => ({
     local: 'same',
   }),
 });
+
+function untouched(scenario: Scenario): PageSession {
+  const { seed, workload } = scenario;
+  const rows = workload.commands;
+  return { scenario, fromCatalogue: false, rows, seed, interventions: [], notes: [], edition: EDITION };
+}
 
 /** @param past the acts that undo can take back; absent: those in the session */
 async function startOver(

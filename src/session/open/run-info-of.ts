@@ -1,17 +1,17 @@
 /** Describes the open run for the page: everything that does not depend on the moment shown. */
 
-import { known } from '../../assembly/known.ts';
 import { modulesIn } from '../../assembly/ledger.ts';
+import { loaded } from '../../assembly/loaded.ts';
 import { firstMembers } from '../../core/kernel/members.ts';
 import { stylesOf } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { lastMs } from '../../core/scenario/rows/workload.ts';
+import { lastMs } from '../../core/scenario/last-ms.ts';
 import { microseconds } from '../../core/scenario/types.ts';
 import { commandWords } from '../run/command-words.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { isSameRun, sessionFile } from '../run/page-session.ts';
 import { removedRules } from '../run/removed-rules.ts';
 import { startOf } from '../run/run-start.ts';
+import { isSameRun, sessionFile } from '../run/session-data.ts';
 import type { Branches, KeptBranch, Visit } from './branches.ts';
 import type { Branch, RunInfo } from './run-info.ts';
 import { branchWords, doneWords } from './text/acts.ts';
@@ -54,7 +54,7 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     until: microseconds(lastMs(scenario, session.rows)),
     ended: run.ended,
     traceHash: engine.traceHash,
-    application: known.application,
+    application: loaded.declaration,
     accounts: accountsOf(run),
     ledgerModules: modulesIn(run.assembly.plan).map(({ id }) => id),
     session: sessionFile(session),

@@ -1,7 +1,7 @@
 /** Selects the events that get a mark on the scrubber. */
 
 import type { Assembly } from '../../assembly/assemble.ts';
-import { declaration } from '../../assembly/ledger.ts';
+import { loaded } from '../../assembly/loaded.ts';
 import type { Slot } from '../../core/kernel/ids.ts';
 import { areEqual } from '../../core/kernel/members.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
@@ -149,7 +149,7 @@ function brokenBy(
 
 function mistakenIn({ applicationBugs }: Assembly['plan']): Broken['faulty']['mistaken'] & {} {
   return applicationBugs.map(({ bug, replicas }) => {
-    return { title: declaration.bugs?.find(({ id }) => id === bug)?.title ?? bug, replicas };
+    return { title: loaded.declaration.bugs?.find(({ id }) => id === bug)?.title ?? bug, replicas };
   });
 }
 

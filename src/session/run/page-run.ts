@@ -33,7 +33,8 @@ import { markOf } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
 import type { Narrator } from './narrator.ts';
 import { stateOnDisk } from './on-disk.ts';
-import { isSameRun, type PageSession } from './page-session.ts';
+import type { PageSession } from './page-session.ts';
+import { isSameRun } from './session-data.ts';
 
 export class PageRun {
   /** Notes may change while the run is open; nothing else in the session does. */

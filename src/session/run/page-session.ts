@@ -63,6 +63,7 @@ export function readSession(source: SessionSource): PageSession | Problem {
     const session = { scenario: id, ...(seed !== undefined && { seed }), commands: [], edition };
     return openFile({ version: 1, session });
   }
+  if (source.kind === 'checked') return openScenario(source.scenario, undefined);
   const newer = newerVersion(source.value);
   if (newer !== null) return { problem: newer };
   const { value, rows } = source;
@@ -178,11 +179,6 @@ function inOrder(value: unknown): string {
   );
 }
 
-/** True when two sessions differ only in the user's acts and notes. */
-export function isSameRun(a: PageSession, b: PageSession): boolean {
-  return a.scenario === b.scenario && a.rows === b.rows && a.seed === b.seed;
-}
-
 /** The same session with other interventions, checked against the scenario. */
 export function withInterventions(session: PageSession, commands: unknown): PageSession | Problem {
   const checked = checkCommands(session.scenario, commands, known);
@@ -203,21 +199,6 @@ export function withNotes(session: PageSession, notes: unknown): PageSession | P
 /** The session of a branch that leaves at `cursor`. Later notes are dropped with their events. */
 export function forkedAt(session: PageSession, cursor: number): PageSession {
   return { ...session, notes: joinedNotes(session.notes, cursor, []) };
-}
-
-/** The session as a file, as the address, a link and a saved file hold it. */
-export function sessionFile(session: PageSession): unknown {
-  const { scenario, fromCatalogue, seed, interventions, notes, edition } = session;
-  return {
-    version: 1,
-    session: {
-      scenario: fromCatalogue ? scenario.id : scenario,
-      seed,
-      commands: interventions,
-      ...(notes.length > 0 && { notes }),
-      ...(edition > 1 && { edition }),
-    },
-  };
 }
 
 /** A file may name a scenario that this version does not have. */

@@ -17,7 +17,7 @@ export interface CatalogueEntry extends Partial<Shelved> {
   readonly scenario?: { readonly id: string };
 }
 
-/** A session from a file, a link or the catalogue, unchecked. */
+/** Where a session comes from. The engine checks what comes from a file or a link. */
 export type SessionSource =
   | {
       readonly kind: 'catalogue';
@@ -26,6 +26,14 @@ export type SessionSource =
       readonly seed?: number;
       /** The edition of the scenario; absent: the current one. */
       readonly edition?: number;
+    }
+  | {
+      /**
+       * A scenario of the page's own code, with all defaults, and only payments as inline rows. It opens
+       * before the engine has loaded the catalogue and the checks.
+       */
+      readonly kind: 'checked';
+      readonly scenario: Scenario;
     }
   | {
       readonly kind: 'json';

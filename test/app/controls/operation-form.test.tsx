@@ -9,7 +9,7 @@ import {
   rowOf,
 } from '../../../src/app/controls/operations/operation-fields.ts';
 import { OperationForm } from '../../../src/app/controls/operations/operation-form.tsx';
-import { declaration } from '../../../src/assembly/ledger.ts';
+import { declaration } from '../../../src/assembly/ledger-modules.ts';
 import type { Operation } from '../../../src/core/kernel/operation.ts';
 import { payments } from '../../../src/core/ledger/payments.ts';
 import { markup, runInfo, textOf } from '../../support/app/render.ts';

@@ -5,7 +5,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ledgerModules } from '../../../src/assembly/ledger.ts';
+import { ledgerModules } from '../../../src/assembly/ledger-modules.ts';
 import type { Snapshot } from '../../../src/core/kernel/application.ts';
 import type { Hex } from '../../../src/core/kernel/ids.ts';
 import { trieOf } from '../../../src/core/ledger/application.ts';

@@ -1,6 +1,7 @@
 /** Ledger modules: which of them a run starts, what they add, and that those of the labs fit together. */
 import { describe, expect, it } from 'vitest';
-import { ledgerModules, loadRules } from '../../../src/assembly/ledger.ts';
+import { loadRules } from '../../../src/assembly/ledger.ts';
+import { ledgerModules } from '../../../src/assembly/ledger-modules.ts';
 import { createLedger } from '../../../src/core/ledger/application.ts';
 import { results } from '../../../src/core/ledger/codes.ts';
 import { createVerifier } from '../../../src/core/ledger/keys.ts';

@@ -12,7 +12,8 @@ import type { Intervention } from '../../../src/session/branches/intervention.ts
 import type { Keeping } from '../../../src/session/limits.ts';
 import type { Move } from '../../../src/session/playback/move.ts';
 import { PageRun } from '../../../src/session/run/page-run.ts';
-import { type PageSession, sessionFile } from '../../../src/session/run/page-session.ts';
+import type { PageSession } from '../../../src/session/run/page-session.ts';
+import { sessionFile } from '../../../src/session/run/session-data.ts';
 import { branchTo, good, pageSession } from '../../support/pages.ts';
 import { casesOf, protocolIds } from '../../support/runs/budget.ts';
 import { drawSession } from '../../support/runs/sessions.ts';

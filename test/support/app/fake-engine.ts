@@ -3,7 +3,7 @@
  * one intervention (crash) and undo; whatever else is asked gets a problem or nothing.
  */
 
-import { declaration } from '../../../src/assembly/ledger.ts';
+import { declaration } from '../../../src/assembly/ledger-modules.ts';
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Engine } from '../../../src/engine/engine.ts';
 import { ArrowLog } from '../../../src/session/history/arrows.ts';

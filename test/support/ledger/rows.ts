@@ -1,5 +1,5 @@
 /** Reads rows of the ledger. */
-import { declaration } from '../../../src/assembly/ledger.ts';
+import { declaration } from '../../../src/assembly/ledger-modules.ts';
 import type { Columns } from '../../../src/core/scenario/rows/columns.ts';
 import * as rows from '../../../src/core/scenario/rows/rows.ts';
 

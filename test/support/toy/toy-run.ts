@@ -3,7 +3,7 @@
  * catalogue. Tests of the engine use it.
  */
 
-import { declaration } from '../../../src/assembly/ledger.ts';
+import { declaration } from '../../../src/assembly/ledger-modules.ts';
 import { createSimulated } from '../../../src/core/kernel/crypto/authenticator.ts';
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Manifest } from '../../../src/core/kernel/protocol.ts';

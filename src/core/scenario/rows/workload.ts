@@ -53,14 +53,6 @@ export function withFileRows(scenario: Scenario, file: RowsFile): Checked<Scenar
   });
 }
 
-const minMs = 60_000;
-const msOfRequest = 300;
-
-/** The latest simulated time at which the run ends, in ms. */
-export function lastMs({ until, workload }: Scenario, rows: readonly Row[]): number {
-  return until.ms ?? Math.max(minMs, msOfRequest * (workload.count ?? rows.length));
-}
-
 function sourceRows(scenario: Scenario, file: RowsFile | null, builtins: Builtins): Checked<readonly Row[]> {
   const { source, commands, count } = scenario.workload;
   if (source === 'inline') return accept(commands);

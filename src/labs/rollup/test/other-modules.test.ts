@@ -1,7 +1,8 @@
 /** A rollup on a main ledger that has other modules too. */
 import { expect, it } from 'vitest';
 import { payout, trade } from '../../../../test/support/ledger/more-operations.ts';
-import { ledgerModules, loadRules } from '../../../assembly/ledger.ts';
+import { loadRules } from '../../../assembly/ledger.ts';
+import { ledgerModules } from '../../../assembly/ledger-modules.ts';
 import { createSimulated } from '../../../core/kernel/crypto/authenticator.ts';
 import type { Row } from '../../../core/kernel/operation.ts';
 import { createVerifier } from '../../../core/ledger/keys.ts';

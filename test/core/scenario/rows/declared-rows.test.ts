@@ -1,6 +1,6 @@
 /** Rows, their schema and their columns follow from the operations of an application, whatever they are. */
 import { describe, expect, it } from 'vitest';
-import { declaration } from '../../../../src/assembly/ledger.ts';
+import { declaration } from '../../../../src/assembly/ledger-modules.ts';
 import type { Declaration, Operation } from '../../../../src/core/kernel/operation.ts';
 import { payments } from '../../../../src/core/ledger/payments.ts';
 import { scenarioJsonSchema } from '../../../../src/core/scenario/json-schema.ts';

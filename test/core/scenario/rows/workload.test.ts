@@ -1,12 +1,13 @@
 /** Where rows come from, and the day that comes with the house. */
 import { describe, expect, it } from 'vitest';
 import { workloadRows } from '../../../../src/assembly/workload.ts';
+import { lastMs } from '../../../../src/core/scenario/last-ms.ts';
 import {
   builtinTransfers,
   doubleSpends,
   overdrafts,
 } from '../../../../src/core/scenario/rows/builtin-transfers.ts';
-import { lastMs, workloadFile } from '../../../../src/core/scenario/rows/workload.ts';
+import { workloadFile } from '../../../../src/core/scenario/rows/workload.ts';
 import type { Row, Scenario } from '../../../../src/core/scenario/types.ts';
 import { validateScenario } from '../../../../src/core/scenario/validate.ts';
 import { knownForTests, leastScenario } from '../../../support/known.ts';
