@@ -5,6 +5,7 @@
 import { createServer } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/find-browser.mjs';
+import { BROWSER_FLAGS } from './scripts/launch-browser.mjs';
 
 const BASE = '/some/where/';
 // The configuration is read again by every worker process; the first reading settles these for all.
@@ -38,16 +39,7 @@ export default defineConfig({
     serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
-      args: [
-        // Chromium refuses to run its sandbox as root, and only then may it be switched off.
-        ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-        '--disable-gpu',
-        '--disable-quic',
-        '--no-first-run',
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-      ],
+      args: BROWSER_FLAGS,
     },
   },
   webServer: {

@@ -13,6 +13,11 @@ import { fromRoot } from './run.mjs';
 /** Files that are not needed to open the page. */
 const LEFT_OUT = /(\.map|^sw\.js|^schema\/.*|^licenses\.md)$/;
 
+/** @param {string} path below the folder of the built page */
+export function isKept(path) {
+  return !LEFT_OUT.test(path);
+}
+
 /** @returns {import('vite').Plugin} */
 export function offline() {
   let folder = '';
@@ -46,7 +51,7 @@ function manifestOf(folder) {
         .slice(folder.length + 1)
         .replaceAll('\\', '/'),
     )
-    .filter((path) => !LEFT_OUT.test(path))
+    .filter(isKept)
     .sort()
     .map(
       (path) =>

@@ -1,80 +1,84 @@
 /**
- * Measures what a first visit loads: the page, its scripts with all static imports, and its styles, each
- * compressed as a server would do. Fails if the total exceeds the budget. Files that are loaded later are
- * listed for information.
+ * Weighs first visits: every file that a real browser asks for, for the page and its workers, each compressed
+ * with gzip as a host would do. Fails if Home is over its limit before its first replica is seen.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { parseSync } from 'rolldown/utils';
-import { readFlags } from './flags.mjs';
+import { readFlags, refuseFlags } from './flags.mjs';
+import { launchBrowser } from './launch-browser.mjs';
+import { isKept } from './offline.mjs';
 import { fromRoot } from './run.mjs';
+import { visit } from './visit.mjs';
 
-const BUDGET_BYTES = 160_000;
-const DIST = fromRoot('dist');
+const LIMIT = { bytes: 300_000, files: 20 };
 
-readFlags(`node scripts/size.mjs
-    Says what a first visit of the built page has to load.`);
+/** Each with the time in ms that the visitor stays. */
+const VISITS = /** @type {const} */ ([
+  ['Home', '', 3000],
+  ['a link into the sandbox', '#/pbft/primary-crash?at=40', 500],
+  ['the first lesson', '#/lesson/first-payment', 500],
+]);
 
-if (!existsSync(join(DIST, 'index.html'))) {
-  process.stderr.write('size: there is no dist/index.html; run `npm run build` first.\n');
-  process.exit(1);
+const HELP = `node scripts/size.mjs [--root FOLDER] [--files]
+    Says what first visits of the built page load in a browser, and fails if Home loads too much.
+    --root FOLDER   another build than dist
+    --files         names each file`;
+
+const { values } = readFlags(HELP, {
+  options: { root: { type: 'string' }, files: { type: 'boolean', default: false } },
+});
+const folder = values.root === undefined ? fromRoot('dist') : resolve(values.root);
+if (!existsSync(join(folder, 'index.html')))
+  refuseFlags(HELP, `Expected a built page, found no index.html in ${folder}`);
+
+const browser = await launchBrowser();
+const visits = await Promise.all(
+  VISITS.map(([, hash, staysMs]) => visit(browser, folder, hash, staysMs)),
+).finally(() => browser.close());
+for (const [index, { first, later }] of visits.entries()) {
+  print(`${VISITS[index]?.[0]}, until the first replica`, first);
+  print(`${VISITS[index]?.[0]}, afterwards`, later);
 }
+const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) =>
+  path.replaceAll('\\', '/'),
+);
+process.stdout.write(
+  `the offline copy: ${weight(all.filter((path) => path.includes('.') && isKept(path)))}\n`,
+);
 
-const initial = initialFiles();
-const later = readdirSync(DIST, { recursive: true, encoding: 'utf8' })
-  .map((path) => path.replaceAll('\\', '/'))
-  .filter((path) => /\.(js|css)$/.test(path) && !initial.includes(path))
-  .sort();
-const total = sum(initial);
-process.stdout.write(`Loaded at first (gzip):\n${initial.map(line).join('')}`);
-if (later.length > 0) process.stdout.write(`Loaded later (gzip):\n${later.map(line).join('')}`);
-process.stdout.write(`First visit: ${kilobytes(total)} of ${kilobytes(BUDGET_BYTES)}\n`);
-if (total > BUDGET_BYTES) {
-  process.stderr.write('size: the first visit is over its budget; load something later (`import()`).\n');
-  process.exit(1);
-}
+const [{ first = [], copiesEarly = false } = {}] = visits;
+process.stdout.write(`First visit: ${weight(first)}; at most ${kilobytes(LIMIT.bytes)} in ${LIMIT.files}\n`);
+if (sum(first) > LIMIT.bytes || first.length > LIMIT.files) fail('load something later, with `import()`');
+if (copiesEarly) fail('the offline copy must wait for the first replica');
 
-/** @returns {string[]} paths below dist/ */
-function initialFiles() {
-  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
-  const found = new Set(['index.html']);
-  for (const [tag] of html.matchAll(/<(?:script|link)\b[^>]*>/g)) {
-    const isLoaded = tag.startsWith('<script') || /rel="(?:modulepreload|stylesheet)"/.test(tag);
-    const address = /(?:src|href)="([^"]+)"/.exec(tag)?.[1];
-    if (isLoaded && address) follow(posix.normalize(address.replace(/^\//, '')), found);
-  }
-  return [...found];
+/** @param {string} advice */
+function fail(advice) {
+  process.stderr.write(`size: the first visit is over its limit; ${advice}.\n`);
+  process.exitCode = 1;
 }
 
 /**
- * @param {string} path
- * @param {Set<string>} found
+ * @param {string} title
+ * @param {readonly string[]} paths
  */
-function follow(path, found) {
-  if (found.has(path)) return;
-  found.add(path);
-  if (!path.endsWith('.js')) return;
-  const { module } = parseSync(path, readFileSync(join(DIST, path), 'utf8'));
-  const reExports = module.staticExports.flatMap((part) => part.entries.map((entry) => entry.moduleRequest));
-  for (const request of [...module.staticImports.map((part) => part.moduleRequest), ...reExports]) {
-    if (request?.value.startsWith('.')) follow(posix.join(dirname(path), request.value), found);
-  }
+function print(title, paths) {
+  process.stdout.write(`${title}: ${weight(paths)}\n`);
+  if (values.files)
+    for (const path of paths) process.stdout.write(`  ${kilobytes(sum([path])).padStart(9)}  ${path}\n`);
+}
+
+/** @param {readonly string[]} paths */
+function weight(paths) {
+  return `${kilobytes(sum(paths))} in ${paths.length} files`;
 }
 
 /** @param {readonly string[]} paths */
 function sum(paths) {
-  return paths.reduce((bytes, path) => bytes + compressed(path), 0);
-}
-
-/** @param {string} path */
-function compressed(path) {
-  return gzipSync(readFileSync(join(DIST, path)), { level: 9 }).length;
-}
-
-/** @param {string} path */
-function line(path) {
-  return `  ${kilobytes(compressed(path)).padStart(9)}  ${path}\n`;
+  return paths.reduce(
+    (bytes, path) => bytes + gzipSync(readFileSync(join(folder, path)), { level: 9 }).length,
+    0,
+  );
 }
 
 /** @param {number} bytes */

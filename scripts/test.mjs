@@ -107,8 +107,8 @@ async function staticChecksAndBuild() {
   if (plan.rules) await step('import rules', 'rules', plan.rules);
   if (!plan.playwright) return false;
   const isDone = await step('build', 'vite', ['build', '--logLevel', 'error']);
-  if (isDone) await step('size', 'size', []);
-  else skip('size', 'the build failed');
+  if (isDone && browser !== null) await step('size', 'size', []);
+  else skip('size', isDone ? 'no browser' : 'the build failed');
   return isDone;
 }
 

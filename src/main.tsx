@@ -11,6 +11,7 @@ import type { Page } from './app/store/hooks/use-store.ts';
 import { SENTENCES, tellOfOneThread, tellOnce } from './app/store/state/circumstances.ts';
 import { createClock } from './app/store/state/clock.ts';
 import { sharePreferences } from './app/store/state/preferences.ts';
+import type { UiStore } from './app/store/state/state.ts';
 import { createUiStore } from './app/store/store.ts';
 import { createLoop } from './app/widgets/canvas/loop.ts';
 import { createEngineClient } from './engine/client.ts';
@@ -31,16 +32,32 @@ createRoot(root).render(
     <App sandbox={sandbox} player={player} />
   </StrictMode>,
 );
-// Sessions are saved in this browser. The module loads after the first picture.
-void import('./app/storage/start.ts').then(
-  ({ keepSessions }) => keepSessions(store),
-  () => tellOnce(store, SENTENCES.notLoaded),
-);
+// The sandbox's sessions are saved in this browser.
+void answered(store)
+  .then(() => import('./app/storage/start.ts'))
+  .then(
+    ({ keepSessions }) => keepSessions(store),
+    () => tellOnce(store, SENTENCES.notLoaded),
+  );
 // Only the server of `quorumscope try` sets this attribute.
 const { own } = document.documentElement.dataset;
-if (own === undefined) keepOffline(() => tellOnce(store, SENTENCES.newVersion));
+if (own === undefined)
+  keepOffline(answered(store, player.store), () => tellOnce(store, SENTENCES.newVersion));
 else
   void import('./app/shell/own-protocol.ts').then(({ followOwnProtocol }) => followOwnProtocol(store, own));
+
+/** Resolves when an engine has first answered. Until then, the network is left to the first picture. */
+function answered(...stores: readonly UiStore[]): Promise<void> {
+  return new Promise((resolve) => {
+    for (const { subscribe } of stores) {
+      const stop = subscribe(({ info, catalogue }) => {
+        if (info === null && catalogue.length === 0) return;
+        stop();
+        resolve();
+      });
+    }
+  });
+}
 
 /** The engine's worker starts with the first call. */
 function createPage(): Page {

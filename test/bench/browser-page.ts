@@ -2,10 +2,8 @@
  * The built page in a real Chromium, as the browser benches use it: served from a folder, opened, loaded with
  * a run.
  */
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import type { Browser, CDPSession, Page } from '@playwright/test';
-import { findBrowser } from '../../scripts/find-browser.mjs';
+import { launchBrowser } from '../../scripts/launch-browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 
 export interface Opened {
@@ -20,32 +18,13 @@ export interface Ground {
   close(): Promise<void>;
 }
 
-// Loaded as it is: a bundle of it would not find its own files.
-const { chromium } = createRequire(join(process.cwd(), 'package.json'))(
-  '@playwright/test',
-) as typeof import('@playwright/test');
-
 /** Handed down to the browser's own processes, so that no other browser on this machine is counted. */
 export const MARKER = `--stack-trace-limit=${100_000 + process.pid}`;
 
-const ARGUMENTS = [
-  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  `--js-flags=${MARKER} --expose-gc`,
-];
-
 /** @param root folder of the built page */
 export async function prepareGround(root: string): Promise<Ground> {
-  const executablePath = await findBrowser({ install: false });
-  if (executablePath === null)
-    throw new Error('expected a Chromium, found none; see scripts/find-browser.mjs');
   const served = await serve({ root, base: '/', port: 0 });
-  const browser = await chromium.launch({ executablePath, args: ARGUMENTS });
+  const browser = await launchBrowser([`--js-flags=${MARKER} --expose-gc`]);
   return {
     browser,
     address: served.address,

@@ -48,6 +48,8 @@ function withWorker(kind: unknown): TestWorker[] {
 function inWorker() {
   const made = withWorker(TestWorker);
   const engine = createEngineClient();
+  // The first call starts the worker.
+  void engine.dismissWorkers();
   const [worker] = made as [TestWorker];
   worker.run();
   return { engine, worker };

@@ -18,8 +18,16 @@ export interface Pages {
 
 export function App({ sandbox, player }: Pages) {
   const screen = screenOf(useHash());
+  const page = screen === 'sandbox' ? sandbox : player;
+  // Only the engine in use keeps its replicas' workers.
+  useEffect(
+    () => () => {
+      if (page.store.getState().info !== null) void page.engine.dismissWorkers();
+    },
+    [page],
+  );
   return (
-    <PageContext.Provider value={screen === 'sandbox' ? sandbox : player}>
+    <PageContext.Provider value={page}>
       <Bar screen={screen} sandbox={sandbox} />
       <Shown key={screen} screen={screen} />
     </PageContext.Provider>
@@ -31,10 +39,11 @@ function Shown({ screen }: { readonly screen: Screen }) {
   const Content = SCREENS[screen];
   useApplyTheme();
   useEffect(() => {
-    if (store.getState().catalogue.length === 0)
+    // The catalogue brings all protocols, and Home needs one.
+    if (screen !== 'home' && store.getState().catalogue.length === 0)
       void engine.catalogue().then((catalogue) => store.setState({ catalogue }));
     return () => store.getState().actions.pause();
-  }, [store, engine]);
+  }, [store, engine, screen]);
   return (
     <div className="screen" data-screen={screen}>
       <Content />

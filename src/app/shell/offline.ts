@@ -3,8 +3,11 @@
  * without service workers only lose that.
  */
 
-/** @param onNewVersion called when another version takes over while the page is open */
-export function keepOffline(onNewVersion: () => void): void {
+/**
+ * @param loaded resolves when the page has the files of its first picture
+ * @param onNewVersion called when another version takes over while the page is open
+ */
+export function keepOffline(loaded: Promise<void>, onNewVersion: () => void): void {
   if (import.meta.env.DEV || !('serviceWorker' in navigator)) return;
   const { serviceWorker } = navigator;
   let wasKept = serviceWorker.controller !== null;
@@ -12,14 +15,13 @@ export function keepOffline(onNewVersion: () => void): void {
     if (wasKept) onNewVersion();
     wasKept = true;
   });
-  // The service worker asks for the same files as the page, so it waits until the page has loaded.
+  // The service worker fetches all files, so it lets the page go first.
   const register = () => {
     setTimeout(() => {
       serviceWorker.register('./sw.js', { updateViaCache: 'none' }).catch(() => undefined);
     }, AFTER_MS);
   };
-  if (document.readyState === 'complete') register();
-  else addEventListener('load', register, { once: true });
+  void loaded.then(register);
 }
 
 const AFTER_MS = 500;

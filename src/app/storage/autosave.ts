@@ -86,16 +86,24 @@ export function startAutosave(options: Autosave): void {
     waiting = null;
     if (state !== null) saving = saving.then(() => save(state));
   };
-  store.subscribe((state, before) => {
-    if (state.info === before.info && state.cursor === before.cursor) return;
+  const changed = (state: UiState): void => {
     // Saves the last changes of the old session before another one opens.
     const last = waiting?.info ?? state.info;
     if (state.info !== last && isAnother(state, runOf(last))) saveWaiting();
     waiting = state;
     clearTimeout(timer);
     timer = setTimeout(saveWaiting, limits.restMs);
+  };
+  store.subscribe((state, before) => {
+    if (state.info !== before.info || state.cursor !== before.cursor) changed(state);
   });
+<<<<<<< main
   savers.set(store, () => {
+=======
+  // This module loads after the first session has opened.
+  if (store.getState().info !== null) changed(store.getState());
+  return () => {
+>>>>>>> yours
     saveWaiting();
     return saving;
   });

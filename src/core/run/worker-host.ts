@@ -27,6 +27,7 @@ export class WorkerHost {
   /** The plan of the run that the workers execute; null when they are free. */
   private plan: RunPlan | null = null;
   private absent = false;
+  private loading: Promise<void> = Promise.resolve();
 
   constructor(start: StartWorker) {
     this.start = start;
@@ -42,17 +43,25 @@ export class WorkerHost {
     return this.plan === plan;
   }
 
-  /** Starts workers before a run needs them, because a new one has to load the program first. */
-  prepare(replicas: number): void {
-    for (let id = 0; id < replicas; id++) if (!this.replicas.has(id)) this.add(id);
+  /** Settles when the workers are ready for the run of the last `load()`. */
+  get loaded(): Promise<void> {
+    return this.loading;
   }
 
-  /** Goes on with a run from these processes. It reuses the workers of an earlier run that it needs. */
-  async load(plan: RunPlan, processes: readonly SavedProcess[]): Promise<void> {
+  /**
+   * Goes on with a run from these processes. It reuses the workers of an earlier run, also if they still
+   * start.
+   */
+  load(plan: RunPlan, processes: readonly SavedProcess[]): Promise<void> {
     this.plan = plan;
-    this.absent = false;
-    for (const replica of [...this.replicas.keys()]) if (!processes[replica]?.state) this.stop(replica);
-    await Promise.all(processes.map((saved, replica) => saved.state && this.begin(replica, saved)));
+    const beginAll = async (): Promise<void> => {
+      if (this.plan !== plan) return;
+      this.absent = false;
+      for (const replica of [...this.replicas.keys()]) if (!processes[replica]?.state) this.stop(replica);
+      await Promise.all(processes.map((saved, replica) => saved.state && this.begin(replica, saved)));
+    };
+    this.loading = this.loading.then(beginAll, beginAll);
+    return this.loading;
   }
 
   /** Ends the run but not the workers. */

@@ -9,7 +9,8 @@ import { balanceOf, readAccount } from '../../core/ledger/state/account.ts';
 import { viewOf } from '../../core/ledger/state/view.ts';
 import { drive } from '../../core/run/drive.ts';
 import { call, type Problem } from '../../session/open/call.ts';
-import { readSession, sessionFile } from '../../session/run/page-session.ts';
+import { readSession } from '../../session/run/page-session.ts';
+import { sessionFile } from '../../session/run/session-data.ts';
 import { selfishByChance, undoneByChance } from './model/races.ts';
 import {
   attackerId,

@@ -16,8 +16,15 @@ export const playbackService = (session: OpenSession) => ({
   /** Starts the replicas' workers before the first move needs them. */
   prepare: call({
     full(): null {
-      const opened = session.run.session;
-      if (session.usesWorkers(opened)) session.workers?.prepare(opened.scenario.protocol.replicas);
+      session.run.prepareWorkers();
+      return null;
+    },
+    local: 'same',
+  }),
+  /** Ends the replicas' workers. The next move starts them again. */
+  dismissWorkers: call({
+    full(): null {
+      session.workers?.close();
       return null;
     },
     local: 'same',

@@ -125,6 +125,12 @@ export class PageRun {
     this.hasWorkers = true;
   }
 
+  /** The same, and the workers get ready meanwhile. If they fail, the next move tells. */
+  prepareWorkers(): void {
+    this.takeWorkers();
+    this.host().catch(() => null);
+  }
+
   /** Simulates until `enough`, called after every turn, returns true. */
   async extend(enough: () => boolean): Promise<void> {
     if (this.ended !== null || enough()) return;
@@ -170,7 +176,8 @@ export class PageRun {
     const { workers } = this;
     const { host, plan } = this.assembly;
     if (workers === null || !this.hasWorkers) return host;
-    if (!workers.executes(plan)) await workers.load(plan, host.mark());
+    if (!workers.executes(plan)) void workers.load(plan, host.mark());
+    await workers.loaded;
     return new PairedHost(host, workers);
   }
 

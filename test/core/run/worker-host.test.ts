@@ -60,7 +60,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('a run takes the threads that were started before it', async () => {
+it('a run takes the threads that still start for the run before it', async () => {
   const run = begin();
   const { start, calls } = tampered((answer) => answer);
   const started: number[] = [];
@@ -68,8 +68,9 @@ it('a run takes the threads that were started before it', async () => {
     started.push(self);
     return start(self);
   });
-  workers.prepare(run.plan.replicas);
-  expect(calls).toEqual([]);
+  void workers.load({ ...run.plan }, run.host.mark());
+  await Promise.resolve();
+  expect(calls).toHaveLength(run.plan.replicas);
   await workers.load(run.plan, run.host.mark());
   expect(started).toEqual(Array.from({ length: run.plan.replicas }, (_, id) => id));
   workers.close();

@@ -98,6 +98,7 @@ export function createFakeEngine(): FakeEngine {
     },
     switchBranch: async () => problem,
     prepare: async () => null,
+    dismissWorkers: async () => null,
     ruleBook: async () => ({ idea: [], listings: [] }),
     keepBranch: async () => problem,
     keepProtocol: async () => problem,

@@ -1,12 +1,13 @@
 /** The run on Home. It is simulated like every other run, and begins again a moment after its end. */
 import { Pause, Play } from 'lucide-react';
 import { useEffect } from 'react';
+import { HOME_SCENARIO } from '../../../course/path/model/home-run.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
 import { Picture } from '../../picture/picture.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 
-export const HOME_RUN: SessionSource = { kind: 'catalogue', id: 'equivocating-primary' };
+export const HOME_RUN: SessionSource = { kind: 'checked', scenario: HOME_SCENARIO };
 
 const REST_MS = 2500;
 

@@ -1,22 +1,15 @@
 /**
- * Starts the replicas' workers when the user first reaches for the page, so that the first Round is quick.
+ * Starts the replicas' workers as soon as a run is shown, so that the first Deliver need not wait for them.
  */
 import { useEffect } from 'react';
 import { usePage, useUi } from './use-store.ts';
 
-const signs = ['pointermove', 'pointerdown', 'keydown'] as const;
-
 export function usePreparedWorkers(): void {
   const { engine } = usePage();
-  const isOpen = useUi((state) => state.info !== null);
+  const run = useUi(
+    ({ info }) => info && `${info.scenario.id} ${info.protocol.id} ${info.replicas} ${info.seed}`,
+  );
   useEffect(() => {
-    if (!isOpen) return;
-    const waiting = new AbortController();
-    const prepare = () => {
-      waiting.abort();
-      void engine.prepare();
-    };
-    for (const sign of signs) addEventListener(sign, prepare, { signal: waiting.signal });
-    return () => waiting.abort();
-  }, [engine, isOpen]);
+    if (run !== null) void engine.prepare();
+  }, [engine, run]);
 }
