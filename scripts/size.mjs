@@ -13,32 +13,34 @@ import { visit } from './visit.mjs';
 
 const LIMIT = { bytes: 300_000, files: 20 };
 
-/** Each with the time in ms that the visitor stays. */
-const VISITS = /** @type {const} */ ([
-  ['Home', '', 3000],
-  ['a link into the sandbox', '#/pbft/primary-crash?at=40', 500],
-  ['the first lesson', '#/lesson/first-payment', 500],
-]);
+/** A link into the sandbox, and the first lesson. They are reported, and have no limit. */
+const OTHERS = ['#/pbft/primary-crash?at=40', '#/lesson/first-payment'];
 
-const HELP = `node scripts/size.mjs [--root FOLDER] [--files]
+/** How long the visitor watches after the first replica. */
+const STAYS_MS = 3000;
+
+const HELP = `node scripts/size.mjs [--root FOLDER] [--files] [HASH …]
     Says what first visits of the built page load in a browser, and fails if Home loads too much.
     --root FOLDER   another build than dist
-    --files         names each file`;
+    --files         names each file
+    HASH            the addresses to report besides Home, in place of ${OTHERS.join(' and ')}`;
 
-const { values } = readFlags(HELP, {
+const { values, positionals } = readFlags(HELP, {
   options: { root: { type: 'string' }, files: { type: 'boolean', default: false } },
+  allowPositionals: true,
 });
 const folder = values.root === undefined ? fromRoot('dist') : resolve(values.root);
 if (!existsSync(join(folder, 'index.html')))
   refuseFlags(HELP, `Expected a built page, found no index.html in ${folder}`);
 
 const browser = await launchBrowser();
-const visits = await Promise.all(
-  VISITS.map(([, hash, staysMs]) => visit(browser, folder, hash, staysMs)),
-).finally(() => browser.close());
+const hashes = ['', ...(positionals.length > 0 ? positionals : OTHERS)];
+const visits = await Promise.all(hashes.map((hash) => visit(browser, folder, hash, STAYS_MS))).finally(() =>
+  browser.close(),
+);
 for (const [index, { first, later }] of visits.entries()) {
-  print(`${VISITS[index]?.[0]}, until the first replica`, first);
-  print(`${VISITS[index]?.[0]}, afterwards`, later);
+  print(`${hashes[index] || 'Home'}, until the first replica`, first);
+  print(`${hashes[index] || 'Home'}, afterwards`, later);
 }
 const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) =>
   path.replaceAll('\\', '/'),

@@ -32,7 +32,8 @@ export async function visit(browser, folder, hash, staysMs) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 650 } });
   try {
     const page = await context.newPage();
-    await page.evaluate((address) => location.assign(address), `${gate.address}${hash}`);
+    // The navigation is itself a request that the gate holds.
+    void page.goto(`${gate.address}${hash}`, { timeout: 0 }).catch(() => null);
     const replica = page.getByLabel(/^R0, /).first();
     for (let wave = 0; ; wave++) {
       if (wave === MOST_WAVES) throw new Error(`expected a replica at "${hash}", found none`);

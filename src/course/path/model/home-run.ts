@@ -42,5 +42,5 @@ export const HOME_SCENARIO: Scenario = {
   },
   commands: [{ atMs: 0, do: 'behave', replica: 0, as: 'equivocate', a: [1], b: [2, 3] }],
   until: { quiet: true, ms: 20_000 },
-  expect: {},
+  expect: { verdicts: { agreement: 'holds' }, commits: 4 },
 };
