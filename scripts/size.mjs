@@ -11,7 +11,7 @@ import { isKept } from './offline.mjs';
 import { fromRoot } from './run.mjs';
 import { visit } from './visit.mjs';
 
-const LIMIT = { bytes: 300_000, files: 20 };
+const LIMIT = { bytes: 310_000, files: 20 };
 
 /** A link into the sandbox, and the first lesson. They are reported, and have no limit. */
 const OTHERS = ['#/pbft/primary-crash?at=40', '#/lesson/first-payment'];

@@ -17,7 +17,6 @@ import { localViewService } from '../session/local-view/service.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
 import { timelineService } from '../session/timeline/service.ts';
-import { verdictService } from '../session/verdicts/service.ts';
 import { callsOf, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
 import { labCaller } from './labs.ts';
@@ -29,7 +28,6 @@ const services = [
   comparisonService,
   timelineService,
   inspectionService,
-  verdictService,
   accountabilityService,
   lieService,
   localViewService,

@@ -10,8 +10,9 @@ import { loadingService } from '../session/loading/service.ts';
 import { answer, type Service } from '../session/open/call.ts';
 import { OpenSession } from '../session/open/open-session.ts';
 import { playbackService } from '../session/playback/service.ts';
+import { verdictService } from '../session/verdicts/service.ts';
 
-export const firstServices = [loadingService, playbackService] as const;
+export const firstServices = [loadingService, playbackService, verdictService] as const;
 
 export type Answers = Record<string, (...asked: unknown[]) => Promise<unknown>>;
 

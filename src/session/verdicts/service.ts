@@ -2,7 +2,6 @@
 
 import { call } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
-import { endingOf } from './ending.ts';
 import { verdictsAt } from './verdicts-at.ts';
 
 export const verdictService = (session: OpenSession) => ({
@@ -15,5 +14,8 @@ export const verdictService = (session: OpenSession) => ({
    * when it matches. Null when the user's acts excuse the difference, or when the run does not end within the
    * limit.
    */
-  ending: call({ full: () => endingOf(session.run.session), local: () => null }),
+  ending: call({
+    full: async () => (await import('./ending.ts')).endingOf(session.run.session),
+    local: () => null,
+  }),
 });

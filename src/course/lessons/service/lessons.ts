@@ -1,11 +1,11 @@
 /** The calls about lessons. A lesson has a run of its own, so the open run does not change. */
 
-import { type Problem, call } from '../../../session/open/call.ts';
+import { call, type Problem } from '../../../session/open/call.ts';
 import { sessionFile } from '../../../session/run/session-data.ts';
 import type { LessonRef } from '../../path/model/path.ts';
 import type { LessonAnswer, LessonGrade, LessonStep } from '../model/picture.ts';
 import type { Step } from '../model/types.ts';
-import { type LessonRun, type Moment, beginLesson, momentOf } from './lesson-run.ts';
+import { beginLesson, type LessonRun, type Moment, momentOf } from './lesson-run.ts';
 import { numberOf } from './measures.ts';
 import { solve } from './solve.ts';
 import type { Window } from './window.ts';
