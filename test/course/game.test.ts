@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { liarOf } from '../../src/core/scenario/hidden.ts';
 import { challenges } from '../../src/course/challenges/model/challenges.ts';
+import { hasContradiction } from '../../src/course/challenges/model/statements.ts';
 import { actsOn } from '../../src/course/challenges/ui/acts.ts';
 import { checklist } from '../../src/course/challenges/ui/checklist.ts';
 import {
@@ -35,7 +36,6 @@ async function playing(id: string, seed = SEED) {
     if (turn === 'until judged') {
       for (let count = 0; count < MAX_PRESSES && game.outcome === null; count++)
         game = good(await deliver(page, game));
-      console.log(id, game.trail.length, game.outcome, now().frame.at);
     } else if (typeof turn === 'string')
       game = good(await { deliver, undo, 'next try': startAgain }[turn](page, game));
     else {
@@ -106,14 +106,11 @@ it.each([0, 1, 2, 3])('three answers convict R%i, and nothing shows it before it
     'name-the-liar',
     seeds.find((seed) => liarOf(seed, 4) === liar),
   );
-  await play(...Array.from({ length: 8 }, () => 'deliver' as const), [0, 'Ask what it was told']);
+  await play(...Array.from({ length: 3 }, () => 'deliver' as const), [0, 'Ask what it was told']);
   expect(find(liar, 'Accuse it')?.refused).not.toBeNull();
   const { statements } = await play([1, 'Ask what it was told'], [2, 'Ask what it was told']);
-  console.log(liar, statements.map((s) => `${s.from}>${s.to} s${s.slot} ${s.payment}`).join('; '));
-  const twice = statements.filter((one) =>
-    statements.some(
-      ({ from, slot, digest }) => from === one.from && slot === one.slot && digest !== one.digest,
-    ),
+  const twice = statements.filter(({ from }) =>
+    hasContradiction(statements.filter((one) => one.from === from)),
   );
   expect(new Set(twice.map(({ from }) => from))).toEqual(new Set([liar]));
   expect((await play([(liar + 1) % 4, 'Accuse it'], [liar, 'See what it knows'])).outcome).toBe('innocent');

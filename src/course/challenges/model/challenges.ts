@@ -38,7 +38,7 @@ export const challenges: readonly Challenge[] = [
     par: 4,
     hints: [
       'One replica alone holds no proof. Ask a second one, or a third.',
-      'Look for a row with two different letters: that replica signed both.',
+      'An honest replica tells all others the same. Look for a row with different cells.',
     ],
     scenario: 'hidden-liar',
     liars: 0,

@@ -1,10 +1,10 @@
-/** Collects the proposals and first votes that some replicas have received. */
+/** Collects the first proposal or vote that some replicas have received from each other one. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { PageRun } from '../../../session/run/page-run.ts';
 import type { Statement } from '../model/statements.ts';
 
-/** The first view is over long before. */
-const MAX_EVENTS = 2_000;
+/** The first slot is over long before. */
+const MAX_EVENTS = 200;
 
 export function statementsTo(
   run: PageRun,
@@ -15,16 +15,17 @@ export function statementsTo(
   const types = manifest.messages
     .filter(({ hue }) => hue === 'proposal' || hue === 'vote1')
     .map(({ type }) => type);
-  return run.recording.slice(0, Math.min(cursor, MAX_EVENTS)).flatMap((event) => {
+  const found: Statement[] = [];
+  for (const event of run.recording.slice(0, Math.min(cursor, MAX_EVENTS))) {
     if (event.kind !== 'replica' || event.input.kind !== 'message' || !replicas.includes(event.replica))
-      return [];
+      continue;
     const { from, message } = event.input.envelope;
     const { type, view, slot, digest } = manifest.summary(message);
     if (typeof from !== 'number' || !types.includes(type) || view !== 0 || slot === null || digest === null)
-      return [];
-    // A replica may pass on what another one has signed.
-    if ('replica' in message && message.replica !== from) return [];
-    const payment = run.frame(event.index + 1).payments[digest] ?? null;
-    return [{ from, to: event.replica, slot, digest, payment }];
-  });
+      continue;
+    if (found.some((one) => one.from === from && one.to === event.replica)) continue;
+    const payment = run.frame(event.index + 1).payments[digest] ?? 'nothing';
+    found.push({ from, to: event.replica, slot, digest, payment });
+  }
+  return found;
 }

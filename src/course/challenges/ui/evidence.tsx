@@ -1,7 +1,5 @@
-/** What the asked replicas were told: a table for each slot, with a row for each replica that spoke. */
+/** What the asked replicas were told: a table with a row for each replica that spoke. */
 import type { Game } from './game.ts';
-
-const SLOTS = [1, 2];
 
 export function Evidence({ game, replicas }: { readonly game: Game; readonly replicas: number }) {
   const { statements, asked } = game;
@@ -9,44 +7,45 @@ export function Evidence({ game, replicas }: { readonly game: Game; readonly rep
   const values = [...new Map(statements.map(({ digest, payment }) => [digest, payment]))];
   const letterOf = (wanted: string) =>
     String.fromCharCode(65 + values.findIndex(([digest]) => digest === wanted));
-  const cell = (slot: number, from: number, to: number) => {
-    const said = statements.find((one) => one.slot === slot && one.from === from && one.to === to);
-    return said ? <b>{letterOf(said.digest)}</b> : from === to ? '' : asked.includes(to) ? '–' : '?';
+  const cell = (from: number, to: number) => {
+    const said = statements.find((one) => one.from === from && one.to === to);
+    if (said === undefined) return from === to ? '' : asked.includes(to) ? 'not yet' : '?';
+    return (
+      <b>
+        {letterOf(said.digest)} in slot {said.slot}
+      </b>
+    );
   };
   return (
-    <section className="evidence" aria-label="Evidence">
-      <h2>Who signed what, and for whom</h2>
-      <div>
-        {SLOTS.map((slot) => (
-          <table key={slot}>
-            <thead>
-              <tr>
-                <th scope="col">slot {slot}</th>
-                {ids.map((to) => (
-                  <th key={to} scope="col">
-                    <span>to</span> R{to}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {ids.map((from) => (
-                <tr key={from}>
-                  <th scope="row">
-                    <span>by</span> R{from}
-                  </th>
-                  {ids.map((to) => (
-                    <td key={to}>{cell(slot, from, to)}</td>
-                  ))}
-                </tr>
+    <section className="evidence" aria-label="Evidence" data-in-view>
+      <h2>The first thing that each replica signed</h2>
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {ids.map((to) => (
+              <th key={to} scope="col">
+                <span>for</span> R{to}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {ids.map((from) => (
+            <tr key={from}>
+              <th scope="row">
+                <span>by</span> R{from}
+              </th>
+              {ids.map((to) => (
+                <td key={to}>{cell(from, to)}</td>
               ))}
-            </tbody>
-          </table>
-        ))}
-      </div>
+            </tr>
+          ))}
+        </tbody>
+      </table>
       <p>
-        {values.map(([digest, payment]) => `${letterOf(digest)}: ${payment ?? 'no payment'}. `)}
-        ?: not asked. –: nothing has arrived.
+        {values.map(([digest, payment]) => `${letterOf(digest)} pays ${payment}. `)}
+        {asked.length < replicas && 'Ask a replica to fill its column.'}
       </p>
     </section>
   );
