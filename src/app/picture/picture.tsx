@@ -16,9 +16,9 @@ export function Picture({ board = true, children, ...gestures }: PictureProps) {
   return (
     <GesturesContext.Provider value={gestures}>
       <div className="picture" data-in-view>
-        <div className="picture-parts">
+        <div className="picture-parts" data-figure={board ? 'Ring and board' : undefined}>
           <div className="picture-ring">
-            <Stage />
+            <Stage isAlone={!board} />
             {children}
           </div>
           {board && (

@@ -3,7 +3,7 @@
  * crowd they also say who leads, lies or is down, and a bar shows the progress to the quorum.
  */
 import { weightOf } from '../../core/kernel/members.ts';
-import { currentRing, nearestToThreshold } from '../../session/frames/focus.ts';
+import { nearestToThreshold } from '../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
 import { viewName } from '../../session/frames/text/glyphs.ts';
 import { hidesSomething } from '../store/hooks/veil.ts';
@@ -12,7 +12,7 @@ import type { Layout } from '../widgets/geometry/geometry.ts';
 import { BAR_FROM, MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
-import { countedWords, shownRings, type Telling } from './glyphs/replica-lines.ts';
+import { countedWords, shownRing, type Telling } from './glyphs/replica-lines.ts';
 import { leads, lies, shownBroken } from './glyphs/roles.ts';
 import { groupWords } from './links/sides.ts';
 import { runningTimer } from './timers.ts';
@@ -59,7 +59,8 @@ export function footLines(frame: Frame, namesRoles: boolean): Line[] {
   if (namesRoles) lines.push(...roleLines(frame));
   if (timers.size > 0 && isRing)
     lines.push({ forms: [`${[...timers].join(' or ')} timer`, 'timer'], tone: 'muted', sign: 'timer' });
-  if (frame.cuts.length > 0 && isRing) lines.push({ forms: ['cut'], tone: 'muted', sign: 'cut' });
+  if (isRing && frame.cuts.some((link) => link.every((end) => typeof end === 'number')))
+    lines.push({ forms: ['cut'], tone: 'muted', sign: 'cut' });
   return lines;
 }
 
@@ -85,12 +86,11 @@ function roleLines({ replicas }: Frame): Line[] {
 /** The bar stands for all votes, and its tick for the quorum. */
 function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
   const { replicas } = telling.frame;
-  const voted = replicas.find(({ glyph }) => shownRings(glyph, telling).length > 0)?.id;
-  const ringOf = (id: number | null | undefined) =>
-    currentRing(shownRings(replicas[id ?? -1]?.glyph ?? null, telling));
-  const id =
-    chosen ?? [nearestToThreshold(telling.frame, telling.slot), voted].find((one) => ringOf(one).length > 0);
-  const [ring] = ringOf(id);
+  const candidates =
+    chosen === null ? [nearestToThreshold(telling.frame, telling.slot), ...replicas.keys()] : [chosen];
+  const ringOf = (id: number | null = null) => shownRing(replicas[id ?? -1]?.glyph ?? null, telling);
+  const id = candidates.find((one) => ringOf(one) !== undefined);
+  const ring = ringOf(id);
   if (ring === undefined) return null;
   const [count, counted] = countedWords(ring);
   const middle = (foot.left + foot.right) / 2;

@@ -38,7 +38,8 @@ const MessageMenu = lazyPart(
   (module) => module.MessageMenu,
 );
 
-export function Stage() {
+/** @param isAlone true if no board stands beside it */
+export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   const frame = useShownFrame();
   const info = useUi((state) => state.info);
   const box = useRef<HTMLDivElement>(null);
@@ -58,12 +59,12 @@ export function Stage() {
   );
   return (
     <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
-      {frame !== null && info !== null && layout !== null && <Drawn {...{ frame, info, layout }} />}
+      {frame !== null && info !== null && layout !== null && <Drawn {...{ frame, info, layout, isAlone }} />}
     </section>
   );
 }
 
-function Drawn(scene: StageScene) {
+function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }) {
   const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
@@ -73,6 +74,7 @@ function Drawn(scene: StageScene) {
     slot: focusSlot(frame, pinned),
     letters: lettersOf(frame),
     keepsVotes: pinned !== null || shownBroken(frame) !== null,
+    isAlone,
     yours,
     operators: info.operators,
   };

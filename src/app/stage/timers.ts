@@ -35,7 +35,7 @@ const TOP = -Math.PI / 2;
 
 export function drawTimers(pen: CanvasRenderingContext2D, scene: TimerScene, palette: Palette): void {
   const { frame, layout, time } = scene;
-  const thick = layout.level.wavefront ? 2 : 3;
+  const thick = layout.level.crowd ? 2 : 3;
   const radius = layout.level.glyph / 2 + 2 + thick / 2;
   pen.beginPath();
   for (const replica of frame.replicas) {

@@ -1,15 +1,15 @@
 /** The words beside a replica, the most important first: role, trouble, lock, votes, weight. */
 import type { Slot } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
-import { memberWords, shareOfVotes } from '../../../core/text/member-changes.ts';
+import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { pluralOf } from '../../../core/text/names.ts';
 import { currentRing, ringsOf, slotGlyph } from '../../../session/frames/focus.ts';
-import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { Frame, Heard, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { shortCount, viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
 import { type Letters, valueKey } from '../../format/values.ts';
 import { type Line, wholeOrHalved } from './lines.ts';
-import { lies, roleOf, troublesOf, UNKNOWN } from './roles.ts';
+import { leads, lies, roleOf, troublesOf, UNKNOWN } from './roles.ts';
 
 /** What the words of all replicas depend on. */
 export interface Telling {
@@ -19,6 +19,8 @@ export interface Telling {
   readonly letters: Letters;
   /** True if the votes stay after the slot is executed and all is quiet. */
   readonly keepsVotes: boolean;
+  /** True if there is no board. */
+  readonly isAlone?: boolean;
   /** The replicas that the visitor plays. */
   readonly yours?: readonly number[] | undefined;
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
@@ -28,15 +30,18 @@ export interface Telling {
 export function replicaLines(replica: ReplicaFrame, telling: Telling, brief = false): Line[] {
   const { glyph, heard } = replica;
   const role = roleLine(replica, telling);
-  const troubles = troublesOf(replica, telling.frame).map(
+  // A fence already shows that a whole group is apart.
+  const isFenced = telling.frame.groups.some((group) => group.length > 1 && group.includes(replica.id));
+  const troubles = troublesOf(isFenced ? { ...replica, away: false } : replica, telling.frame).map(
     (word): Line => ({ forms: wholeOrHalved(word), tone: 'strong' }),
   );
   if (brief) return [...(role.tone === 'strong' ? [role] : []), ...troubles];
   const lines: (Line | null)[] = [
     role,
     ...troubles,
-    heard === undefined ? null : { forms: wholeOrHalved(heardWords(heard)), tone: 'muted' },
+    heard === undefined ? null : heardLine(heard),
     wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
+    balanceLine(replica, telling),
     glyph && lockLine(glyph, telling),
     glyph && votesLine(glyph, telling),
     memberLine(replica, telling),
@@ -48,7 +53,8 @@ export function replicaLines(replica: ReplicaFrame, telling: Telling, brief = fa
 function roleLine(replica: ReplicaFrame, { frame, yours }: Telling): Line {
   const { id, glyph } = replica;
   const role = roleOf(replica);
-  const isPlain = role === 'follower' || role === UNKNOWN || role === 'miner';
+  const isPlain =
+    glyph === null ? role === UNKNOWN : !leads(replica) && (glyph.change === null || role === 'follower');
   const you = yours?.includes(id) === true ? ' (you)' : '';
   // One replica cannot know that another is honest.
   const isHonest = frame.viewer === undefined && glyph !== null && frame.replicas.some(lies);
@@ -67,6 +73,22 @@ function roleLine(replica: ReplicaFrame, { frame, yours }: Telling): Line {
   return { forms: [...alone, `${who}, ${view}`, `${who}\n${view}`, ...parted, who, ...shortest], tone };
 }
 
+function heardLine(heard: Heard | null): Line {
+  const short = wholeOrHalved(heardWords(heard && { ...heard, view: null }));
+  return { forms: [heardWords(heard), ...short], tone: 'muted' };
+}
+
+/** Without a board, one honest follower shows the balance that it holds. */
+function balanceLine({ id }: ReplicaFrame, { frame: { board, replicas }, isAlone }: Telling): Line | null {
+  if (isAlone !== true || replicas.find((one) => one.id > 0 && !lies(one))?.id !== id) return null;
+  const balance = board?.rows.find((row) => row.replicas.includes(id))?.end?.balance ?? null;
+  if (balance === null) return null;
+  return {
+    forms: [`${board?.account}: ${balance}`, `${board?.account}:\n${balance}`, balance],
+    tone: 'strong',
+  };
+}
+
 /** True for a replica that is down while a running one still follows it, or that led by its own disk. */
 function wasLeader({ id, status, onDisk }: ReplicaFrame, { replicas }: Frame): boolean {
   const known = [onDisk, ...replicas.map(({ glyph }) => glyph)];
@@ -75,19 +97,19 @@ function wasLeader({ id, status, onDisk }: ReplicaFrame, { replicas }: Frame): b
 
 export function lockLine({ lock, viewWord = 'view' }: ReplicaGlyph, { frame }: Telling): Line | null {
   if (lock === undefined) return null;
-  const value = frame.letters?.[lock.digest] || 'a value';
+  const value = frame.letters?.[lock.digest] ?? 'a value';
   const since = `${value}, ${viewWord} ${lock.view}`;
   return { forms: [`locked on ${since}`, since, value], tone: 'strong', sign: 'lock' };
 }
 
-/** The rounds of votes to draw: those that have begun, until their slot is over. */
-export function shownRings(
+/** The round of votes to draw: the first that has begun and lacks votes, until its slot is over. */
+export function shownRing(
   glyph: ReplicaGlyph | null,
   { frame, slot, keepsVotes }: Telling,
-): readonly Ring[] {
+): Ring | undefined {
   const isOver = glyph?.change === null && glyph.executedSlot >= slot;
-  if (isOver && !keepsVotes && frame.inFlight.every(({ idle }) => idle)) return [];
-  return ringsOf(glyph, slot).filter(({ count }) => count > 0);
+  if (isOver && !keepsVotes && frame.inFlight.every(({ idle }) => idle)) return undefined;
+  return currentRing(ringsOf(glyph, slot).filter(({ count }) => count > 0))[0];
 }
 
 /** The letter of the value that the replica counts votes for; null while the slot has only one. */
@@ -102,7 +124,7 @@ function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {
       forms: [...wholeOrHalved(`voted for R${glyph.votedFor}`), `for R${glyph.votedFor}`],
       tone: 'plain',
     };
-  const [ring] = currentRing(shownRings(glyph, telling));
+  const ring = shownRing(glyph, telling);
   if (ring === undefined) return null;
   const letter = letterOf(glyph, telling);
   const [count, counted] = countedWords(ring);
@@ -131,8 +153,19 @@ const MAX_NAME_LENGTH = 8;
 function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: Telling): Line | null {
   const name = operators?.find(({ replicas }) => replicas.includes(id))?.name;
   const weights = (glyph ?? onDisk)?.weights;
-  const parts = [name, weights && memberWords(weights, id)].filter((part) => part !== undefined);
+  const own = weights?.[id] ?? 1;
+  const weight = own === 0 ? 'no vote' : `weight ${shareOfVotes(own, { weights: weights ?? [] }) ?? own}`;
+  const isUsual = own === 1 && !weights?.some((other) => other > 1);
+  const parts = [name ?? [], isUsual ? [] : weight].flat();
   const [first] = parts;
   if (first === undefined) return null;
-  return { forms: [parts.join(', '), first, [...first].slice(0, MAX_NAME_LENGTH).join('')], tone: 'muted' };
+  return {
+    forms: [
+      parts.join(', '),
+      parts.join(', ').replace('weight ', ''),
+      first,
+      [...first].slice(0, MAX_NAME_LENGTH).join(''),
+    ],
+    tone: 'muted',
+  };
 }

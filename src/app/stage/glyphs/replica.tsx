@@ -2,12 +2,11 @@
  * A replica: a circle with its name, the votes that it holds, and its role in words. A leader wears a crown,
  * and a liar has a jagged edge. It is a button.
  */
-import { currentRing } from '../../../session/frames/focus.ts';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { HearsChip } from './hears-chip.tsx';
 import { Label, Sign } from './label.tsx';
-import { replicaLines, shownRings, type Telling } from './replica-lines.ts';
+import { replicaLines, shownRing, type Telling } from './replica-lines.ts';
 import { QuorumRing } from './ring.tsx';
 import { isBlamed, leads, lies } from './roles.ts';
 
@@ -21,20 +20,20 @@ interface ReplicaProps {
   readonly tabbable: boolean;
 }
 
-/** The smallest diameters with room for "R12", and for two rounds of votes. */
+/** The smallest diameter with room for "R12". */
 const NAMED_FROM = 32;
-const TWO_RINGS_FROM = 48;
 const CROWN = 'M-8 3L-9.5 -7L-4 -2.5L0 -9L4 -2.5L9.5 -7L8 3z';
 const TEETH = 14;
 
 export function ReplicaGlyphView({ replica, layout, telling, said, selected, tabbable }: ReplicaProps) {
   const { id } = replica;
   const place = layout.replicas[id] ?? layout.centre;
-  const { glyph: size, wavefront } = layout.level;
+  const { glyph: size, crowd } = layout.level;
   const half = size / 2;
   const box = layout.labels[id];
+  const ring = shownRing(replica.glyph, telling);
   const blamed = isBlamed(replica, telling.frame);
-  const letters = Math.min(15, Math.max(wavefront ? 11 : 12, size * 0.28));
+  const letters = Math.min(15, Math.max(crowd ? 11 : 12, size * 0.28));
   return (
     <g className={`seat${stateOf(replica)}${blamed ? ' is-blamed' : ''}`}>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons. */}
@@ -48,15 +47,15 @@ export function ReplicaGlyphView({ replica, layout, telling, said, selected, tab
         data-replica={id}
       >
         <title>{said}</title>
-        <circle className={selected ? 'halo is-selected' : 'halo'} r={half + (wavefront ? 2 : HALO - 1)} />
+        <circle className={selected ? 'halo is-selected' : 'halo'} r={half + (crowd ? 2 : HALO - 1)} />
         {lies(replica) ? (
           <path className="ground" d={jagged(half)} />
         ) : (
           <circle className="ground" r={half} />
         )}
-        {!wavefront && <Votes replica={replica} telling={telling} half={half} />}
+        {ring !== undefined && !crowd && <QuorumRing ring={ring} radius={half - (lies(replica) ? 6 : 4)} />}
         <text className="replica-name" y={letters * 0.36} fontSize={letters}>
-          {size < NAMED_FROM && wavefront ? id : `R${id}`}
+          {size < NAMED_FROM && crowd ? id : `R${id}`}
         </text>
         {leads(replica) && (
           <path
@@ -65,12 +64,10 @@ export function ReplicaGlyphView({ replica, layout, telling, said, selected, tab
             transform={`translate(0 ${-half}) scale(${Math.min(1, size / 40)})`}
           />
         )}
-        {blamed && !wavefront && <Sign kind="broken" x={-half * 0.8} y={-half * 0.8} />}
+        {blamed && !crowd && <Sign kind="broken" x={-half * 0.8} y={-half * 0.8} />}
         <HearsChip replica={id} y={size < NAMED_FROM ? 0 : half - 1} />
       </g>
-      {box !== undefined && (
-        <Label lines={replicaLines(replica, telling, wavefront)} box={box} near={place} />
-      )}
+      {box !== undefined && <Label lines={replicaLines(replica, telling, crowd)} box={box} near={place} />}
     </g>
   );
 }
@@ -79,19 +76,6 @@ function stateOf({ id, status, glyph }: ReplicaFrame): string {
   if (glyph === null) return status === 'crashed' ? ' is-down' : ' is-unknown';
   if (status === 'paused') return ' is-paused';
   return glyph.weights?.[id] === 0 ? ' is-outside' : '';
-}
-
-/** Thin bands inside the rim, the first round of votes outermost. */
-function Votes({
-  replica,
-  telling,
-  half,
-}: Pick<ReplicaProps, 'replica' | 'telling'> & { readonly half: number }) {
-  const rings = shownRings(replica.glyph, telling);
-  const edge = half - (lies(replica) ? 4 : 2);
-  return (2 * half >= TWO_RINGS_FROM && rings.length <= 2 ? rings : currentRing(rings)).map((ring, index) => (
-    <QuorumRing key={ring.label} ring={ring} radius={edge - 1.75 - 4.5 * index} />
-  ));
 }
 
 function jagged(half: number): string {

@@ -35,7 +35,7 @@ export function Links({ frame, layout, hovered }: LinksProps) {
   const single = pairs.filter(({ cuts, isFenced }) => cuts > 0 && !isFenced);
   const oneWay = pairs.filter(({ cuts, isFenced }) => cuts === 1 && isFenced);
   // The lines of a crowd would fill the ring, unless its topology has few.
-  const isDrawn = !layout.level.wavefront || layout.neighbours !== undefined;
+  const isDrawn = !layout.level.crowd || layout.neighbours !== undefined;
   return (
     <g>
       {isDrawn && <path className="wire" d={lines(pairs.filter(({ cuts }) => cuts === 0))} />}

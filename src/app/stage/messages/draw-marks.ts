@@ -239,10 +239,9 @@ function drawNotes(pen: Pen, mark: Mark, palette: Palette, places: WordPlaces, n
   ];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
-  const room = mark.size / 2 + extraRoom(mark);
-  const { side, inward, count, usual } = mark;
-  // A count that other marks show too gives way if there is no room.
-  const need = count > 1 && !usual && name === null ? 'must' : 'may';
+  const room = mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(mark.dx));
+  const { side, inward } = mark;
+  const need = name === null ? 'must' : 'may';
   return places.draw(pen, text, mark, palette, { side, room, inward, need });
 }
 

@@ -54,7 +54,7 @@ function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>): strin
   return boxesNext !== true || first === undefined || first.unsure === true ? null : first.id;
 }
 
-const FOCUS_MARK = 12;
+const OUTLINED_FROM = 12;
 /** For messages that only relay what others said. */
 const SMALL_MARK = 7;
 const LETTER_MARK = 18;
@@ -163,13 +163,7 @@ function counter(): (key: string) => number {
 }
 
 function singleMark(flight: Flight, scene: Omit<Scene, keyof When>): Mark {
-  const { layout, focus } = scene;
-  const near = focus !== null && (flight.from === focus || flight.to === focus);
-  const unusual = flight.held || flight.altered === true || flight.atSender === true;
-  const chosen = near || flight.id === scene.selected || unusual;
-  const small = layout.level.wavefront ? FOCUS_MARK : layout.level.mark;
-  const size = layout.level.outlined ? Math.max(FOCUS_MARK, layout.level.mark) : chosen ? FOCUS_MARK : small;
-  return { ...styled(flight, scene, size), count: 1, usual: false, text: textOf(flight, scene) };
+  return { ...styled(flight, scene), count: 1, usual: false, text: textOf(flight, scene) };
 }
 
 function waveMark(
@@ -180,7 +174,7 @@ function waveMark(
 ): Mark {
   const one = textOf(bearer, scene);
   return {
-    ...styled(bearer, scene, scene.layout.level.mark),
+    ...styled(bearer, scene),
     inward: inwardOf(bearer, scene.layout),
     count: wave.length,
     usual,
@@ -218,19 +212,14 @@ function textOf(flight: Flight, scene: Pick<Scene, 'letters' | 'frame'>): string
   return `${withPayments(summary.text, scene.frame.payments)}${notes.join('')}`;
 }
 
-function styled(
-  flight: Flight,
-  scene: Omit<Scene, keyof When>,
-  plain: number,
-): Omit<Mark, 'count' | 'usual' | 'text'> {
+function styled(flight: Flight, scene: Omit<Scene, keyof When>): Omit<Mark, 'count' | 'usual' | 'text'> {
   const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
   const letter = summary.view === null ? null : (letters.get(valueKey(summary.slot, summary.digest)) ?? null);
-  // On a crowded stage letters would hide each other. There the texture identifies the value.
-  const own = style?.small === true ? Math.min(plain, SMALL_MARK) : plain;
-  const size = letter === null || own < FOCUS_MARK ? own : LETTER_MARK;
-  const outlined = size >= FOCUS_MARK;
+  const own = style?.small === true ? SMALL_MARK : layout.level.mark;
+  const size = letter === null || own < OUTLINED_FROM ? own : LETTER_MARK;
+  const outlined = size >= OUTLINED_FROM;
   const sender = typeof flight.from === 'number' ? layout.replicas[flight.from] : undefined;
   return {
     id: flight.id,

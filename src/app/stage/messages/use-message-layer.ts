@@ -3,7 +3,6 @@
  */
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
-import { nearestToThreshold } from '../../../session/frames/focus.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { lettersOf } from '../../format/values.ts';
@@ -29,10 +28,10 @@ export function useMessageLayer(
   const { clock, loop } = usePage();
   const palette = usePalette();
   const stepped = useReducedMotion();
-  const focus = useStageFocus(frame, layout);
+  const focus = useUi(({ selection }) => seatOf(selection));
   const selected = useUi(({ selection }) => (selection?.kind === 'message' ? selection.id : null));
   const boxesNext = useGestures().editable;
-  const chosen = useUi(({ selection }) => (boxesNext ? seatOf(selection) : null));
+  const chosen = boxesNext ? focus : null;
   const linkWords = useMemo(
     () => wordsOnLinks(frame, layout, chosen, info.delayMs),
     [frame, layout, chosen, info.delayMs],
@@ -67,14 +66,6 @@ export function useMessageLayer(
     layer.current?.update();
   });
   return layer;
-}
-
-/** Whose messages are drawn in full: the selected endpoint, or in a crowd the one nearest to a quorum. */
-function useStageFocus(frame: Frame, layout: Layout): Endpoint | null {
-  const chosen = useUi(({ selection }) => seatOf(selection));
-  const pinned = useUi((state) => state.pinnedSlot);
-  if (chosen !== null || !layout.level.crowded) return chosen;
-  return nearestToThreshold(frame, pinned);
 }
 
 function seatOf(selection: UiState['selection']): Endpoint | null {

@@ -8,7 +8,7 @@ import type { Flight } from '../../../session/frames/frame.ts';
 import { type Curve, pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
-import { curveOf } from '../../widgets/geometry/link-curves.ts';
+import { curveOf, isOuter } from '../../widgets/geometry/link-curves.ts';
 
 export interface When {
   readonly time: TimeUs;
@@ -30,14 +30,12 @@ export interface Walker {
 }
 
 /** Distance between queued marks at a gate, px. */
-const GATE_PITCH = 14;
+const GATE_PITCH = 17;
 /** Longest queue as a share of the link, for single messages and for broadcasts drawn as one mark. */
 const GATE_SHARE = 0.4;
 export const WAVE_SHARE = 0.85;
 /** Distance between messages side by side, px. */
 const ASIDE_PITCH = 19;
-/** The same for small marks. */
-const ASIDE_SMALL = 12;
 /** Most lanes beside a link; further messages overlap. */
 const MAX_ASIDE = 3;
 /** Share of the way after which messages side by side merge towards the gate. */
@@ -90,7 +88,7 @@ export function walkerOf(
 
 function linkWalker(flight: Flight, layout: Layout, queued: number, beside: number, max: number): Walker {
   const curve = curveOf(layout, flight.from, flight.to);
-  const pitch = layout.level.outlined ? ASIDE_PITCH : ASIDE_SMALL;
+  const pitch = isOuter(layout, flight.from, flight.to) ? -ASIDE_PITCH : ASIDE_PITCH;
   const length = Math.max(1, Math.hypot(curve.to.x - curve.from.x, curve.to.y - curve.from.y));
   return { flight, curve, length, queued, max, aside: Math.min(beside, MAX_ASIDE) * pitch };
 }

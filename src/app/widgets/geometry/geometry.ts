@@ -56,6 +56,8 @@ const LABELS = [
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
 /** The least and the most width of the clients' words. */
 const CLIENT_WORDS = [76, 260] as const;
+/** The least sides of a stage on which these words have a second and a third line. */
+const CLIENT_ROWS_FROM = [270, 300] as const;
 
 /** @param width in CSS px, as is `height` */
 export function stageLayout(replicas: number, clients: number, width: number, height: number): Layout {
@@ -66,7 +68,7 @@ export function stageLayout(replicas: number, clients: number, width: number, he
   const footTop = h - EDGE - LEADING * (replicas >= BAR_FROM ? 2 : 1);
   const room = { left: EDGE, top: EDGE, right: w - EDGE, bottom: footTop };
   const level = levelOf(replicas, Math.min(w, footTop) / 2);
-  const rows = Math.min(3, Math.max(1, Math.floor((Math.min(w, h) - 130) / 80)));
+  const rows = 1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length;
   const asked = { ...room, right: EDGE + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING };
   const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
     x: EDGE + CLIENT_RADIUS + 4,

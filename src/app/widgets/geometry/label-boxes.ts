@@ -2,7 +2,7 @@
  * Finds a box for the words of each replica, outside the ring. The boxes do not depend on the words, so
  * nothing moves while a run plays.
  */
-import { around, type Box, gapTo, LEADING, meets, within } from './boxes.ts';
+import { type Box, gapTo, LEADING, meets, within } from './boxes.ts';
 import type { Point } from './curve.ts';
 
 export interface Seating {
@@ -16,9 +16,10 @@ export interface Seating {
   readonly taken: readonly Box[];
 }
 
-/** Least distance between the words of two replicas, and between words and a link. */
+/** Least distance between the words of two replicas, and between words and the link of two neighbours. */
 const APART = 4;
-const LINK_SAMPLES = 8;
+const FROM_LINK = 9;
+const LINK_SAMPLES = 16;
 
 /** One box per replica; null if one of them has no room. */
 export function labelBoxes(seating: Seating, width: number, rows: number): Box[] | null {
@@ -27,7 +28,7 @@ export function labelBoxes(seating: Seating, width: number, rows: number): Box[]
   const boxes: Box[] = [];
   const isFree = (box: Box) =>
     replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
-    links.every((at) => !meets(box, around(at, APART))) &&
+    links.every((at) => gapTo(box, at) >= FROM_LINK) &&
     [...taken, ...boxes].every((other) => !meets(padded(box), other));
   for (const place of replicas) {
     const found = middlesAround(place, seating, width, rows * LEADING)
@@ -45,7 +46,10 @@ function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: numbe
   const beside = (side: number) =>
     [0, 0.25, 0.5].map((shift) => ({ x: x + side * (reach + width / 2), y: y + down * shift * height }));
   const over = (side: number) =>
-    [0, 0.2, 0.4, 0.55].map((shift) => ({ x: x + out * shift * width, y: y + side * (reach + height / 2) }));
+    [0, 0.2, 0.3, 0.4, 0.55].map((shift) => ({
+      x: x + out * shift * width,
+      y: y + side * (reach + height / 2),
+    }));
   if (Math.abs(x - centre.x) < 1) return [...over(down).slice(0, 1), ...beside(1), ...beside(-1)];
   return [...beside(out), ...over(down), ...over(-down)];
 }

@@ -3,17 +3,18 @@
 export interface Level {
   /** Diameter of a replica. */
   readonly glyph: number;
-  /** Size of a message's mark. `outlined` adds an ink outline. */
+  /** Size of a message's mark. */
   readonly mark: number;
-  readonly outlined: boolean;
-  /** True if only one replica's messages are drawn in full size. */
-  readonly crowded: boolean;
   /** True if one mark stands for a whole broadcast. */
   readonly wavefront: boolean;
+  /** True if links, votes and the usual roles are left out. */
+  readonly crowd: boolean;
 }
 
-const CROWDED_FROM = 8;
-const WAVES_FROM = 11;
+/** The room that each replica needs for the single messages of a round, as a part of the radius. */
+const ROOM_PER_REPLICA = 20;
+const WAVES_FROM = { small: 6, any: 8 } as const;
+const CROWD_FROM = 11;
 /** From this many replicas on, a bar shows the progress to the quorum. */
 export const BAR_FROM = 16;
 /** From this many replicas on, a matrix replaces the ring. */
@@ -21,12 +22,11 @@ export const MATRIX_FROM = 32;
 
 /** @param room the radius of the largest circle on the stage */
 export function levelOf(replicas: number, room: number): Level {
-  const wavefront = replicas >= WAVES_FROM;
-  const crowded = replicas >= CROWDED_FROM && !wavefront;
+  const wavefront = replicas >= (room < ROOM_PER_REPLICA * replicas ? WAVES_FROM.small : WAVES_FROM.any);
+  const crowd = replicas >= CROWD_FROM;
   const pitch = 1.64 * room * Math.sin(Math.PI / Math.max(2, replicas));
   // A crowd draws no links between neighbours, so its replicas stand closer.
-  const share = wavefront ? (replicas > BAR_FROM ? 0.8 : 0.66) : 0.44;
-  const glyph = Math.round(Math.max(18, Math.min(60, 0.38 * room, share * pitch)));
-  const mark = crowded ? 9 : glyph >= 48 ? 14 : 12;
-  return { glyph, mark, outlined: !crowded, crowded, wavefront };
+  const share = crowd ? (replicas > BAR_FROM ? 0.8 : 0.66) : 0.44;
+  const glyph = Math.round(Math.max(crowd ? 18 : 28, Math.min(60, 0.38 * room, share * pitch)));
+  return { glyph, mark: glyph >= 48 ? 14 : 12, wavefront, crowd };
 }

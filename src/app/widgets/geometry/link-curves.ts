@@ -27,12 +27,19 @@ export function curveOf(layout: Layout, from: Endpoint, to: Endpoint): Curve {
 /** Cached, because every animation frame needs the same curves. */
 const curves = new WeakMap<Layout, Map<string, Curve>>();
 
+/** True for a path that has the outside of the ring on its right. */
+export function isOuter({ replicas: { length } }: Layout, from: Endpoint, to: Endpoint): boolean {
+  return length > 2 && typeof to === 'number' && from === (to + 1) % length;
+}
+
 function laneOf(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const { level, replicas } = layout;
   const [a, b] = [placeOf(layout, from), placeOf(layout, to)];
   const length = Math.max(1, Math.hypot(b.x - a.x, b.y - a.y));
   const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-  const aside = level.wavefront ? 0 : level.mark / 2 + 2;
+  const passing = level.crowd ? 0 : level.mark / 2 + 2;
+  // Between neighbours both directions move inwards, away from the words outside the ring.
+  const aside = isOuter(layout, from, to) ? 0 : isOuter(layout, to, from) ? 1.6 * passing : passing;
   const at = (far: number): Point => ({ x: a.x + dx * far - dy * aside, y: a.y + dy * far + dx * aside });
   // A replica's links fan out. Its messages begin where they no longer touch each other.
   const fanned = level.wavefront ? 0 : ((level.mark + 8) * replicas.length) / Math.PI;

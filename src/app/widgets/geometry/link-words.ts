@@ -71,8 +71,7 @@ export function wordsOnLinks(
   const room = replicas.length <= WORDS_UP_TO && layout.width >= WORDS_FROM_WIDTH;
   const asked = room && selected !== null ? replicas.map((to): Link => [selected, to]) : [];
   const fewDiffer = 2 * frame.links.length <= replicas.length * (replicas.length - 1);
-  const differ =
-    layout.level.wavefront || !fewDiffer ? [] : frame.links.map(({ from, to }): Link => [from, to]);
+  const differ = layout.level.crowd || !fewDiffer ? [] : frame.links.map(({ from, to }): Link => [from, to]);
   const links = new Map([...differ, ...asked].map((link) => [linkKey(link), link]));
   return [...links.values()]
     .filter((link) => exists(layout, link))
@@ -81,7 +80,7 @@ export function wordsOnLinks(
 
 /** The link under a point; null if there is none, or if links are not drawn singly. */
 export function linkAt(layout: Layout, { x, y }: Point): Link | null {
-  if (layout.level.wavefront) return null;
+  if (layout.level.crowd) return null;
   let found: Link | null = null;
   let minDistance = REACH;
   for (const from of layout.replicas.keys()) {
