@@ -97,13 +97,9 @@ export function startAutosave(options: Autosave): void {
   store.subscribe((state, before) => {
     if (state.info !== before.info || state.cursor !== before.cursor) changed(state);
   });
-<<<<<<< main
-  savers.set(store, () => {
-=======
   // This module loads after the first session has opened.
   if (store.getState().info !== null) changed(store.getState());
-  return () => {
->>>>>>> yours
+  savers.set(store, () => {
     saveWaiting();
     return saving;
   });
