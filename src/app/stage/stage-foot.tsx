@@ -11,7 +11,6 @@ import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
 import { grouped } from '../format/names.ts';
 import { Told } from '../parts/term.tsx';
-import { useEnding } from '../store/hooks/use-ending.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { BranchChip } from './branch-chip.tsx';
@@ -29,7 +28,7 @@ export function StageFoot() {
       <InFlight frame={frame} info={info} />
       <Faulty frame={frame} />
       <Groups frame={frame} />
-      <Stopped />
+      <Remark frame={frame} info={info} />
       <HeldBack frame={frame} />
       <BranchChip />
       <ChangeChip frame={frame} info={info} />
@@ -52,11 +51,13 @@ function PinnedSlot({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** How the run ended, and why it stopped. A broken promise is described above the picture instead. */
-function Stopped() {
-  const stopped = useUi(({ frame, stopped }) => (frame?.broken === undefined ? stopped : null));
-  const words = `${useEnding()} ${stopped === null ? '' : wholeSentence(stopWords(stopped))}`.trim();
-  return words !== '' && <p className="stage-stopped">{words}</p>;
+/** Why the run stopped, or else how one acts. A broken promise is described above the picture instead. */
+function Remark({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }) {
+  const stopped = useUi((state) => state.stopped);
+  if (frame.broken !== undefined) return null;
+  if (stopped !== null) return <p>{wholeSentence(stopWords(stopped))}</p>;
+  const isUntouched = info.interventions.length + frame.faulty.now.length === 0 && frame.viewer === undefined;
+  return isUntouched && <p>Click a replica to make it fail or lie.</p>;
 }
 
 function HeldBack({ frame }: { readonly frame: Frame }) {

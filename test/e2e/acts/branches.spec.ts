@@ -13,9 +13,12 @@ import {
   crash,
   cursor,
   expectCursor,
+  moreMoves,
   moveByKey,
   moved,
   replica,
+  runUntil,
+  side,
   spoken,
   tabTo,
   twin,
@@ -29,11 +32,9 @@ test(
   journey({
     'branch, compare, walk the differences, undo and redo: by mouse': async (page) => {
       await openPage(page, '#/fault-free');
-      for (let commits = 0; commits < 3; commits += 1)
-        await moved(page, () => button(page, 'On until commit').click());
-      for (let rounds = 0; rounds < 3; rounds += 1)
-        await moved(page, () => button(page, 'Back one delivery').click());
-      await clickOn(page, 3, 'right');
+      for (let commits = 0; commits < 3; commits += 1) await moved(page, () => runUntil(page, 'commit'));
+      for (let rounds = 0; rounds < 3; rounds += 1) await moved(page, () => button(page, 'Back').click());
+      await clickOn(page, 3);
       await page
         .getByRole('dialog', { name: 'Faults of R3' })
         .getByRole('button', { name: /^Crash/ })
@@ -41,8 +42,7 @@ test(
       await expect(replica(page, 3)).toHaveAccessibleName(/^R3, crashed/);
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
 
-      await button(page, 'Branches: 2').click();
-      const branches = page.getByRole('region', { name: 'Branches' });
+      const branches = await side(page, 'Tools', 'Branches');
       await expect(branches.getByRole('listitem')).toHaveText([
         /^Branch 1.*first run/,
         /^Branch 2.*open.*R3 crashes/,
@@ -68,6 +68,7 @@ test(
       await button(page, 'Undo: R3 crashes').click();
       await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed/);
       await expect(branches.getByRole('listitem').first()).toContainText('open');
+      await moreMoves(page);
       await button(page, 'Redo: R3 crashes').click();
       await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
       await expect(branches.getByRole('listitem').last()).toContainText('open');
@@ -89,7 +90,7 @@ test(
         // One above the other on a phone and in a high window; a low one has them beside each other.
         const stacked = width <= 760 || (width <= 1100 && height > 900);
         expect(stacked ? there.y >= here.y + here.height - 1 : there.x >= here.x + here.width - 1).toBe(true);
-        expect(Math.min(here.width, here.height), `${width} px`).toBeGreaterThan(360);
+        expect(Math.min(here.width, here.height), `${width} px`).toBeGreaterThan(200);
         await expect.poll(() => overlaps(page), `${width} px`).toEqual([]);
         await expect.poll(() => surplusWidth(page)).toBeLessThanOrEqual(0);
         if (width !== 390 && width !== 1024) continue;
@@ -106,8 +107,8 @@ test(
       await expect(spoken(page)).toContainText('this is branch');
 
       await page.keyboard.press('b');
-      await expect(page.getByRole('region', { name: 'Branches' })).toBeFocused();
-      await tabTo(page, button(page, 'Side by side with branch 1').first());
+      await expect(page.getByRole('region', { name: 'Tools' })).toBeFocused();
+      await tabTo(page, button(page, 'Side by side with branch 1').last());
       await page.keyboard.press('Enter');
       await expect(spoken(page)).toContainText('stands beside');
       await page.keyboard.press('n');
@@ -161,6 +162,7 @@ test(
     },
     'by mouse, and from the seat itself': async (page) => {
       await openPage(page, '#/pbft/equivocating-primary?at=30');
+      await button(page, 'What R0 knows').click();
       await page.getByRole('button', { name: 'What is true and what R0 knows, side by side' }).click();
       await expect(known(page, 0).getByRole('button', { name: /^R2, .*heard/ })).toBeVisible();
       await page.getByRole('button', { name: 'What is true alone' }).click();

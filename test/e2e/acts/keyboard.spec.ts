@@ -1,5 +1,5 @@
 /**
- * The whole journey without a mouse: to the first commit and back, a crash of the primary, the view change,
+ * The whole journey without a mouse: to the first commit and back, a crash of the leader, the view change,
  * its recovery, a corrupted balance that heals at the next stable checkpoint, and the same trace from the
  * address.
  */
@@ -7,7 +7,7 @@ import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { cursor, expectCursor, moveByKey, replica, spoken, twin } from '../support/page.ts';
+import { button, cursor, expectCursor, moveByKey, replica, spoken, twin } from '../support/page.ts';
 
 test(
   'by keyboard alone',
@@ -22,26 +22,28 @@ test(
       while ((await cursor(page)) > opened) await moveByKey(page, 'ArrowLeft');
       await expectCursor(page, opened);
       expect(await twin(page)).toBe(start);
-      await expectNoAxeViolations(areas(page, 'tool'));
+      await expectNoAxeViolations(areas(page, 'side'));
     },
-    'a panel opened or folded by key keeps the focus': async (page) => {
+    'a part of the side panel takes the focus, and Escape brings it back': async (page) => {
       await openPage(page);
-      for (const [rail, fold] of [
-        ['Timeline', 'Fold Timeline'],
-        ['Inspector', 'Fold Inspector'],
-        ['Story, lessons, notes', 'Fold Story'],
-      ] as const) {
-        await page.getByRole('button', { name: rail, expanded: false }).focus();
-        await page.keyboard.press('Enter');
-        await expect(page.getByRole('button', { name: fold })).toBeFocused();
-        await page.keyboard.press('Enter');
-        await expect(page.getByRole('button', { name: rail, expanded: false })).toBeFocused();
+      for (const name of ['Story', 'Inspect', 'Verdicts', 'Tools']) {
+        const opener = areas(page, 'header').getByRole('button', { name });
+        await opener.press('Enter');
+        await expect(page.getByRole('region', { name, exact: true })).toBeFocused();
+        await page.keyboard.press('Escape');
+        await expect(opener).toBeFocused();
       }
     },
-    'a press elsewhere that opens a panel leaves the focus where it was': async (page) => {
-      await replica(page, 1).focus();
-      await page.keyboard.press('Enter');
-      await expect(page.getByRole('button', { name: 'Fold Inspector' })).toBeVisible();
+    'Enter on a replica offers six faults and opens no panel; Inspect does': async (page) => {
+      await replica(page, 1).press('Enter');
+      const menu = page.getByRole('dialog', { name: 'Faults of R1' });
+      await expect(menu.getByRole('toolbar').getByRole('button')).toHaveCount(6);
+      await expect(areas(page, 'side')).toHaveCount(0);
+      await expectNoAxeViolations(menu);
+      await menu.getByRole('button', { name: 'Inspect' }).press('Enter');
+      await expect(areas(page, 'side').getByRole('heading', { name: 'R1' })).toBeVisible();
+      await expect(areas(page, 'side')).toBeFocused();
+      await page.keyboard.press('Escape');
       await expect(replica(page, 1)).toBeFocused();
     },
     'crash, view change, recovery, corruption, healing, and the same trace from the link': async (page) => {
@@ -63,7 +65,7 @@ test(
       await corrupt(page);
       await expect(replica(page, 2)).toHaveAccessibleName(/corrupted/);
       await expect(replica(page, 2)).toHaveAccessibleName(/state differs/);
-      await expectNoAxeViolations(areas(page, 'stage', 'inspector'));
+      await expectNoAxeViolations(areas(page, 'stage'));
       for (let commits = 0; commits < 16 && /corrupted/.test(await nameOf(page, 2)); commits += 1)
         await moveByKey(page, 'c');
       await expect(replica(page, 2)).not.toHaveAccessibleName(/corrupted|differs/);
@@ -82,6 +84,7 @@ async function corrupt(page: Page): Promise<void> {
   await page.keyboard.press('f');
   const menu = page.getByRole('dialog', { name: 'Faults of R2' });
   await expect(menu).toBeVisible();
+  await menu.getByRole('button', { name: 'More' }).press('Enter');
   const item = menu.getByRole('button', { name: /^Corrupt/ }).first();
   for (
     let presses = 0;
@@ -103,13 +106,13 @@ async function nameOf(page: Page, id: number): Promise<string> {
 
 /** Goes on until nothing is left to do and reads the hash of the whole trace, which names its length. */
 async function traceHashAtQuiet(page: Page): Promise<string> {
+  await button(page, 'More moves').press('Enter');
   await page.getByRole('combobox', { name: 'Goal of until' }).selectOption('quiet');
   await page.getByRole('button', { name: 'On until quiet' }).focus();
   await page.keyboard.press('Enter');
   await expect(page.getByText(/^event ([\d,]+) \/ \1$/)).toBeVisible();
-  const lamps = page.getByTitle('Verdicts of every property');
-  await lamps.focus();
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /^Verdicts/ }).press('Enter');
   const section = page.locator('section', { has: page.getByRole('heading', { name: 'Trace hash' }) }).last();
   await expect(section.getByText(/^[0-9a-f]{64}$/)).toBeVisible();
   return section.innerText();

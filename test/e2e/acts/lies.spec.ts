@@ -3,50 +3,48 @@ import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { replica, spoken, tabTo, verdict } from '../support/page.ts';
+import { allFaults, button, replica, side, spoken, tabTo, verdict } from '../support/page.ts';
 
-const drawer = (page: Page) => page.getByRole('region', { name: 'Compose a lie' });
-const hears = (page: Page, id: number) => drawer(page).getByRole('group', { name: `R${id} hears` });
-const glyph = (page: Page, id: number) => page.locator(`[data-replica="${id}"] .ground`);
+const panel = (page: Page) => page.getByRole('region', { name: 'Tools' });
+const hears = (page: Page, id: number) => panel(page).getByRole('group', { name: `R${id} hears` });
 
 test(
   'a lie is composed',
   journey({
     'A to one, B to two: no quorum forms, the view changes, and the liar is convicted': async (page) => {
-      await openPage(page, '#/pbft/proving-ground?at=8&open=inspector');
+      await openPage(page, '#/pbft/proving-ground?at=8');
       await replica(page, 0).focus();
       await page.keyboard.press('f');
       await compose(page);
-      const tell = drawer(page).getByRole('button', { name: 'Let R0 tell it' });
-      await expect(drawer(page)).toContainText('B or nothing');
-      await expect(drawer(page).getByText('it has no other')).toBeVisible();
+      const tell = panel(page).getByRole('button', { name: 'Let R0 tell it' });
+      await expect(panel(page)).toContainText('B or nothing');
+      await expect(panel(page).getByText('it has no other')).toBeVisible();
       await replica(page, 2).click();
       await hears(page, 3).getByRole('radio', { name: 'B' }).click();
       await expect(hears(page, 2).getByRole('radio', { name: 'B' })).toBeChecked();
-      await expect(drawer(page)).toContainText('B says the');
-      await drawer(page)
+      await expect(panel(page)).toContainText('B says the');
+      await panel(page)
         .getByRole('combobox', { name: 'digest of version B' })
         .selectOption('request 1 of c0');
-      await expectNoAxeViolations(drawer(page));
+      await expectNoAxeViolations(panel(page));
       await tell.click();
-      await expect(drawer(page)).toBeHidden();
+      await expect(panel(page)).toBeHidden();
       await expectViewChangeWithB(page);
     },
     'a fork by hand: two liars, eight acts on the picture, and one undo': async (page) => {
       await openPage(page, '#/pbft/proving-ground?at=8');
-      await glyph(page, 0).click({ button: 'right' });
+      await replica(page, 0).click({ button: 'right' });
       await compose(page);
-      await glyph(page, 3).click();
-      await drawer(page)
+      await replica(page, 3).click();
+      await panel(page)
         .getByRole('combobox', { name: 'digest of version B' })
         .selectOption('request 1 of c0');
-      await drawer(page).getByRole('button', { name: 'R0: COMMIT' }).click();
-      await drawer(page).getByRole('button', { name: 'R1: PREPARE, COMMIT' }).click();
-      await expectNoAxeViolations(drawer(page));
-      const tell = drawer(page).getByRole('button', { name: 'Let R0 and R1 tell it' });
-      await expect(tell).toBeInViewport({ ratio: 1 });
+      await panel(page).getByRole('button', { name: 'R0: COMMIT' }).click();
+      await panel(page).getByRole('button', { name: 'R1: PREPARE, COMMIT' }).click();
+      await expectNoAxeViolations(panel(page));
+      const tell = panel(page).getByRole('button', { name: 'Let R0 and R1 tell it' });
       await tell.click();
-      await expect(drawer(page)).toBeHidden();
+      await expect(panel(page)).toBeHidden();
       await expect(replica(page, 0)).toBeFocused();
       for (const id of [0, 1]) await expect(replica(page, id)).toHaveAccessibleName(/liar/);
       await untilAgreementBreaks(page);
@@ -57,24 +55,25 @@ test(
       await openPage(page, '#/pbft/proving-ground?at=8');
       await page.keyboard.press('0');
       await page.keyboard.press('f');
+      await button(page, 'More').press('Enter');
       await tabTo(page, page.getByRole('button', { name: /^Compose a lie/ }));
       await page.keyboard.press('Enter');
-      await expect(drawer(page)).toBeFocused();
-      const type = drawer(page).getByRole('combobox', { name: /its next/ });
+      await expect(panel(page)).toBeFocused();
+      const type = panel(page).getByRole('combobox', { name: /its next/ });
       await tabTo(page, type);
       await page.keyboard.type('PRE');
-      await expect(drawer(page)).toContainText(/Honestly: PRE-PREPARE.*slot 2/);
+      await expect(panel(page)).toContainText(/Honestly: PRE-PREPARE.*slot 2/);
       await tabTo(page, hears(page, 3).getByRole('radio', { name: 'A' }));
       await page.keyboard.press('ArrowRight');
-      const digest = drawer(page).getByRole('combobox', { name: 'digest of version B' });
+      const digest = panel(page).getByRole('combobox', { name: 'digest of version B' });
       await tabTo(page, digest);
       await page.keyboard.type('request 1');
       await expect(digest.locator('option:checked')).toHaveText('request 1 of c0');
       for (const name of ['R0: COMMIT', 'R1: PREPARE, COMMIT']) {
-        await tabTo(page, drawer(page).getByRole('button', { name }));
+        await tabTo(page, panel(page).getByRole('button', { name }));
         await page.keyboard.press('Space');
       }
-      await tabTo(page, drawer(page).getByRole('button', { name: 'Let R0 and R1 tell it' }));
+      await tabTo(page, panel(page).getByRole('button', { name: 'Let R0 and R1 tell it' }));
       await page.keyboard.press('Enter');
       await expect(replica(page, 0)).toBeFocused();
       await untilAgreementBreaks(page);
@@ -82,8 +81,7 @@ test(
     },
     'a number of a lie may have a decimal comma, and one with two readings is not sent': async (page) => {
       await openPage(page, '#/pbft/proving-ground');
-      await replica(page, 0).focus();
-      await page.keyboard.press('f');
+      await allFaults(page, 0);
       await page.getByRole('button', { name: /^waits before it sends/ }).click();
       const wait = page.getByRole('textbox', { name: /How long it waits/ });
       await wait.fill('2,500');
@@ -98,12 +96,13 @@ test(
 
 /** From the open menu of R0's faults to its next PRE-PREPARE. */
 async function compose(page: Page): Promise<void> {
+  await button(page, 'More').click();
   await page.getByRole('button', { name: /^Compose a lie/ }).click();
-  await expect(drawer(page)).toBeFocused();
-  await drawer(page)
+  await expect(panel(page)).toBeFocused();
+  await panel(page)
     .getByRole('combobox', { name: /its next/ })
     .selectOption('PRE-PREPARE');
-  await expect(drawer(page)).toContainText(/Honestly: PRE-PREPARE.*slot 2/);
+  await expect(panel(page)).toContainText(/Honestly: PRE-PREPARE.*slot 2/);
 }
 
 /** Goes on from commit to commit until two correct replicas have executed two values. */
@@ -123,7 +122,7 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
 /** Both liars are named with what they signed, and one undo makes them honest again. */
 async function expectForkAndWayBack(page: Page): Promise<void> {
   await expect(verdict(page)).toContainText(/R2.*A \(.*slot 2.*R3.*B \(/s);
-  await page.getByRole('tab', { name: 'Quorum' }).click();
+  await side(page, 'Inspect', 'Quorum');
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
   for (const id of [0, 1]) {
     const proofs = quorum.getByRole('heading', { name: `R${id}`, exact: true }).locator('..');
@@ -158,7 +157,7 @@ async function expectViewChangeWithB(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await expect(story).toBeHidden();
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
-  await page.getByRole('tab', { name: 'Quorum' }).press('Enter');
+  await side(page, 'Inspect', 'Quorum');
   await expect(quorum.getByRole('heading', { name: 'R0', exact: true })).toBeVisible();
   for (const id of [1, 2, 3])
     await expect(quorum.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);

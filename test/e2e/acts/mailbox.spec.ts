@@ -5,9 +5,9 @@ import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { expectCursor, replica } from '../support/page.ts';
+import { allFaults, expectCursor } from '../support/page.ts';
 
-const mailbox = (page: Page) => page.getByRole('region', { name: 'Mailbox' });
+const mailbox = (page: Page) => page.getByRole('region', { name: 'Tools' });
 const order = (page: Page) => mailbox(page).getByRole('region', { name: 'Order of arrival' });
 const held = (page: Page) => mailbox(page).getByRole('region', { name: 'Held back' });
 const senders = async (page: Page) =>
@@ -51,8 +51,7 @@ test(
     },
     'a puppet: sent to some, said differently, dropped, all in one place': async (page) => {
       await openPage(page, '#/pbft/proving-ground');
-      await replica(page, 0).focus();
-      await page.keyboard.press('f');
+      await allFaults(page, 0);
       await page.getByRole('button', { name: /^Puppet/ }).press('Enter');
       await page.getByRole('button', { name: 'Let R0 do so' }).press('Enter');
       await expect(mailbox(page)).toBeFocused();

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, expectCursor, moved } from '../support/page.ts';
+import { button, expectCursor, moved, runUntil, side } from '../support/page.ts';
 
 test(
   'one replica and its links',
@@ -16,7 +16,7 @@ test(
       const moves = page.getByRole('list', { name: 'Moves of the statecharts, newest first' });
       const left = moves.getByRole('listitem').filter({ hasText: 'normal.waiting → changing.collecting' });
       await expect(left).toContainText('timer request');
-      await expectNoAxeViolations(areas(page, 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
       await left.getByRole('button').press('Enter');
       await expectCursor(page, 219);
       await expect(moves.getByRole('listitem').first()).toContainText('timer request');
@@ -30,6 +30,7 @@ test(
       await expect(proof.getByRole('listitem').last().locator('code').first()).toHaveText('ba9a');
       await expectNoAxeViolations(proof);
       await page.keyboard.press('f');
+      await button(page, 'More').click();
       await page
         .getByRole('button', { name: /^Corrupt/ })
         .first()
@@ -55,7 +56,7 @@ test(
       await expect(form.getByRole('textbox', { name: 'shortest delay of the link, ms' })).toHaveValue('40');
       await form.getByRole('button', { name: 'Cut it' }).click();
       await expect(page.getByRole('button', { name: /^R2 to R1, cut/ })).toBeVisible();
-      await expectNoAxeViolations(areas(page, 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
     },
   }),
 );
@@ -67,7 +68,7 @@ test(
       await openPage(page, '#/pbft/bug-empty-prepared-set?at=4&open=inspector&tab=verdicts');
       await expect(page.getByText('One rule is removed')).toBeVisible();
       await expect(page.locator('.rule-card.is-removed del')).toHaveText('view change');
-      await expectNoAxeViolations(areas(page, 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
       await page.getByRole('button', { name: /^Put it back: PB3/ }).focus();
       await page.keyboard.press('Enter');
       await expect(page.getByText('All 17 rules')).toBeVisible();
@@ -80,26 +81,26 @@ test(
     },
     'metrics are plots and tables; two ledgers stand side by side': async (page) => {
       await openPage(page, '#/fault-free');
-      await page.getByRole('combobox', { name: 'Goal of until' }).selectOption('quiet');
-      await moved(page, () => button(page, 'On until quiet').click());
-      await page.getByTitle('Verdicts of every property').click();
-      await button(page, 'Metrics').click();
+      await moved(page, () => runUntil(page, 'quiet'));
+      await side(page, 'Verdicts', 'Metrics');
       const plot = page.getByRole('group', { name: /^Messages per decision/ });
       await plot.focus();
       await page.keyboard.press('ArrowRight');
       await expect(page.getByText(/^slot 1: \d+ messages$/)).toBeVisible();
-      await expectNoAxeViolations(areas(page, 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
       await page.getByRole('checkbox', { name: 'as tables' }).check();
       await expect(page.getByRole('table', { name: 'Messages per decision', exact: true })).toBeVisible();
       await expectNoAxeViolations(page.getByRole('table', { name: 'Messages per decision', exact: true }));
 
       await page.keyboard.press('2');
       await page.keyboard.press('f');
+      await button(page, 'More').click();
       await page
         .getByRole('button', { name: /^Corrupt/ })
         .first()
         .click();
       await page.getByRole('dialog').locator('form').getByRole('button').last().click();
+      await side(page, 'Inspect');
       await page.getByRole('combobox', { name: /^Marked/ }).selectOption('1');
       await expect(page.getByText(/^They differ at slot \d+, first in account \d+, USD: /)).toBeVisible();
       await expect(page.getByRole('table', { name: 'Ledgers of R2 and R1' })).toContainText(

@@ -1,9 +1,10 @@
 /** Votes as lamps, who is convicted, quorums to fill by hand, and the view change told with its what-ifs. */
 import { expect } from '@playwright/test';
-import { expectNoAxeViolations } from '../support/axe.ts';
+import { packs } from '../../../src/assembly/protocols.ts';
+import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { cursor, tabTo } from '../support/page.ts';
+import { cursor, expectCursor, replica, tabTo } from '../support/page.ts';
 
 const EQUIVOCATION = '#/pbft/equivocating-primary?at=240&open=inspector&tab=quorum&select=R1';
 const FORK = '#/pbft/fork-two-colluders?at=53&open=inspector&tab=quorum&select=R2';
@@ -32,6 +33,24 @@ test(
       await expect(story).not.toContainText('What if');
       await page.keyboard.press('Escape');
       await expect(story).toBeHidden();
+    },
+    'the story of a view change closes when another scenario opens, and the new protocol is named': async (
+      page,
+    ) => {
+      const other = packs.at(-1);
+      await page.keyboard.press('g');
+      await expect(page.getByRole('region', { name: 'To view 1, led by R1' })).toBeVisible();
+      await page.getByRole('button', { name: /^Scenario: / }).click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: other?.definition.title ?? '', exact: true })
+        .click();
+      await page.getByRole('listbox').getByRole('option').first().click();
+      await expect(replica(page, 0)).toBeVisible();
+      await expect(page.locator('.change')).toHaveCount(0);
+      await expect(areas(page, 'notice')).toContainText(new RegExp(`${other?.definition.title}.*PBFT`));
+      await page.goBack();
+      await expectCursor(page, 240);
     },
     'two quorums filled by hand: who would have to sign twice': async (page) => {
       const tab = page.getByRole('tabpanel', { name: 'Quorum' });

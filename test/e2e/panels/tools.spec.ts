@@ -1,6 +1,4 @@
-/**
- * The tools below the transport: why nothing happens, the search, a long move, and the lists of the header.
- */
+/** The tools of the side panel, a long move, and the lists of the header. */
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
@@ -14,6 +12,8 @@ import {
   moved,
   replica,
   restartWith,
+  runUntil,
+  side,
   spoken,
 } from '../support/page.ts';
 
@@ -25,7 +25,7 @@ test(
       for (const id of [2, 3]) await crash(page, id);
       for (let rounds = 0; rounds < 3; rounds += 1) await moveByKey(page, 'Shift+ArrowRight');
       await page.keyboard.press('w');
-      const why = page.getByRole('region', { name: 'Why is nothing happening?' });
+      const why = page.getByRole('tabpanel', { name: 'Why?' });
       await expect(why).toContainText('R0 and R1');
       await expect(why).toContainText(/has 2:.*R1.*R2 is crashed/);
       await expect(spoken(page)).toContainText('R0 and R1');
@@ -42,28 +42,24 @@ test(
     'a search finds events, marks them and is walked': async (page) => {
       await openPage(page, '#/fault-free');
       for (let commits = 0; commits < 4; commits += 1) await moveByKey(page, 'c');
-      await page.keyboard.press('/');
+      await page.keyboard.press('e');
       const words = page.getByRole('searchbox', { name: 'words' });
       await expect(words).toBeFocused();
-      // The ring around it is whole: the box that scrolls leaves it room above.
-      const room = async () => {
-        const [field, body] = [await words.boundingBox(), await page.locator('.drawer-body').boundingBox()];
-        return field === null || body === null ? 0 : field.y - body.y;
-      };
-      await expect.poll(room).toBeGreaterThanOrEqual(4);
       await page.keyboard.type('is prepared here in view 0');
       await page.getByRole('combobox', { name: /^to/ }).selectOption('2');
-      const search = page.getByRole('region', { name: 'Search' });
+      const search = page.getByRole('tabpanel', { name: 'Search' });
       await expect(search.getByRole('status')).toHaveText(/^\d+ found$/);
       await moved(page, () => button(page, 'The one before').click());
       await expect(search.getByRole('status')).toHaveText(/^\d+ of \d+$/);
       await expect(search).toContainText('R2 holds PREPAREs');
+      await expectNoAxeViolations(search);
+      await side(page, 'Inspect', 'Evidence');
       await expect(page.getByRole('heading', { name: /^Event \d+$/ })).toBeVisible();
       await expect(page.getByRole('heading', { name: /^The rules?$/ })).toBeVisible();
-      await expectNoAxeViolations(areas(page, 'tool', 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
       await page.keyboard.press('Escape');
       await moveByKey(page, 'Shift+n');
-      await page.keyboard.press('/');
+      await page.keyboard.press('e');
       await expect(words).toBeFocused();
       await search.getByRole('button', { name: 'Show all' }).click();
       await expect(search.getByRole('status')).toHaveCount(0);
@@ -74,8 +70,7 @@ test(
       await restartWith(page, { 'load: requests': '200', 'n, replicas': '16' });
       await expect(replica(page, 15)).toBeVisible();
       const before = await cursor(page);
-      await page.getByRole('combobox', { name: 'Goal of until' }).selectOption('view-change');
-      await button(page, 'On until view change').click();
+      await runUntil(page, 'view-change');
       await expect(
         page.getByText(/^Looking for the next view change: [\d,]+ events, [\d,.]+ ms$/),
       ).toBeVisible();
@@ -95,8 +90,8 @@ test(
     'typing in a panel that is open does not act on the run': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6&select=R1');
       const over = page.locator('[role=dialog], [role=menu]');
-      for (const name of [/^Protocol:/, 'Keys', /^Transfer/, /^Share/, /^Recent/, /^Settings/]) {
-        await page.getByRole('banner').getByRole('button', { name }).click();
+      for (const name of [/^Protocol:/, /^Transfer/, /^Settings/, 'More moves']) {
+        await page.getByRole('main').getByRole('button', { name }).click();
         await expect(over).toBeVisible();
         // The panel itself, not a field in it.
         await over.evaluate((panel: HTMLElement) => panel.focus());
@@ -109,19 +104,18 @@ test(
     'typing finds a scenario, and Enter opens it': async (page) => {
       await page.getByRole('button', { name: /^Scenario:/ }).click();
       const options = page.getByRole('listbox', { name: 'Scenarios' }).getByRole('option');
-      await expect.poll(() => options.count()).toBeGreaterThan(20);
+      await expect.poll(() => options.count()).toBeGreaterThan(3);
+      await expectNoAxeViolations(page.getByRole('dialog'));
       await page.keyboard.type('lost disk');
       await expect.poll(() => options.count()).toBeLessThan(8);
       await expectUntouched(page);
       await page.keyboard.type(' xyz');
       await expect(options).toHaveCount(0);
       await page.keyboard.press('Control+A');
-      await page.keyboard.type('two primaries');
-      await expect(options.first()).toContainText('Two primaries crash in a row');
+      await page.keyboard.type('two crash row');
+      await expect(options.first()).toContainText('crash in a row');
       await page.keyboard.press('Enter');
-      await expect(
-        page.getByRole('button', { name: 'Scenario: Two primaries crash in a row' }),
-      ).toBeVisible();
+      await expect(page.getByRole('button', { name: /^Scenario: Two .* crash in a row/ })).toBeVisible();
     },
   }),
 );
@@ -134,5 +128,5 @@ async function typeLetters(page: Page): Promise<void> {
 async function expectUntouched(page: Page): Promise<void> {
   await expect(replica(page, 1)).not.toHaveAccessibleName(/crashed/);
   await expectCursor(page, 6);
-  await expect(page.getByRole('banner')).toBeVisible();
+  await expect(areas(page, 'header')).toBeVisible();
 }

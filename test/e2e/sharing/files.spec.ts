@@ -5,9 +5,10 @@ import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import {
   button,
+  caption,
   crash,
   cursor,
-  guide,
+  fromMenu,
   openFile,
   round,
   savedBy,
@@ -34,6 +35,7 @@ test(
       await openPage(page, '#/pbft/fault-free?at=30');
       await crash(page, 3);
       await round(page);
+      await button(page, 'Menu').click();
       const saved = await savedBy(button(page, 'Save the session as a file'));
       const [at, hash] = [await cursor(page), await traceHash(page)];
       await openPage(page);
@@ -62,17 +64,14 @@ test(
       await openRows(page, 'day.csv', ['transfer,1,2,USD,4,,', 'transfer,2,2,USD,4,,']);
       await expect(page.getByText('day.csv: 2 rows taken')).toBeVisible();
       await expect(page.getByText('Row 2 pays its own account')).toBeVisible();
-      await expect(guide(page)).toContainText(/2 rows.*day\.csv/);
-      const next = guide(page).getByRole('button', { name: 'Deliver' });
-      expect(await next.evaluate(isOnTop)).toBe(true);
-      await next.click();
+      await round(page);
       await page.getByRole('button', { name: /^Undo: The rows of day\.csv become the load/ }).click();
-      await expect(guide(page)).toContainText('25 USD to account 2');
+      await expect(caption(page)).toContainText('25 USD to account 2');
     },
     'a statement of a bank asks which column holds what, and its text stays text': async (page) => {
       const markup = '<img src=x onerror="document.title=1">';
       const rows = [`Date,${markup},Amount`, `1.3.,${markup},"1,200.00"`, '2.3.,=1+1,-700.00'];
-      const opener = page.getByRole('button', { name: /^Open a file/ });
+      const opener = button(page, 'Menu');
       await opener.focus();
       await openFile(page, `${markup}.csv`, rows.join('\n'));
       const dialog = page.getByRole('dialog', { name: 'Which column holds what?' });
@@ -99,8 +98,8 @@ test(
       }
       await openRows(page, 'day.csv', rows);
       await expect(page.getByText('too large for an address')).toBeVisible();
-      await expect.poll(() => new URL(page.url()).hash).toBe('');
-      await page.getByRole('button', { name: 'Share this session as a link' }).click();
+      await expect.poll(() => new URL(page.url()).hash).toBe('#/sandbox');
+      await fromMenu(page, 'Share');
       await expect(page.getByText('too large for a link: save it as a file')).toBeVisible();
     },
   }),
@@ -108,11 +107,4 @@ test(
 
 function openRows(page: Page, name: string, rows: readonly string[]): Promise<void> {
   return openFile(page, name, [COLUMNS, ...rows].join('\n'));
-}
-
-/** Runs in the page: whether a press in its middle would meet it and nothing above it. */
-function isOnTop(control: Element): boolean {
-  control.scrollIntoView({ block: 'nearest' });
-  const { x, y, width, height } = control.getBoundingClientRect();
-  return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
 }

@@ -11,6 +11,7 @@ import {
   crash,
   cursor,
   expectCursor,
+  fromMenu,
   moveByKey,
   replica,
   round,
@@ -38,7 +39,7 @@ test(
       await page.keyboard.press('z');
       // What the link brings along can be taken back, and done again.
       await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed/);
-      await page.getByRole('button', { name: 'Redo: R3 crashes' }).click();
+      await page.keyboard.press('Shift+Z');
       await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
     },
     'the open session is not lost to a bad link': async (page) => {
@@ -51,6 +52,18 @@ test(
     'another good link opens in place': async (page) => {
       await follow(page, '#/primary-crash?at=40');
       await expectCursor(page, 40);
+    },
+    'Back and Forward lead between the scenarios that one chose, each to its place': async (page) => {
+      await round(page);
+      const at = await cursor(page);
+      await expect.poll(() => page.url()).toContain(`at=${at}`);
+      await page.getByRole('button', { name: /^Scenario: / }).click();
+      await page.getByRole('option', { name: /^One transfer/ }).click();
+      await expect.poll(() => page.url()).toContain('first-light');
+      await page.goBack();
+      await expectCursor(page, at);
+      await page.goForward();
+      await expect(page.getByRole('button', { name: /^Scenario: One transfer/ })).toBeVisible();
     },
     'a bad link says so, and something good opens': async (page) => {
       for (const [hash, words] of [
@@ -67,8 +80,8 @@ test(
     'a name that does not exist is answered with the nearest one': async (page) => {
       await openPage(page, '#/pbft/primary-crsh');
       await expect(page.getByText('There is no scenario "primary-crsh".')).toBeVisible();
-      await page.getByRole('link', { name: 'The primary crashes' }).click();
-      await expect(page.getByRole('button', { name: 'Scenario: The primary crashes' })).toBeVisible();
+      await page.getByRole('link', { name: /^The \w+ crashes/ }).click();
+      await expect(page.getByRole('button', { name: /^Scenario: The \w+ crashes/ })).toBeVisible();
       await expect(page.getByText('There is no scenario')).toBeHidden();
     },
     'what of a link makes no sense is said, and the rest opens': async (page) => {
@@ -85,13 +98,13 @@ test(
     'the link can be copied as Markdown': async (page) => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await openPage(page, '#/pbft/primary-crash?at=40');
-      await page.getByRole('button', { name: 'Share this session as a link' }).click();
+      await fromMenu(page, 'Share');
       await expect(page.getByRole('button', { name: 'SVG' })).toBeVisible();
       await expectNoAxeViolations(page.getByRole('dialog'));
       await page.keyboard.press('Escape');
       await copy(page, 'Copy as Markdown');
       expect(await clipboardOf(page)).toMatch(
-        /^\[The primary crashes: t = [\d.,]+ ms, event 40\]\(http.*#\/pbft\/primary-crash\?edition=\d+&at=40\)$/,
+        /^\[The \w+ crashes: t = [\d.,]+ ms, event 40\]\(http.*#\/pbft\/primary-crash\?edition=\d+&at=40\)$/,
       );
     },
     'without a clipboard, as on plain HTTP, it is copied all the same': async (page) => {
@@ -109,6 +122,7 @@ test(
       await round(page);
       await button(page, 'Timeline').click();
       await page.keyboard.press('2');
+      await page.keyboard.press('i');
       await copy(page, 'Copy');
       const link = await clipboardOf(page);
       expect(link.length).toBeLessThan(600);
@@ -119,7 +133,7 @@ test(
         await expect(replica(other, 3)).toHaveAccessibleName(/crashed/);
         await expectCursor(other, await cursor(page));
         expect(await traceHash(other)).toBe(await traceHash(page));
-        await expect(other.getByRole('heading', { name: 'Timeline' })).toBeVisible();
+        await expect(other.getByRole('region', { name: 'Timeline' })).toBeVisible();
         await expect(other.getByRole('heading', { name: 'Statecharts' })).toBeVisible();
         await expect(replica(other, 2)).toHaveAttribute('aria-pressed', 'true');
         await moveByKey(other, 'ArrowRight');
@@ -145,7 +159,7 @@ function follow(page: Page, hash: string): Promise<void> {
 }
 
 async function copy(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Share this session as a link' }).click();
+  await fromMenu(page, 'Share');
   await expect(page.getByRole('dialog', { name: 'Share' }).getByRole('textbox')).toHaveValue(/#/);
   await button(page, name).click();
   await expect(page.getByText('Copied.')).toBeVisible();

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { crash, cursor, expectCursor, replica, round, traceHash } from '../support/page.ts';
+import { crash, cursor, expectCursor, fromMenu, replica, round, traceHash } from '../support/page.ts';
 
 test(
   'recent sessions',
@@ -17,7 +17,7 @@ test(
       await page.goto('about:blank');
       await openPage(page);
       await expect(page.getByRole('button', { name: 'Scenario: One transfer, four replicas' })).toBeVisible();
-      await page.getByRole('button', { name: 'Recent sessions' }).click();
+      await fromMenu(page, 'Recent sessions');
       const list = page.getByRole('dialog', { name: 'Recent sessions' });
       await expect(list.getByRole('listitem')).toHaveCount(1);
       await expect(list).toContainText('1 intervention');
@@ -25,10 +25,12 @@ test(
       await list.getByRole('listitem').getByRole('button').first().click();
       await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
       expect([await cursor(page), await traceHash(page)]).toEqual([at, hash]);
-      // The open session would be saved again a moment later.
-      await openPage(page);
-      await page.getByRole('button', { name: 'Recent sessions' }).click();
+      // Its save is still pending, and must not bring it back.
+      await fromMenu(page, 'Recent sessions');
       await list.getByRole('button', { name: /^Delete/ }).click();
+      await expect(list).toContainText('None yet');
+      await page.keyboard.press('Escape');
+      await fromMenu(page, 'Recent sessions');
       await expect(list).toContainText('None yet');
     },
     'a kept session of a scenario that is gone says so, and the open one stays': async (page) => {
@@ -59,7 +61,7 @@ test(
             };
           }),
       );
-      await page.getByRole('button', { name: 'Recent sessions' }).click();
+      await fromMenu(page, 'Recent sessions');
       const list = page.getByRole('dialog', { name: 'Recent sessions' });
       await expect(list.getByRole('listitem')).toHaveCount(2);
       await list.getByRole('button', { name: /^Of old/ }).click();
@@ -94,7 +96,7 @@ async function expectToGoOn(page: Page, words: string): Promise<void> {
   await round(page);
   await expect(areas(page, 'notice')).toContainText(words);
   await round(page);
-  await page.getByRole('button', { name: 'Recent sessions' }).click();
+  await fromMenu(page, 'Recent sessions');
   await expect(page.getByRole('dialog', { name: 'Recent sessions' })).toBeVisible();
 }
 

@@ -34,7 +34,7 @@ test(
     'the tables name all ten': async (page) => {
       await page.keyboard.press('Escape');
       expect(await twin(page)).toContain('R9');
-      await expectNoAxeViolations(areas(page, 'tool'));
+      await expectNoAxeViolations(areas(page, 'side'));
     },
     'forty are a matrix, which is a figure too': async (page) => {
       await openPage(page, '#/pbft/first-light');

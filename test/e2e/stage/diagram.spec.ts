@@ -1,6 +1,6 @@
 /**
  * The space-time diagram by mouse and by keyboard: zoom, pan, a stretch marked to look into, filters, what
- * stands under the pointer, going there, the exchange with the stage, and a phone.
+ * stands under the pointer, going there, the picture's place, and a phone.
  */
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
@@ -111,12 +111,11 @@ test(
       await changed(page, shown);
       await expectNoAxeViolations(areas(page, 'timeline'));
     },
-    'd exchanges stage and diagram, and back': async (page) => {
+    'd puts the diagram into the picture’s place, and back': async (page) => {
       await page.keyboard.press('d');
       await expect.poll(async () => (await strip(page)).height).toBeGreaterThanOrEqual(380);
-      const stage = await page.locator('.area-stage').boundingBox();
-      expect(stage?.height).toBeLessThanOrEqual(180);
-      await expectNoAxeViolations(areas(page, 'stage', 'timeline'));
+      await expect(page.locator('.picture')).toHaveCount(0);
+      await expectNoAxeViolations(areas(page, 'stage'));
       await page.keyboard.press('d');
       await expect.poll(async () => (await strip(page)).height).toBeLessThan(200);
     },

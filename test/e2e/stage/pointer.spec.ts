@@ -27,7 +27,7 @@ test(
       await page.mouse.click(x, y);
       await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
       await expect(page.getByRole('tabpanel')).toContainText('REQUEST');
-      await expectNoAxeViolations(areas(page, 'inspector'));
+      await expectNoAxeViolations(areas(page, 'side'));
     },
     'a right click on a message opens its menu': async (page) => {
       const { x, y } = await findRequest(page, (radius) => radius + 12);

@@ -7,11 +7,18 @@ import program from 'axe-core';
 
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
 
-type Area = 'header' | 'notice' | 'feed' | 'stage' | 'inspector' | 'transport' | 'tool' | 'timeline';
+const AREAS = {
+  header: '.hdr',
+  notice: '.ctl-notices',
+  stage: '.sandbox-stage',
+  side: '.side',
+  transport: '.transport',
+  timeline: '.sandbox-timeline',
+} as const;
 
-/** Areas of the page's grid. */
-export function areas(page: Page, ...names: readonly Area[]): Locator {
-  return page.locator(names.map((name) => `.area-${name}`).join());
+/** Areas of the sandbox. */
+export function areas(page: Page, ...names: readonly (keyof typeof AREAS)[]): Locator {
+  return page.locator(names.map((name) => AREAS[name]).join());
 }
 
 /**

@@ -48,10 +48,11 @@ export function surplusHeight(page: Page): Promise<number> {
 /** Pairs of areas of the page, stages included, that share more than their border. */
 export function overlaps(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const boxes = [...document.querySelectorAll('[class*="area-"], .stages-seat, .pair-head')]
+    const boxes = [
+      ...document.querySelectorAll('.hdr, .sandbox-stage, .side, .sandbox-timeline, .stages-seat'),
+    ]
       .map((element) => ({ element, box: element.getBoundingClientRect() }))
-      // The dock of a phone floats over what scrolls beneath it.
-      .filter(({ box, element }) => box.width > 0 && getComputedStyle(element).position !== 'sticky');
+      .filter(({ box }) => box.width > 0);
     return boxes.flatMap(({ element: a, box: one }, index) =>
       boxes.slice(index + 1).flatMap(({ element: b, box: two }) => {
         if (a.contains(b) || b.contains(a)) return [];

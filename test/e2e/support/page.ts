@@ -31,12 +31,27 @@ export async function moreMoves(page: Page): Promise<Locator> {
   return more;
 }
 
-/** Opens a replica's menu with all its faults. */
+/** Opens a replica's menu with all its faults, by keys. */
 export async function allFaults(page: Page, id: number): Promise<Locator> {
-  await replica(page, id).click();
+  await replica(page, id).press('Enter');
   const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
-  await menu.getByRole('button', { name: 'More', exact: true }).click();
+  await menu.getByRole('button', { name: 'More', exact: true }).press('Enter');
   return menu;
+}
+
+/** Chooses an item of the bar's menu. */
+export async function fromMenu(page: Page, item: string): Promise<void> {
+  await button(page, 'Menu').click();
+  await page.getByRole('dialog', { name: 'Menu' }).getByRole('button', { name: item }).click();
+}
+
+/** Runs to the next place of a goal, by the transport's rarer controls. */
+export async function runUntil(page: Page, goal: string): Promise<void> {
+  const more = await moreMoves(page);
+  await more.getByRole('combobox', { name: 'Goal of until' }).selectOption(goal);
+  await more.getByRole('button', { name: /^On until/ }).click();
+  await button(page, 'More moves').click();
+  await expect(more).toBeHidden();
 }
 
 export function caption(page: Page): Locator {

@@ -82,6 +82,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
         onKeyDown={walk}
       >
         {common.map(itemOf)}
+        {more && <Budget text={faultBudget(frame, replica)} />}
         {groups.map((group) => (
           <section key={group.title} className="ctl-section">
             <h3>{group.title}</h3>
@@ -92,6 +93,20 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
       </div>
       <FaultFoot replica={replica} more={more} onMore={() => setMore(!more)} />
     </>
+  );
+}
+
+/** The number of faults left before f. It heads what More shows, and leads eye and keyboard there. */
+function Budget({ text }: { readonly text: string }) {
+  const line = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    line.current?.nextElementSibling?.querySelector('button')?.focus();
+    line.current?.scrollIntoView({ block: 'start' });
+  }, []);
+  return (
+    <p ref={line} className="hint ctl-budget">
+      {text}
+    </p>
   );
 }
 
@@ -119,7 +134,7 @@ function FaultFoot({ replica, more, onMore }: FaultFootProps) {
   );
 }
 
-/** The replica's name, its condition, and the number of faults left before f. */
+/** The replica's name and its condition. */
 function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaId }) {
   const seat = frame.replicas[replica];
   if (seat === undefined) return null;
@@ -137,7 +152,6 @@ function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica
           {text}
         </p>
       ))}
-      <p className="hint ctl-condition">{faultBudget(frame, replica)}</p>
     </>
   );
 }

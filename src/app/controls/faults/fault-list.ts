@@ -76,7 +76,7 @@ export function commonFaults(groups: readonly FaultGroup[]): {
     ...group,
     items: group.items.filter((one) => !common.includes(one)),
   }));
-  return { common, rest };
+  return { common: [...new Set(common)], rest };
 }
 
 /** The menu of one message, which must be in flight. */

@@ -9,7 +9,7 @@ import { counted } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { entriesAbout } from './scenario-filter.ts';
-import { byOwner, type Group, shelvesOf } from './shelves.ts';
+import { byOwner, type Group, shelvesOf, shortTitle } from './shelves.ts';
 import './scenario-list.css';
 
 export function ScenarioList({ onChosen }: { readonly onChosen: () => void }) {
@@ -127,7 +127,8 @@ function Entries({ id, groups, current, active, onChoose }: EntriesProps) {
               data-highlighted={entry === active ? '' : undefined}
               onClick={() => onChoose(entry)}
             >
-              <strong>{entry.title}</strong> <span className="hint">{entry.story[0]}</span>
+              <strong>{shortTitle(entry.title, entry.protocolTitle)}</strong>{' '}
+              <span className="hint">{entry.story[0]}</span>
             </div>
           ))}
         </div>

@@ -5,6 +5,7 @@ import { isUnchanged } from '../../routes/session-link.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { ScenarioList } from './scenario-list.tsx';
+import { shortTitle } from './shelves.ts';
 
 export function ScenarioPicker() {
   const [open, setOpen] = useState(false);
@@ -13,7 +14,7 @@ export function ScenarioPicker() {
   const title = info?.scenario.title ?? 'Scenario';
   const face = (
     <>
-      <strong>{title}</strong>
+      <strong>{shortTitle(title, info?.protocol.title)}</strong>
       {info !== null && changed && <span className="hint hdr-wide">changed</span>}
       <ChevronDown size={16} aria-hidden="true" />
     </>

@@ -42,3 +42,8 @@ function byKind(all: readonly CatalogueEntry[]): readonly Group[] {
     .map(([id, title]) => ({ title, entries: all.filter(({ kind = 'normal' }) => kind === id) }))
     .filter(({ entries }) => entries.length > 0);
 }
+
+/** "Raft: one liar" is "One liar" where the protocol's name stands beside it. */
+export function shortTitle(title: string, protocol = ''): string {
+  return title.startsWith(`${protocol}: `) ? sentenceCase(title.slice(protocol.length + 2)) : title;
+}

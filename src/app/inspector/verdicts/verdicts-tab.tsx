@@ -10,6 +10,7 @@ import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import { factsWords } from '../../../session/frames/text/verdicts.ts';
 import { counted } from '../../format/names.ts';
 import { VerdictLinks } from '../../parts/lab-links.tsx';
+import { useEnding } from '../../store/hooks/use-ending.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { VerdictMark } from '../../widgets/marks.tsx';
@@ -22,6 +23,7 @@ export function VerdictsTab() {
   const verdicts = useUi((state) => state.verdicts);
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
+  const ending = useEnding();
   if (frame === null || info === null) return null;
   const tooFew = tooFewReplicas(info);
   // If rules were removed, they are shown before the verdicts that depend on them.
@@ -39,6 +41,7 @@ export function VerdictsTab() {
     <>
       <section className="insp-section">
         <p className="insp-verdict">{verdictCounts(verdicts)}</p>
+        {ending !== '' && <p>{ending}</p>}
         <p>{faultyNow(frame.faulty)}</p>
         {tooFew !== null && <p>{tooFew}</p>}
         <p className="hint">

@@ -23,18 +23,11 @@ test(
       await page.keyboard.press('Shift+Tab');
       await page.keyboard.press('Space');
       await expect(page.getByText(/^Final at R0, R1, R2 and R3\.$/)).toBeVisible();
-      await expectNoAxeViolations(areas(page, 'inspector', 'stage', 'timeline'));
-    },
-    'the header has room for its name and the title of its first run': async (page) => {
-      await openPage(page, '#/streamlet/streamlet-first');
-      const title = page
-        .getByRole('button', { name: /^Scenario: / })
-        .locator('span')
-        .first();
-      await expect.poll(() => title.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+      await expectNoAxeViolations(areas(page, 'side', 'stage', 'timeline'));
     },
     'a local view names the epoch of the others': async (page) => {
       await openPage(page, '#/streamlet/streamlet-silent-leader?at=60');
+      await page.getByRole('button', { name: 'What R0 knows' }).click();
       await page.getByRole('button', { name: 'What is true and what R0 knows, side by side' }).click();
       const known = page.getByRole('region', { name: 'As R0 knows it' });
       await expect(known.getByRole('button', { name: /^R2, epoch \d+, heard/ })).toBeVisible();

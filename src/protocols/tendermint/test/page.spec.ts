@@ -5,15 +5,14 @@
 import { expect } from '@playwright/test';
 import { journey, test } from '../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../test/e2e/support/open.ts';
-import { button, replica } from '../../../../test/e2e/support/page.ts';
+import { replica, side } from '../../../../test/e2e/support/page.ts';
 
 test(
   'members',
   journey({
     'weights are set and changed, and one press crashes a firm': async (page) => {
       await openPage(page, '#/tendermint/tendermint-first');
-      await button(page, 'Members').click();
-      const panel = page.getByRole('region', { name: 'Members' });
+      const panel = await side(page, 'Tools', 'Members');
       const press = (name: string) => panel.getByRole('button', { name }).click();
       await panel.getByLabel('Votes of R0').fill('5');
       for (const id of [2, 3]) await panel.getByLabel(`Operator of R${id}`).fill('Acme');
@@ -25,14 +24,14 @@ test(
       await press('Ask for this change');
       await expect(panel.getByRole('alert')).toContainText('3 of 4');
       await expect(panel).toContainText('Not decided yet');
+      await expect(page.locator('.stage-warning')).toContainText('3 of 4');
       await panel.getByLabel('Votes of R0').fill('9');
       await press('Ask for this change');
       await expect(panel).toContainText('R0 gets 9');
     },
     'a pasted list of voting powers begins a run, and no digit is cut off': async (page) => {
       await openPage(page, '#/tendermint/tendermint-first');
-      await button(page, 'Members').click();
-      const panel = page.getByRole('region', { name: 'Members' });
+      const panel = await side(page, 'Tools', 'Members');
       await panel.getByText('Load the voting powers').click();
       const lines = [
         '"Acme, Inc.",21686020',
@@ -45,7 +44,7 @@ test(
       await panel.getByRole('button', { name: 'Restart with this list' }).click();
       await expect(panel.getByLabel('Operator of R0')).toHaveValue('Acme, Inc.');
       await expect(replica(page, 4)).toHaveAccessibleName(/1,313,980 votes/);
-      await expect(panel.getByRole('row', { name: /share/ })).toContainText('43.4');
+      await expect(panel.getByRole('row', { name: /^R0/ })).toContainText('43.4');
       const field = panel.getByLabel('Votes of R0');
       expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
     },
