@@ -2,7 +2,6 @@
 
 import { decimalText, readableAmount } from '../../../core/kernel/amount.ts';
 import { btc, usd } from '../../../core/kernel/assets.ts';
-import { momentText } from '../../../core/kernel/moment.ts';
 import { dollarWords, roundedDollars } from '../../../core/text/dollars.ts';
 import { grouped } from '../../../core/text/names.ts';
 import type { HeldContract } from '../model/picture.ts';
@@ -119,13 +118,10 @@ export function gainWords(gains: readonly Money[]): string {
   return gains.map((gain) => `${gain.amount > 0n ? '+' : '−'}${moneyWords(gain)}`).join(', ');
 }
 
-/** "24,000 USD and 1 bitcoin", summed by asset. */
-export function holdingWords(holdings: readonly Money[]): string {
-  const sums = [usd, btc].map(({ number: asset }) => ({
-    asset,
-    amount: holdings.reduce((sum, one) => (one.asset === asset ? sum + one.amount : sum), 0n),
-  }));
-  return sums.flatMap((one) => (one.amount > 0n ? moneyWords(one) : [])).join(' and ') || 'nothing';
+/** "24,000 USD and 1 bitcoin" */
+export function holdingWords(cash: bigint, bitcoins: bigint): string {
+  if (bitcoins === 0n) return dollarWords(cash);
+  return `${cash > 0n ? `${dollarWords(cash)} and ` : ''}${moneyWords({ asset: btc.number, amount: bitcoins })}`;
 }
 
 /** "You, the holder (account 1)". The visitor is always account 1. */
@@ -140,7 +136,7 @@ function moneyWords({ asset, amount }: Money): string {
   return `${bitcoins.replace(/\.00$/, '')} bitcoin`;
 }
 
-/** "C1 holds 24,000 USD of account 2. It waits for account 1 to pay in, until 1d." */
+/** "C1 holds 24,000 USD of account 2. It waits for account 1 to pay in, until day 1." */
 export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'parties'>): string {
   const money = held.map((one) => `${moneyWords(one)} of account ${one.account}`).join(' and ');
   if (until === null) return `${code} has paid everything and is closed.`;
@@ -148,7 +144,7 @@ export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'pa
     one === 'price' ? 'a price' : `account ${one.account} to ${one.does === 'pay' ? 'pay in' : 'decide'}`,
   );
   const wait = next.length === 0 ? 'It waits' : `It waits for ${[...new Set(next)].join(' or ')},`;
-  return `${code} holds ${money || 'nothing yet'}. ${wait} until ${momentText(BigInt(until))}.`;
+  return `${code} holds ${money || 'nothing yet'}. ${wait} until day ${Math.ceil(until / Number(secondsPerDay))}.`;
 }
 
 /** "It is the holder in contract C1. Account 2 is the writer." */

@@ -13,6 +13,7 @@ export const dayWords = {
   running: 'The replicas are trading …',
   accounts: 'Accounts',
   price: (spot: bigint) => `One bitcoin: ${usd(spot)}`,
+  trader: (account: number) => (account === 0 ? 'The clearing house' : `Trader ${account}`),
   has: 'has',
   owes: 'owes',
   isOwed: 'is owed',
@@ -33,7 +34,7 @@ export const dayWords = {
 
 /** "must sell 10 bitcoins at 66,000" */
 export function roleWords({ positions: [position], isDefaulted }: Books): string {
-  if (position === undefined) return isDefaulted ? 'has lost its promises' : 'is a member of the fund';
+  if (position === undefined) return isDefaulted ? 'is rid of its promises' : 'is a member of the fund';
   const { quantity, option } = position;
   const bitcoins = counted(Math.abs(Number(quantity)), 'bitcoin');
   return `${quantity < 0n ? 'must sell' : 'may buy'} ${bitcoins} at ${roundUsd(option.strike)}`;

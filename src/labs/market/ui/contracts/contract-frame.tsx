@@ -1,5 +1,5 @@
 /** What every contract's page has: the choice of a contract, its terms beside the figure, and "Send it". */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Choice } from '../../../../app/lab/choice.tsx';
 import { LabPage } from '../../../../app/lab/lab-page.tsx';
 import type { ScenarioSource } from '../../../../core/scenario/schema.ts';
@@ -12,9 +12,11 @@ import './contracts.css';
 interface ContractFrameProps {
   /** The ready-made contract that it still is; null for one that was changed. */
   readonly id: string | null;
+  /** What it promises, in a sentence. */
+  readonly says: string | undefined;
   /** The fields that change the contract. */
   readonly terms: ReactNode;
-  /** The terms are open from the start. */
+  /** The terms open by themselves. */
   readonly isEdited: boolean;
   /** Makes the run of the contract, or says why it has none. Null while a field is wrong. */
   readonly scenario: (() => ScenarioSource | string) | null;
@@ -26,36 +28,25 @@ interface ContractFrameProps {
 const offered = [...readyMade, ...deals];
 const ownSays = 'A contract pays what its terms say, whatever its sides want later.';
 
-export function ContractFrame({ id, terms, isEdited, scenario, children, ...parts }: ContractFrameProps) {
-  const [showsTerms, setShowsTerms] = useState(isEdited);
+export function ContractFrame(props: ContractFrameProps) {
+  const { id, says = ownSays, terms, isEdited, scenario, conclusion, details, children } = props;
+  const [wantsTerms, setWantsTerms] = useState(isEdited);
   const [sent, setSent] = useState<ScenarioSource | string | null>(null);
+  useEffect(() => setWantsTerms((wants) => wants || isEdited), [isEdited]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another contract ends the run.
+  useEffect(() => setSent(null), [id]);
   const run = typeof sent === 'object' ? sent : null;
-  const find = (wanted: string | null) => offered.find((one) => one.id === wanted);
-  const choose = (name: string) => {
-    setSent(null);
-    location.assign(route.hash({ name }));
-  };
+  const showsTerms = wantsTerms && run === null;
   const toggleTerms = () => {
     setSent(null);
-    setShowsTerms(run !== null || !showsTerms);
+    setWantsTerms(!showsTerms);
   };
   const controls = (
     <>
-      <Choice
-        label="Contract"
-        value={id ?? ''}
-        options={offered.map((one) => one.id)}
-        textOf={(one) => find(one)?.name ?? 'Your own'}
-        onChange={choose}
-      />
+      <ContractChoice id={id} />
       <div className="ctr-buttons">
-        <button
-          type="button"
-          className="button large"
-          aria-expanded={showsTerms && !run}
-          onClick={toggleTerms}
-        >
-          {showsTerms && !run ? 'Hide the terms' : 'Change the terms'}
+        <button type="button" className="button large" onClick={toggleTerms}>
+          {showsTerms ? 'Hide the terms' : 'Change the terms'}
         </button>
         <button
           type="button"
@@ -73,17 +64,31 @@ export function ContractFrame({ id, terms, isEdited, scenario, children, ...part
       )}
     </>
   );
-  const entry = { name: 'Contracts', title: 'What does this contract pay?', says: find(id)?.says ?? ownSays };
   return (
-    <LabPage entry={entry} link={<a href="#/market">To the market</a>} controls={controls} {...parts}>
-      {run ? (
-        <ContractRun scenario={run} />
-      ) : (
+    <LabPage
+      entry={{ name: 'Contracts', title: 'What does this contract pay?', says }}
+      link={<a href="#/market">To the market</a>}
+      {...{ controls, conclusion, details }}
+    >
+      {run && <ContractRun scenario={run} />}
+      {!run && (
         <div className="ctr-figure">
           {showsTerms && terms}
           {children}
         </div>
       )}
     </LabPage>
+  );
+}
+
+function ContractChoice({ id }: Pick<ContractFrameProps, 'id'>) {
+  return (
+    <Choice
+      label="Contract"
+      value={id ?? ''}
+      options={offered.map((one) => one.id)}
+      textOf={(option) => offered.find((one) => one.id === option)?.name ?? 'Your own'}
+      onChange={(name) => location.assign(route.hash({ name }))}
+    />
   );
 }

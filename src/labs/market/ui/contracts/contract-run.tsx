@@ -2,7 +2,7 @@
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { btc, usd } from '../../../../core/kernel/assets.ts';
 import type { ScenarioSource } from '../../../../core/scenario/schema.ts';
-import type { Market } from '../../model/picture.ts';
+import type { HeldContract, Market } from '../../model/picture.ts';
 import { heldWords, holdingWords, roleName } from '../../text/contracts.ts';
 import { marketCalls } from '../calls.ts';
 import { LedgerPlayer } from '../lab/ledger-player.tsx';
@@ -19,37 +19,44 @@ export function ContractRun({ scenario }: { readonly scenario: ScenarioSource })
   );
 }
 
-/** The contract stands between the first two parties. */
+/** The contract stands between the first two parties. A column shows who has which part of all USD. */
 function Parties({ market: { contracts, accounts } }: { readonly market: Market }) {
   const [contract] = contracts;
   if (contract === undefined) return null;
-  const boxes = contract.parties
+  const holders = contract.parties
     .toSorted((a, b) => a.account - b.account)
     .map(({ party, account }) => {
       const { cash = 0n, bitcoins = 0n } = accounts.find((one) => one.account === account) ?? {};
-      return (
-        <li key={party}>
-          <strong>{roleName(party, account)}</strong>
-          <b>
-            {holdingWords([
-              { asset: usd.number, amount: cash },
-              { asset: btc.number, amount: bitcoins },
-            ])}
-          </b>
-        </li>
-      );
+      return { name: roleName(party, account), cash, bitcoins, isContract: false };
+    })
+    .toSpliced(1, 0, {
+      name: `Contract ${contract.code}`,
+      cash: heldOf(contract, usd.number),
+      bitcoins: heldOf(contract, btc.number),
+      isContract: true,
     });
+  const all = Math.max(
+    1,
+    holders.reduce((sum, { cash }) => sum + Number(cash), 0),
+  );
   return (
     <div className="parties">
       <ul>
-        {boxes[0]}
-        <li className="is-contract">
-          <strong>Contract {contract.code}</strong>
-          <b>{holdingWords(contract.held)}</b>
-        </li>
-        {boxes.slice(1)}
+        {holders.map(({ name, cash, bitcoins, isContract }) => (
+          <li key={name} className={isContract ? 'is-contract' : undefined}>
+            <strong>{name}</strong>
+            <b>{holdingWords(cash, bitcoins)}</b>
+            <span>
+              <i style={{ height: `${(100 * Number(cash)) / all}%` }} />
+            </span>
+          </li>
+        ))}
       </ul>
       <p>{heldWords(contract)}</p>
     </div>
   );
+}
+
+function heldOf({ held }: HeldContract, asset: number): bigint {
+  return held.reduce((sum, one) => (one.asset === asset ? sum + one.amount : sum), 0n);
 }

@@ -14,6 +14,7 @@ import { dollars, unitsOfDollars } from './dollars.ts';
 import { nameIn } from './draft.ts';
 import { Gains } from './gains.tsx';
 import { Parts } from './parts.tsx';
+import { readyMade } from './ready-made.ts';
 import { reckon } from './reckoning.ts';
 import { comparison, Safety } from './safety.tsx';
 import { playOf, scenarioOf } from './sending.ts';
@@ -40,6 +41,7 @@ function Composer() {
     () => reckon({ parts, paid, spot, volatility, highest }),
     [parts, paid, spot, volatility, highest],
   );
+  const id = nameIn(draft);
   const price = unitsOfDollars(Math.min(draft.lookedAt, dollars(reckoning.prices.high)));
   const scenario = () => {
     const play = playOf(reckoning.whole, typedUnits(draft.highest, 'dollars') ?? 0n, price);
@@ -48,9 +50,10 @@ function Composer() {
   };
   return (
     <ContractFrame
-      id={nameIn(draft)}
+      id={id}
+      says={readyMade.find((one) => one.id === id)?.says}
       terms={<Parts editor={editor} reckoning={reckoning} />}
-      isEdited={nameIn(draft) === null || problems !== null || unread}
+      isEdited={id === null || problems !== null || unread}
       scenario={problems === null ? scenario : null}
       conclusion={
         <Conclusion says={outcomeWords(price, reckoning.gainAt(price))}>

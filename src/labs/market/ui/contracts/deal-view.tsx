@@ -44,16 +44,15 @@ export function DealView({ deal, ...given }: DealViewProps) {
   const story = ending ? turnsOf(ending, deal).join(' ') : '';
   return (
     <ContractFrame
-      id={isUsual ? deal.id : null}
+      id={deal.id}
+      says={isUsual ? deal.says : undefined}
       terms={<Terms deal={deal} typed={typed} onChange={change} />}
       isEdited={!isUsual}
       scenario={
         term && ending ? () => scenarioOf({ term, ending, price }, dealStory(deal.other, story)) : null
       }
       conclusion={
-        <Conclusion
-          says={ending ? `You gain ${gainWords(gainsOf(ending, you))}.` : 'First correct the marked place.'}
-        >
+        <Conclusion says={ending ? resultOf(ending, deal) : 'First correct the marked place.'}>
           <p>{story}</p>
         </Conclusion>
       }
@@ -137,6 +136,11 @@ function Endings({ deal, endings, chosen, onChoose }: EndingsProps) {
       </table>
     </div>
   );
+}
+
+function resultOf(ending: Ending, { other }: Deal): string {
+  if (ending.gains.length === 0) return 'Nobody gains anything.';
+  return `You: ${gainWords(gainsOf(ending, you))}. ${other}: ${gainWords(gainsOf(ending, others))}.`;
 }
 
 function turnsOf({ turns }: Ending, { other }: Deal): readonly string[] {

@@ -44,7 +44,7 @@ export function GainsDrawing({ reckoning, size, price }: GainsDrawingProps) {
       <path className="ctr-holder" d={shapeOf(points) ?? ''} />
       <EndLabels y={y} end={end} left={width - margins.right + 8} />
       <CoverBars x={x} y={foot} prices={prices} escrow={escrow} clearing={clearing} />
-      <path className="ctr-chosen" d={`M${at} ${top}V${foot + coverHeight}`} />
+      <path className="ctr-chosen" d={`M${at} ${top}V${height}M${at} ${foot}v${coverHeight}`} />
       <circle className="ctr-dot" cx={at} cy={y(-gain)} r="4" />
       <circle className="ctr-dot" cx={at} cy={y(gain)} r="6" />
       <g className="ctr-grip" transform={`translate(${at} ${height + 10})`}>

@@ -4,7 +4,7 @@ import { type Books, booksOf } from '../../model/day.ts';
 import type { Default, Market } from '../../model/picture.ts';
 import type { PlayedMarket } from '../../service/played.ts';
 import { billWords, dayWords, roleWords } from '../../text/day.ts';
-import { changeWords, payerWords, roundUsd, traderName } from '../../text/market.ts';
+import { changeWords, payerWords, roundUsd } from '../../text/market.ts';
 
 interface DayFigureProps {
   readonly market: Market;
@@ -43,7 +43,7 @@ function Trader({ books, most }: { readonly books: Books; readonly most: number 
   return (
     <div className={books.isDefaulted || -worth > cash ? 'day-trader is-short' : 'day-trader'}>
       <p>
-        <strong>{traderName(account)}</strong> {roleWords(books)}
+        <strong>{dayWords.trader(account)}</strong> {roleWords(books)}
       </p>
       <div>
         {bar(dayWords.has, cash, 'is-cash')}
@@ -67,11 +67,13 @@ function Waterfall({ now, end }: { readonly now: Default | undefined; readonly e
     >
       <h2>{billWords(now)}</h2>
       <ol>
-        {payers.map(({ who, has, pays }) => {
+        {payers.map(({ who, has, pays }, place) => {
           const paid = now === undefined ? 0n : pays;
           return (
             <li key={who} className={`is-${who}`}>
-              <span>{sentenceCase(payerWords(who, end.account))}</span>
+              <span>
+                {place + 1}. {sentenceCase(payerWords(who, end.account))}
+              </span>
               <b>{paid > 0n && roundUsd(paid)}</b>
               <span className="day-layer">
                 {has > 0n && <i style={width(has)} />}
