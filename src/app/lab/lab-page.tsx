@@ -36,11 +36,11 @@ export function LabPage({ entry, link, controls, conclusion, details, children }
         <div className="lab-figure" data-in-view>
           {children}
         </div>
-        <div className="lab-side">
-          <p className="lab-says">{entry.says}</p>
-          <div className="lab-controls">{controls}</div>
-          {conclusion}
-        </div>
+        {conclusion}
+      </div>
+      <div className="lab-controls">
+        <p className="lab-says">{entry.says}</p>
+        {controls}
       </div>
       <div className="lab-details">{details}</div>
     </main>

@@ -1,12 +1,18 @@
 /** The page finds the labs by their folders, and must find those of the registry. */
 import { expect, it } from 'vitest';
-import { labIn, labUis } from '../../../src/app/routes/labs.ts';
+import { labEntries } from '../../../src/app/routes/lab-entries.ts';
+import { labIn, labPages } from '../../../src/app/routes/labs.ts';
 import { labs, pathOf } from '../../../src/labs/labs.ts';
 
 const paths = labs.map(pathOf);
+const ids = labs.map(({ id }) => id).sort();
 
-it('has a page at the path of each lab, and no other', () => {
-  expect([...labUis.keys()].sort()).toEqual(paths.toSorted());
+it('has a page at the id and the path of each lab, and no other', () => {
+  expect(new Set(labPages.keys())).toEqual(new Set([...ids, ...paths]));
+});
+
+it('has one card for each lab, which leads to it', () => {
+  expect(labEntries.map(({ hash }) => labIn(hash)).sort()).toEqual(ids);
 });
 
 it('gives a lab the addresses that begin with its path', () => {

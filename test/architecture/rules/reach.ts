@@ -12,13 +12,11 @@ export const ENTRIES = ['src/main.tsx', 'src/cli/program.ts', 'src/cli/simulate.
 
 /** What several labs share. It stays when they are deleted. */
 const FOR_LABS = [
+  'src/app/lab/bar.tsx',
   'src/app/lab/choice.tsx',
   'src/app/lab/fold.tsx',
   'src/app/lab/lab-page.tsx',
-  'src/app/parts/lab-head.tsx',
-  'src/app/routes/use-opener.ts',
   'src/app/routes/use-route.ts',
-  'src/app/routes/use-watch.ts',
   'src/core/ledger/rfc6962.ts',
   'src/core/ledger/withdrawal.ts',
   'src/core/text/dollars.ts',

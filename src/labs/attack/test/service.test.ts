@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { attackForm } from '../service.ts';
 import { ui } from '../ui/index.ts';
-import { route } from '../ui/route.ts';
+import { askedWith, route } from '../ui/route.ts';
 
 function formAt(hash: string) {
   const read = route.read(hash);
@@ -10,7 +10,8 @@ function formAt(hash: string) {
   return attackForm(read.value);
 }
 
-const usual = formAt('#/attack');
+const opening = formAt('#/attack');
+const usual = formAt(`#/attack?protocol=${opening.question.protocol}`);
 
 it('reads a released address', () => {
   expect(formAt('#/attack?protocol=pbft&bug=none&liars=2&seconds=10')).toMatchObject({
@@ -39,8 +40,25 @@ it('takes protocol and removed rules from the link beside the verdicts', () => {
   expect(formAt(link?.hash ?? '').question).toEqual({ ...usual.question, bugs });
 });
 
-it('gives a link no say in the memory', () => expect(formAt('#/attack?memory=4000')).toEqual(usual));
+it('gives a link no say in the memory', () => {
+  expect(formAt('#/attack?memory=4000').question).toEqual(usual.question);
+});
 
-it('names what it cannot read, and asks the usual question', () => {
-  expect(formAt('#/attack?replicas=3')).toEqual({ ...usual, unread: expect.stringContaining('"replicas"') });
+it('names what it cannot read, and asks the opening question', () => {
+  expect(formAt('#/attack?replicas=99')).toEqual({
+    ...opening,
+    unread: expect.stringContaining('"replicas"'),
+  });
+});
+
+it.each(opening.protocols)('keeps one liar too many when $id is chosen', ({ id }) => {
+  const { question, tolerated } = formAt(route.hash(askedWith(opening, 'protocol', id)));
+  expect(question).toMatchObject({ protocol: id, method: 'both' });
+  expect(question.liars).toBeGreaterThan(tolerated);
+});
+
+it('asks about a removed rule with no more liars than the protocol tolerates', () => {
+  const bug = opening.bugs[0]?.id ?? '';
+  const { question } = formAt(route.hash(askedWith(opening, 'bug', bug)));
+  expect(question).toEqual({ ...usual.question, bugs: [bug] });
 });

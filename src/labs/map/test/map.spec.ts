@@ -2,16 +2,16 @@
 import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { journeyOnNewPage, test } from '../../../../test/e2e/support/journey.ts';
-import { replica } from '../../../../test/e2e/support/page.ts';
 
 test(
   'the map',
   journeyOnNewPage({
     'the page asks for the column of delays, and names an unknown place': async (page) => {
       await page.goto('./#/map');
+      await page.getByText('Where the delays come from').click();
       const buffer = Buffer.from('from,to,min,avg\nParis,Tokyo,180,200\nParis,Atlantis,8,9');
       await page
-        .locator('.map input[type=file]')
+        .locator('.map-delays input[type=file]')
         .setInputFiles({ name: 'pings.csv', mimeType: 'text/csv', buffer });
       await expect(page.getByRole('alert')).toContainText('pings.csv');
       await expect(page).not.toHaveURL(/table/);
@@ -22,26 +22,30 @@ test(
       await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
       await expectNoAxeViolations(page.locator('.map-delays'));
     },
-    'a replica moves by pointer and key, a cable is cut, and the run opens': async (page) => {
+    'a replica moves by pointer and key, the run plays on the map, and a cable is cut': async (page) => {
       await page.goto('./#/map?replicas=Frankfurt,Madrid,Tokyo,Sydney&topology=star');
       const token = (name: string) => page.getByRole('button', { name });
-      const result = page.getByRole('region', { name: 'one payment' });
+      const result = page.getByRole('region', { name: 'Conclusion' });
       await expect(result).toContainText('R2 in Tokyo');
       await token('R2 in Tokyo').dragTo(token('R3 in Sydney'));
       await token('R2 in Sydney').press('ArrowLeft');
       await expect(result).toContainText('R2 in Perth');
       const buffer = Buffer.from('from,to,ms\nParis,Tokio,200');
       await page
-        .locator('.map input[type=file]')
+        .locator('.map-delays input[type=file]')
         .setInputFiles({ name: 'pings.csv', mimeType: 'text/csv', buffer });
       await expect(page.getByRole('alert')).toContainText('Tokio');
-      await token('Europe and Oceania').click();
+      const standings = page.getByRole('list', { name: 'How far' });
+      await expect(standings).toContainText('leader');
+      await token('Deliver').click();
+      await expect(page.locator('.map-flight')).toHaveCount(3);
+      await token('Play').click();
+      await expect(standings.getByText('executed')).toHaveCount(4);
+      await expect(page.getByRole('link', { name: 'Open this moment' })).toBeVisible();
+      await page.getByLabel('Cut off').selectOption('Europe from Oceania');
       await expect(result).toContainText('no answer');
       await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
       await expectNoAxeViolations(page);
-      await result.getByRole('button').click();
-      await expect(replica(page, 3)).toBeVisible();
-      await expect(page.locator('.links .is-cut')).toHaveCount(8);
     },
   }),
 );

@@ -3,8 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { good } from '../../../../test/support/pages.ts';
 import { cities } from '../../../core/scenario/places/cities.ts';
 import { kilometres } from '../../../core/scenario/places/distance.ts';
+import { PageRun } from '../../../session/run/page-run.ts';
 import { readSession } from '../../../session/run/page-session.ts';
 import { type Placement, usualPlacement, withTable } from '../model/placement.ts';
+import { stepsDone } from '../model/run.ts';
+import { standingOf } from '../model/standing.ts';
 import { mapProtocols, mapRun } from '../service.ts';
 import { hashOfPlacement, route, withLoaded, withProtocolOf } from '../ui/route.ts';
 import { byFormula, crashOnly, kmByD3, placements, withEpochs } from './placements.ts';
@@ -27,6 +30,22 @@ it('computes the same distances as d3 between all cities', () => {
 describe('a payment', () => {
   it.each(mapProtocols)('is answered by $title', async ({ id }) => {
     expect((await run({ protocol: id })).latency).toBeGreaterThan(0);
+  });
+
+  it.each(mapProtocols)('plays in $title from the request to the answer', async ({ id }) => {
+    const found = await run({ protocol: id, replicas: ['Paris', 'Paris', 'Lagos', 'Miami'] });
+    const { start, latency, steps, slot, cursor } = found;
+    const end = start + Number(latency);
+    expect([start, end - 1, end].map((at) => stepsDone(found, at))).toEqual([
+      0,
+      steps.length - 1,
+      steps.length,
+    ]);
+    const played = await PageRun.begin(good(readSession({ kind: 'json', value: found.session })), null, null);
+    await played.extend(() => (played.assembly.engine.nextTime ?? 0) > end);
+    const done = (at: number) => [0, 1, 2, 3].filter((one) => standingOf(played.frame(at), one, slot).isDone);
+    expect(done(cursor)).toEqual([]);
+    expect(done(played.length)).toContain(steps.at(-1)?.from);
   });
 
   it.for(placements)('takes as long as the formula says: %#', async (placement, { skip }) => {

@@ -3,8 +3,7 @@ import type { Visit } from '../../../../test/pictures/visit.ts';
 
 export const scenes = {
   async contract(visit: Visit): Promise<void> {
-    await visit.go('#/pbft/first-light');
-    await visit.page.getByRole('link', { name: 'Contracts' }).click();
-    await visit.page.getByRole('link', { name: /^Call / }).click();
+    await visit.go('#/contracts/call');
+    await visit.page.getByRole('button', { name: 'Change the terms' }).click();
   },
 };

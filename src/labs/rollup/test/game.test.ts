@@ -5,6 +5,7 @@ import { runScenario } from '../../../assembly/run.ts';
 import { validateScenario } from '../../../core/scenario/validate.ts';
 import { playCase } from '../game/cases.ts';
 import { type Game, startGame } from '../game/game.ts';
+import { createTable } from '../service/table.ts';
 import type { RollupChoice, RollupMoral, RollupSide } from '../text/rollup.ts';
 import type { RollupLie } from '../text/stories.ts';
 
@@ -98,4 +99,21 @@ it('side by side: only a proof shortens the wait, and only a validium can hide a
   expect(kinds.map((kind) => playCase(kind, 'honest').paid)).toEqual([23, 23, 8]);
   expect(kinds.map((kind) => playCase(kind, 'hidden').end.gains.alice)).toEqual([0n, 0n, 0n]);
   expect(kinds.map((kind) => playCase(kind, 'unasked').end.gains.alice)).toEqual([0n, -15_000_000_000n, 0n]);
+});
+
+it('the same choices give the same moment, whether the last game goes on or another one was played', () => {
+  const story = { lie: 'false-root', side: 'watcher' } as const;
+  const [table, choices] = [createTable(8), ['next', 'challenge', 'wrong'] as const];
+  const fresh = createTable(8).moment({ ...story, choices });
+  for (const before of [['next'], ['next', 'trust'], [...choices, 'rest']] as const) {
+    table.moment({ ...story, choices: before });
+    expect(table.moment({ ...story, choices })).toEqual(fresh);
+  }
+});
+
+it('the two roots of a batch show the theft as two balances of Alice', () => {
+  const game = startGame('false-root', 'watcher', 8);
+  game.choose('next');
+  const { alice = {}, sequencer = '', watcher = '' } = game.moment.searches.at(-1)?.high ?? {};
+  expect((alice[watcher] ?? 0n) - (alice[sequencer] ?? 0n)).toBe(15_000_000_000n);
 });

@@ -1,21 +1,26 @@
-/** The page of rollups: choose a story, decide it by keyboard, and see replicas order it. */
+/** The pages of rollups: decide a story by keyboard, and see replicas order it. */
 import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { test } from '../../../../test/e2e/support/journey.ts';
-import { replica } from '../../../../test/e2e/support/page.ts';
 
-test('a lie is challenged, and the replicas order the story', async ({ page }) => {
+test('a lie is challenged, and the replicas order the story inside the lab', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  const conclusion = page.getByRole('region', { name: 'Conclusion' });
   await page.goto('./#/rollup/costs');
+  await page.getByText('All numbers').click();
   await expect(page.getByRole('cell', { name: '354' })).toHaveCount(2);
-  await page.getByRole('link', { name: 'Play', exact: true }).click();
-  await page.getByRole('link', { name: /^A false result/ }).click();
-  await page.getByRole('button', { name: 'Next' }).press('Enter');
+  await page.getByRole('link', { name: 'Why wait a week?' }).click();
+  await expect(conclusion).toContainText('23 ticks');
+  await page.getByRole('link', { name: 'Play a story' }).click();
+  await button('Next').press('Enter');
+  await expect(button('Challenge it')).toBeFocused();
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Play the rest for me' }).click();
+  await button('Play the rest for me').click();
   await expect(page.getByRole('figure')).toContainText('15,000 USD');
   await expectNoAxeViolations(page);
-  await page.getByRole('button', { name: 'Execute this step' }).click();
-  await expect(page.getByRole('article')).toContainText('+5,000 USD');
-  await page.getByRole('button', { name: 'Let replicas order this story' }).click();
-  await expect(replica(page, 0)).toBeVisible();
+  await button('Execute this step').click();
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText('+5,000 USD');
+  await button('Let replicas order this story').click();
+  await expect(page.getByRole('region', { name: 'Run' })).toContainText('R3');
+  await expect(page).toHaveURL(/#\/rollup$/);
 });

@@ -9,19 +9,19 @@ export const rollupParts = {
 const rollupLevels = {
   receipt: {
     name: 'Receipt',
-    says: 'The sequencer executed it.',
+    says: 'The sequencer has executed the batch.',
     risk: 'The sequencer can undo it.',
     real: 'after a second',
   },
   posted: {
     name: 'Posted',
-    says: 'It is on the main ledger.',
+    says: 'The batch is on the main ledger.',
     risk: 'A challenge can undo it.',
     real: 'after minutes',
   },
   final: {
     name: 'Challenge over',
-    says: 'Nobody refuted it in 20 ticks.',
+    says: 'Nobody refuted the batch in 20 ticks.',
     risk: 'Nobody can undo it.',
     real: 'after a week',
   },
@@ -39,7 +39,7 @@ const provedLevels: typeof rollupLevels = {
   final: {
     ...rollupLevels.final,
     name: 'Proved',
-    says: 'The provers signed it (simulated).',
+    says: 'The provers signed the batch (simulated).',
     real: 'after hours',
   },
 };

@@ -12,8 +12,8 @@ export const rollupHeadings = {
   wait: 'The sequencer executes 1,000 payments …',
   dispute: 'The dispute',
   levels: 'How safe are the payments now?',
-  outcome: 'Who has gained and lost',
-  nobody: 'Nobody gets',
+  ledger: 'The main ledger',
+  burned: (amount: string) => `has destroyed ${amount} of the bonds`,
   stage: 'Let replicas order this story',
   again: 'Play it again',
 } as const;
@@ -27,11 +27,12 @@ export const rollupPurpose =
   'the main ledger store the payments and their result, but do not execute them. So somebody else must ' +
   'check the result.';
 
-export const rollupRoles: Readonly<Record<RollupPerson, string>> = {
-  alice: 'Keeps money in the rollup',
-  bob: 'Keeps money in the rollup',
-  sequencer: 'Executes all payments, and posts the result',
-  watcher: 'Executes them again, and may object',
+export const rollupRoles: Readonly<Record<RollupPerson | 'ledger', string>> = {
+  alice: 'pays in the rollup',
+  bob: 'pays in the rollup',
+  sequencer: 'executes all payments, and posts a batch',
+  ledger: 'stores the batch, and does not execute it',
+  watcher: 'executes the batch again, and may object',
 };
 
 export const rollupSides: Readonly<Record<RollupSide, { readonly name: string; readonly says: string }>> = {

@@ -11,13 +11,13 @@ export function Levels({ reached, isProved }: LevelsProps) {
   const now = levels.findLast(({ level }) => reached[level] !== undefined);
   return (
     <ol className="rlp-levels" aria-label={rollupHeadings.levels}>
-      {levels.map(({ level, name, says }) => (
+      {levels.map(({ level, name }, at) => (
         <li
           key={level}
           className={reached[level] === undefined ? '' : 'is-reached'}
           aria-current={level === now?.level ? 'step' : undefined}
         >
-          <strong>{name}</strong> <span>{says}</span>
+          {at + 1}. {name}
         </li>
       ))}
     </ol>

@@ -1,35 +1,50 @@
-/** The people of a story: what each one does, and at the end what each one has gained. */
+/**
+ * The people of a story around the main ledger: what each one does, and at the end what each one has gained.
+ */
 
+import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { dollarWords } from '../../../core/text/dollars.ts';
 import type { End } from '../game/game.ts';
-import { gainedWords, personName, type RollupSide, rollupHeadings, rollupRoles } from '../text/rollup.ts';
-
-const people = ['alice', 'bob', 'sequencer', 'watcher'] as const;
+import {
+  gainedWords,
+  personName,
+  type RollupPerson,
+  type RollupSide,
+  rollupHeadings,
+  rollupRoles,
+} from '../text/rollup.ts';
 
 export function People({ end, side }: { readonly end: End | null; readonly side: RollupSide }) {
-  return (
-    <dl className="rlp-people" aria-label={rollupHeadings.outcome}>
-      {people.map((person) => (
-        <div key={person} className={person === side ? 'is-you' : ''}>
-          <dt>
-            {personName(person, null)}
-            {person === side && ' (you)'}
-          </dt>
-          {end === null ? (
-            <dd>{rollupRoles[person]}</dd>
-          ) : (
-            <dd className={person === 'alice' && end.gains.alice < 0n ? 'rlp-gain is-robbed' : 'rlp-gain'}>
-              {gainedWords(end.gains[person])}
-            </dd>
-          )}
-        </div>
-      ))}
-      {end !== null && end.burned > 0n && (
-        <div>
-          <dt>{rollupHeadings.nobody}</dt>
-          <dd className="rlp-gain">{dollarWords(end.burned)}</dd>
-        </div>
+  const person = (who: RollupPerson) => (
+    <p className={who === side ? 'rlp-person is-you' : 'rlp-person'}>
+      <strong>
+        {personName(who, null)}
+        {who === side && ' (you)'}
+      </strong>{' '}
+      {end === null ? (
+        rollupRoles[who]
+      ) : (
+        <b className={who === 'alice' && end.gains.alice < 0n ? 'rlp-gain is-robbed' : 'rlp-gain'}>
+          {gainedWords(end.gains[who])}
+        </b>
       )}
-    </dl>
+    </p>
+  );
+  return (
+    <div className="rlp-people">
+      <div>
+        {person('alice')}
+        {person('bob')}
+      </div>
+      <ArrowRight aria-hidden="true" />
+      {person('sequencer')}
+      <ArrowRight aria-hidden="true" />
+      <p className="rlp-person is-ledger">
+        <strong>{rollupHeadings.ledger}</strong>{' '}
+        {end?.burned ? rollupHeadings.burned(dollarWords(end.burned)) : rollupRoles.ledger}
+      </p>
+      <ArrowLeft aria-hidden="true" />
+      {person('watcher')}
+    </div>
   );
 }

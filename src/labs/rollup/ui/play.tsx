@@ -122,7 +122,7 @@ function Ordered({ decisions, onBack }: { readonly decisions: Decisions; readonl
         </button>
         {problem}
       </p>
-      {value !== null && <Player source={value.source} at={value.at} autoplay />}
+      {value !== null && <Player source={value.source} at={value.at} autoplay speed={2} />}
     </>
   );
 }

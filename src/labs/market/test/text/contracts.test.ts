@@ -21,11 +21,11 @@ const says = goldenWords();
 const usd = 1_000_000n;
 
 it.each([
-  [0n, '0 dollars'],
-  [999_999n, '1 dollar'],
-  [12_345_678n, '12.35 dollars'],
-  [-99_990_000n, '99.99 dollars'],
-  [1_234_567_890n, '1,235 dollars'],
+  [0n, '0 USD'],
+  [999_999n, '1 USD'],
+  [12_345_678n, '12.35 USD'],
+  [-99_990_000n, '99.99 USD'],
+  [1_234_567_890n, '1,235 USD'],
 ])('%s units', (units, words) => expect(dollarWords(units)).toBe(words));
 
 it.each([5_000n, -5_000n, 0n])('a gain of %s', (gain) => says(outcomeWords(80_000n * usd, gain * usd)));

@@ -1,0 +1,26 @@
+/** The question of the bare address has an answer, and the answer is told in payments. */
+import { expect, it } from 'vitest';
+import { good } from '../../../../test/support/pages.ts';
+import { attackOf } from '../../../explore/attack/attack-of.ts';
+import { search } from '../../../explore/attack/search.ts';
+import { attackForm } from '../service.ts';
+import { tell } from '../tell.ts';
+
+it('the opening question finds a fork within a few turns, and no digest is left in its words', async () => {
+  let ticks = 0;
+  // Each look at this clock takes one millisecond, so the search does the same on every machine.
+  const found = await search(
+    { ...attackForm({}).question, seconds: 5 },
+    () => {},
+    () => ticks++,
+  );
+  if (found === null) throw new Error('expected an attack, found none');
+  const attack = await attackOf(found, () => false);
+  const digest = /\b[0-9a-f]{4}…/;
+  expect(attack).toMatchObject({ verdict: 'agreement', because: expect.stringMatching(digest) });
+  const { facts, acts, event } = good(await tell(attack));
+  expect(event).toBe(attack.event);
+  expect(acts.map(({ at }) => at)).toEqual(attack.acts.map(({ at }) => at));
+  expect(facts).not.toMatch(digest);
+  expect(facts.match(/[AB] \(.*?\d USD to account \d\)/g)).toHaveLength(2);
+});

@@ -1,0 +1,27 @@
+/** The runs that play inside the market's lab. */
+import { expect, it } from 'vitest';
+import { good } from '../../../../../test/support/pages.ts';
+import { booksOf, seller } from '../../model/day.ts';
+import { playedDay } from '../../service/played.ts';
+import { answerWords } from '../../text/day.ts';
+
+it.each([
+  [10, 100_000, undefined],
+  [20, 100_000, 'house'],
+  [30, 100_000, 'members'],
+  [30, 20_000, 'again'],
+  [40, 20_000, 'nobody'],
+])('after a rise of %i percent with a fund of %i USD, the last payer is %s', async (rise, fund, last) => {
+  const markets = good(await playedDay({ rise, fund })).steps.map(({ market }) => market);
+  const [end] = markets.at(-1)?.defaults ?? [];
+  if (end === undefined) throw new Error('expected a default, found none');
+  expect(end).toMatchObject({ account: seller, buyer: 1002, closed: expect.any(Number) });
+  expect(end.bill.payers.findLast(({ pays }) => pays > 0n)?.who).toBe(last);
+  expect(answerWords(end).isBroken).toBe(last === 'nobody');
+  // The bid is the ledger's own price of the promises, and the reward.
+  expect(end.demand + end.worth).toBe(20_000_000_000n);
+  // From the trade to the sale, the panel explains the seller, and the figure keeps its debt in view.
+  expect(markets.map(({ risk }) => risk?.account)).toEqual(markets.map(() => seller));
+  const debts = markets.map((market) => booksOf(market).find(({ account }) => account === seller)?.worth);
+  expect(debts.slice(1)).toEqual([...Array(5).fill(end.worth), 0n]);
+});
