@@ -21,7 +21,7 @@ export const board: BoardView<RaftState> = {
 };
 
 function variables(state: RaftState, ctx: DescribeContext): readonly BoardVariable[] {
-  const { currentTerm: term, votedFor, leaderId } = state;
+  const { currentTerm: term, votedFor } = state;
   const isCandidate = roleOf(state) === 'candidate';
   return [
     { name: 'term', text: String(term), meaning: 'The latest term that it has heard of.' },
@@ -31,7 +31,7 @@ function variables(state: RaftState, ctx: DescribeContext): readonly BoardVariab
       longest: `for R${ctx.replicas - 1}`,
       meaning: 'Who has its vote in this term. It votes once in a term.',
       ...(isCandidate && { votes: { type: 'VOTE', from: state.votes, ...majorityOf(state, ctx) } }),
-      ...(votedFor !== null && leaderId === null && { counts: `for R${votedFor} in term ${term}` }),
+      ...(votedFor !== null && { counts: `votes for R${votedFor}` }),
     },
   ];
 }

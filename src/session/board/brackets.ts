@@ -1,5 +1,7 @@
 /** Counts the honest replicas that hold the same, where this decides what happens next. */
-import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
+import type { BoardVariable } from '../../core/kernel/board.ts';
+import type { Slot } from '../../core/kernel/ids.ts';
+import { endpointNames } from '../../core/text/names.ts';
 import type { Bracket } from '../frames/board.ts';
 import { entryAt, type Line, nameOf } from './cells.ts';
 import { letterOf } from './key.ts';
@@ -16,18 +18,32 @@ export function bracketsOf(source: BoardSource, lines: readonly Line[], focus: S
   return found.toSorted((a, b) => b.replicas.length - a.replicas.length).slice(0, MAX_BRACKETS);
 }
 
+/** Replicas that hold a value always count. Votes count in the newest election, until it has a leader. */
 function variableBrackets(source: BoardSource, lines: readonly Line[], of: string): readonly Bracket[] {
   const running = lines.filter(({ isUp }) => isUp);
-  const column = running.flatMap(({ variables }) => variables).find(({ counts }) => counts)?.name;
-  if (column === undefined) return [];
-  const camps = campsOf(running, ({ variables }) => {
-    const { counts, values: [value] = [] } = variables.find(({ name }) => name === column) ?? {};
+  const counted = ({ variables }: Line): BoardVariable | undefined => variables.find(({ counts }) => counts);
+  const camps = campsOf(running, (line) => {
+    const { counts, values: [value] = [] } = counted(line) ?? {};
     return counts?.replace('{value}', (value && letterOf(source, value)) ?? 'a value');
   });
-  return camps.map(([words, replicas]) => ({ column, replicas, text: `${words}: ${replicas.length} ${of}` }));
+  const glyphs = source.frame.replicas.map(({ glyph }) => glyph);
+  const led = glyphs.map((glyph, id) => (glyph?.leaders.includes(id) && !glyph.change ? glyph.view : -1));
+  const wanted = ({ id }: Line): number => glyphs[id]?.change?.target ?? -1;
+  const newest = Math.max(...running.map(wanted), Math.max(...led) + 1);
+  return camps.flatMap(([words, camp]) => {
+    const asking = camp.find((line) => wanted(line) === newest);
+    const { name: column = '', values, votes } = counted(asking ?? (camp[0] as Line)) ?? {};
+    if (asking === undefined && values === undefined) return [];
+    const inside = asking ? camp.filter(({ id }) => glyphs[id]?.view === newest) : camp;
+    const needed = asking && votes && !votes.weights && { needed: votes.needed };
+    const replicas = inside.map(({ id }) => id);
+    return replicas.length === 0
+      ? []
+      : { column, replicas, text: `${words}: ${inside.length} ${of}`, ...needed };
+  });
 }
 
-/** None once all that run have the same final value. */
+/** Each value's bracket holds the replicas where it came furthest. None once all that run have decided. */
 function slotBrackets(
   source: BoardSource,
   lines: readonly Line[],
@@ -40,21 +56,26 @@ function slotBrackets(
   });
   const isOpen = (line: Line): boolean => line.executed < slot && entryAt(line, slot)?.stage !== 'final';
   if (camps.length < 2 && !lines.some((line) => line.isUp && isOpen(line))) return [];
-  return camps.map(([name, replicas]) => {
-    const held = lines.filter(({ id }) => replicas.includes(id)).map((line) => entryAt(line, slot));
-    const backed = held.filter((entry) => entry?.stage === 'backed');
-    const isAhead = backed.length > 0 && !held.some((entry) => entry?.stage === 'final');
-    const [verb, count] = isAhead ? [`is ${backed[0]?.phase}`, backed.length] : ['is', replicas.length];
-    const inside = isAhead ? replicas.filter((_, index) => held[index]?.stage === 'backed') : replicas;
-    return { column: `slot ${slot}`, replicas: inside, text: `${name} ${verb} on ${count} ${of}` };
+  return camps.map(([name, camp]) => {
+    const at = (stage: string) => camp.filter((line) => entryAt(line, slot)?.stage === stage);
+    const [final, backed] = [at('final'), at('backed')];
+    const replicas = ([final, backed].find(({ length }) => length > 0) ?? camp).map(({ id }) => id);
+    const phase = final.length > 0 ? 'committed' : backed[0] && entryAt(backed[0], slot)?.phase;
+    const isNamed = camps.length > 1 && phase !== undefined && replicas.length <= 2;
+    const where = isNamed ? endpointNames(replicas) : `${replicas.length} ${of}`;
+    return {
+      column: `slot ${slot}`,
+      replicas,
+      text: [name, 'is', phase, 'on', where].filter(Boolean).join(' '),
+    };
   });
 }
 
 function campsOf(lines: readonly Line[], wordsOf: (line: Line) => string | undefined) {
-  const camps = new Map<string, ReplicaId[]>();
+  const camps = new Map<string, Line[]>();
   for (const line of lines) {
     const words = wordsOf(line);
-    if (words !== undefined) camps.set(words, [...(camps.get(words) ?? []), line.id]);
+    if (words !== undefined) camps.set(words, [...(camps.get(words) ?? []), line]);
   }
   return [...camps];
 }

@@ -109,6 +109,8 @@ export interface Bracket {
   readonly replicas: readonly ReplicaId[];
   /** "B is on 3 of 5" */
   readonly text: string;
+  /** The votes that win, in an election. */
+  readonly needed?: number;
 }
 
 /** Why a part of the board is as it is. */

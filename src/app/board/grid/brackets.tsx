@@ -1,5 +1,6 @@
 /** A frame around the cells that hold the same, and a line below the rows that counts them. */
 import type { GridBoard } from '../../../session/frames/board.ts';
+import { useAsked } from '../../store/hooks/veil.ts';
 import { textWidth } from '../parts/measure.ts';
 import { BRACKETS, type Fit } from './fit.ts';
 
@@ -12,12 +13,14 @@ interface BracketsProps {
 }
 
 export function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: BracketsProps) {
+  const isVeiled = useAsked() !== '';
   const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
   if (column === undefined) return null;
   const { font } = fit;
-  const texts = brackets.map(({ text }) => text);
-  while (texts.length > 1 && textWidth(texts.join('  ·  '), font, true) > width) texts.pop();
-  const label = texts.join('  ·  ');
+  const needed = isVeiled ? undefined : brackets[0]?.needed;
+  const texts = [...brackets.map(({ text }) => text), ...(needed ? [`${needed} needed`] : [])];
+  while (texts.length > 1 && textWidth(texts.join(' · '), font, true) > width) texts.pop();
+  const label = texts.join(' · ');
   const wide = textWidth(label, font, true);
   const [middle, bottom] = [column.x + column.width / 2, top + rows.length * rowHeight];
   const runs = brackets.slice(0, texts.length).flatMap(({ replicas }) => {
