@@ -8,6 +8,7 @@ import { focusSlot, ringsOf, viewWordOf } from '../../session/frames/focus.ts';
 import type { Flight, Frame, ReplicaFrame } from '../../session/frames/frame.ts';
 import { countText, phaseWord } from '../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../session/local-view/text/heard.ts';
+import { BoardTable } from '../board/board-table.tsx';
 import { endpointName, inMs, shortDigest } from '../format/names.ts';
 import { valueName } from '../format/payments.ts';
 import { type Letters, lettersOf, valueKey } from '../format/values.ts';
@@ -29,6 +30,7 @@ export function TableTwin() {
   return (
     <section className="table-twin" aria-label="The stage as tables">
       <ReplicaTable frame={frame} />
+      {frame.board && <BoardTable board={frame.board} />}
       <MessageTable frame={frame} />
       <SpeechChoice />
     </section>

@@ -2,7 +2,6 @@
 import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { BoardColumn, GridBoard, GridRow } from '../frames/board.ts';
-import { brokenHere } from '../frames/broken-here.ts';
 import { bracketsOf } from './brackets.ts';
 import { type Line, lineOf, NO_OP, slotCell, variableCell } from './cells.ts';
 import { keyOf, letterOf } from './key.ts';
@@ -31,7 +30,7 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     kind,
     title: source.run.assembly.manifest.board?.title ?? 'What each replica holds',
     columns: [...variables, ...slots.map((slot) => ({ name: `slot ${slot}`, slot }))],
-    rows: groupedRows(rows),
+    rows: groupedRows(withForks(rows)),
     account,
     focus,
     lastSlot: kind === 'logs' ? lastSlot : 0,
@@ -39,6 +38,15 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     key: valuesOf(source, lines, slots),
     note: '',
   };
+}
+
+/** Who has decided another value is not merely behind. */
+function withForks(rows: readonly GridRow[]): readonly GridRow[] {
+  const forked = rows.filter(({ cells }) => cells.some(({ isBroken }) => isBroken));
+  if (new Set(forked.map(({ end }) => end?.root)).size < 2) return rows;
+  return rows.map((row) =>
+    forked.includes(row) && row.end ? { ...row, end: { ...row.end, differs: 'broken' } } : row,
+  );
 }
 
 function variableColumns(lines: readonly Line[]): readonly BoardColumn[] {
@@ -57,15 +65,15 @@ function variableColumns(lines: readonly Line[]): readonly BoardColumn[] {
 }
 
 /**
- * The slot that matters: where honest replicas have decided differently, or else the first one that most of
+ * The slot that matters: where a promise was broken lately, or else the first one that most of
  * the running honest replicas have not executed.
  */
 function focusOf({ frame }: BoardSource, lines: readonly Line[], lastSlot: Slot): Slot {
-  const broken = brokenHere(frame)?.slot ?? null;
-  if (broken !== null && broken > 0) return Math.min(broken, Math.max(1, lastSlot));
   const running = lines.filter(({ isHonest, isUp }) => isHonest && isUp);
   const executed = (running.length > 0 ? running : lines).map((line) => line.executed).sort((a, b) => b - a);
-  return Math.max(1, Math.min(lastSlot, (executed[Math.floor(executed.length / 2)] ?? 0) + 1));
+  const next = Math.max(1, Math.min(lastSlot, (executed[Math.floor(executed.length / 2)] ?? 0) + 1));
+  const broken = frame.broken?.kind === 'always' ? (frame.broken.slot ?? 0) : 0;
+  return broken > 0 && Math.abs(next - broken) <= AHEAD ? broken : next;
 }
 
 function windowOf(focus: Slot, lastSlot: Slot): readonly Slot[] {

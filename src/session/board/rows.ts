@@ -5,13 +5,16 @@ import type { BoardSource, Held, Holder } from './source.ts';
 
 /** From this number of replicas on, equal rows become one. */
 const GROUPED_FROM = 16;
+/** The newest operation is looked for among about so many slots. */
+const SLOTS_SEARCHED = 16;
+const FIRST_ACCOUNT = 1;
 
 /** One row for each holder, in their order. */
 export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'> {
   const { run, frame, holders } = source;
   const { application } = run.assembly;
   const rivals = holders.map((holder) => rivalOf(holder, source));
-  const holding = differingIn(holders, rivals, application) ?? firstPayer(source);
+  const holding = differingIn(holders, rivals, application) ?? latestPayer(source);
   const furthest = Math.max(0, ...holders.map(({ held }) => held?.glyph.executedSlot ?? 0));
   const rows = holders.map(({ id, held }, index): BoardRow => {
     const { status = 'up', behaviour, corrupted } = frame.replicas[id] ?? {};
@@ -19,7 +22,7 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
     const breaks = frame.broken?.kind === 'always' && !lies && !corrupted;
     const end: RowEnd | null = held && {
       root: application.root(held.application),
-      balance: holding && application.balance(held.application, holding),
+      balance: application.balance(held.application, holding),
       behind: furthest - held.glyph.executedSlot,
       differs: rivals[index] === null ? 'no' : breaks ? 'broken' : 'yes',
     };
@@ -34,7 +37,7 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
       end,
     };
   });
-  return { rows, account: holding && `account ${holding.account}` };
+  return { rows, account: `account ${holding.account}` };
 }
 
 /** In a large cluster, rows that are equal but for their replicas become one. */
@@ -81,16 +84,18 @@ function differingIn(
   return ours && theirs ? application.differing(ours.application, theirs.application) : null;
 }
 
-/** Otherwise it is about the account that pays first. A local view names it once the replica has paid. */
-function firstPayer({ run, frame, holders }: BoardSource): Holding | null {
-  const { application } = run.assembly;
-  if (frame.viewer !== undefined) {
-    const held = holders[0]?.held;
-    return held ? application.differing(application.genesis, held.application) : null;
-  }
-  const operation = run.recording.log.values.firstOperation(frame.cursor);
-  const read = operation === null ? null : application.readOperation(operation);
-  if (read === null) return null;
-  const { asset } = read.row as { readonly asset?: unknown };
-  return { account: read.account, ...(typeof asset === 'string' && { asset }) };
+/** Otherwise it is about the account of the newest operation that a replica on the board has executed. */
+function latestPayer({ run, frame }: BoardSource): Holding {
+  const { work } = run.recording.log;
+  const end = work.executionsUpTo(frame.cursor);
+  const [newest] = work.executions
+    .slice(end - SLOTS_SEARCHED * frame.replicas.length, end)
+    .filter(({ replica, commands }) => commands.length > 0 && (frame.viewer ?? replica) === replica)
+    .sort((a, b) => b.slot - a.slot);
+  const asked = frame.clients.find(({ request }) => request?.operation)?.request?.operation;
+  const done = newest?.commands[0];
+  const read = (done && run.assembly.application.readOperation(done.operation)) ?? asked;
+  // The gateway signs a deposit, so the row names the account better than the sender does.
+  const { account = read?.account, asset } = (read?.row ?? {}) as Readonly<Record<string, unknown>>;
+  return { account: Number(account ?? FIRST_ACCOUNT), ...(typeof asset === 'string' && { asset }) };
 }

@@ -14,8 +14,8 @@ export interface BoardBase {
   /** "What each replica holds" */
   readonly title: string;
   readonly rows: readonly BoardRow[];
-  /** Whose balance ends each row: "account 1". Null if the run has no payment yet. */
-  readonly account: string | null;
+  /** Whose balance ends each row: "account 1". */
+  readonly account: string;
   /** What the letters on the board pay. */
   readonly key: readonly BoardValue[];
   /** How to read the marks that are on the board now: "Black: committed." May be empty. */
@@ -39,7 +39,7 @@ export interface BoardRow {
 /** The state that a replica's executed slots have led to. */
 export interface RowEnd {
   readonly root: Digest;
-  /** "75 USD"; null without {@link BoardBase.account}. */
+  /** "75 USD"; null on a board that shows balances of its own. */
   readonly balance: string | null;
   /** The number of slots that another replica has executed and this one has not. */
   readonly behind: number;

@@ -226,7 +226,7 @@ export class RunLog {
     if (this.replicas > 1) return;
     for (const effect of effects)
       if (effect.kind === 'commit' && effect.digest !== null && effect.execute.length > 0)
-        this.values.name({ digest: effect.digest, requests: effect.execute }, index + 1);
+        this.values.names.add({ digest: effect.digest, requests: effect.execute }, index + 1);
   }
 
   private addArrows(event: TraceEvent): void {

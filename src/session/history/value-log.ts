@@ -3,7 +3,7 @@
  * whole run. The board always shows it; ring and diagram do so from a slot's second value on.
  */
 
-import type { Digest, Hex, Slot } from '../../core/kernel/ids.ts';
+import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { Request } from '../../core/kernel/message.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import { letterOfNumber } from '../../core/text/letters.ts';
@@ -43,7 +43,6 @@ export class ValueLog {
   private contested: Slot[] = [];
   /** True when messages name a view but no slot. Two values of one view then compete. */
   private byView = false;
-  private first: { readonly cursor: number; readonly operation: Hex } | null = null;
   names = new ValueNames();
 
   /** @param carried the requests in the message */
@@ -68,25 +67,13 @@ export class ValueLog {
     seen.push(value);
     if (seen.length === 2) this.contested.push(slot);
     // Empty values are many, and need a letter only beside a rival.
-    if (seen.length > 1) for (const one of seen) this.name(one, cursor);
-    else if (!isEmpty) this.name(value, cursor);
-  }
-
-  /** Gives a value its letter, unless it has one. */
-  name(value: Value, cursor: number): void {
-    this.names.add(value, cursor);
-    const operation = value.requests?.[0]?.operation;
-    if (operation !== undefined) this.first ??= { cursor, operation };
+    if (seen.length > 1) for (const one of seen) this.names.add(one, cursor);
+    else if (!isEmpty) this.names.add(value, cursor);
   }
 
   /** The cursor just after the event that first sent this value; null if none has. */
   sentAt(slot: Slot, digest: Digest): number | null {
     return this.seen(slot)?.find((value) => value.digest === digest)?.cursor ?? null;
-  }
-
-  /** The first operation that was proposed; null if none was up to `cursor`. */
-  firstOperation(cursor: number): Hex | null {
-    return this.first !== null && this.first.cursor <= cursor ? this.first.operation : null;
   }
 
   /** The rank in its slot; −1 for an unknown value, or for the only value of a view without slots. */
@@ -142,7 +129,6 @@ export class ValueLog {
   upTo(cursor: number): ValueLog {
     const copy = new ValueLog();
     copy.byView = this.byView;
-    copy.first = this.firstOperation(cursor) === null ? null : this.first;
     copy.names = this.names.upTo(cursor);
     this.owner = {};
     for (const [number, page] of this.pages) {

@@ -44,7 +44,7 @@ export function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width
       <path d={`M${middle} ${bottom + 1}l4 5h-8z`} />
       <text
         x={Math.max(wide / 2, Math.min(middle, width - wide / 2))}
-        y={bottom + 3 + (BRACKETS * font) / 2}
+        y={bottom + 6 + 0.3 * BRACKETS * font}
         fontSize={font}
         textAnchor="middle"
         className="board-accent"

@@ -23,7 +23,7 @@ export function CellText({ cell, box, font, isTall }: CellTextProps) {
         {cell.text}
       </text>
     );
-  const room = box.width - 2 * (cell.isRival ? hatchWidth(box.height) : 1) - 2;
+  const room = box.width - 2 * (cell.isRival ? hatchWidth(box) : 1) - 2;
   const widthOf = (text: string): number => (text ? textWidth(text, font, true) + SPACE * font : 0);
   const head = (isLock ? LOCK * font : 0) + widthOf(lost) + widthOf(letter);
   const { beside, below, size } = wordsOf(cell, font, room, head, isTall);

@@ -4,16 +4,22 @@ import type { BoardCell, BoardColumn, GridBoard } from '../../../session/frames/
 import { MIN_FONT, type Room, smaller, textWidth, widest } from '../parts/measure.ts';
 import { endHead, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
 
-export interface PlacedColumn extends BoardColumn {
+interface Column extends BoardColumn {
   /** Its place among the board's columns and in each row's cells. */
   readonly index: number;
+}
+
+interface PlacedColumn extends Column {
   readonly x: number;
   readonly width: number;
 }
 
-export interface Fit extends Required<RowShape> {
+interface Look extends Required<RowShape> {
   /** The size of the text in the rows. */
   readonly font: number;
+}
+
+export interface Fit extends Look {
   readonly columns: readonly PlacedColumn[];
   /** Where the rows' ends begin. */
   readonly endX: number;
@@ -22,60 +28,77 @@ export interface Fit extends Required<RowShape> {
 }
 
 /** Sizes in font sizes: the heads of the columns, the line of the brackets, and the highest row. */
-export const [HEAD, BRACKETS, MAX_ROW] = [1.5, 1.8, 3.6];
+export const [HEAD, BRACKETS, MAX_ROW] = [1.5, 2.1, 3.6];
 /** The lowest rows with one and with two lines. */
 const [LOW_ROW, TALL_ROW] = [1.55, 2.7];
 const GAP = 0.55;
 /** The widths of a box: wished for, least, and most. */
 const [BOX, NARROW_BOX, WIDE_BOX] = [6.8, 4.2, 9];
 const SLOTS_WISHED = 3;
+const SHRINKING = [1, 0.92, 0.85];
 
 export function rowHeightOf({ rows }: GridBoard, { height, font }: Room): number {
   const share = (height - (HEAD + BRACKETS) * font) / Math.max(1, rows.length);
   return Math.max(LOW_ROW * MIN_FONT, Math.min(MAX_ROW * font, share));
 }
 
-/** It first says less at the rows' ends, then narrows the boxes, and only then leaves columns out. */
+/**
+ * To fit, it says less at the rows' ends, narrows the boxes, shrinks the text, and last leaves columns out.
+ */
 export function fitOf(board: GridBoard, room: Room): Fit {
   const row = rowHeightOf(board, room);
-  const isTall = row >= TALL_ROW * Math.max(MIN_FONT, 0.88 * room.font);
-  const font = Math.min(room.font, row / (isTall ? TALL_ROW : LOW_ROW));
+  const isTall = row >= TALL_ROW * Math.max(MIN_FONT, 0.85 * room.font);
+  const largest = Math.min(room.font, row / (isTall ? TALL_ROW : LOW_ROW));
   const all = board.columns.map((column, index) => ({ ...column, index }));
-  const variables = all.filter(({ slot }) => slot === undefined);
+  const kept = all.filter(({ slot }) => slot === undefined);
   const slots = all.filter(({ slot }) => slot !== undefined);
-  const around = (isTight: boolean) => sidesOf(board, font, { isTall, isTight });
-  const widthOf = (column: (typeof all)[number], box: number): number =>
-    Math.max(plainWidth(board, column.index, font), isBoxed(board, column.index) ? box * font : 0);
-  const spare = (kept: typeof all, isTight: boolean, box: number): number =>
-    kept.reduce((left, one) => left - widthOf(one, box) - GAP * font, room.width - sum(around(isTight)));
   const wished = slots.slice(0, SLOTS_WISHED);
-  const isTight = spare([...variables, ...wished], false, NARROW_BOX + 0.6) < 0;
-  const kept = [...variables];
-  while (kept.length > 0 && spare([...kept, ...wished.slice(1)], isTight, NARROW_BOX) < 0)
-    kept.splice(leastNeeded(kept), 1);
-  const fitting = (box: number): number => Math.floor(spare(kept, isTight, box) / ((box + GAP) * font));
+  const spare = (columns: readonly Column[], look: Look, box = NARROW_BOX): number =>
+    room.width - usedWidth(board, columns, look, box);
+  const fonts = SHRINKING.map((by) => Math.max(MIN_FONT, Math.min(largest, by * room.font)));
+  const tight = (font: number): Look => ({ font, isTall, isTight: true });
+  const smallest = tight(Math.min(...fonts));
+  const gone: Column[] = [];
+  while (kept.length > 0 && spare([...kept, ...wished.slice(1)], smallest) < 0)
+    gone.push(...kept.splice(leastNeeded(kept), 1));
+  const wide = { font: largest, isTall, isTight: false };
+  const look =
+    spare([...kept, ...wished], wide, BOX - 1) >= 0
+      ? wide
+      : (fonts.map(tight).find((one) => spare([...kept, ...wished], one) >= 0) ?? smallest);
+  const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
   const count = Math.max(1, fitting(BOX), Math.min(SLOTS_WISHED, fitting(NARROW_BOX)));
   const shown = [...kept, ...slotsAround(board, slots, count)];
+  return {
+    ...look,
+    ...placed(board, shown, look, spare(shown, look)),
+    leftOut: leftOutOf(board, shown, gone),
+  };
+}
+
+/** The boxes share the spare width. */
+function placed(board: GridBoard, shown: readonly Column[], look: Look, spare: number) {
+  const { font } = look;
   const boxes = shown.filter(({ index }) => isBoxed(board, index)).length;
-  const extra = Math.min((WIDE_BOX - NARROW_BOX) * font, spare(shown, isTight, NARROW_BOX) / (boxes || 1));
-  let x = around(isTight)[0];
+  const extra = Math.min((WIDE_BOX - NARROW_BOX) * font, spare / Math.max(1, boxes));
+  let x = nameWidth(board.rows, font, look) + GAP * font;
   const columns = shown.map((column) => {
-    const width = widthOf(column, NARROW_BOX) + (isBoxed(board, column.index) ? extra : 0);
+    const width = widthOf(board, column, font, NARROW_BOX) + (isBoxed(board, column.index) ? extra : 0);
     x += width + GAP * font;
     return { ...column, x: x - width - GAP * font, width };
   });
-  const leftOut = leftOutOf(board, columns, variables.length - kept.length);
-  return { font, isTall, isTight, columns, endX: x + (GAP * font) / 2, leftOut };
+  return { columns, endX: x + (GAP * font) / 2 };
 }
 
-/** The widths of the rows' names and ends, with their gaps. */
-function sidesOf({ rows, account }: GridBoard, font: number, shape: RowShape): readonly [number, number] {
-  const end = Math.max(endWidth(rows, font, shape), textWidth(endHead(account, shape), smaller(font)));
-  return [nameWidth(rows, font, shape) + GAP * font, end + (GAP * font) / 2];
-}
-
-function sum([left, right]: readonly [number, number]): number {
-  return left + right;
+/** Of the rows' names and ends, and of these columns between them. */
+function usedWidth(board: GridBoard, columns: readonly Column[], look: Look, box: number): number {
+  const { font } = look;
+  const end = Math.max(
+    endWidth(board.rows, font, look),
+    textWidth(endHead(board.account, look), smaller(font)),
+  );
+  const sides = nameWidth(board.rows, font, look) + 1.5 * GAP * font + end;
+  return columns.reduce((sum, column) => sum + widthOf(board, column, font, box) + GAP * font, sides);
 }
 
 function cellsIn({ rows }: GridBoard, index: number): readonly BoardCell[] {
@@ -86,10 +109,10 @@ function isBoxed(board: GridBoard, index: number): boolean {
   return cellsIn(board, index).some(({ form }) => form !== 'plain');
 }
 
-function plainWidth(board: GridBoard, index: number, font: number): number {
+function widthOf(board: GridBoard, { index, name, longest = '' }: Column, font: number, box: number): number {
   const texts = cellsIn(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
-  const { name = '', longest = '' } = board.columns[index] ?? {};
-  return Math.max(textWidth(name, smaller(font)), widest([longest, ...texts], font) + font / 4);
+  const plain = Math.max(textWidth(name, smaller(font)), widest([longest, ...texts], font) + font / 4);
+  return isBoxed(board, index) ? Math.max(plain, box * font) : plain;
 }
 
 function leastNeeded(columns: readonly BoardColumn[]): number {
@@ -98,7 +121,7 @@ function leastNeeded(columns: readonly BoardColumn[]): number {
 }
 
 /** The slot that matters, and as many before it as after it, as far as replicas hold any. */
-function slotsAround<Column extends BoardColumn>(
+function slotsAround(
   { focus, lastSlot }: GridBoard,
   slots: readonly Column[],
   count: number,
@@ -108,7 +131,7 @@ function slotsAround<Column extends BoardColumn>(
   return slots.slice(end - count, end);
 }
 
-function leftOutOf({ lastSlot }: GridBoard, shown: readonly BoardColumn[], variables: number): string {
+function leftOutOf({ lastSlot }: GridBoard, shown: readonly BoardColumn[], gone: readonly Column[]): string {
   const slots = shown.flatMap(({ slot }) => slot ?? []);
   const [first = 1, last = lastSlot] = [slots[0], slots.at(-1)];
   const range = (from: number, to: number) => (from > to ? [] : [from === to ? `${from}` : `${from}–${to}`]);
@@ -116,19 +139,20 @@ function leftOutOf({ lastSlot }: GridBoard, shown: readonly BoardColumn[], varia
   const hidden = first - 1 + Math.max(0, lastSlot - last);
   const parts = [
     hidden > 0 && `${hidden === 1 ? 'slot' : 'slots'} ${ranges.join(', ')}`,
-    variables > 0 && counted(variables, 'column'),
+    gone.length > 2 ? counted(gone.length, 'column') : gone.map(({ name }) => name).join(', '),
   ].filter(Boolean);
   return parts.length === 0 ? '' : `not shown: ${parts.join(', ')}`;
 }
 
 /** The key and the note for the columns that are shown. */
-export function footOf(board: GridBoard, { columns }: Fit): Pick<GridBoard, 'key' | 'note'> {
+export function footOf(board: GridBoard, { columns, isTall }: Fit): Pick<GridBoard, 'key' | 'note'> {
   const cells = columns.flatMap(({ index }) => cellsIn(board, index));
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
+    cells.some(({ lost }) => lost) && 'Struck through: overwritten.',
     cells.some(({ isRival }) => isRival) && 'Hatched: a rival value.',
-    board.rows.some(({ status, end }) => status === 'down' && end) && 'Grey row: on disk.',
-    cells.some(({ form }) => form === 'final') && 'Filled: decided for good.',
+    board.rows.some(({ status, end }) => status === 'down' && end) && 'Grey row: what its disk holds.',
+    !isTall && board.kind === 'logs' && cells.some(({ form }) => form === 'final') && 'Filled: committed.',
   ];
   return {
     key: board.key.filter(({ letter }) => letters.has(letter)),

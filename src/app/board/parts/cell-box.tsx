@@ -13,22 +13,23 @@ interface CellBoxProps extends Box, Pick<BoardCell, 'form' | 'isRival' | 'isBrok
 /** Text on a `final` box needs a parent with the class `is-final`. */
 export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
   if (form === 'plain') return null;
-  const edge = hatchWidth(box.height);
+  const [side, edge] = [hatchWidth(box), Math.max(1.5, box.height / 18)];
+  const inner = { ...grown(box, -edge), x: box.x + side, width: box.width - 2 * side };
   const shape = `board-box is-${form}`;
   if (!isRival) return <rect {...box} rx={3} className={isBroken ? `${shape} is-broken` : shape} />;
   return (
     <>
       <rect {...box} rx={3} className="board-box" />
-      <path d={hatching(box, 1.3 * edge + 1)} className="board-hatch" />
-      <rect {...grown(box, -edge)} className={`${shape} is-inner`} />
+      <path d={hatching(box, Math.max(5, 0.8 * side))} className="board-hatch" />
+      <rect {...inner} className={`${shape} is-inner`} />
       <rect {...box} rx={3} className={`board-box is-rim is-${form}${isBroken ? ' is-broken' : ''}`} />
     </>
   );
 }
 
-/** The width of a rival's hatched edge. */
-export function hatchWidth(height: number): number {
-  return Math.max(2, Math.min(7, height / 9));
+/** The width of the hatching at each side of a rival. */
+export function hatchWidth({ width }: Box): number {
+  return Math.max(4, width / 11);
 }
 
 export function grown({ x, y, width, height }: Box, by: number): Box {

@@ -74,8 +74,7 @@ export function endWidth(rows: readonly BoardRow[], font: number, shape: RowShap
 }
 
 /** "state · account 1" */
-export function endHead(account: string | null, { isTight }: RowShape = {}): string {
-  if (account === null) return 'state';
+export function endHead(account: string, { isTight }: RowShape = {}): string {
   return isTight ? account : `state · ${account}`;
 }
 

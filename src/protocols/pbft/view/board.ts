@@ -55,9 +55,11 @@ function entryOf(state: PbftState, entry: SlotState, ctx: DescribeContext): Boar
   if (held === undefined) return null;
   const { digest, view } = held;
   const phase = certificate === null && proposal === null ? 'prepared' : slotPhase(state, entry);
+  // Until a second view has begun, all entries are of view 0.
+  const namesView = state.view > (isActive(state) ? 0 : 1);
   const shown = {
     slot,
-    ...(state.view > 0 && { view }),
+    ...(namesView && { view }),
     phase,
     value: digest === nullDigest ? null : digest,
   };

@@ -1,0 +1,29 @@
+/** The board as a table, for its text twin and for CSV. */
+import { endpointNames } from '../../core/text/names.ts';
+import type { Board } from '../../session/frames/board.ts';
+import type { DataTable } from '../parts/export/data-table.ts';
+import { cellWords, endWords, rowRole } from './parts/words.ts';
+
+/** A row for each row of the board. Slots that no replica holds yet are left out. */
+export function boardTable(board: Board): DataTable {
+  const names =
+    board.kind === 'tree'
+      ? board.accounts
+      : board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot).map(({ name }) => name);
+  const middles =
+    board.kind === 'tree'
+      ? board.rows.map(({ balances }) => balances)
+      : board.rows.map(({ cells }) => cells.map(cellWords));
+  const account = board.kind === 'tree' ? [] : [board.account];
+  return {
+    columns: ['replicas', 'role', ...names, ...account, 'state', 'compared'],
+    rows: board.rows.map((row, index) => [
+      endpointNames(row.replicas),
+      rowRole(row),
+      ...names.map((_, column) => middles[index]?.[column] ?? ''),
+      ...account.map(() => row.end?.balance ?? ''),
+      row.end?.root ?? 'no disk',
+      row.end ? endWords(row.end) : '',
+    ]),
+  };
+}
