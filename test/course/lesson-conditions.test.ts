@@ -114,7 +114,7 @@ describe('measures', () => {
       { measure: 'root', replica: 0 },
       { measure: 'other-root', replica: 1 },
       { measure: 'span', from: { until: 'view' }, to: { until: 'accepted' } },
-      { measure: 'count', of: { measure: 'time' } },
+      { measure: 'count', of: { measure: 'view' } },
     ];
     for (const given of nothing) {
       expect(measure(given, window), JSON.stringify(given)).toBeNull();

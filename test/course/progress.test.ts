@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runOf } from '../../src/app/store/state/teaching.ts';
 import { nextCue, noteAt } from '../../src/course/lecture/ui/note-actions.ts';
+import { leftOff, lessonEntries } from '../../src/course/path/ui/entries.ts';
 import { noteOutcome, progressOf, readProgress } from '../../src/course/path/ui/lesson-progress.ts';
 
 describe('progress', () => {
@@ -19,6 +20,16 @@ describe('progress', () => {
           for (const outcome of Object.values(steps)) expect(['right', 'wrong', 'seen']).toContain(outcome);
       }),
     );
+  });
+
+  it('leads back to the first open step, and then to the next lesson', () => {
+    const ref = { lesson: 'primary-dies' };
+    expect(leftOff()).toBeNull();
+    for (const step of [1, 2, 4]) noteOutcome(ref, step, true);
+    expect(leftOff()?.hash).toBe('#/lesson/primary-dies/3');
+    for (const step of [3, 5, 6]) noteOutcome(ref, step, null);
+    expect(lessonEntries().map(({ done }) => done)).toEqual([false, false, true, false]);
+    expect(leftOff()?.hash).toBe('#/lesson/first-payment');
   });
 
   it('lasts for the visit where storage is forbidden, and tells nobody', () => {

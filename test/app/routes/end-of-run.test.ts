@@ -1,12 +1,11 @@
-/** The end of a run is a state: the guide and every move say so, and nothing leaps. On the real engine. */
+/** The end of a run is a state: every move says so, and nothing leaps. On the real engine. */
 
 import { expect, it } from 'vitest';
 import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { isOver } from '../../../src/app/store/playback/move-shown.ts';
-import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { stopWords } from '../../../src/session/playback/text/stops.ts';
-import { pageOnFake, sentenceOf } from '../../support/app/page-on-fake.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
 const says = goldenWords();
@@ -15,11 +14,7 @@ async function page(id: string) {
   const engine = createEngine();
   const made = pageOnFake({ engine });
   await made.actions.open({ kind: 'catalogue', id });
-  const guide = () => {
-    const { landed, info } = made.store.getState();
-    return landed === null || info === null ? null : guideAt(landed, info);
-  };
-  return { ...made, engine, guide, getState: made.store.getState };
+  return { ...made, engine, getState: made.store.getState };
 }
 
 it('whoever stands before it is told that nothing like it comes, not that all is done', async () => {
@@ -30,11 +25,9 @@ it('whoever stands before it is told that nothing like it comes, not that all is
   says(getState().spoken);
 });
 
-it('says what was done and what one can do, and Round, c and v stay there and say why', async () => {
-  const { actions, guide, getState } = await page('fault-free');
+it('at the end, Deliver, c and v stay there and say why', async () => {
+  const { actions, getState } = await page('fault-free');
   await actions.move({ kind: 'quiet' });
-  says(sentenceOf(guide()));
-  expect(guide()?.act).toEqual({ kind: 'send' });
   const { cursor, info } = getState();
   for (const kind of ['round', 'commit', 'view-change', 'answer'] as const) {
     await actions.move({ kind });

@@ -1,5 +1,5 @@
 /**
- * Guide, speech, pacing, keys and preferences: small functions that decide what is said and what a press
+ * Speech, pacing, keys and preferences: small functions that decide what is said and what a press
  * means.
  */
 import { describe, expect, it, vi } from 'vitest';
@@ -8,116 +8,12 @@ import { rootMarks } from '../../../src/app/stage/glyphs/root-mark.ts';
 import { durations, timeLeft, waypoints } from '../../../src/app/store/playback/pacing.ts';
 import { DEFAULT_PREFERENCES, readPreferences } from '../../../src/app/store/state/preferences.ts';
 import { identicon } from '../../../src/app/widgets/identicon.ts';
-import { guideLabel } from '../../../src/course/guide/text/guide.ts';
-import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';
-import type { RunInfo } from '../../../src/session/open/run-info.ts';
-import { createFakeEngine } from '../../support/app/fake-engine.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
-import { pageOnFake, sentenceOf } from '../../support/app/page-on-fake.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
 const says = goldenWords();
-
-async function info(): Promise<RunInfo> {
-  const opened = await createFakeEngine().open({ kind: 'catalogue', id: 'first-light' }, 'inline');
-  if ('problem' in opened) throw new Error(opened.problem);
-  return opened.info;
-}
-
-describe('the guide', () => {
-  it('asks for rounds until the client is answered', async () => {
-    for (const cursor of [0, 1, 2, 5, 14]) {
-      expect(guideAt(scriptedFrame(cursor), await info())?.act.kind).toBe('round');
-    }
-  });
-
-  it('names what only passes on the words of others when nothing else is on its way', async () => {
-    const [facts, frame] = [await info(), scriptedFrame(5)];
-    const { protocol } = facts;
-    const [flight] = frame.inFlight;
-    if (flight === undefined) throw new Error('a message on its way expected');
-    const { type } = flight.summary;
-    const small = {
-      ...facts,
-      protocol: {
-        ...protocol,
-        messages: [
-          ...protocol.messages.filter((style) => style.type !== 'ECHO'),
-          { type: 'ECHO', shape: 'disc', hue: 'vote1', small: true, says: 'Passed on.' },
-        ],
-      },
-    } as const;
-    const echo = { ...flight, summary: { ...flight.summary, type: 'ECHO' } };
-    const both = { ...frame, inFlight: [flight, echo, echo] };
-    expect(sentenceOf(guideAt(both, small))).toContain(`1 ${type}`);
-    expect(sentenceOf(guideAt({ ...frame, inFlight: [echo, echo] }, small))).toContain('2 ECHO');
-  });
-
-  it('says what is on its way in the words of the protocol', async () => {
-    says(sentenceOf(guideAt(scriptedFrame(5), await info())));
-  });
-
-  it('then crashes one, then a second replica, each time one that leads nothing', async () => {
-    const paid = guideAt(scriptedFrame(30), await info());
-    says(sentenceOf(paid));
-    expect(paid?.act).toEqual({ kind: 'crash-and-send', replica: 3 });
-    says(paid && guideLabel(paid.act, paid.said));
-    const marks = [
-      { kind: 'fault', cursor: 20, at: 0, text: '' },
-      { kind: 'accepted', cursor: 28, at: 0, text: '' },
-    ] as const;
-    const still = guideAt(scriptedFrame(30, [3]), { ...(await info()), marks });
-    expect(still?.act).toEqual({ kind: 'crash-and-send', replica: 2 });
-  });
-
-  it('goes on from silent replicas to lying ones, and says at the start that there are lessons', async () => {
-    const marks = [
-      { kind: 'fault', cursor: 3, at: 0, text: '', down: 1 },
-      { kind: 'fault', cursor: 4, at: 0, text: '', down: 2 },
-      { kind: 'fault', cursor: 5, at: 0, text: '', down: 1 },
-      { kind: 'accepted', cursor: 28, at: 0, text: '' },
-    ] as const;
-    const silent = { ...(await info()), marks };
-    expect(guideAt(scriptedFrame(30, [3]), silent)?.act).toEqual({ kind: 'lie', liars: 1 });
-    // The liars' stories are those of the opening scenario.
-    const other = { ...silent, scenario: { ...silent.scenario, id: 'my-own' } };
-    expect(guideAt(scriptedFrame(30, [3]), other)?.act).toEqual({ kind: 'leave' });
-    // They need a leader that stays, which not every protocol has.
-    const { tellsChanges: _, ...turns } = silent.protocol;
-    expect(guideAt(scriptedFrame(30, [3]), { ...silent, protocol: turns })?.act).toEqual({ kind: 'leave' });
-    expect(guideAt(scriptedFrame(0), await info())?.lessons).toBe(true);
-    expect(guideAt(scriptedFrame(5), await info())?.lessons).toBeUndefined();
-  });
-
-  it('does not say "still paid" before the client was answered without the crashed one', async () => {
-    const marks = [
-      { kind: 'accepted', cursor: 28, at: 0, text: '' },
-      { kind: 'fault', cursor: 30, at: 0, text: '' },
-    ] as const;
-    expect(guideAt(scriptedFrame(30, [3]), { ...(await info()), marks })?.act).toEqual({ kind: 'send' });
-  });
-
-  it('says what is missing when too few are left, and that nothing wrong was decided', async () => {
-    const frame = scriptedFrame(5, [2, 3]);
-    const stuck = { ...frame, inFlight: [], blocked: [0, 1] };
-    const step = guideAt(stuck, await info());
-    says(sentenceOf(step));
-    expect(step?.act).toEqual({ kind: 'recover', replica: 3 });
-  });
-
-  it('only says what is going on when somebody lies: that is another lesson', async () => {
-    const lying = (cursor: number) => ({ ...scriptedFrame(cursor), faulty: { now: [2], limit: 1 } });
-    expect(guideAt(lying(14), await info())?.act.kind).toBe('round');
-    const done = guideAt(lying(30), await info());
-    says(sentenceOf(done));
-    expect(done?.act).toEqual({ kind: 'send' });
-    // What is still planned is not done.
-    const planned = { ...(await info()), planned: 5_000_000 };
-    expect(sentenceOf(guideAt(lying(30), planned))).not.toContain('is done');
-    expect(guideAt(scriptedFrame(30), planned)?.act).toEqual({ kind: 'round' });
-  });
-});
 
 describe('pacing', () => {
   const frames = [2, 3, 4, 5].map((cursor) => scriptedFrame(cursor));

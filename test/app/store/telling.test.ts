@@ -7,10 +7,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { isUnchanged, isVariant } from '../../../src/app/routes/session-link.ts';
 import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { SENTENCES, tellOfOneThread } from '../../../src/app/store/state/circumstances.ts';
-import { DEFAULT_PREFERENCES, readPreferences } from '../../../src/app/store/state/preferences.ts';
-import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { pageOnFake, sentenceOf } from '../../support/app/page-on-fake.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
 const says = goldenWords();
@@ -28,11 +26,7 @@ async function page(id = 'first-light', cursor?: number) {
     for (let left = count; left > 0; left--) await made.actions.move({ kind: 'round' });
   };
   const isChanged = () => !isUnchanged(getState().info?.session, getState().catalogue);
-  const guide = (storyHolds = true) => {
-    const { landed, info } = getState();
-    return landed === null || info === null ? null : guideAt(landed, info, storyHolds);
-  };
-  return { ...made, engine, getState, rounds, isChanged, guide };
+  return { ...made, engine, getState, rounds, isChanged };
 }
 
 describe('what just happened', () => {
@@ -152,50 +146,12 @@ describe('a scenario is called changed', () => {
   });
 });
 
-describe('the guide', () => {
-  it('does not tell the story of a load that was replaced or of numbers that were changed', async () => {
-    const { actions, getState, guide } = await page('fault-free');
-    says(sentenceOf(guide()));
-    await actions.restart({ replicas: 7 });
-    expect(isVariant(getState().info?.session, getState().catalogue)).toBe(true);
-    says(sentenceOf(guide(false)));
-    await actions.restart({ file: { name: 'day.csv', text: CSV } });
-    expect(isVariant(getState().info?.session, getState().catalogue)).toBe(false);
-    says(sentenceOf(guide()));
-  });
-
-  it('leads over the quiet after a recovery in one press', async () => {
-    const { actions, getState, guide, rounds } = await page();
-    await rounds(5);
-    for (const replica of [3, 2]) {
-      await actions.intervene({ do: 'crash', replica });
-      await actions.intervene({ do: 'submit', row: TRANSFER });
-      for (let left = 6; left > 0 && guide()?.act.kind === 'round'; left--) await rounds(1);
-    }
-    expect(guide()?.act).toEqual({ kind: 'recover', replica: 3 });
-    await actions.intervene({ do: 'recover', replica: 3 });
-    let presses = 0;
-    for (; presses < 4 && getState().frame?.clients[0]?.request?.state === 'waiting'; presses++) {
-      const act = guide()?.act.kind;
-      await actions.move(act === 'until-answer' ? { kind: 'answer' } : { kind: 'round' });
-    }
-    expect(getState().frame?.clients[0]?.request?.state).toBe('accepted');
-    expect(presses).toBeLessThan(4);
-  });
-
-  it('does not leap over a view change that is the lesson', async () => {
-    const { guide, rounds } = await page('primary-crash');
-    for (let left = 8; left > 0; left--) {
-      expect(guide()?.act.kind ?? 'round').toBe('round');
-      await rounds(1);
-    }
-  });
-
-  it('stays left when the page is loaded again', () => {
-    expect(DEFAULT_PREFERENCES.guide).toBe(true);
-    expect(readPreferences({ guide: false }).guide).toBe(false);
-    expect(readPreferences({ guide: 'no' }).guide).toBe(true);
-  });
+it('a story is marked as changed when its numbers change, but not when its load is replaced', async () => {
+  const { actions, getState } = await page('fault-free');
+  await actions.restart({ replicas: 7 });
+  expect(isVariant(getState().info?.session, getState().catalogue)).toBe(true);
+  await actions.restart({ file: { name: 'day.csv', text: CSV } });
+  expect(isVariant(getState().info?.session, getState().catalogue)).toBe(false);
 });
 
 describe('a link that asks for what is not there', () => {

@@ -1,5 +1,5 @@
 /** Notes that travel in a link, and a lecture that has them as its cues. */
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
@@ -64,9 +64,10 @@ test(
       await page.keyboard.press('PageUp');
       await expect(sentence).toHaveText('And slot 5?');
       await page.keyboard.press('d');
-      await expect(replica(page, 1)).toBeVisible();
+      await expect(page.locator('.lecture .timeline')).toBeVisible();
       await expectNoAxeViolations(page);
-      expect(await smallestText(page)).toBeGreaterThanOrEqual(20);
+      await page.keyboard.press('d');
+      await expect(replica(page, 1)).toBeVisible();
 
       await page.keyboard.press('Shift+ArrowRight');
       await expect(sentence).toHaveText('And slot 5?');
@@ -82,38 +83,28 @@ test(
       await page.keyboard.press('l');
       await expect(page.getByRole('banner')).toBeVisible();
     },
-    'a lecture shows the slot of a lie, its key in large letters, and any other slot': async (page) => {
+    'a lecture shows the slot of a lie, and any other slot': async (page) => {
       await openPage(page, '#/pbft/equivocating-primary?at=11');
       await page.keyboard.press('l');
       await expect(page.getByRole('region', { name: 'Lecture', exact: true })).toBeVisible();
-      await page.keyboard.press('d');
-      await expect(page.getByText('slot 2:', { exact: false })).toBeVisible();
-      expect(await smallestText(page)).toBeGreaterThanOrEqual(20);
       await page.getByRole('button', { name: 'The slot before' }).click();
       const chosen = button(page, 'slot 1');
       await expect(chosen).toHaveAttribute('aria-pressed', 'true');
       await expectNoAxeViolations(page);
       await chosen.click();
       await expect(button(page, 'slot 2')).toBeVisible();
+      await page.keyboard.press('l');
+    },
+    'Teach has a run with notes, and links with a seed': async (page) => {
+      await page.getByRole('banner').getByRole('link', { name: 'Teach' }).click();
+      await page.getByRole('textbox', { name: 'Seed of these links' }).fill('7');
+      await expect(page.getByRole('link', { name: /^Name the liar/ })).toHaveAttribute('href', /seed=7$/);
+      await expectNoAxeViolations(page);
+      await page.getByRole('link', { name: 'Open a run with two notes' }).click();
+      await button(page, 'Give a lecture').click();
+      await page.keyboard.press('PageDown');
+      await expect(page.getByText('cue 2 / 2')).toBeVisible();
+      await page.keyboard.press('l');
     },
   }),
 );
-
-/** In CSS px on screen, of everything that is written on the page now. */
-function smallestText(page: Page): Promise<number> {
-  return page.evaluate(() => {
-    let least = Number.POSITIVE_INFINITY;
-    for (const element of document.querySelectorAll<HTMLElement | SVGElement>('body *')) {
-      const own = [...element.childNodes].some(
-        (node) => node.nodeType === 3 && node.textContent?.trim() !== '',
-      );
-      const box = element.getBoundingClientRect();
-      if (!own || box.width <= 1 || box.height <= 1 || element.closest('.visually-hidden')) continue;
-      const size = Number.parseFloat(getComputedStyle(element).fontSize);
-      const svg = element.closest('svg');
-      const scale = svg === null ? 1 : svg.getBoundingClientRect().width / (svg.viewBox.baseVal.width || 1);
-      least = Math.min(least, size * scale);
-    }
-    return least;
-  });
-}

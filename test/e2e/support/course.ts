@@ -21,6 +21,12 @@ export async function rested(page: Page): Promise<void> {
   await expect(page.locator('main.course')).toHaveAttribute('data-busy', 'false');
 }
 
+export async function openCourse(page: Page, hash: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`./${hash}`);
+  await rested(page);
+}
+
 /** Presses a button of a lesson, and waits for the next caption. */
 export async function pressInLesson(page: Page, control = mainButton(page)): Promise<void> {
   const caption = page.locator('.course-caption');

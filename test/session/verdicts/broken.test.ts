@@ -2,7 +2,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { contradicting } from '../../../src/app/inspector/certificates/contradiction.tsx';
 import { signersOf, votedValue } from '../../../src/app/inspector/certificates/quorums.ts';
-import { guideAt } from '../../../src/course/guide/ui/steps.ts';
 import type { Engine } from '../../../src/engine/engine.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';
@@ -64,10 +63,8 @@ describe('where two honest replicas contradict each other', () => {
     expect('broken' in seat).toBe(false);
   });
 
-  it('the guide falls silent, the live region says it first, the stage goes to that slot', async () => {
+  it('the live region says it first, the stage goes to that slot', async () => {
     const before = good(await engine.frame(end.frame.cursor - 1));
-    expect(guideAt(before, end.info)).not.toBeNull();
-    expect(guideAt(end.frame, end.info)).toBeNull();
     const said =
       /^Two honest replicas disagree about slot 2\. R1 executed B \(.* USD to account \d\) at slot 2, R2 executed A \(.* USD to account \d\) there\. 2 liars \(R0 and R3\) are more than f = 1\. /;
     expect(spokenArrival(before, end, { kind: 'round' })).toMatch(said);

@@ -3,8 +3,6 @@
 import { createClock } from '../../../src/app/store/state/clock.ts';
 import { createUiStore } from '../../../src/app/store/store.ts';
 import { createLoop } from '../../../src/app/widgets/canvas/loop.ts';
-import { guideWords } from '../../../src/course/guide/text/guide.ts';
-import type { GuideStep } from '../../../src/course/guide/ui/types.ts';
 import type { Engine } from '../../../src/engine/engine.ts';
 import type { StartMinimising } from '../../../src/explore/minimise/types.ts';
 import { createFakeEngine, type FakeEngine } from './fake-engine.ts';
@@ -51,9 +49,4 @@ export function pageOnFake<E extends Engine = FakeEngine>({
 /** All promises that can settle without time passing have settled. */
 export async function settled(): Promise<void> {
   for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
-}
-
-/** What the guide says; undefined if it says nothing. */
-export function sentenceOf(step: GuideStep | null | undefined): string | undefined {
-  return step?.said && guideWords(step.said).sentence;
 }

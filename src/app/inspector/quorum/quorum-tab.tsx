@@ -4,7 +4,6 @@
  */
 import { useState } from 'react';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { useShownFrame } from '../../store/hooks/veil.ts';
 import { SeatPicker } from '../replica/picker.tsx';
 import { Convicted } from './convicted.tsx';
 import { TryQuorums } from './try-quorums.tsx';
@@ -13,7 +12,7 @@ import { VoteGrid } from './vote-grid.tsx';
 import './quorum.css';
 
 export function QuorumTab() {
-  const frame = useShownFrame();
+  const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const selection = useUi((state) => state.selection);
   const { select, coverStage } = useActions();

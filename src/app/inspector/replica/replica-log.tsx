@@ -6,7 +6,6 @@ import { valueName } from '../../format/payments.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
 import { useLetter, useTexture, ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments } from '../../store/hooks/use-payments.ts';
-import { useAsked, veiledCell } from '../../store/hooks/veil.ts';
 import type { Texture } from '../../widgets/canvas/texture.ts';
 import { logTable } from './csv.ts';
 import { type Changes, cellWords } from './differences.ts';
@@ -110,7 +109,7 @@ interface CellProps {
 }
 
 function Cell({ cell, column, name, letter, texture, change, versus, onOpen }: CellProps) {
-  const words = cellWords(veiledCell(cell, useAsked()), column, usePayments());
+  const words = cellWords(cell, column, usePayments());
   const level = cell.reached ? `insp-level is-full is-${texture}` : 'insp-level';
   const inside = (
     <>

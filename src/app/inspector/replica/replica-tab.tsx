@@ -8,7 +8,6 @@ import { counted, endpointName, othersThan } from '../../format/names.ts';
 import { runKey } from '../../store/hooks/feed-window.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { useShownFrame } from '../../store/hooks/veil.ts';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
 import { ClientCard } from './client-card.tsx';
 import { countDifferences, differences } from './differences.ts';
@@ -20,7 +19,7 @@ import { ReplicaLog } from './replica-log.tsx';
 import { ReplicaVariables } from './replica-variables.tsx';
 
 export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: CertificatePlace) => void }) {
-  const frame = useShownFrame();
+  const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const selection = useUi((state) => state.selection);
   const { select } = useActions();

@@ -2,7 +2,7 @@
  * Hides what a lesson asks for. Until the question is answered, thresholds of the message type in question
  * read "?" wherever the page counts votes. The counts themselves stay visible.
  */
-import type { LogCell, ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
+import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import type { Waiting } from '../../../core/kernel/waiting.ts';
 import type { BoardWhy } from '../../../session/frames/board.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
@@ -47,15 +47,6 @@ export function hidesSomething({ replicas, clients }: Frame): boolean {
     clients.some(({ request }) => request?.asked === true && request.outcome === null) ||
     replicas.some(({ glyph }) => glyph !== null && ringsIn(glyph).some((ring) => ring.asked === true))
   );
-}
-
-/** "1 of ?" for a log cell that counts votes of such a type. */
-export function veiledCell(cell: LogCell, asked: string): LogCell {
-  if (cell.votes === undefined || !asked.split(' ').includes(cell.votes)) return cell;
-  const { text } = cell;
-  return typeof text === 'string'
-    ? cell
-    : { ...cell, text: { ...text, because: { ...text.because, needed: '?' } } };
 }
 
 /** The sentences of rules name thresholds, so they wait for the answer too. A hidden threshold is NaN. */

@@ -8,7 +8,6 @@ import { type Wait, type WhyTimer, whyAt } from '../../../session/frames/why.ts'
 import { missingWords, waitWords, whyWords } from '../../../session/playback/text/why.ts';
 import { endpointName, inMs } from '../../format/names.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
-import { useAsked, veiled } from '../../store/hooks/veil.ts';
 import '../../widgets/shared.css';
 import './why.css';
 
@@ -16,9 +15,7 @@ const TIMERS_SHOWN = 8;
 
 export function WhyPanel() {
   const { store } = usePage();
-  const landed = useUi((state) => state.landed);
-  const asked = useAsked();
-  const frame = landed === null ? null : veiled(landed, asked);
+  const frame = useUi((state) => state.landed);
   const now = useUi((state) => state.displayTime);
   const ended = useUi((state) => (state.info?.length === state.cursor ? (state.info?.ended ?? null) : null));
   const why = frame === null ? null : whyAt(frame, Math.max(now, frame.at), ended);

@@ -74,9 +74,9 @@ export const challenges: readonly Challenge[] = [
   {
     id: 'fork-with-two',
     title: 'Fork four replicas with two',
-    says: 'Make two honest replicas pay differently.',
+    says: 'Make two honest replicas disagree.',
     protocol,
-    task: 'Make two honest replicas pay differently, with two liars.',
+    task: 'Make two honest replicas disagree, with two liars.',
     how: 'Click a replica and choose whom it lies to. Then deliver the messages.',
     acts: ['lie', 'cut'],
     par: 2,

@@ -27,6 +27,7 @@ export function ActMenu({ replica, anchor, acts, onAct }: MenuProps) {
           className="act-menu"
           aria-label={`Acts on R${replica}`}
           side={innerWidth > 760 ? 'right' : 'bottom'}
+          align="start"
           sideOffset={12}
           collisionPadding={8}
           onCloseAutoFocus={(close) => {

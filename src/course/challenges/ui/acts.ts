@@ -12,7 +12,7 @@ import type { ActKind, Challenge } from '../model/types.ts';
 export interface Act {
   readonly label: string;
   readonly does:
-    | { readonly kind: 'commands'; readonly commands: readonly Intervention[] }
+    | { readonly kind: 'commands'; readonly commands: readonly Intervention[]; readonly news?: string }
     | { readonly kind: 'ask' | 'sit' | 'accuse'; readonly replica: ReplicaId };
   /** Why it is impossible now; null if it is possible. */
   readonly refused: string | null;
@@ -59,11 +59,12 @@ const acts: Readonly<Record<ActKind, (replica: ReplicaId, now: Situation) => rea
         replica,
         isLiedTo ? victims.filter((id) => id !== victim) : [...victims, victim].sort(),
       );
-      return command(
-        isLiedTo ? `Tell R${victim} the truth` : `Lie to R${victim}`,
-        lieCommands(next, frame),
-        refused,
-      );
+      const does = {
+        kind: 'commands',
+        commands: lieCommands(next, frame),
+        news: lieWords(next, frame),
+      } as const;
+      return { label: isLiedTo ? `Tell R${victim} the truth` : `Lie to R${victim}`, does, refused };
     });
   },
   ask: (replica, { asked }) => [
@@ -98,15 +99,28 @@ export function liesIn(commands: readonly ScenarioCommand[]): Lies {
 }
 
 /** With the leader, the liars tell two orders of the payments. Without it, they can only vote falsely. */
-function lieCommands(lies: Lies, { replicas }: Frame): readonly Intervention[] {
+function lieCommands(lies: Lies, frame: Frame): readonly Intervention[] {
   const liars = [...lies.keys()];
-  const leads = liars.some((id) => replicas[id]?.glyph?.leaders.includes(id));
   return [...lies].map(([replica, b]) => {
-    const others = othersThan(replica, replicas.length).filter((id) => !b.includes(id));
-    if (!leads) return { do: 'behave', replica, as: 'equivocate', a: others, b };
+    const others = othersThan(replica, frame.replicas.length).filter((id) => !b.includes(id));
+    if (!leads(lies, frame)) return { do: 'behave', replica, as: 'equivocate', a: others, b };
     const a = others.filter((id) => !liars.includes(id));
     return { do: 'behave', replica, as: 'collude', with: others.filter((id) => liars.includes(id)), a, b };
   });
+}
+
+function lieWords(lies: Lies, frame: Frame): string {
+  const lie = leads(lies, frame)
+    ? 'the two payments in the wrong order'
+    : 'votes for something that was not proposed';
+  const told = [...lies].map(
+    ([liar, to]) => `R${liar} lies to ${to.length === 0 ? 'nobody' : endpointNames(to)}.`,
+  );
+  return `${told.join(' ')} Whoever is lied to gets ${lie}.`;
+}
+
+function leads(lies: Lies, { replicas }: Frame): boolean {
+  return [...lies.keys()].some((id) => replicas[id]?.glyph?.leaders.includes(id));
 }
 
 export function commandsIn({ session }: RunInfo): readonly ScenarioCommand[] {

@@ -33,10 +33,10 @@ export function checklist(game: Game, frame: Frame): readonly Item[] {
     case 'violate':
       return [
         [
-          'An honest replica pays',
+          'An honest replica decides a payment',
           frame.replicas.some(({ behaviour, glyph }) => behaviour === 'honest' && !!glyph?.executedSlot),
         ],
-        ['Another pays something else in that slot', frame.broken?.property === goal.property],
+        ['Another decides a different one in that slot', frame.broken?.property === goal.property],
       ];
   }
 }

@@ -4,6 +4,7 @@ import type { Game } from './game.ts';
 export function Evidence({ game, replicas }: { readonly game: Game; readonly replicas: number }) {
   const { statements, asked } = game;
   const ids = Array.from({ length: replicas }, (_, id) => id);
+  // The leader's proposal arrives first, so it is A here as on the ring.
   const values = [...new Map(statements.map(({ digest, payment }) => [digest, payment]))];
   const letterOf = (wanted: string) =>
     String.fromCharCode(65 + values.findIndex(([digest]) => digest === wanted));

@@ -33,10 +33,12 @@ export interface Game extends Turn {
   /** The runs that count, with their moves. They outlast Undo and a new start. */
   readonly tries: readonly (Attempt & { readonly moves: number })[];
   readonly outcome: Outcome | null;
+  /** What the last act will do. It is shown until the next turn. */
+  readonly news: string | null;
   readonly trail: readonly (Turn & { readonly moment: Moment })[];
 }
 
-const FIRST_TURN = { moves: 0, asked: [], statements: [], outcome: null, trail: [] } as const;
+const FIRST_TURN = { moves: 0, asked: [], statements: [], outcome: null, news: null, trail: [] } as const;
 const MAX_UNDO = 200;
 
 export async function begin(page: Stage, challenge: Challenge, seed: number): Promise<Game | Problem> {
@@ -57,14 +59,23 @@ export async function undo(page: Stage, game: Game): Promise<Game | Problem> {
   const last = game.trail.at(-1);
   if (last === undefined) return game;
   const { moment, ...turn } = last;
-  return (await goTo(page, moment)) ?? { ...game, ...turn, outcome: null, trail: game.trail.slice(0, -1) };
+  return (
+    (await goTo(page, moment)) ?? {
+      ...game,
+      ...turn,
+      outcome: null,
+      news: null,
+      trail: game.trail.slice(0, -1),
+    }
+  );
 }
 
 export async function act(page: Stage, game: Game, { does }: Act): Promise<Game | Problem> {
   const { actions } = page.store.getState();
   if (does.kind === 'sit') return actions.setLocalView(does.replica).then(() => game);
   const next = { ...nextTurn(page, game), moves: game.moves + 1 };
-  if (does.kind === 'commands') return (await actions.interveneAll(does.commands)) ? next : game;
+  if (does.kind === 'commands')
+    return (await actions.interveneAll(does.commands)) ? { ...next, news: does.news ?? null } : game;
   if (does.kind === 'ask') return heard(page, { ...next, asked: [...game.asked, does.replica] });
   const named = await judged(page, { ...next, predictions: { ...game.predictions, liar: does.replica } });
   if ('problem' in named || named.outcome !== 'solved') return { ...named, outcome: 'innocent' };
@@ -103,7 +114,7 @@ export function handInOf({ challenge, tries, predictions, outcome }: Game, name:
 function nextTurn(page: Stage, game: Game): Game {
   const { moves, asked, statements, trail } = game;
   const turn = { moves, asked, statements, moment: momentNow(page) };
-  return { ...game, outcome: null, trail: [...trail, turn].slice(-MAX_UNDO) };
+  return { ...game, outcome: null, news: null, trail: [...trail, turn].slice(-MAX_UNDO) };
 }
 
 async function heard(page: Stage, game: Game): Promise<Game> {

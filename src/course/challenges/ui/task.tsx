@@ -14,7 +14,7 @@ interface TaskProps {
 }
 
 export function Task({ game, hint, onPredict }: TaskProps) {
-  const { challenge, predictions, outcome, moves, tries, trail } = game;
+  const { challenge, predictions, outcome, moves, tries, trail, news } = game;
   if (outcome === 'solved') return <HandInForm game={game} />;
   if (hint !== undefined)
     return (
@@ -22,6 +22,7 @@ export function Task({ game, hint, onPredict }: TaskProps) {
         <strong>Hint:</strong> {hint}
       </p>
     );
+  if (news !== null) return <p role="status">{news}</p>;
   if (moves > 0 && challenge.goal.goal !== 'name-liar') return <Caption />;
   return (
     <div className="challenge-row">

@@ -36,6 +36,7 @@ export type GuideSaid =
       readonly kind: 'two-proposals';
       readonly leader: ReplicaId;
       readonly values: readonly {
+        readonly letter: string;
         readonly name: string;
         readonly to: readonly ReplicaId[];
         readonly isOld: boolean;

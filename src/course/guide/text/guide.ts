@@ -117,8 +117,8 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
       `R${leader} proposes two payments for one slot.`,
       values
         .map(
-          ({ name, to, isOld }) =>
-            `It tells ${endpointNames(to)}: ${name}${isOld ? ', the old payment' : ''}.`,
+          ({ letter, name, to, isOld }) =>
+            `It says ${letter} to ${endpointNames(to)}: ${isOld ? 'the old payment again' : name}.`,
         )
         .join(' '),
     ],

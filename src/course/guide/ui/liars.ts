@@ -49,7 +49,8 @@ function proposalStep(frame: Frame, info: RunInfo, { slot, camps, liars }: Split
   const leader = said[0]?.from;
   if (typeof leader !== 'number') return null;
   const asked = frame.clients[0]?.request?.operation;
-  const values = camps.map(({ digest, name, operation }) => ({
+  const values = camps.map(({ digest, letter, name, operation }) => ({
+    letter,
     name,
     to: said.flatMap(({ summary, to }) =>
       summary.digest === digest && typeof to === 'number' && !liars.includes(to) ? [to] : [],

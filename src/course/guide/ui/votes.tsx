@@ -25,25 +25,27 @@ export function Votes({ split: { camps, liars, needed, replicas }, imagined }: V
         </tr>
       </thead>
       <tbody>
-        {camps.map(({ letter, name, voters }) => (
-          <tr key={letter}>
-            <th scope="row">
-              <b>{letter}</b> <span>{name}</span>
-            </th>
-            {ids.map((id) => (
-              <td
-                key={id}
-                className={camps.every((camp) => camp.voters.includes(id)) ? 'is-twice' : undefined}
-              >
-                {voters.includes(id) && letter}
+        {camps
+          .toSorted((a, b) => a.letter.localeCompare(b.letter))
+          .map(({ letter, name, voters }) => (
+            <tr key={letter}>
+              <th scope="row">
+                <b>{letter}</b> <span>{name}</span>
+              </th>
+              {ids.map((id) => (
+                <td
+                  key={id}
+                  className={camps.every((camp) => camp.voters.includes(id)) ? 'is-twice' : undefined}
+                >
+                  {voters.includes(id) && letter}
+                </td>
+              ))}
+              <td>
+                {voters.length} of {needed}
+                {voters.length >= needed && ' ✓'}
               </td>
-            ))}
-            <td>
-              {voters.length} of {needed}
-              {voters.length >= needed && ' ✓'}
-            </td>
-          </tr>
-        ))}
+            </tr>
+          ))}
       </tbody>
     </table>
   );

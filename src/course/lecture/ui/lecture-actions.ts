@@ -13,7 +13,7 @@ export function beginLecture({ store }: Stage): void {
   const { info, cursor } = store.getState();
   const here = info !== null && noteAt(info.notes, cursor)?.cue === true;
   store.setState({
-    lecture: { revealed: false, diagram: true, cue: here ? { session: info.session, cursor } : null },
+    lecture: { revealed: false, diagram: false, cue: here ? { session: info.session, cursor } : null },
   });
 }
 

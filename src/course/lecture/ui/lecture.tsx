@@ -44,10 +44,10 @@ export function LectureHall({ lecture, children }: HallProps) {
   // React's types know no custom properties.
   const zoom = { '--lecture-zoom': useLectureZoom() } as CSSProperties;
   return (
-    <div className="page is-lecture" style={zoom}>
+    <main className="lecture" style={zoom}>
       <LectureSentence lecture={lecture} />
       <NoticeArea />
-      <main className="area-stage">
+      <div className="lecture-picture">
         {lecture.diagram && cover === null ? (
           <div className="lecture-diagram">
             <Timeline />
@@ -56,9 +56,9 @@ export function LectureHall({ lecture, children }: HallProps) {
           children
         )}
         <LiveSentence />
-      </main>
+      </div>
       <LectureBar lecture={lecture} />
-    </div>
+    </main>
   );
 }
 
@@ -66,7 +66,7 @@ function LectureSentence({ lecture }: { readonly lecture: Lecture }) {
   const sentence = useSentence(lecture);
   return (
     <section className="lecture-sentence" aria-label="Lecture">
-      <p>{sentence}</p>
+      <h1>{sentence}</h1>
     </section>
   );
 }
@@ -121,10 +121,10 @@ function LectureBar({ lecture }: { readonly lecture: Lecture }) {
       <button
         type="button"
         className="button"
-        title={lecture.diagram ? 'Show the stage (d)' : 'Show the diagram (d)'}
+        title={lecture.diagram ? 'Show the picture (d)' : 'Show the diagram (d)'}
         onClick={() => swapPicture(page)}
       >
-        {lecture.diagram ? 'Stage' : 'Diagram'}
+        {lecture.diagram ? 'Picture' : 'Diagram'}
       </button>
       {!lecture.diagram && <SlotChoice />}
       <span className="lecture-time">{inMs(at)}</span>

@@ -49,10 +49,10 @@ export const oneDecision: Lesson = {
       ],
     },
     {
-      title: 'The backups accept',
+      title: 'The followers accept',
       text: [
         'The other replicas check the proposal.',
-        'A backup accepts it if R0 leads, the slot is free, and the client has signed. Then it sends ' +
+        'A follower accepts it if R0 leads, the slot is free, and the client has signed. Then it sends ' +
           'a PREPARE to every other replica.',
       ],
       ask: {
@@ -93,7 +93,7 @@ export const oneDecision: Lesson = {
       found: { taken: { measure: 'taken', types: ['PREPARE'], to: 2 } },
       explain: [
         'R2 needed {taken PREPARE} from others.',
-        'With its own vote and R0’s proposal it holds {count} of {needed}. So it is prepared, and ' +
+        'With its own vote and R0’s proposal it holds {count} votes. So it is prepared, and ' +
           'sends a COMMIT to all.',
       ],
     },
@@ -139,7 +139,7 @@ export const oneDecision: Lesson = {
       },
       explain: [
         'R2 decided with {held} of {n} COMMITs, and paid.',
-        'Any two quorums share an honest replica, which never votes for two payments. In R2’s ' +
+        'Any two quorums share an honest replica, which votes only once per slot and view. In R2’s ' +
           'ledger, account 2 now has {balance} USD.',
       ],
     },

@@ -113,12 +113,12 @@ export const primaryDies: Lesson = {
       title: 'Patience',
       begin: { until: 'round' },
       text: [
-        'Now every backup knows that a request waits.',
+        'Now every follower knows that a request waits.',
         'Each has started a timer of its own. The arc around a replica shows the time that is left.',
       ],
       ask: {
         ask: 'choice',
-        text: 'What will a backup do when its timer fires?',
+        text: 'What will a follower do when its timer fires?',
         choices: [
           {
             text: 'Take over as the leader.',
@@ -212,7 +212,7 @@ export const primaryDies: Lesson = {
       },
       explain: [
         'They voted on slot {old} again, for the same payment.',
-        'It was executed again {again time}. Then came slot {slot}, with the request that had waited.',
+        'But {again:replica} executed it again. Then came slot {slot}, with the request that had waited.',
       ],
     },
     {
@@ -227,7 +227,7 @@ export const primaryDies: Lesson = {
             holds: all(more(clientsPatience, backupsPatience), more(clientsPatience, decision)),
           },
           {
-            text: 'The backups’ patience.',
+            text: 'The followers’ patience.',
             holds: all(more(backupsPatience, clientsPatience), more(backupsPatience, decision)),
           },
           {
@@ -244,7 +244,7 @@ export const primaryDies: Lesson = {
         decision,
       },
       explain: [
-        'The backups’ timers took {backups} of {all} ms.',
+        'The followers’ timers took {backups} of {all} ms.',
         'The client’s patience took {client} ms, the view change and decision {decision} ms. Shorter timers ' +
           'would also replace a leader that is only slow.',
       ],

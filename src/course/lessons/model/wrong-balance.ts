@@ -237,7 +237,7 @@ export const wrongBalance: Lesson = {
         weak: { measure: 'weak-quorum' },
       },
       explain: [
-        'There were {violations violation}.',
+        'There were {violations:violation}.',
         'R2 was wrong for {wrong} ms. That is one fault, and the protocol tolerates f = {f}. If ' +
           '{weak} replicas were wrong in the same way, c0 could believe them.',
       ],

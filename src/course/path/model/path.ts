@@ -22,7 +22,7 @@ export interface LessonRef {
 
 export const GUIDED: LessonOutline = {
   id: 'first-payment',
-  title: 'One payment, and who can stop it',
+  title: 'Who can stop a payment?',
   says: 'Crash replicas, then let them lie.',
   protocol: 'pbft',
   minutes: 5,

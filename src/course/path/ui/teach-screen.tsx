@@ -67,7 +67,7 @@ function AsHomework() {
         title="Grade hand-ins"
         says="Whoever solves a challenge can save a file. This command replays each file, and trusts no claim in it."
       >
-        <code>npx quorumscope grade hand-ins/*.json</code>
+        <code>npx quorumscope grade *.json</code>
         <a href="#/challenges">Solve a challenge to get a file</a>
       </Way>
       <Way

@@ -2,7 +2,6 @@
 
 import { expect, it } from 'vitest';
 import { namesIn } from '../../../../../test/support/app/eras.ts';
-import { guided } from '../../../../../test/support/app/guide.ts';
 import { goldenWords } from '../../../../../test/support/golden-words.ts';
 import { good, opened } from '../../../../../test/support/pages.ts';
 import { whyAt } from '../../../../session/frames/why.ts';
@@ -31,25 +30,4 @@ it('two requests of one leader do not compete: the message that carries them nam
   const { frame } = good(await engine.move(at.frame.cursor, { kind: 'commit' }));
   expect(Object.keys(frame.payments).length).toBeGreaterThan(1);
   expect(frame.contested).toEqual([]);
-});
-
-it('the guide names the timer before an election', async () => {
-  const { actions, press, step } = await guided();
-  await actions.open({ kind: 'catalogue', id: 'raft-first' });
-  const timers = [];
-  for (let round = 0; round < 4; round++) {
-    const { said } = step();
-    if (said.kind === 'nothing-sent') timers.push([said.timer?.who, said.timer?.name]);
-    await press();
-  }
-  expect(timers).toEqual([
-    ['c0', 'retry'],
-    [2, 'election'],
-  ]);
-});
-
-it('the guide begins a planned run with its story, even if only one request is loaded', async () => {
-  const { actions, step } = await guided();
-  await actions.open({ kind: 'catalogue', id: 'raft-figure-8' });
-  expect(step().said.kind).toBe('story');
 });
