@@ -15,6 +15,7 @@ import { readSession } from '../../session/run/page-session.ts';
 import { sessionFile } from '../../session/run/session-data.ts';
 import { type Cut, cutScenario, payees } from './model/cut.ts';
 import { type CutRun, cutStory } from './model/outcome.ts';
+import { cutCaptions } from './text/captions.ts';
 
 export const service = () => ({ runs: call({ full: cutRuns, local: 'same' }) });
 
@@ -47,13 +48,31 @@ export async function cutRun(source: ScenarioSource): Promise<CutRun | Problem> 
     isPaid: (receipt) => !isRefusal(application, receipt),
     kept: payees.map((account) => states.some((state) => hasBitcoin(state, account))),
   });
+  const told = readSession({
+    kind: 'json',
+    value: { ...source, captions: cutCaptions(story, undoing(events)) },
+  });
+  if ('problem' in told) return told;
   const { replicas, faults } = plan;
   return {
     ...story,
     protocol: { id: manifest.id, title: manifest.title },
     replicas,
     quorum: manifest.cluster.quorum(replicas, faults),
-    session: sessionFile(session),
+    session: sessionFile(told),
+  };
+}
+
+/** The rule by which the replica of an event goes back to an earlier state. */
+function undoing(events: readonly TraceEvent[]): (cursor: number) => string | undefined {
+  return (cursor) => {
+    const event = events[cursor - 1];
+    const effects = event?.kind === 'replica' ? event.effects : [];
+    const before = effects.slice(
+      0,
+      effects.findIndex(({ kind }) => kind === 'restore'),
+    );
+    return before.findLast((effect) => effect.kind === 'cite')?.rule;
   };
 }
 

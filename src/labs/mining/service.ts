@@ -8,18 +8,21 @@ import { trieOf } from '../../core/ledger/application.ts';
 import { balanceOf, readAccount } from '../../core/ledger/state/account.ts';
 import { viewOf } from '../../core/ledger/state/view.ts';
 import { drive } from '../../core/run/drive.ts';
+import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { call, type Problem } from '../../session/open/call.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { sessionFile } from '../../session/run/session-data.ts';
 import { selfishByChance, undoneByChance } from './model/races.ts';
 import {
   attackerId,
+  type Ending,
   payees,
   type RaceResult,
   type RealRace,
   raceScenario,
   raceSeconds,
 } from './model/real-race.ts';
+import { raceCaptions } from './text/mining.ts';
 
 export const service = () => ({
   undone: call({ full: undoneByChance, local: 'same' }),
@@ -31,36 +34,45 @@ export async function runRace(race: RealRace): Promise<RaceResult | Problem> {
   const mined = packs.find(({ definition }) => 'double-spend' in definition.behaviours);
   if (mined === undefined)
     return { problem: 'expected a protocol whose miners can hide a chain, found none' };
-  const session = readSession({ kind: 'json', value: raceScenario(race, mined.definition.id) });
+  const source = raceScenario(race, mined.definition.id);
+  const ending = await endingOf(source);
+  if (typeof ending !== 'string') return ending;
+  const captions = raceCaptions(race.blocks, ending, mined.definition.id);
+  const session = readSession({ kind: 'json', value: { ...source, captions } });
+  return 'problem' in session ? session : { isUndone: ending === 'undone', session: sessionFile(session) };
+}
+
+async function endingOf(source: ScenarioSource): Promise<Ending | Problem> {
+  const session = readSession({ kind: 'json', value: source });
   if ('problem' in session) return session;
-  let stage: Stage = 'open';
   const { scenario, rows, seed } = session;
+  const race: Watched = { isPaid: false, ending: null };
   const { engine, host } = await assemble(
     { scenario, rows, seed, commands: scenario.commands, openEnded: true },
     (event) => {
-      stage = stageAfter(stage, event);
+      race.ending ??= endedBy(event, race);
     },
     { hashes: false },
   );
-  const isAt = (...stages: readonly Stage[]): boolean => stages.includes(stage);
-  await drive(engine, host, () => isAt('open', 'paid'));
-  return { isUndone: isAt('undone'), session: sessionFile(session) };
+  await drive(engine, host, () => race.ending === null);
+  return race.ending ?? 'open';
 }
 
-type Stage = 'open' | 'paid' | 'undone' | 'lost';
+interface Watched {
+  /** An honest miner has counted the public payment. */
+  isPaid: boolean;
+  ending: Ending | null;
+}
 
-/** Follows the ledgers of the honest miners, until the attacker has won or has lost. */
-function stageAfter(stage: Stage, event: TraceEvent): Stage {
-  if (event.at > raceSeconds * 1e6) return stage === 'undone' ? stage : 'lost';
-  if (event.kind !== 'replica' || stage === 'undone') return stage;
-  if (event.replica === attackerId) {
-    const givesUp = event.effects.some((one) => one.kind === 'cite' && one.rule.endsWith('/gives-up'));
-    return givesUp ? 'lost' : stage;
-  }
+function endedBy(event: TraceEvent, race: Watched): Ending | null {
+  if (event.at > raceSeconds * 1e6) return 'open';
+  if (event.kind !== 'replica') return null;
+  if (event.replica === attackerId)
+    return event.effects.some((one) => one.kind === 'cite' && one.rule.endsWith('/gives-up')) ? 'lost' : null;
   const ledger = event.applied.at(-1)?.snapshot;
-  if (ledger === undefined) return stage;
-  if (stage === 'open') return hasBitcoin(ledger, payees.public) ? 'paid' : stage;
-  return hasBitcoin(ledger, payees.secret) ? 'undone' : stage;
+  if (ledger === undefined) return null;
+  race.isPaid ||= hasBitcoin(ledger, payees.public);
+  return race.isPaid && hasBitcoin(ledger, payees.secret) ? 'undone' : null;
 }
 
 function hasBitcoin(state: Snapshot, account: number): boolean {

@@ -136,8 +136,8 @@ export interface TreeBoard extends BoardBase {
   readonly blocks: readonly BoardBlock[];
   /** The number of older blocks that are left out. */
   readonly omitted: number;
-  /** Those of the honest replicas, each once. The one that ends latest comes first. */
-  readonly brackets: readonly TreeBracket[];
+  /** Those over secret chains, then those of the honest replicas, of which the latest comes first. */
+  readonly brackets: readonly (TreeBracket & { readonly isSecret?: true })[];
   /** The accounts that the story is about: "account 2". */
   readonly accounts: readonly string[];
   readonly rows: readonly TreeRow[];
@@ -174,7 +174,7 @@ export interface BoardBlock {
   readonly isContested?: true;
   /** The ledger has refused all that it asks for. */
   readonly isRefused?: true;
-  /** Only liars have it, and they have not sent it. */
+  /** Only liars have it, and they hold it back or have done so. */
   readonly isSecret?: true;
   /** An honest replica executed it, and later another block in its place. */
   readonly isUndone?: true;

@@ -47,8 +47,8 @@ function wantedDepths(branches: readonly Branch[], brackets: readonly TreeBracke
     last,
     ...where((block) => isTold(block) && !block.isRefused),
     ...where(({ tipOf, lockOf }) => tipOf || lockOf),
-    ...forks.toReversed().flatMap((depth) => [depth - 1, depth]),
     ...where(({ id }) => brackets.some(({ from, to }) => id === from || id === to)),
+    ...forks.toReversed().flatMap((depth) => [depth - 1, depth]),
     ...Array.from({ length: Math.min(MOST, last + 1) }, (_, back) => last - back),
   ]);
 }

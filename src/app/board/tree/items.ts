@@ -18,18 +18,20 @@ export interface Item {
   readonly parent: Item | null;
 }
 
-/** In units of the font. A narrower tree numbers its blocks without the word for that. */
-const WIDE = 42;
+/** In units of the font. From this width on, a block always has the word for its number. */
+const WIDE = 60;
 const LEAST_WIDTH = 3.8;
 const GAP = { least: 1.3, most: 2.4 } as const;
 
-export function isWide(width: number, font: number): boolean {
-  return width >= WIDE * font;
+/** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
+export function itemsOf(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
+  const worded = placed(board, branches, width, font);
+  const isWhole = worded.items.every(({ isFold }) => !isFold);
+  return isWhole || width >= WIDE * font ? worded : placed({ ...board, axis: '' }, branches, width, font);
 }
 
-/** Each comes after its parent. */
-export function itemsOf(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
-  const axis = isWide(width, font) ? board.axis : '';
+function placed(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
+  const { axis } = board;
   const widths = new Map<number, number>();
   const widthOf = ({ from, isFold }: Column): number => {
     if (isFold) return (LEAST_WIDTH + 0.6) * font;

@@ -2,7 +2,6 @@
  * Fits a tree into its room. If it is too high, the text shrinks a little, then words give way, and at last
  * the branches that matter least.
  */
-import type { TreeBracket } from '../../../core/kernel/present.ts';
 import type { TreeBoard } from '../../../session/frames/board.ts';
 import { MIN_FONT, type Room, textWidth } from '../parts/measure.ts';
 import { type Branch, branchesOf, endOf } from './branches.ts';
@@ -33,6 +32,7 @@ export interface Line extends Note {
 
 export interface PlacedBracket {
   readonly text: string;
+  readonly isSecret: boolean;
   readonly lane: number;
   readonly left: number;
   readonly right: number;
@@ -46,6 +46,8 @@ export const SIGN = 1.1;
 const LINE = 1.3;
 const BRACKET = 2.1;
 const BETWEEN_LANES = 0.5;
+/** How far the notes of a block may reach beyond it. */
+const SPREAD = 4.5;
 
 const MOST_BRANCHES = 8;
 
@@ -65,9 +67,21 @@ export function layoutOf(board: TreeBoard, room: Room): TreeLayout {
   ];
   for (const [font, detail, count] of ways) {
     const layout = laidOut(board, withStems(all, ranked.slice(0, count)), { ...room, font }, detail);
-    if (layout.height <= room.height) return layout;
+    if (layout.height <= room.height) return spread(layout, room.height);
   }
   return laidOut(board, withStems(all, ranked.slice(0, 1)), { ...room, font: MIN_FONT }, 0);
+}
+
+/** Moves the lanes apart if there is room. */
+function spread(layout: TreeLayout, room: number): TreeLayout {
+  const { tops, lines, height, font } = layout;
+  const more = Math.min(font, (room - height) / Math.max(1, tops.length));
+  return {
+    ...layout,
+    height: height + more * tops.length,
+    tops: tops.map((top, lane) => top + more * lane),
+    lines: lines.map((line) => ({ ...line, y: line.y + more * tops.findLastIndex((top) => top < line.y) })),
+  };
 }
 
 /** These branches and those that lead to them, in the order of all. */
@@ -80,7 +94,12 @@ function withStems(all: readonly Branch[], chosen: readonly Branch[]): readonly 
 function laidOut(board: TreeBoard, branches: readonly Branch[], { width, font }: Room, detail: Detail) {
   const small = Math.max(MIN_FONT, 0.88 * font);
   const { items, gap } = itemsOf(board, branches, width, font);
-  const brackets = detail === 0 ? [] : bracketsOf(board.brackets, items, width, small);
+  const brackets = bracketsOf(
+    board.brackets.filter(({ isSecret }) => isSecret || detail > 0),
+    items,
+    width,
+    small,
+  );
   const tops: number[] = [];
   const lines: Line[] = [];
   let y = 0;
@@ -123,7 +142,12 @@ function linesIn(lane: number, items: readonly Item[], { width, gap, font, top }
   return noted.flatMap(({ item, notes }, index) => {
     const [before, after] = [noted[index - 1]?.item, noted[index + 1]?.item];
     const margin = font / 5;
-    const walls = [...trunks, before ? (before.right + item.left) / 2 : -margin];
+    const walls = [
+      ...trunks,
+      item.left - SPREAD * font,
+      item.right + SPREAD * font,
+      before ? (before.right + item.left) / 2 : -margin,
+    ];
     walls.push(after ? (item.right + after.left) / 2 : width + margin);
     const from = Math.max(...walls.filter((x) => x < item.left)) + margin;
     const to = Math.min(...walls.filter((x) => x > item.right)) - margin;
@@ -140,15 +164,15 @@ function linesIn(lane: number, items: readonly Item[], { width, gap, font, top }
 }
 
 /** One for each lane. */
-function bracketsOf(brackets: readonly TreeBracket[], items: readonly Item[], width: number, font: number) {
+function bracketsOf(brackets: TreeBoard['brackets'], items: readonly Item[], width: number, font: number) {
   const itemOf = (id: string) => items.find(({ blocks }) => blocks.some((block) => block.id === id));
   const placed = new Map<number, PlacedBracket>();
-  for (const { from, to, text } of brackets) {
+  for (const { from, to, text, isSecret = false } of brackets) {
     const [first, last] = [itemOf(from), itemOf(to)];
     if (first === undefined || last === undefined || placed.has(last.lane)) continue;
     const half = textWidth(text, font, true) / 2;
     const x = within((first.left + last.right) / 2, half, width - half);
-    placed.set(last.lane, { text, lane: last.lane, left: first.left, right: last.right, x });
+    placed.set(last.lane, { text, isSecret, lane: last.lane, left: first.left, right: last.right, x });
   }
   return [...placed.values()];
 }

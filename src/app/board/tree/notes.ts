@@ -10,7 +10,7 @@ export interface Note {
   readonly look: 'state' | 'payment' | 'struck' | 'undone-payment' | 'undone' | 'tip' | 'lock';
 }
 
-/** 2: everything. 1: only the payments of the story have words. 0: neither states nor brackets. */
+/** 2: everything. 1: only the payments of the story have words. 0: nor do states, and only a secret chain has a bracket. */
 export type Detail = 0 | 1 | 2;
 
 /** "A · epoch 3", or without the axis "A · 3". */
@@ -24,7 +24,7 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
   const { payment, isUndone, isRefused, lockOf, tipOf = [] } = block;
   const notes: Note[] = [];
   const state = stateOf(block);
-  if (state !== null && (detail > 0 || block.isSecret)) notes.push({ text: state, look: 'state' });
+  if (state !== null && detail > 0) notes.push({ text: state, look: 'state' });
   if (payment !== undefined && (detail === 2 || isTold(block))) {
     const look = isRefused ? 'struck' : isUndone ? 'undone-payment' : 'payment';
     notes.push({ text: payment.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0'), look });
@@ -35,8 +35,7 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
   return [...notes, ...tipOf.map((standing): Note => ({ text: standingWords(standing), look: 'tip' }))];
 }
 
-function stateOf({ form, state, count, isSecret }: BoardBlock): string | null {
-  if (isSecret) return 'secret';
+function stateOf({ form, state, count }: BoardBlock): string | null {
   if (count) return `${count.has}\u00a0of\u00a0${count.needed ?? '?'} votes`;
   return form === 'backed' ? state : null;
 }

@@ -64,7 +64,7 @@ export function Bracket({ bracket, tree }: { readonly bracket: PlacedBracket; re
   const { small, tops } = tree;
   const y = (tops[lane] ?? 0) - 0.2 * small;
   return (
-    <g className="block-bracket">
+    <g className={bracket.isSecret ? 'block-bracket is-secret' : 'block-bracket'}>
       <path d={`M${left} ${y}v${-0.4 * small}H${right}V${y}`} />
       <text x={x} y={y - 1.2 * small} fontSize={small} textAnchor="middle" className="board-strong">
         {text}

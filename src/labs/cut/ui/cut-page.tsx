@@ -58,7 +58,11 @@ export function CutPage() {
       }
       details={<Details runs={runs} shown={shown} />}
     >
-      {run !== undefined && <Played run={run} at={at ?? run.mended.cursor} />}
+      {run === undefined ? (
+        loading && <p className="panel-wait">{cutWords.running}</p>
+      ) : (
+        <Played run={run} at={at ?? run.mended.cursor} />
+      )}
     </LabPage>
   );
 }

@@ -16,12 +16,15 @@ export interface RaceResult {
   readonly session: unknown;
 }
 
+/** `lost`: the attacker gives up. `open`: the time is over first. */
+export type Ending = 'undone' | 'lost' | 'open';
+
 /** The account that is paid in public, and the one that the secret chain pays. */
 export const payees = { public: 2, secret: 3 } as const;
 
 export const attackerId = 3;
 
-/** A race that is still open after this time counts as lost for the attacker. */
+/** A race is followed for this long. */
 export const raceSeconds = 60;
 
 export function raceScenario({ attacker, blocks, seed }: RealRace, protocol: string): ScenarioSource {

@@ -1,5 +1,8 @@
 /** What the page of races between miners says. Parts of all work are in percent. */
 import { counted, grouped } from '../../../core/text/names.ts';
+import { attackerId, type Ending, payees } from '../model/real-race.ts';
+
+type Caption = { readonly on: string; readonly say: string };
 
 export const miningWords = {
   mining:
@@ -8,6 +11,7 @@ export const miningWords = {
   attacker: 'The attacker’s part of all work',
   percent: (percent: number) => `${percent} %`,
   wait: 'Blocks that the payee waits for',
+  running: 'The races are run …',
   races: 'The race that plays',
   undoneIn: (undone: number, races: number) => `Undone in ${undone} of ${counted(races, 'real race')}`,
   race: (number: number, isUndone: boolean | undefined) =>
@@ -20,11 +24,11 @@ export const miningWords = {
     'The law lets the attacker win at a tie. Real miners keep the chain that came first, so the real races ' +
     'undo fewer payments.',
   undone: 'Payments that are undone',
-  blocks: 'blocks from the payment on',
+  blocks: 'blocks that the payee waits for',
   chance: 'races by chance',
   law: 'exact law',
   paper: 'as the paper of Bitcoin approximates it',
-  enough: (percent: number, blocks: number) => `Against ${percent} %, wait for ${blocks} blocks.`,
+  enough: (blocks: number) => `Wait for ${blocks} blocks.`,
   risk: (blocks: number, share: number) =>
     `Then the risk is below 1 %. After ${counted(blocks, 'block')} it is ${riskWords(share)}.`,
   never:
@@ -51,6 +55,24 @@ export const miningWords = {
     `Each dot stands for ${grouped(tries)} tries. The bar below it is its confidence interval: it holds the ` +
     'true value in 95 of 100 cases.',
 } as const;
+
+/** The captions of a real race, by how it ends. */
+export function raceCaptions(blocks: number, ending: Ending, protocol: string): readonly Caption[] {
+  const [liar, paid, other] = [`R${attackerId}`, `account ${payees.public}`, `account ${payees.secret}`];
+  const start =
+    `${liar} mines in secret. The public chain pays the bitcoin to ${paid}, which waits for ` +
+    `${counted(blocks, 'block')}. The secret chain pays it to ${other}.`;
+  const ends: Readonly<Record<Ending, Readonly<Record<string, string>>>> = {
+    undone: {
+      shows: `${liar} shows its chain. The payment to ${paid} counts, but the secret chain is longer.`,
+      undone: `The payment is undone. Miners follow the longest chain, so ${paid} loses the bitcoin.`,
+    },
+    lost: { 'gives-up': `${liar} gives up. It is too far behind, and the payment to ${paid} stays.` },
+    open: {},
+  };
+  const later = Object.entries(ends[ending]).map(([rule, say]) => ({ on: `${protocol}/${rule}`, say }));
+  return [{ on: 'start', say: start }, ...later];
+}
 
 function inPercent(share: number): string {
   return `${(100 * share).toFixed(2)} %`;

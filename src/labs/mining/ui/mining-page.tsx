@@ -44,21 +44,25 @@ export function MiningPage() {
             options={waits}
             onChange={(one) => choose({ blocks: one })}
           />
-          <Races results={list} shown={shown} onChange={(one) => choose({ race: one })} />
         </>
       }
       conclusion={
         <>
-          <Conclusion says={words.enough(attacker, enough)}>
+          <Conclusion says={words.enough(enough)}>
             <p>{words.risk(blocks, undoneByLaw(attacker / 100, blocks))}</p>
           </Conclusion>
-          <Odds percent={attacker} blocks={blocks} />
+          <Odds percent={attacker} blocks={blocks} waits={list.length < raceNumbers.length} />
         </>
       }
       details={<Details attacker={attacker} />}
     >
       {problem !== null && <p className="problem">{problem}</p>}
-      {session !== undefined && <Player source={source} autoplay />}
+      {session === undefined ? (
+        problem === null && <p className="panel-wait">{words.running}</p>
+      ) : (
+        <Player source={source} autoplay />
+      )}
+      <Races results={list} shown={shown} onChange={(one) => choose({ race: one })} />
     </LabPage>
   );
 }
@@ -78,9 +82,9 @@ interface RacesProps {
 function Races({ results, shown, onChange }: RacesProps) {
   const undone = results.filter(({ isUndone }) => isUndone).length;
   return (
-    <div className="lab-choice" role="radiogroup" aria-label={words.races}>
-      <span aria-busy={results.length < raceNumbers.length}>{words.undoneIn(undone, results.length)}</span>
-      <div className="mining-races">
+    <div className="mining-races" role="radiogroup" aria-label={words.races}>
+      <b>{words.undoneIn(undone, results.length)}</b>
+      <div>
         {raceNumbers.map((race) => (
           <label key={race} className={results[race - 1]?.isUndone ? 'is-undone' : undefined}>
             <input

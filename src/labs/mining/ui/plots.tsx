@@ -12,9 +12,11 @@ const tries = { small: 10_000, large: 100_000 } as const;
 const confirmations = Array.from({ length: 20 }, (_, i) => i + 1);
 const blocksAxis = { xName: words.blocks, x: [0.5, confirmations.length + 0.5], xText: String } as const;
 
-function useUndone(percent: number, runs: number): readonly Dot[] {
+function useUndone(percent: number, runs: number, asked = confirmations): readonly Dot[] {
   const power = percent / 100;
-  const { list } = useAnswers(`${percent}`, confirmations, (calls, one) => calls.undone(power, one, runs));
+  const { list } = useAnswers(`${percent} ${asked.length}`, asked, (calls, one) =>
+    calls.undone(power, one, runs),
+  );
   return list.map((estimate, i) => ({ x: i + 1, estimate, law: undoneByLaw(power, i + 1) }));
 }
 
@@ -22,14 +24,22 @@ function lineOf(law: typeof undoneByLaw, percent: number) {
   return confirmations.map((one) => [one, law(percent / 100, one)] as const);
 }
 
-/** The small plot beside the run. The dot of the chosen number of blocks is marked. */
-export function Odds({ percent, blocks }: { readonly percent: number; readonly blocks: number }) {
+interface OddsProps {
+  readonly percent: number;
+  /** Its dot is marked. */
+  readonly blocks: number;
+  /** The engine has more urgent work, so the dots come later. */
+  readonly waits: boolean;
+}
+
+/** The small plot beside the run. */
+export function Odds({ percent, blocks, waits }: OddsProps) {
   return (
     <RacePlot
       {...blocksAxis}
       title={words.odds(tries.small)}
       lines={[{ name: words.law, look: 'law', points: lineOf(undoneByLaw, percent) }]}
-      dots={useUndone(percent, tries.small)}
+      dots={useUndone(percent, tries.small, waits ? [] : confirmations)}
       marked={blocks}
     />
   );

@@ -11,6 +11,7 @@ import type { BoardSource } from '../source.ts';
 import { type Fate, fatesOf } from './fates.ts';
 import { type HeldTree, type Merged, mergedOf, treesOf } from './merged.ts';
 import { type Payments, paymentsOf } from './payments.ts';
+import { secretsOf } from './secrets.ts';
 
 const FORMS = ['empty', 'held', 'backed', 'final'] as const;
 
@@ -21,27 +22,30 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   const payments = paymentsOf(merged, fates, source);
   const { rows, account } = rowsOf(source);
   const broken = brokenIn(merged, source);
+  const secrets = secretsOf(merged);
   const stands = standingsOf(trees, rows);
   const blocks = merged.map((one): BoardBlock => {
     const { id } = one.node;
     const lockOf = trees.flatMap(({ tree, replica }) => (tree.lock === id ? [replica] : []));
     const tipOf = stands.get(id);
     return {
-      ...blockOf(one, source),
+      ...blockOf(one),
+      ...(secrets.blocks.has(id) && { isSecret: true }),
       ...paymentIn(id, payments, fates.get(id), source),
       ...(broken.has(id) && { isBroken: true }),
       ...(tipOf && { tipOf }),
       ...(lockOf.length > 0 && { lockOf }),
     };
   });
+  const axis = trees[0]?.tree.axis ?? 'number';
   const final = blocks.find(({ form, place }) => form === 'final' && place > 0);
   return {
     kind: 'tree',
-    title: source.run.assembly.manifest.board?.title ?? 'The blocks, and who builds on which',
-    axis: trees[0]?.tree.axis ?? '',
+    title: source.run.assembly.manifest.board?.title ?? `Blocks by ${axis}, and who builds where`,
+    axis,
     blocks,
     omitted: trees.length === 0 ? 0 : Math.min(...trees.map(({ tree }) => tree.omitted)),
-    brackets: bracketsOf(trees, merged),
+    brackets: [...secrets.brackets, ...bracketsOf(trees, merged)],
     account,
     ...balancesOf(rows, account, payments, source),
     key: [],
@@ -49,7 +53,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   };
 }
 
-function blockOf({ node, parent, isOfLiars, sent }: Merged, { frame }: BoardSource): BoardBlock {
+function blockOf({ node, parent, isOfLiars }: Merged): BoardBlock {
   const { id, place, state, votes } = node;
   // What a liar calls final counts for nobody.
   const level = isOfLiars && place > 0 ? Math.min(1, node.level) : node.level;
@@ -60,7 +64,6 @@ function blockOf({ node, parent, isOfLiars, sent }: Merged, { frame }: BoardSour
     form: FORMS[level] ?? 'held',
     state: level === node.level ? state : 'known only to liars',
     ...(votes && node.level < 2 && { count: votes }),
-    ...(isOfLiars && place > 0 && sent === null && frame.viewer === undefined && { isSecret: true }),
   };
 }
 

@@ -1,0 +1,39 @@
+/** The captions of a run under a cut. They follow from what its clients were told. */
+import { payees } from '../model/cut.ts';
+import type { CutStory } from '../model/outcome.ts';
+import { secondsText } from './cut.ts';
+
+interface Told {
+  readonly cursor: number;
+  readonly on: string;
+  readonly say: string;
+}
+
+const start =
+  `The network is cut. On one side, c0 pays the only bitcoin of account 1 to account ${payees[0]}. On the ` +
+  `other side, c1 pays it to account ${payees[1]}.`;
+
+/** @param ruleAt the rule by which a payment is taken back, by the cursor after that event */
+export function cutCaptions(story: CutStory, ruleAt: (cursor: number) => string | undefined) {
+  const { payments, mended } = story;
+  const told = payments.flatMap(({ answer, undone }, client): readonly Told[] => {
+    const rule = undone && ruleAt(undone.cursor);
+    const lost = `The payment is undone. Account ${payees[client]} was told “paid”, and has nothing.`;
+    return [
+      ...(answer ? [{ cursor: answer.cursor, on: 'answered', say: answerWords(story, client) }] : []),
+      ...(rule ? [{ cursor: undone.cursor, on: rule, say: lost }] : []),
+    ];
+  });
+  const say = `The cut ends after ${secondsText(mended.at)}. Now each side hears what the other one has done.`;
+  const all = [...told, { cursor: mended.cursor + 1, on: 'heal', say }].sort((a, b) => a.cursor - b.cursor);
+  return [{ on: 'start', say: start }, ...all.map(({ cursor: _, ...caption }) => caption)];
+}
+
+function answerWords({ payments }: CutStory, client: number): string {
+  const [answer, other] = [payments[client]?.answer, payments[1 - client]?.answer];
+  if (!answer?.paid) return `c${client} is told “refused”. The bitcoin is spent.`;
+  const isSecond = other?.paid === true && other.cursor < answer.cursor;
+  return isSecond
+    ? `c${client} is told “paid” too. One bitcoin is now paid twice.`
+    : `c${client} is told “paid”. Account ${payees[client]} has the bitcoin. c${1 - client} still waits.`;
+}
