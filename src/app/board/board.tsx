@@ -14,6 +14,8 @@ import './board.css';
 const MARGIN = 4;
 /** The height of the title, in font sizes. */
 const TITLE = 1.7;
+/** The most height that a tree takes, in font sizes. */
+const TREE = 26;
 
 export function Board() {
   const board = useShownFrame()?.board;
@@ -33,30 +35,39 @@ interface DrawingProps<Kind = BoardData> {
 
 function Drawing({ board, size }: DrawingProps) {
   if (board.kind !== 'tree') return <Grid board={board} size={size} />;
-  const room = roomIn(size);
+  // A tree says below each block what it pays, so its foot has only the note.
+  const room = roomIn(size, size.height < 260 ? 0 : 1);
+  const height = Math.min(room.height, TREE * room.font);
   return (
-    <Sheet title={board.title} foot={board} size={size} height={room.height}>
-      <TreeView board={board} room={room} />
+    <Sheet title={board.title} foot={board} size={size} room={room} height={height}>
+      <TreeView board={board} room={{ ...room, height }} />
     </Sheet>
   );
 }
 
 function Grid({ board, size }: DrawingProps<GridBoard>) {
-  const room = roomIn(size);
+  const room = roomIn(size, size.height < 260 ? 2 : 3);
   const fit = fitOf(board, room);
   const height = (HEAD + BRACKETS) * room.font + board.rows.length * rowHeightOf(board, room);
   const { key, note } = footOf(board, fit);
   return (
-    <Sheet title={board.title} aside={fit.leftOut} foot={{ key, note }} size={size} height={height}>
+    <Sheet
+      title={board.title}
+      aside={fit.leftOut}
+      foot={{ key, note }}
+      size={size}
+      room={room}
+      height={height}
+    >
       <GridView board={board} fit={fit} room={room} />
     </Sheet>
   );
 }
 
 /** The room between title and foot. The foot always gets its lines, so that the rows stand still. */
-function roomIn({ width, height }: Size): Room {
+function roomIn({ width, height }: Size, footLines: number): Room {
   const font = Math.max(11, Math.min(24, width / 41, height / 20));
-  const foot = (height < 260 ? 2 : 3) * FOOT_LINE * smaller(font);
+  const foot = footLines * FOOT_LINE * smaller(font);
   return { width: width - 2 * MARGIN, height: height - TITLE * font - foot, font };
 }
 
@@ -66,13 +77,14 @@ interface SheetProps {
   readonly aside?: string;
   readonly foot: Pick<BoardBase, 'key' | 'note'>;
   readonly size: Size;
+  readonly room: Room;
   /** Of the children. If they are higher than their room, the board scrolls. */
   readonly height: number;
   readonly children: ReactNode;
 }
 
-function Sheet({ title, aside = '', foot, size, height, children }: SheetProps) {
-  const { font, width, height: room } = roomIn(size);
+function Sheet({ title, aside = '', foot, size, height, children, ...props }: SheetProps) {
+  const { font, width, height: room } = props.room;
   const small = smaller(font);
   const top = Math.max(0, (room - height) / 2);
   const bottom = top + TITLE * font + height;

@@ -15,7 +15,9 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
   const { application } = run.assembly;
   const rivals = holders.map((holder) => rivalOf(holder, source));
   const holding = differingIn(holders, rivals, application) ?? latestPayer(source);
-  const furthest = Math.max(0, ...holders.map(({ held }) => held?.glyph.executedSlot ?? 0));
+  // Nobody is behind a liar.
+  const honest = holders.filter(({ id }) => frame.replicas[id]?.behaviour === 'honest');
+  const furthest = Math.max(0, ...honest.map(({ held }) => held?.glyph.executedSlot ?? 0));
   const rows = holders.map(({ id, held }, index): BoardRow => {
     const { status = 'up', behaviour, corrupted } = frame.replicas[id] ?? {};
     const lies = behaviour !== 'honest';
@@ -23,7 +25,7 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
     const end: RowEnd | null = held && {
       root: application.root(held.application),
       balance: application.balance(held.application, holding),
-      behind: furthest - held.glyph.executedSlot,
+      behind: Math.max(0, furthest - held.glyph.executedSlot),
       differs: rivals[index] === null ? 'no' : breaks ? 'broken' : 'yes',
     };
     const leads = status !== 'crashed' && held?.glyph.leaders.includes(id) === true && !held.glyph.change;

@@ -32,7 +32,11 @@ export function whyCell(source: BoardSource, holder: Holder, column: BoardColumn
   return {
     title: `R${id}, ${column.name}: ${held ? stateWords(source, entry, variable, isSaved) : 'no disk'}`,
     meaning: [variable?.meaning, isSaved && saved, ...pays].filter(Boolean).join(' '),
-    ...eventOf(source, lastChange(source, holder, column), entry?.phase),
+    ...eventOf(
+      source,
+      lastChange(source, (cursor) => contentAt(source, holder, column, cursor)),
+      entry?.phase,
+    ),
     votes,
     waiting: waits ? (source.frame.replicas[id]?.waiting ?? null) : null,
   };
@@ -50,9 +54,8 @@ function stateWords(
 }
 
 /** The index of the event that gave the cell its present content; null if it has had it from the start. */
-function lastChange(source: BoardSource, holder: Holder, column: BoardColumn): number | null {
+export function lastChange(source: BoardSource, at: (cursor: number) => string): number | null {
   const { cursor } = source.frame;
-  const at = (moment: number): string => contentAt(source, holder, column, moment);
   const now = at(cursor);
   let [differs, equal] = [cursor, cursor];
   do {
@@ -82,7 +85,7 @@ function contentAt({ run }: BoardSource, { id, ctx }: Holder, column: BoardColum
 }
 
 /** Of several rules in one step, the one that led to the cell's phase names the source. */
-function eventOf(
+export function eventOf(
   source: BoardSource,
   index: number | null,
   phase: string | undefined,
@@ -94,7 +97,7 @@ function eventOf(
     const rule = effect.kind === 'cite' ? wording.manifest.rules[effect.rule] : undefined;
     return effect.kind === 'cite' && rule !== undefined ? [{ ...rule, because: effect.because }] : [];
   });
-  const own = fired.findIndex(({ state }) => state !== undefined && state === phase);
+  const own = fired.findIndex(({ state, title }) => (state ?? title) === phase);
   const told = own < 0 ? fired : fired.slice(0, own + 1);
   const named = (digest: Digest): string | undefined => letterOf(source, digest) ?? undefined;
   const sentences = told.slice(-MAX_SENTENCES).map(({ sentence, because }) => fill(sentence, because, named));

@@ -1,7 +1,8 @@
 /** The calls that look into one thing at a moment: a replica, a message, an event, a view change. */
 
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import { sourceOf } from '../board/source.ts';
+import { whyBlock } from '../board/tree/why-block.ts';
 import { whyCell } from '../board/why.ts';
 import type { BoardColumn, BoardWhy } from '../frames/board.ts';
 import { frameAt } from '../local-view/shown.ts';
@@ -29,6 +30,12 @@ export const inspectionService = (session: OpenSession) => ({
       return holder ? whyCell(source, holder, column) : { problem: `The board has no row for R${replica}.` };
     },
     local: (view, full, _cursor, replica) => otherReplica(view, replica) ?? full(),
+  }),
+  /** Why a block of the board is as it is. The board of a local view has only the viewer's blocks. */
+  whyBlock: call({
+    full: (cursor: number, block: Digest) =>
+      whyBlock(sourceOf(session.run, frameAt(session, session.within(cursor))), block),
+    local: 'same',
   }),
   certificate: call({
     full: (cursor: number, replica: ReplicaId, slot: number, column: number) =>

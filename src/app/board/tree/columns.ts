@@ -2,8 +2,7 @@
  * Chooses the columns of a tree that is too long for its room. All branches fold over the same stretches, so
  * the longer chain still looks longer.
  */
-import type { TreeBracket } from '../../../core/kernel/present.ts';
-import type { BoardBlock } from '../../../session/frames/board.ts';
+import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
 import { type Branch, endOf, isTold } from './branches.ts';
 
 /** The blocks of one depth, or a fold over several. */
@@ -13,17 +12,23 @@ export interface Column {
   readonly isFold: boolean;
 }
 
+/** What decides about the columns, besides the branches. */
+export interface Wanted extends Pick<TreeBoard, 'brackets'> {
+  /** The last block of a fold that the visitor has opened. */
+  readonly opened?: string | undefined;
+}
+
 /** @param fits says whether these columns have room */
 export function columnsOf(
   branches: readonly Branch[],
-  brackets: readonly TreeBracket[],
+  wanted: Wanted,
   fits: (columns: readonly Column[]) => boolean,
 ): readonly Column[] {
   const last = Math.max(0, ...branches.map(endOf));
   const whole = foldedAround([...Array(last + 1).keys()], last);
   if (fits(whole)) return whole;
   let kept: readonly number[] = [];
-  for (const depth of wantedDepths(branches, brackets, last)) {
+  for (const depth of wantedDepths(branches, wanted, last)) {
     if (fits(foldedAround([...kept, depth], last))) kept = [...kept, depth];
   }
   return foldedAround(kept, last);
@@ -33,7 +38,7 @@ export function columnsOf(
 const MOST = 24;
 
 /** The most important first: the tips, the payments of the story, the forks, the rule, the newest blocks. */
-function wantedDepths(branches: readonly Branch[], brackets: readonly TreeBracket[], last: number) {
+function wantedDepths(branches: readonly Branch[], { brackets, opened }: Wanted, last: number) {
   const all = branches
     .flatMap(({ blocks, depth }) => blocks.map((block, index) => ({ block, depth: depth + index })))
     .sort((a, b) => b.depth - a.depth);
@@ -41,6 +46,7 @@ function wantedDepths(branches: readonly Branch[], brackets: readonly TreeBracke
     all.flatMap(({ block, depth }) => (is(block) ? [depth] : [])).slice(0, MOST);
   const forks = branches.filter(({ from, weight }) => from !== null && weight > 0).map(({ depth }) => depth);
   return new Set([
+    ...where(({ id }) => id === opened).flatMap((depth) => [depth, Math.max(0, depth - 1)]),
     ...where(({ tipOf }) => tipOf).slice(0, 2),
     ...where((block) => block.isBroken || (block.isUndone && isTold(block))).slice(-1),
     ...forks.slice(-1).map((depth) => depth - 1),

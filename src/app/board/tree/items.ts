@@ -2,7 +2,7 @@
 import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
 import { widest } from '../parts/measure.ts';
 import { type Branch, endOf } from './branches.ts';
-import { type Column, columnsOf } from './columns.ts';
+import { type Column, columnsOf, type Wanted } from './columns.ts';
 import { labelOf } from './notes.ts';
 
 /** A block, or a fold that stands for several. */
@@ -24,13 +24,13 @@ const LEAST_WIDTH = 3.8;
 const GAP = { least: 1.3, most: 2.4 } as const;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
-export function itemsOf(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
+export function itemsOf(board: TreeBoard & Wanted, branches: readonly Branch[], width: number, font: number) {
   const worded = placed(board, branches, width, font);
   const isWhole = worded.items.every(({ isFold }) => !isFold);
   return isWhole || width >= WIDE * font ? worded : placed({ ...board, axis: '' }, branches, width, font);
 }
 
-function placed(board: TreeBoard, branches: readonly Branch[], width: number, font: number) {
+function placed(board: TreeBoard & Wanted, branches: readonly Branch[], width: number, font: number) {
   const { axis } = board;
   const widths = new Map<number, number>();
   const widthOf = ({ from, isFold }: Column): number => {
@@ -50,7 +50,7 @@ function placed(board: TreeBoard, branches: readonly Branch[], width: number, fo
   // Half a gap stays free at each end, for the notes and for the arrow to a block that is left out.
   const gapOf = (some: readonly Column[]): number =>
     (width - some.reduce((sum, column) => sum + widthOf(column), 0)) / some.length;
-  const columns = columnsOf(branches, board.brackets, (some) => gapOf(some) >= GAP.least * font);
+  const columns = columnsOf(branches, board, (some) => gapOf(some) >= GAP.least * font);
   const gap = Math.min(gapOf(columns), GAP.most * font);
   let right = -gap + (GAP.least * font) / 2;
   const places = columns.map((column) => {

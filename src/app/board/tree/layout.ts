@@ -5,6 +5,7 @@
 import type { TreeBoard } from '../../../session/frames/board.ts';
 import { MIN_FONT, type Room, textWidth } from '../parts/measure.ts';
 import { type Branch, branchesOf, endOf } from './branches.ts';
+import type { Wanted } from './columns.ts';
 import { type Item, itemsOf } from './items.ts';
 import { type Detail, isBold, linesOf, type Note, notesOf } from './notes.ts';
 
@@ -51,7 +52,7 @@ const SPREAD = 4.5;
 
 const MOST_BRANCHES = 8;
 
-export function layoutOf(board: TreeBoard, room: Room): TreeLayout {
+export function layoutOf(board: TreeBoard & Wanted, room: Room): TreeLayout {
   const all = branchesOf(board.blocks);
   const ranked = all.toSorted((a, b) => b.weight - a.weight || endOf(b) - endOf(a));
   const needed = Math.max(1, Math.min(2, ranked.filter(({ weight }) => weight > 1).length));

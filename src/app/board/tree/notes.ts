@@ -10,7 +10,10 @@ export interface Note {
   readonly look: 'state' | 'payment' | 'struck' | 'undone-payment' | 'undone' | 'tip' | 'lock';
 }
 
-/** 2: everything. 1: only the payments of the story have words. 0: nor do states, and only a secret chain has a bracket. */
+/**
+ * 2: everything. 1: only the payments of the story have words. 0: nor do states, and only a secret chain has
+ * a bracket.
+ */
 export type Detail = 0 | 1 | 2;
 
 /** "A · epoch 3", or without the axis "A · 3". */
@@ -33,6 +36,21 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
   }
   if (lockOf) notes.push({ text: namesOf(lockOf), look: 'lock' });
   return [...notes, ...tipOf.map((standing): Note => ({ text: standingWords(standing), look: 'tip' }))];
+}
+
+/** All that the picture says of a block, for those who do not see it. */
+export function blockWords(block: BoardBlock, axis: string): string {
+  const { state, form, isSecret, isBroken, isUndone, payment } = block;
+  const notes = notesOf(block, 2).map(({ look, text }) =>
+    look === 'tip' ? `tip of ${text}` : look === 'lock' ? `lock of ${text}` : text,
+  );
+  const marks = [
+    isSecret && 'secret',
+    isBroken && 'beside another final block',
+    isUndone && !payment && 'undone',
+  ];
+  const all = [labelOf(block, axis), form !== 'backed' && state, ...notes, ...marks];
+  return all.filter(Boolean).join(', ').replaceAll('\u00a0', ' ');
 }
 
 function stateOf({ form, state, count }: BoardBlock): string | null {

@@ -48,7 +48,7 @@ export function groupWords(row: TreeRow): string {
 }
 
 function columnsOf({ accounts }: TreeBoard, rows: readonly TreeRow[], font: number) {
-  let x = Math.max(widest(rows.map(groupWords), font, true), 6 * font);
+  let x = Math.max(widest(rows.map(groupWords), font, true), 5 * font);
   const balances = accounts.map((account, index) => {
     x +=
       font +

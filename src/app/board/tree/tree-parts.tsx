@@ -1,4 +1,5 @@
 /** The marks of a block tree: blocks and folds, their arrows, brackets, and the lines below a block. */
+import { CellBox, grown, Padlock } from '../parts/cell-box.tsx';
 import type { Item } from './items.ts';
 import { BLOCK, type Line, type PlacedBracket, SIGN, type TreeLayout, trunkOf } from './layout.ts';
 import { isBold } from './notes.ts';
@@ -16,27 +17,30 @@ export function ItemView({ item, tree }: ItemProps) {
   const { left, right, label, isFold, blocks } = item;
   const { font, small } = tree;
   const [x, y] = [(left + right) / 2, middleOf(item, tree)];
+  const box = { x: left, y: y - (BLOCK * font) / 2, width: right - left, height: BLOCK * font };
   const { form, isSecret, isUndone, isBroken } = blocks[0];
-  if (isFold) {
-    return (
-      <g className="board-muted" fontSize={small} textAnchor="middle">
-        <text x={x} y={y - 0.6 * small}>
-          {label} more
-        </text>
-        <text x={x} y={y + 0.6 * small}>
-          {label === '1' ? 'block' : 'blocks'}
-        </text>
-      </g>
-    );
-  }
   const look = isSecret ? 'secret' : isUndone && form !== 'final' ? 'undone' : form;
   return (
-    <g className={`block is-${look}${isBroken ? ' is-broken' : ''}`}>
-      <rect x={left} y={y - (BLOCK * font) / 2} width={right - left} height={BLOCK * font} rx={font / 4} />
-      <text x={x} y={y} fontSize={font} textAnchor="middle" className="board-strong">
-        {label}
-      </text>
-    </g>
+    <>
+      <rect {...grown(box, 2)} rx={4} className="board-target" />
+      {isFold ? (
+        <g className="board-muted" fontSize={small} textAnchor="middle">
+          <text x={x} y={y - 0.6 * small}>
+            {label} more
+          </text>
+          <text x={x} y={y + 0.6 * small}>
+            {label === '1' ? 'block' : 'blocks'}
+          </text>
+        </g>
+      ) : (
+        <g className={`block is-${look}`}>
+          <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
+          <text x={x} y={y} fontSize={font} textAnchor="middle" className="board-strong">
+            {label}
+          </text>
+        </g>
+      )}
+    </>
   );
 }
 
@@ -79,6 +83,7 @@ export function NoteLine({ line, font }: { readonly line: Line; readonly font: n
   const isStruck = look === 'struck' || look === 'undone-payment';
   return (
     <g className={`block-note is-${look}`}>
+      {hasSign && look === 'lock' && <Padlock x={left + 0.4 * font} y={y} size={font} />}
       {hasSign && look === 'tip' && (
         <path d={`M${left} ${y + 0.35 * font}h${0.8 * font}l${-0.4 * font} ${-0.7 * font}z`} />
       )}

@@ -1,17 +1,14 @@
 /** The rows below a tree: for each group of equal replicas, its balances and its state hash. */
 import type { TreeBoard } from '../../../session/frames/board.ts';
 import { RowEndView } from '../parts/row-parts.tsx';
-import type { TreeLayout } from './layout.ts';
 import { groupWords, type RowsLayout } from './rows-layout.ts';
 
 interface TreeRowsProps {
-  readonly board: TreeBoard;
+  readonly accounts: TreeBoard['accounts'];
   readonly layout: RowsLayout;
-  readonly tree: TreeLayout;
-  readonly width: number;
 }
 
-export function TreeRows({ board, layout }: TreeRowsProps) {
+export function TreeRows({ accounts, layout }: TreeRowsProps) {
   const { font, pitch, rows, others, balances, end } = layout;
   const cells = (texts: readonly string[], y: number) =>
     texts.map((text, index) => (
@@ -22,16 +19,16 @@ export function TreeRows({ board, layout }: TreeRowsProps) {
   return (
     <g fontSize={font}>
       <g className="board-muted">
-        {cells(board.accounts, pitch / 2)}
+        {cells(accounts, pitch / 2)}
         <text x={end} y={pitch / 2}>
-          state hash
+          state
         </text>
         {others > 0 && <text y={(rows.length + 1.5) * pitch}>and {others} more</text>}
       </g>
       {rows.map((row, index) => {
         const y = (index + 1.5) * pitch;
         return (
-          <g key={row.replicas[0]}>
+          <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
             <text y={y} className="board-strong">
               {groupWords(row)}
             </text>

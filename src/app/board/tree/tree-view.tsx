@@ -1,40 +1,126 @@
 /** The board of a chained protocol: the tree of blocks, and below it the state of each group of replicas. */
-import { useMemo } from 'react';
+// biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
+// biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
+import { useId, useMemo, useState } from 'react';
 import type { TreeBoard } from '../../../session/frames/board.ts';
+import { useAsk } from '../../store/hooks/use-ask.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { useAsked } from '../../store/hooks/veil.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useCellFocus } from '../grid/use-cell-focus.ts';
 import type { Room } from '../parts/measure.ts';
-import { layoutOf } from './layout.ts';
+import type { Item } from './items.ts';
+import { layoutOf, type TreeLayout } from './layout.ts';
+import { blockWords } from './notes.ts';
 import { rowsLayoutOf } from './rows-layout.ts';
 import { Arrow, Bracket, ItemView, NoteLine } from './tree-parts.tsx';
 import { TreeRows } from './tree-rows.tsx';
 import './tree.css';
 
-/** In units of the font. The rows stay this far down below a lower tree, so that they do not jump. */
-const USUAL_HEIGHT = 17;
+const WhyPopover = lazyPart(
+  () => import('../parts/why-popover.tsx'),
+  (module) => module.WhyPopover,
+);
+
+/** If the tree allows it, so many lines are kept free for the rows, so that they do not jump. */
+const USUAL_LINES = 4;
 
 export function TreeView({ board, room }: { readonly board: TreeBoard; readonly room: Room }) {
   const { width, height, font } = room;
+  const [fold, setFold] = useState<{ readonly board: TreeBoard; readonly id: string } | null>(null);
+  // A fold closes again when the playhead moves.
+  const opened = fold?.board === board ? fold.id : undefined;
   const { rows, tree } = useMemo(() => {
     const below = rowsLayoutOf(board, { width, height, font });
-    return { rows: below, tree: layoutOf(board, { width, height: height - below.height, font }) };
-  }, [board, width, height, font]);
-  const top = Math.min(height - rows.height, Math.max(tree.height, USUAL_HEIGHT * font));
+    return {
+      rows: below,
+      tree: layoutOf({ ...board, opened }, { width, height: height - below.height, font }),
+    };
+  }, [board, opened, width, height, font]);
+  const top = Math.max(tree.height, height - Math.max(rows.height, USUAL_LINES * rows.pitch));
   return (
-    <g className="block-tree">
+    <>
       {tree.items.map((item) => (
-        <Arrow key={item.blocks[0].id} item={item} tree={tree} />
+        <Arrow key={idOf(item)} item={item} tree={tree} />
       ))}
       {tree.brackets.map((bracket) => (
         <Bracket key={bracket.lane} bracket={bracket} tree={tree} />
       ))}
-      {tree.items.map((item) => (
-        <ItemView key={item.blocks[0].id} item={item} tree={tree} />
-      ))}
+      <Blocks board={board} tree={tree} onOpen={(id) => setFold({ board, id })} />
       {tree.lines.map((line) => (
         <NoteLine key={`${line.x} ${line.y}`} line={line} font={tree.small} />
       ))}
       <g transform={`translate(0 ${top})`}>
-        <TreeRows board={board} layout={rows} tree={tree} width={width} />
+        <TreeRows accounts={board.accounts} layout={rows} />
       </g>
-    </g>
+    </>
+  );
+}
+
+/** A fold goes by its last block, which takes its place when it opens. */
+function idOf({ blocks }: Item): string {
+  return (blocks.at(-1) ?? blocks[0]).id;
+}
+
+interface BlocksProps {
+  readonly board: TreeBoard;
+  readonly tree: TreeLayout;
+  readonly onOpen: (block: string) => void;
+}
+
+function Blocks({ board, tree, onOpen }: BlocksProps) {
+  const id = useId();
+  const focus = useCellFocus([[0]], tree.items.map(idOf));
+  const active = tree.items[focus.column];
+  if (active === undefined) return null;
+  const open = (item: Item): void => (item.isFold ? onOpen(idOf(item)) : undefined);
+  return (
+    <>
+      <g
+        role="grid"
+        tabIndex={0}
+        aria-label="Blocks. Arrow keys walk them; Enter says why, or opens a fold"
+        aria-activedescendant={`${id}${idOf(active)}`}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter' || event.key === ' ') open(active);
+          focus.onKeyDown(event);
+        }}
+      >
+        <g role="row">
+          {tree.items.map((item, index) => (
+            <g
+              key={idOf(item)}
+              id={`${id}${idOf(item)}`}
+              role="gridcell"
+              aria-label={item.isFold ? `${item.label} more` : blockWords(item.blocks[0], board.axis)}
+              className={item === active ? 'board-cell is-active' : 'board-cell'}
+              onClick={() => {
+                open(item);
+                focus.toggle(0, index);
+              }}
+            >
+              <ItemView item={item} tree={tree} />
+            </g>
+          ))}
+        </g>
+      </g>
+      {focus.isAsking && <Why element={`${id}${idOf(active)}`} block={idOf(active)} onClose={focus.close} />}
+    </>
+  );
+}
+
+function Why({ element, block, onClose }: { element: string; block: string; onClose: () => void }) {
+  const cursor = useUi((state) => state.cursor);
+  const viewer = useUi((state) => state.frame?.viewer);
+  // A block's sentence names the votes that it needs, which a lesson may be asking for.
+  const isAsked = useAsked() !== '';
+  const { value } = useAsk(`${cursor} ${viewer} ${block}`, (engine) => engine.whyBlock(cursor, block));
+  const anchor = document.getElementById(element);
+  return (
+    value &&
+    anchor && (
+      <WhyPopover anchor={anchor} why={isAsked ? { ...value, meaning: '' } : value} onClose={onClose} />
+    )
   );
 }

@@ -12,6 +12,8 @@ export interface HeldTree {
 export interface Merged {
   /** As the replica has it at which it came furthest. Honest ones come before liars. */
   readonly node: TreeNode;
+  /** That replica. */
+  readonly at: ReplicaId;
   readonly parent: Digest | null;
   /** Only liars have it. */
   readonly isOfLiars: boolean;
@@ -30,27 +32,22 @@ export function treesOf({ run, frame, holders }: BoardSource): readonly HeldTree
 
 /** Parents before their children. Of two siblings, the one that was sent first comes first. */
 export function mergedOf(trees: readonly HeldTree[], { run, frame }: BoardSource): readonly Merged[] {
-  const found = new Map<Digest, { node: TreeNode; parent: Digest | null; isOfLiars: boolean }>();
-  for (const { tree, lies } of trees) {
+  const found = new Map<Digest, Omit<Merged, 'sent'>>();
+  for (const { replica: at, tree, lies } of trees) {
     for (const node of tree.nodes) {
       const known = found.get(node.id);
-      if (known === undefined) found.set(node.id, { node, parent: node.parent, isOfLiars: lies });
-      else {
-        known.parent ??= node.parent;
-        if (lies === known.isOfLiars && isFurther(node, known.node)) known.node = node;
-      }
+      const parent = known?.parent ?? node.parent;
+      if (known === undefined || (lies === known.isOfLiars && isFurther(node, known.node)))
+        found.set(node.id, { node, at, parent, isOfLiars: lies });
+      else if (parent !== known.parent) found.set(node.id, { ...known, parent });
     }
   }
-  const merged = [...found.values()].map(({ node, parent, isOfLiars }): Merged => {
-    const sent = frame.viewer === undefined ? run.recording.log.values.sentAt(node.place, node.id) : null;
+  const merged = [...found.values()].map((one): Merged => {
+    const { id, place } = one.node;
+    const sent = frame.viewer === undefined ? run.recording.log.values.sentAt(place, id) : null;
     // A liar can name a later block as the parent.
-    const isAfter = parent !== null && (found.get(parent)?.node.place ?? node.place) < node.place;
-    return {
-      node,
-      parent: isAfter ? parent : null,
-      isOfLiars,
-      sent: sent !== null && sent <= frame.cursor ? sent : null,
-    };
+    const isAfter = (found.get(one.parent ?? id)?.node.place ?? place) < place;
+    return { ...one, parent: isAfter ? one.parent : null, sent: sent && sent <= frame.cursor ? sent : null };
   });
   const last = frame.cursor + 1;
   return merged.sort((a, b) => a.node.place - b.node.place || (a.sent ?? last) - (b.sent ?? last));

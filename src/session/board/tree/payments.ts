@@ -1,8 +1,11 @@
 /** What the blocks of a tree pay, and which of their payments compete for the same money. */
+
 import type { Application, Holding, OperationReading } from '../../../core/kernel/application.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
+import type { BoardBlock } from '../../frames/board.ts';
 import { valuesInWords } from '../../history/text/values.ts';
+import { letterOf } from '../key.ts';
 import type { BoardSource } from '../source.ts';
 import type { Fate } from './fates.ts';
 import type { Merged } from './merged.ts';
@@ -11,41 +14,51 @@ import type { Merged } from './merged.ts';
 const PAYEES = 2;
 
 export interface Payments {
-  /** By block: "1 BTC to account 2". Blocks without a request have none. */
-  readonly words: ReadonlyMap<Digest, string>;
-  /** The blocks with an operation whose sender has signed another one with the same number. */
-  readonly contested: ReadonlySet<Digest>;
+  /** By block. Blocks without a request have none. */
+  readonly of: ReadonlyMap<Digest, Payment>;
   /** Who is paid by the latest operations that are contested or undone, in the order of their accounts. */
   readonly payees: readonly Holding[];
 }
 
+type Payment = Pick<BoardBlock, 'payment' | 'letter' | 'isContested' | 'isRefused'>;
+
 export function paymentsOf(
   merged: readonly Merged[],
   fates: ReadonlyMap<Digest, Fate>,
-  { run }: BoardSource,
+  source: BoardSource,
 ): Payments {
-  const blocks = merged.flatMap(({ node: { id, requests = [] } }) =>
-    requests.length === 0
-      ? []
-      : [{ id, requests, reads: requests.map((one) => readingOf(one, run.assembly.application)) }],
-  );
-  const all = blocks.flatMap(({ id, reads }) =>
-    reads.flatMap((read) => (read === null ? [] : [{ id, read }])),
-  );
+  const { application } = source.run.assembly;
+  const blocks = merged.flatMap(({ node: { id, place, requests = [] } }) => {
+    const reads = requests.flatMap((request) => readingOf(request, application) ?? []);
+    return requests.length === 0 ? [] : [{ id, place, requests, reads }];
+  });
   const signed = new Map<string, Set<string>>();
-  for (const { read } of all)
+  for (const read of blocks.flatMap(({ reads }) => reads))
     signed.set(turnOf(read), (signed.get(turnOf(read)) ?? new Set<string>()).add(read.text));
-  const contested = all.filter(({ read }) => (signed.get(turnOf(read))?.size ?? 0) > 1);
-  const told = [...all.filter(({ id }) => fates.get(id)?.undoneBy), ...contested];
-  const payees = new Map(told.flatMap(({ read }) => payeeOf(read) ?? []).map((one) => [one.account, one]));
+  const isContested = (read: OperationReading): boolean => (signed.get(turnOf(read))?.size ?? 0) > 1;
+  const firsts = new Map<string, (typeof blocks)[number]>();
+  const payments = blocks.map((block): [Digest, Payment] => {
+    const { id, place, requests, reads } = block;
+    // A payment that a later block takes up again keeps its letter.
+    const key = requests.map(({ client, timestamp }) => `${client} ${timestamp}`).join();
+    const first = firsts.get(key) ?? block;
+    firsts.set(key, first);
+    const letter = letterOf(source, first.place < place ? first.id : id) ?? letterOf(source, id);
+    const receipts = fates.get(id)?.executed.receipts ?? [];
+    const isRefused = receipts.length > 0 && receipts.every((one) => application.readReceipt(one)?.code);
+    const payment = valuesInWords([{ digest: id, requests }], () => reads[0] ?? null)[0] ?? '';
+    const marks = {
+      ...(isRefused && { isRefused }),
+      ...(reads.some(isContested) && { isContested: true as const }),
+    };
+    return [id, { payment, ...(letter !== null && { letter }), ...marks }];
+  });
+  const told = blocks.flatMap(({ id, reads }) =>
+    fates.get(id)?.undoneBy ? reads : reads.filter(isContested),
+  );
+  const payees = new Map(told.flatMap((read) => payeeOf(read) ?? []).map((one) => [one.account, one]));
   return {
-    words: new Map(
-      blocks.map(({ id, requests }) => [
-        id,
-        valuesInWords([{ digest: id, requests }], run.assembly.application.readOperation)[0] ?? '',
-      ]),
-    ),
-    contested: new Set(contested.map(({ id }) => id)),
+    of: new Map(payments),
     payees: [...payees.values()].slice(-PAYEES).sort((a, b) => a.account - b.account),
   };
 }

@@ -1,0 +1,58 @@
+/** The rows below a tree: equal replicas together, with the balances that the story is about. */
+import type { Holding } from '../../../core/kernel/application.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
+import type { BoardRow, TreeBoard, TreeRow } from '../../frames/board.ts';
+import type { BoardSource } from '../source.ts';
+import type { HeldTree, Merged } from './merged.ts';
+
+/** A replica whose final chain has left that of an honest one is not behind it. Its state differs. */
+export function onForks(
+  rows: readonly BoardRow[],
+  trees: readonly HeldTree[],
+  merged: readonly Merged[],
+  { frame }: BoardSource,
+): readonly BoardRow[] {
+  const blocks = new Map<Digest | null | undefined, Merged>(merged.map((one) => [one.node.id, one]));
+  const finalOf = ({ tree }: HeldTree) => blocks.get(tree.nodes.findLast(({ level }) => level === 3)?.id);
+  const honest = [...new Set(trees.filter(({ lies }) => !lies).map(finalOf))];
+  const areApart = (one: Merged | undefined, other: Merged | undefined): boolean => {
+    if (one === undefined || other === undefined) return false;
+    const [earlier, later] = one.node.place < other.node.place ? [one, other] : [other, one];
+    let ancestor: Merged | undefined = later;
+    while (ancestor && ancestor.node.place > earlier.node.place) ancestor = blocks.get(ancestor.parent);
+    return ancestor !== undefined && ancestor !== earlier;
+  };
+  const apart = trees.filter((one) => honest.some((other) => areApart(finalOf(one), other)));
+  return rows.map((row) => {
+    if (row.end === null || !apart.some(({ replica }) => replica === row.replicas[0])) return row;
+    const differs = frame.broken?.kind === 'always' && !row.lies ? 'broken' : 'yes';
+    return { ...row, end: { ...row.end, behind: 0, differs } };
+  });
+}
+
+/** The balances of these payees; without any, the one that every board shows. */
+export function withBalances(
+  rows: readonly BoardRow[],
+  account: string | null,
+  payees: readonly Holding[],
+  { run, holders }: BoardSource,
+): Pick<TreeBoard, 'rows' | 'accounts'> {
+  const each = rows.map(({ end, ...row }, index): TreeRow => {
+    const state = holders[index]?.held?.application;
+    const own = payees.flatMap((payee) => (state ? run.assembly.application.balance(state, payee) : []));
+    const balances = payees.length > 0 ? own : [end?.balance ?? []].flat();
+    return { ...row, end: end && { ...end, balance: null }, balances };
+  });
+  const accounts = payees.length > 0 ? payees.map((payee) => `account ${payee.account}`) : [account ?? []];
+  return { rows: grouped(each), accounts: accounts.flat() };
+}
+
+/** Those that are equal but for their replicas become one. */
+export function grouped<One extends Pick<BoardRow, 'replicas'>>(all: readonly One[]): readonly One[] {
+  const groups = new Map<string, One>();
+  for (const one of all) {
+    const key = JSON.stringify({ ...one, replicas: null });
+    groups.set(key, { ...one, replicas: [...(groups.get(key)?.replicas ?? []), ...one.replicas] });
+  }
+  return [...groups.values()];
+}
