@@ -246,7 +246,7 @@ describe('bad input', () => {
     [['run', 'a', '--until-ms', '0'], {}],
     [['run', 'a.json'], {}],
     [['run', 'x.json'], { 'x.json': '{' }],
-    [['run', 'x.json'], { 'x.json': '{"version": 1, "id": "x", "protocol": {"id": "pbft", "replicas": 3}}' }],
+    [['run', 'x.json'], { 'x.json': '{"version": 1, "id": "x", "protocol": {"id": "pbft", "replicas": 0}}' }],
     [
       ['run', 'x.json'],
       {

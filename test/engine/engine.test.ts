@@ -166,7 +166,7 @@ describe('a problem', () => {
     [{ kind: 'catalogue', id: 'no-such' }, 'first-light'],
     [{ kind: 'json', value: 7 }, 'expected'],
     [{ kind: 'json', value: { version: 1, session: { scenario: 'no-such' } } }, 'first-light'],
-    [{ kind: 'json', value: { version: 1, id: 'x', protocol: { id: 'pbft', replicas: 3 } } }, 'expected'],
+    [{ kind: 'json', value: { version: 1, id: 'x', protocol: { id: 'pbft', replicas: 0 } } }, 'expected'],
     [
       {
         kind: 'json',
@@ -187,7 +187,7 @@ describe('a problem', () => {
   it('with new numbers leaves the open run alone', async () => {
     const { engine, at } = await opened('first-light');
     for (const changes of [
-      { replicas: 3 },
+      { replicas: 0 },
       { replicas: 129 },
       { seed: -1 },
       { delayMs: { min: 5, max: 1 } },

@@ -27,6 +27,8 @@ const parts = {
   seed: 7,
   $schema: 'scenario.schema.json',
   hidden: 'equivocate',
+  captions: [{ on: 'decided', replica: 1, slot: 1, times: 2, say: 'Now.' }],
+  conclusion: 'So.',
   applicationBugs: known.application.bugs?.slice(0, 1).map(({ id }) => ({ bug: id, replicas: [1] })),
   until: { quiet: true, commits: 2, ms: 100, violated: 'agreement' },
   expect: { verdicts: { agreement: 'holds' }, commits: 1, view: 0 },

@@ -1,5 +1,7 @@
 /** `run FILE`: runs a scenario, prints its report, and compares it with the expectations. */
 
+import { shortfallOf } from '../../core/kernel/cluster.ts';
+import { membersWith } from '../../core/kernel/members.ts';
 import { type TableName, tables } from '../../core/run/tables.ts';
 import { heldAgainst } from '../../core/scenario/expect.ts';
 import { csvLine } from '../../core/scenario/formats/csv.ts';
@@ -7,6 +9,7 @@ import { readNumber } from '../../core/scenario/formats/numbers.ts';
 import { limits } from '../../core/scenario/limits.ts';
 import { accept, type Checked, listed, refuse, show } from '../../core/scenario/problem.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
+import { tooFewReplicas } from '../../core/text/faults.ts';
 import { type Arguments, wholeNumber } from '../arguments.ts';
 import { badInput, type Cli, exit, type Lines, linesOut, notWritten } from '../cli.ts';
 import type { Command } from '../command.ts';
@@ -160,11 +163,19 @@ function readUntil(cli: Cli, args: Arguments): Checked<number | null> {
   return read;
 }
 
+function warnOfSize(cli: Cli, { id, replicas, weights, faults = 0 }: Scenario['protocol']): void {
+  const cluster = cli.known.protocols[id]?.cluster;
+  const members = membersWith(weights ?? Array.from({ length: replicas }, () => 1));
+  const warning = cluster && tooFewReplicas({ tooSmall: shortfallOf(cluster, members, faults) });
+  if (warning) cli.err(`${warning}\n`);
+}
+
 async function execute(
   cli: Cli,
   { scenario, rows, hasActs }: Runnable,
   { trace, table, report: print }: Outputs,
 ): Promise<number> {
+  warnOfSize(cli, scenario.protocol);
   const started = cli.now();
   const progress = createProgress(cli);
   table?.lines.write(csvLine(tables[table.name]));

@@ -13,7 +13,7 @@ export interface ClusterRules {
   readonly model: 'crash' | 'byzantine';
   /** The fewest replicas that tolerate a fault. */
   readonly least: number;
-  /** The fewest replicas that run at all. Absent: `least`, and three if a scenario sets f. */
+  /** The fewest replicas that run at all. Absent: one. */
   readonly smallest?: number;
   /** f, the most faults that n replicas tolerate. */
   faultsOf(replicas: number): number;
@@ -63,12 +63,33 @@ export function electorateOf(cluster: ClusterRules, members: Members, first?: nu
   return { ...members, faults, quorum: cluster.quorum(members.total, faults) };
 }
 
-/** The fewest replicas of a run. Who sets f wants to see a cluster that is too small for it. */
-export function fewestReplicas(
-  { least, smallest }: Pick<ClusterRules, 'least' | 'smallest'>,
-  setsFaults: boolean,
-): number {
-  return smallest ?? (setsFaults ? 3 : least);
+/** What a cluster lacks for its f, or for any fault at all. */
+export interface Shortfall {
+  /** `work`: replicas count by their work. */
+  readonly model: ClusterRules['model'] | 'work';
+  /** The votes of all replicas together, and of a quorum. */
+  readonly votes: number;
+  readonly quorum: number;
+  /** True unless every replica has one vote. */
+  readonly isWeighted: boolean;
+  readonly tolerated: number;
+  /** f, and at least 1. */
+  readonly wanted: number;
+  /** The fewest votes that tolerate `wanted` faults. */
+  readonly needed: number;
+}
+
+/** Null if the cluster tolerates its f, and at least one fault. */
+export function shortfallOf(cluster: ClusterRules, members: Members, faults: number): Shortfall | null {
+  const votes = members.total;
+  const [tolerated, wanted] = [cluster.faultsOf(votes), cluster.work ? 1 : Math.max(1, faults)];
+  // A protocol that no size makes tolerant is not too small.
+  const sizes = Array.from({ length: tolerated < wanted ? 4 * wanted : 0 }, (_, more) => votes + more + 1);
+  const needed = sizes.find((size) => cluster.faultsOf(size) >= wanted);
+  if (needed === undefined) return null;
+  const model = cluster.work ? 'work' : cluster.model;
+  const isWeighted = members.weights.some((weight) => weight > 1);
+  return { model, votes, quorum: cluster.quorum(votes, faults), isWeighted, tolerated, wanted, needed };
 }
 
 /** The number of replicas that may lie, or have a damaged state, while the protocol keeps its promises. */

@@ -10,6 +10,7 @@ import type { Manifest } from '../kernel/protocol.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
+import { withoutCommentary } from '../scenario/captions.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
 import { lastMs } from '../scenario/last-ms.ts';
 import { writtenOut } from '../scenario/network-links.ts';
@@ -185,7 +186,8 @@ function untilOf(
  * hashed as events, so the hash does not depend on whether they come from the session or the scenario.
  */
 function prefaceOf({ scenario, rows, seed }: Omit<RunSource, 'commands'>): Digest {
-  const { id: _id, title: _title, story: _story, expect: _expect, commands: _commands, ...shape } = scenario;
+  const { id: _id, title: _title, story: _story, ...unnamed } = withoutCommentary(scenario);
+  const { expect: _expect, commands: _commands, ...shape } = unnamed;
   const network = writtenOut(scenario.network);
   const workload = namelessWorkload(scenario.workload, rows);
   const until = { ...scenario.until, ms: lastMs(scenario, rows) };

@@ -48,7 +48,7 @@ export function captionsFault({ captions = [], protocol }: Scenario, known: Know
     if (![...HAPPENINGS, ...rules, ...types].includes(on))
       return { path: ['on'], expected: `something that can happen (${listed(names)})`, found: show(on) };
     if (on === 'start' && index > 0)
-      return { path: ['on'], expected: '"start" only in the first caption', found: 'it again' };
+      return { path: ['on'], expected: '"start" only in the first caption', found: 'it later' };
     if (slot !== undefined && on !== 'decided')
       return { path: ['slot'], expected: 'a slot only with "decided"', found: `one with ${show(on)}` };
     const expected = `a replica from 0 to ${protocol.replicas - 1}`;

@@ -24,7 +24,7 @@ export interface RunPlan {
   /** Ascending by time; equal times in list order. */
   readonly commands: readonly SimCommand[];
   readonly until: Until;
-  /** The hash of the canonical scenario without id, title, story and expect. Begins the trace hash. */
+  /** The hash of the canonical scenario without its id, texts and expect. Begins the trace hash. */
   readonly preface: Digest;
   /** The application's own genesis data, not interpreted here. */
   readonly genesis: unknown;

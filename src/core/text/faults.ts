@@ -1,9 +1,10 @@
 /** The faults of a run and whether the protocol tolerates them, and a cluster that is too small for its f. */
 
+import type { Shortfall } from '../kernel/cluster.ts';
 import type { ReplicaId } from '../kernel/ids.ts';
 import { weightOf } from '../kernel/members.ts';
 import type { Beyond, Faulty } from '../kernel/verdicts/tolerance.ts';
-import { counted, endpointName, endpointNames, plural } from './names.ts';
+import { counted, endpointName, endpointNames, numberWord, plural } from './names.ts';
 
 /** "2", or with weights "5 votes". */
 export function faultyCount(faulty: Faulty): string {
@@ -92,21 +93,24 @@ function nextFault(faulty: Faulty, id: ReplicaId, replicas: number): string {
   return `A replica that ${fails} counts; a cut link does not.`;
 }
 
-interface Size {
-  readonly replicas: number;
-  readonly faults: number;
-  readonly cluster: { readonly tolerated: number };
-  readonly protocol: { readonly title: string };
+/** The warning about a cluster that is too small. Null for one that is large enough. */
+export function tooFewReplicas({ tooSmall }: { readonly tooSmall?: Shortfall | null }): string | null {
+  if (tooSmall == null) return null;
+  const { model, votes, isWeighted, tolerated, wanted, needed } = tooSmall;
+  const [unit, fault] = [model === 'work' ? 'miner' : 'replica', model === 'crash' ? 'crash' : 'liar'];
+  const lower = (count: number): string => numberWord(count).toLowerCase();
+  const who = `${numberWord(votes)} ${plural(votes, isWeighted ? 'vote' : unit)}`;
+  const few = `${lower(tolerated)} ${tolerated < 2 ? fault : fault === 'crash' ? 'crashes' : 'liars'}`;
+  const takes = `${lower(wanted)} ${plural(wanted, 'needs', 'need')} ${lower(needed)}`;
+  return `${who} ${plural(votes, 'tolerates', 'tolerate')} ${few}: ${takes}. ${lossWords(tooSmall)}`.trimEnd();
 }
 
-/**
- * Null when the protocol tolerates f faults with n replicas, as in every run whose scenario does not set f.
- */
-export function tooFewReplicas({ replicas, faults, cluster, protocol }: Size): string | null {
-  if (faults <= cluster.tolerated) return null;
-  const tolerated = cluster.tolerated === 0 ? 'no fault' : `only f = ${cluster.tolerated}`;
-  return (
-    `n = ${replicas} with f = ${faults} is beyond what can hold: ${protocol.title} tolerates ${tolerated} ` +
-    `with ${replicas} replicas.`
-  );
+/** What the faults that are too many can do. */
+function lossWords({ model, votes, quorum, wanted }: Shortfall): string {
+  if (votes === 1) return '';
+  if (model === 'work') return 'A liar would do half of the work or more.';
+  if (model === 'byzantine' && 2 * quorum - votes <= wanted)
+    return `Two quorums of ${quorum} may share no honest replica.`;
+  const silent = wanted === 1 ? 'one silent replica stops' : 'those can stop';
+  return `A quorum is ${quorum} of ${votes}, so ${silent} all payments.`;
 }

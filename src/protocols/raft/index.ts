@@ -66,7 +66,7 @@ export const raft = defineProtocol({
     'Replicas that are no members still get the log. Reads go through the log.',
   ],
   options: ownOptions,
-  cluster: { ...crashCluster, smallest: 1, members: singleServer },
+  cluster: { ...crashCluster, members: singleServer },
   messages,
   idle: { types: ['HEARTBEAT', 'HEARTBEAT-REPLY'], timers: ['election', 'candidacy', 'heartbeat'] },
   rules,

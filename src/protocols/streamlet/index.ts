@@ -50,7 +50,7 @@ function progressBound(config: WaitConfig): TimeUs {
  */
 function queueEpochs(config: WaitConfig): number {
   const { replicas, faults, ahead } = config;
-  return Math.ceil((Math.ceil(ahead / batchOf(config)) * replicas) / (replicas - 2 * faults));
+  return Math.ceil((Math.ceil(ahead / batchOf(config)) * replicas) / Math.max(1, replicas - 2 * faults));
 }
 
 export const streamlet = defineProtocol({

@@ -11,7 +11,7 @@ export function happens(caption: Caption, event: TraceEvent, { marks }: RunLog):
   if (on === 'leader' || on === 'violated') {
     const mark = marks[lastUpTo(marks, ({ cursor }) => cursor, event.index + 1)];
     if (mark?.cursor !== event.index + 1) return false;
-    return on === 'leader' ? (mark.leaders ?? []).some(isAt) : mark.kind === 'violation';
+    return on === 'leader' ? (mark.leaders ?? []).some(isAt) : mark.broken !== undefined;
   }
   switch (event.kind) {
     case 'command': {

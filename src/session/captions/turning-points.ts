@@ -73,7 +73,10 @@ export class TurningPoints {
       if (last?.until === null && isActivity(event, idle)) last.until = this.read;
       if (isOver()) return;
       if (next === undefined || this.due !== null || !happens(next, event, run.recording.log)) continue;
-      if (++this.count >= (next.times ?? 1)) this.due = event.at;
+      if (++this.count < (next.times ?? 1)) continue;
+      // Moves stop at a violation, also within its instant.
+      if (next.on === 'violated') this.appear();
+      else this.due = event.at;
     }
     if (this.due !== null && run.ended !== null) this.appear();
   }

@@ -2,6 +2,7 @@
 
 import { modulesIn } from '../../assembly/ledger.ts';
 import { loaded } from '../../assembly/loaded.ts';
+import { shortfallOf } from '../../core/kernel/cluster.ts';
 import { firstMembers } from '../../core/kernel/members.ts';
 import { stylesOf } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
@@ -22,6 +23,7 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
   const { manifest, plan, engine } = assembly;
   const { past, future } = branches.current;
   const { delayMs, lossRate, duplicateRate, regions, topology, bandwidthMbps } = scenario.network;
+  const tooSmall = shortfallOf(manifest.cluster, firstMembers(plan), plan.faults);
   return {
     scenario: { id: scenario.id, title: scenario.title || scenario.id, story: scenario.story },
     protocol: protocolOf(manifest),
@@ -29,6 +31,7 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     bugs: removedRules(plan.bugs, manifest),
     applicationBugs: plan.applicationBugs,
     cluster: clusterOf(run),
+    ...(tooSmall && { tooSmall }),
     ...(scenario.protocol.operators && { operators: scenario.protocol.operators }),
     replicas: plan.replicas,
     faults: plan.faults,

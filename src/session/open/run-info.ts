@@ -1,6 +1,6 @@
 /** What the page knows of the open run, apart from the moment that it shows. Plain data. */
 
-import type { ClusterRules } from '../../core/kernel/cluster.ts';
+import type { ClusterRules, Shortfall } from '../../core/kernel/cluster.ts';
 import type { Digest, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { LieParameter } from '../../core/kernel/lie.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
@@ -59,6 +59,8 @@ export interface RunInfo {
     readonly replies: number;
     readonly members?: ClusterRules['members'];
   };
+  /** Absent: the cluster tolerates its f, and at least one fault. */
+  readonly tooSmall?: Shortfall;
   readonly operators?: readonly Operator[];
   /** What this run leaves out of another protocol's script; absent: the script is its own. */
   readonly unplayed?: Unplayed;

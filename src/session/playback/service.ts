@@ -71,10 +71,13 @@ async function movePlayhead(session: OpenSession, from: number, move: Move): Pro
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */
 async function moveToCaption({ run, told }: OpenSession, from: number, move: Move): Promise<Arrival> {
+  if (move.toCaption !== true || told === null) return moveFrom(run, from, move);
+  // After single steps, only the next event shows that the playhead is at the end of an instant.
+  const shown = told.cursors().includes(from) ? from : null;
   const arrival = await moveFrom(run, from, move);
-  if (move.toCaption !== true || told === null) return arrival;
   const to = arrival.cursor;
-  const passed = told.cursors().filter((at) => at > Math.min(from, to) && at < Math.max(from, to));
-  const cursor = passed.at(to < from ? -1 : 0);
+  const points = told.cursors().filter((at) => at !== shown);
+  const cursor =
+    to < from ? points.findLast((at) => at > to && at < from) : points.find((at) => at >= from && at < to);
   return cursor === undefined ? arrival : { cursor, stopped: null };
 }

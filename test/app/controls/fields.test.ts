@@ -16,7 +16,7 @@ const open: FieldTexts = {
 };
 
 function read(changes: Partial<FieldTexts>) {
-  return readFields({ ...open, ...changes }, open, { least: 4 });
+  return readFields({ ...open, ...changes }, open, {});
 }
 
 describe('the fields of the header', () => {
@@ -31,8 +31,7 @@ describe('the fields of the header', () => {
 
   it.each([
     [{ replicas: '' }, 'replicas', 'found nothing'],
-    [{ replicas: '4.5' }, 'replicas', 'a whole number from 4 to 128'],
-    [{ replicas: '3' }, 'replicas', 'found 3. '],
+    [{ replicas: '4.5' }, 'replicas', 'a whole number from 1 to 128'],
     [{ seed: '-1' }, 'seed', 'found “-1”'],
     [{ seed: '1e9' }, 'seed', 'a whole number'],
     [{ minDelay: '30' }, 'maxDelay', 'at least the shortest delay, 30'],
@@ -44,30 +43,22 @@ describe('the fields of the header', () => {
     expect(result).toHaveProperty(`problems.${field}`, expect.stringContaining(words));
   });
 
-  it('name the size for one fault only where a fault takes more than one replica', () => {
-    const problem = (least: number) =>
-      JSON.stringify(readFields({ ...open, replicas: '0' }, open, { least }));
-    expect([problem(4).includes('fault'), problem(1).includes('fault')]).toEqual([true, false]);
-  });
-
   it('set f for a cluster that is too small, and give it back to the protocol', () => {
     expect(read({ replicas: '3', faults: '1' })).toEqual({ changes: { replicas: 3, faults: 1 } });
     const small = { ...open, replicas: '3', faults: '1' };
-    expect(readFields({ ...small, replicas: '4', faults: '' }, small, { least: 4 })).toEqual({
+    expect(readFields({ ...small, replicas: '4', faults: '' }, small, {})).toEqual({
       changes: { replicas: 4, faults: null },
     });
   });
 
-  it('allow three replicas to a protocol that needs no more', () => {
-    expect(readFields({ ...open, replicas: '3' }, open, { least: 3 })).toEqual({ changes: { replicas: 3 } });
-    expect(readFields({ ...open, replicas: '2' }, open, { least: 3, smallest: 1 })).toEqual({
-      changes: { replicas: 2 },
-    });
+  it('allow every size at which the protocol runs', () => {
+    expect(read({ replicas: '1' })).toEqual({ changes: { replicas: 1 } });
+    expect(readFields({ ...open, replicas: '1' }, open, { smallest: 2 })).toHaveProperty('problems.replicas');
   });
 
   it('leave the load alone when it is unknown', () => {
     const unknown = { ...open, count: '', everyMs: '' };
-    expect(readFields(unknown, unknown, { least: 4 })).toEqual({ changes: {} });
+    expect(readFields(unknown, unknown, {})).toEqual({ changes: {} });
   });
 
   it('read any text without throwing', () => {

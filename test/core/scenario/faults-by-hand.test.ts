@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
-import { tooFewReplicas } from '../../../src/core/text/faults.ts';
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
 import { runSource } from '../../support/runs/lie-runs.ts';
 
@@ -23,20 +22,12 @@ describe('f of a scenario', () => {
   });
 
   it.each([
-    [{ id: 'pbft', replicas: 3 }, '/protocol/replicas'],
+    [{ id: 'pbft', replicas: 0 }, '/protocol/replicas'],
     [{ ...protocol, faults: 3 }, '/protocol/faults'],
     [{ ...protocol, faults: -1 }, '/protocol/faults'],
   ])('%j is refused', (wrong, path) => {
     const checked = validateScenario({ ...source, protocol: wrong }, known);
     expect(checked).toMatchObject({ ok: false, problem: expect.stringContaining(path) });
-  });
-
-  it('is called beyond what can hold only where it is', () => {
-    const size = (replicas: number, faults: number, tolerated: number) =>
-      tooFewReplicas({ replicas, faults, cluster: { tolerated }, protocol: { title: 'X' } });
-    expect(size(3, 1, 0)).toContain('beyond');
-    expect(size(7, 3, 2)).toContain('f = 2');
-    expect([size(4, 1, 1), size(7, 1, 2)]).toEqual([null, null]);
   });
 });
 

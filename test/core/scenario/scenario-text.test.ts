@@ -47,17 +47,17 @@ describe('text', () => {
   });
 
   it('is placed as it was written, after comments and commas too many', () => {
-    const text = `/* one\n two */ {"version": 1,\n "title": "//,]", "id": "x", "protocol": {"id": "pbft", "replicas": 3,},}`;
+    const text = `/* one\n two */ {"version": 1,\n "title": "//,]", "id": "x", "protocol": {"id": "pbft", "replicas": 0,},}`;
     const problem =
-      'expected at least 4 replicas, as pbft needs for one fault, found 3, at /protocol/replicas (line 3, column 69)';
+      'expected a whole number from 1 to 128, found 0, at /protocol/replicas (line 3, column 69)';
     expect(parseScenario(text, known)).toEqual({ ok: false, problem });
   });
 
   it('adds line and column to the place of a value', () => {
     const text =
-      '\ufeff{\r\n  "version": 1, "id": "x",\r\n  "protocol": { "id": "pbft", "replicas": 3 }\r\n}\r\n';
+      '\ufeff{\r\n  "version": 1, "id": "x",\r\n  "protocol": { "id": "pbft", "replicas": 0 }\r\n}\r\n';
     const problem =
-      'expected at least 4 replicas, as pbft needs for one fault, found 3, at /protocol/replicas (line 3, column 43)';
+      'expected a whole number from 1 to 128, found 0, at /protocol/replicas (line 3, column 43)';
     expect(parseScenario(text, known)).toEqual({ ok: false, problem });
   });
 

@@ -34,6 +34,7 @@ const across: Readonly<Record<string, RegExp>> = {
   order: /^expected (at least (min|checkpointInterval)|fewer faults|at most the \d+ rows|no rows here)/,
   weights: /^expected (one weight|no f,|.* sum)/,
   amounts: /^expected (a decimal number with at most|less than 2\^96)/,
+  captions: /^expected (something that can happen|"start" only|a slot only)/,
   cities: /at \/network\/regions\/\d+\/city$/,
 };
 const beyond = [...Object.keys(across), 'microseconds', 'numbers in quotes'];

@@ -3,7 +3,6 @@
  * and found. The engine checks the limits that depend on the scenario.
  */
 
-import { fewestReplicas } from '../../../core/kernel/cluster.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { RestartWith } from '../../../session/run/sources.ts';
 import { bounds } from '../../widgets/fields/bounds.ts';
@@ -27,7 +26,7 @@ export type FieldProblems = Readonly<Partial<Record<FieldName, string>>>;
 export function readFields(
   texts: FieldTexts,
   open: FieldTexts,
-  cluster: Pick<RunInfo['cluster'], 'least' | 'smallest'>,
+  cluster: Pick<RunInfo['cluster'], 'smallest'>,
 ): { readonly changes: RestartWith } | { readonly problems: FieldProblems } {
   const problems: Partial<Record<FieldName, string>> = {};
   const number = (name: FieldName, min: number, max: number, whole = true): number | undefined => {
@@ -36,10 +35,7 @@ export function readFields(
     return typeof read === 'number' ? read : undefined;
   };
   const faults = texts.faults.trim() === '' ? undefined : number('faults', 0, bounds.maxReplicas - 1);
-  const least = fewestReplicas(cluster, faults !== undefined);
-  const replicas = number('replicas', least, bounds.maxReplicas);
-  if (problems.replicas !== undefined && cluster.least > 1)
-    problems.replicas += ` One fault takes ${cluster.least} replicas.`;
+  const replicas = number('replicas', cluster.smallest ?? 1, bounds.maxReplicas);
   const seed = number('seed', 0, Number.MAX_SAFE_INTEGER);
   const min = number('minDelay', bounds.minDelayMs, bounds.maxDelayMs, false);
   const max = number('maxDelay', bounds.minDelayMs, bounds.maxDelayMs, false);

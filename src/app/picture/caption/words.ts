@@ -64,15 +64,23 @@ function localWords({ id, glyph, waiting }: ReplicaFrame): readonly string[] {
   ];
 }
 
-function startWords({ clients: [client] }: Frame, info: RunInfo): readonly string[] {
-  const { replicas, faults, cluster, load } = info;
+const FAILS: Readonly<Record<RunInfo['cluster']['model'], readonly [string, string]>> = {
+  crash: ['crashes', 'crash'],
+  byzantine: ['lies', 'lie'],
+};
+
+function startWords(frame: Frame, info: RunInfo): readonly string[] {
+  const [client] = frame.clients;
+  const { replicas, cluster, load } = info;
+  const faults = Math.min(info.faults, cluster.tolerated);
   const keep = `${numberWord(replicas)} ${plural(replicas, 'replica keeps', 'replicas keep')} one ledger`;
   const few = faults === 0 ? 'none' : numberWord(faults).toLowerCase();
-  const may = `${few} may ${cluster.model === 'crash' ? 'crash' : 'lie'}`;
+  const may = `${plural(replicas, 'it tolerates', 'they tolerate')} ${few} that ${plural(Math.max(1, faults), ...FAILS[cluster.model])}`;
   const asked = client?.request?.operation?.short;
   const more = (load?.count ?? 0) > 1 ? `In all, ${counted(load?.count ?? 0, 'request')} will come.` : '';
   return [
     `${keep}; ${cluster.byWork ? 'most of the work must be honest' : may}.`,
+    ...faultWords(frame),
     asked === undefined ? '' : `A client asks: ${asked}.`,
     more,
   ];

@@ -1,6 +1,5 @@
 /** Checks the fields of a scenario against each other and against the known protocols. */
 
-import { fewestReplicas } from '../../kernel/cluster.ts';
 import { ownFault } from '../../kernel/options.ts';
 import { captionsFault } from '../captions.ts';
 import { type Fault, firstFault, listed, type Path, show } from '../problem.ts';
@@ -71,10 +70,9 @@ function protocolFault({ protocol }: Scenario, known: Known): Fault | null {
       found: show(protocol.id),
     };
   }
-  const least = fewestReplicas(found.cluster, protocol.faults !== undefined);
-  if (protocol.replicas < least) {
-    const why = least === found.cluster.least ? `, as ${protocol.id} needs for one fault` : '';
-    const expected = `at least ${least} replicas${why}`;
+  const { smallest = 1 } = found.cluster;
+  if (protocol.replicas < smallest) {
+    const expected = `at least ${smallest} replicas for ${protocol.id}`;
     return { path: ['protocol', 'replicas'], expected, found: show(protocol.replicas) };
   }
   if (protocol.faults !== undefined && protocol.faults >= protocol.replicas) {

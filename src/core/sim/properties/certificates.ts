@@ -72,7 +72,14 @@ function faultOf(
       { ...what, count, voters: replicaNames(voters), needed: members.quorum },
     );
   }
-  const sent = surelyCorrect(members.quorum, members.faults);
+  // Where no liar is tolerated, a liar's mere vote would raise the alarm, and hide what its lie does.
+  const liars =
+    members.faults ||
+    weightOf(
+      members,
+      voters.filter((voter) => !world.isCorrect(voter)),
+    );
+  const sent = surelyCorrect(members.quorum, liars);
   if (weightOf(members, senders) >= sent) return null;
   const known =
     senders.length === 0 ? 'no correct replica' : `of the correct replicas only ${replicaNames(senders)}`;

@@ -92,7 +92,6 @@ describe('bad input', () => {
     ['/protocol/weights', file({ weights: [1, 1, 1] })],
     ['/protocol/weights', file({ weights: [most, 1, 1, 0] })],
     ['/commands/0/set', file({}, [change(0, { 0: most })])],
-    ['/protocol/replicas', file({ replicas: 2, faults: 0 })],
     ['/protocol/weights', file({ id: 'pbft', weights: [1, 1, 1, 1] })],
     ['/protocol/weights/1', file({ weights: [1, -1, 1, 1] })],
     ['/protocol/faults', file({ weights: [1, 1, 1, 1], faults: 1 })],

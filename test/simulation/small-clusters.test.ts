@@ -1,0 +1,71 @@
+/** Every protocol runs on clusters that are too small, and the warning says what they lose. */
+import { describe, expect, it } from 'vitest';
+import { packs, protocols } from '../../src/assembly/protocols.ts';
+import { twoTransfers } from '../../src/core/scenario/planted.ts';
+import { tooFewReplicas } from '../../src/core/text/faults.ts';
+import { createEngine } from '../../src/engine/engine.ts';
+import { goldenWords } from '../support/golden-words.ts';
+import { good } from '../support/pages.ts';
+import { behave, runSource, violated } from '../support/runs/lie-runs.ts';
+import { quickOptions } from '../support/runs/sessions.ts';
+
+const says = goldenWords();
+
+function sourceOf(id: string, replicas: number, faults?: number) {
+  const protocol = { id, replicas, ...(faults && { faults }), options: { own: quickOptions[id] ?? {} } };
+  return { version: 1, id: 'small', protocol, network: { delayMs: 10 }, workload: twoTransfers };
+}
+
+async function infoOf(value: unknown) {
+  return good(await createEngine().open({ kind: 'json', value }, 'inline')).info;
+}
+
+async function withLie(id: string, replicas: number, as: string, until: object = {}) {
+  const sides = as === 'equivocate' && replicas > 2 ? { a: [1], b: [2, 3].slice(0, replicas - 2) } : {};
+  const commands = [{ atMs: 0, ...behave(0, as, sides) }];
+  return runSource({ ...sourceOf(id, replicas), commands, until: { ms: 200, ...until } });
+}
+
+/** What the first leader achieves if it says two things, or nothing. */
+async function harmOfOneLiar(id: string, replicas: number): Promise<readonly string[]> {
+  const harm: string[] = [];
+  for (const as of ['equivocate', 'silent']) {
+    const run = await withLie(id, replicas, as, { ms: 1500, violated: 'agreement' });
+    if (violated(run).some((one) => one.startsWith('agreement'))) harm.push('split');
+    else if (run.report.clients.accepted === 0) harm.push('halt');
+  }
+  return harm;
+}
+
+it('one liar splits three replicas of PBFT, whose quorums of two share only the liar', async () => {
+  expect(await harmOfOneLiar('pbft', 3)).toEqual(['split']);
+});
+
+describe.each(packs.map(({ definition }) => definition))('$id', ({ id, cluster }) => {
+  it.each([[1], [2], [3], [2, 1], [3, 1], [4, 2]])('pays with n = %i, f = %s', async (n, f?: number) => {
+    const run = await runSource(sourceOf(id, n, f));
+    expect([run.report.clients.accepted, violated(run)]).toEqual([2, []]);
+    const isShort = cluster.faultsOf(n) < (cluster.work ? 1 : (f ?? 1));
+    expect((await infoOf(sourceOf(id, n, f))).tooSmall !== undefined).toBe(isShort);
+  });
+
+  it.each([1, 3])('runs every lie with n = %i, and takes no liar’s vote for a forgery', async (n) => {
+    for (const as of Object.keys(protocols[id]?.behaviours ?? {}))
+      expect(violated(await withLie(id, n, as)).join(), as).not.toContain('certificates:');
+  });
+
+  if (cluster.model === 'crash') return;
+  it('loses to one liar among three, and not among four', async () => {
+    const { tooSmall } = await infoOf(sourceOf(id, 3));
+    expect(tooSmall).toMatchObject({ tolerated: 0, wanted: 1, needed: 4 });
+    expect(await harmOfOneLiar(id, 3)).not.toEqual([]);
+    expect(await harmOfOneLiar(id, 4)).toEqual([]);
+  });
+});
+
+it.each([[1], [2], [3], [3, 1], [7, 3]])(
+  'the warning for PBFT with n = %i, f = %s',
+  async (n, f?: number) => {
+    says(tooFewReplicas(await infoOf(sourceOf('pbft', n, f))));
+  },
+);
