@@ -74,6 +74,7 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     const { page } = visit;
     await page.keyboard.press('0');
     await page.keyboard.press('f');
+    await page.getByRole('button', { name: 'More', exact: true }).click();
     await page.getByRole('button', { name: /^Compose/ }).click();
     await page.getByRole('combobox', { name: /its next/ }).selectOption('PRE-PREPARE');
     for (const id of [2, 3]) {
@@ -95,7 +96,7 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
       await actions.restart({ replicas: 10 });
       await actions.move({ kind: 'time', target: 60_000 });
       actions.select({ kind: 'replica', replica: 1 });
-      actions.setTab('quorum');
+      actions.showSide('quorum');
     });
   },
   'diagram-100': async (visit) => {

@@ -27,8 +27,6 @@ export interface LabCover {
   /** The name of its button in the header. */
   readonly title: string;
   readonly icon: Icon;
-  /** The list of scenarios has a button with this label. It opens the scenario with the panel. */
-  readonly example: { readonly label: string; readonly scenario: string };
   readonly panel: () => Promise<() => ReactNode>;
 }
 

@@ -39,7 +39,7 @@ test(
         .getByRole('dialog', { name: 'Faults of R3' })
         .getByRole('button', { name: /^Crash/ })
         .click();
-      await expect(replica(page, 3)).toHaveAccessibleName(/^R3, crashed/);
+      await expect(replica(page, 3)).toHaveAccessibleName(/^R3, down/);
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
 
       const branches = await side(page, 'Tools', 'Branches');
@@ -53,7 +53,9 @@ test(
       await expect(compared(page)).toContainText('Here: R3 crashes.');
       await expect(differs(page).first()).toHaveAccessibleName(/R3.*crashed here.*up there/);
       await expect(differs(page).last()).toHaveAccessibleName(/R3.*up here.*crashed there/);
-      await expect(other(page).getByRole('button', { name: /^R3, / })).not.toHaveAccessibleName(/crashed/);
+      await expect(other(page).getByRole('button', { name: /^R3, / })).not.toHaveAccessibleName(
+        /^R\d+, down/,
+      );
       await expect.poll(() => overlaps(page)).toEqual([]);
       await expectNoAxeViolations(areas(page, 'stage'));
 
@@ -66,11 +68,11 @@ test(
       await expect(other(page)).toHaveCount(0);
 
       await button(page, 'Undo: R3 crashes').click();
-      await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).not.toHaveAccessibleName(/^R\d+, down/);
       await expect(branches.getByRole('listitem').first()).toContainText('open');
       await moreMoves(page);
       await button(page, 'Redo: R3 crashes').click();
-      await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
       await expect(branches.getByRole('listitem').last()).toContainText('open');
     },
     'two stages at every size': async (page) => {
@@ -129,7 +131,7 @@ test(
       await expect(spoken(page)).toContainText('R3 crashes');
       await page.keyboard.press('z');
       await expect(spoken(page)).toHaveText('Undone: R3 crashes.');
-      await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).not.toHaveAccessibleName(/^R\d+, down/);
       await page.keyboard.press('Shift+Z');
       await expect(spoken(page)).toHaveText(/Done.*R3 crashes/);
     },

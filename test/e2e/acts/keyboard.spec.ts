@@ -51,14 +51,14 @@ test(
       await moveByKey(page, 'c');
       await page.keyboard.press('0');
       await moveByKey(page, 'x');
-      await expect(replica(page, 0)).toHaveAccessibleName(/^R0, crashed/);
+      await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
 
       await moveByKey(page, 'v');
       await expect(page.getByRole('button', { name: /^R[123], leader, view 1/ })).toHaveCount(1);
       await expectNoAxeViolations(areas(page, 'stage'));
 
       await moveByKey(page, 'x');
-      await expect(replica(page, 0)).not.toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 0)).not.toHaveAccessibleName(/^R\d+, down/);
       await moveByKey(page, 'c');
 
       await page.keyboard.press('2');

@@ -121,7 +121,7 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
 
 /** Both liars are named with what they signed, and one undo makes them honest again. */
 async function expectForkAndWayBack(page: Page): Promise<void> {
-  await expect(verdict(page)).toContainText(/R2.*A \(.*slot 2.*R3.*B \(/s);
+  await expect(verdict(page)).toContainText(/R2.*B \(.*slot 2.*R3.*A \(/s);
   await side(page, 'Inspect', 'Quorum');
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
   for (const id of [0, 1]) {
@@ -137,7 +137,10 @@ async function expectForkAndWayBack(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /all hold so far|pending/ })).toBeVisible();
 }
 
-/** R2 and R3 are prepared for B, nobody is committed; view 1 has to propose B again, and R0 is convicted. */
+/**
+ * R2 and R3 are prepared for version B, the first request, whose letter is A. Nobody is committed. View 1 has
+ * to propose it again, and R0 is convicted.
+ */
 async function expectViewChangeWithB(page: Page): Promise<void> {
   await expect(replica(page, 0)).toHaveAccessibleName(/liar/);
   await page.keyboard.press('v');
@@ -151,9 +154,9 @@ async function expectViewChangeWithB(page: Page): Promise<void> {
   await expect(story).toBeFocused();
   await tabTo(page, story.getByRole('button', { name: '3 What may be proposed' }));
   await page.keyboard.press('Enter');
-  await expect(story.getByRole('row', { name: /^O/ })).toContainText(/B \d+ USD.*(only|all)/);
+  await expect(story.getByRole('row', { name: /^O/ })).toContainText(/A \d+ USD.*(only|all)/);
   for (const id of [2, 3])
-    await expect(story.getByRole('row', { name: new RegExp(`^R${id}`) })).toContainText(/B \d+ USD/);
+    await expect(story.getByRole('row', { name: new RegExp(`^R${id}`) })).toContainText(/A \d+ USD/);
   await page.keyboard.press('Escape');
   await expect(story).toBeHidden();
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });

@@ -23,9 +23,10 @@ test(
       await expect(caption(page)).toContainText('(R0 and R3)');
       await expect(areas(page, 'side', 'timeline')).toHaveCount(0);
       await expect(spoken(page)).toContainText('about slot 2');
-      for (const id of [1, 2]) await expect(replica(page, id)).toHaveAttribute('aria-label', /contradicts/);
+      for (const id of [1, 2])
+        await expect(replica(page, id)).toHaveAttribute('aria-label', /broken promise/);
       for (const id of [0, 3])
-        await expect(replica(page, id)).not.toHaveAttribute('aria-label', /contradicts/);
+        await expect(replica(page, id)).not.toHaveAttribute('aria-label', /broken promise/);
       await expectNoAxeViolations(page);
       await verdict(page).getByRole('button', { name: 'See the two certificates' }).click();
       await expect(page.getByRole('heading', { name: 'The two certificates' })).toBeVisible();

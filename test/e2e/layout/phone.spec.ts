@@ -28,7 +28,7 @@ test(
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
       await replica(page, 1).tap();
       await page.getByRole('dialog', { name: 'Faults of R1' }).getByRole('button', { name: 'Crash' }).tap();
-      await expect(replica(page, 1)).toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 1)).toHaveAccessibleName(/^R\d+, down/);
     },
     'a restart closes the settings, and a refusal does not': async (page) => {
       const settings = page.getByRole('dialog', { name: 'Settings' });

@@ -126,7 +126,7 @@ async function typeLetters(page: Page): Promise<void> {
 }
 
 async function expectUntouched(page: Page): Promise<void> {
-  await expect(replica(page, 1)).not.toHaveAccessibleName(/crashed/);
+  await expect(replica(page, 1)).not.toHaveAccessibleName(/^R\d+, down/);
   await expectCursor(page, 6);
   await expect(areas(page, 'header')).toBeVisible();
 }

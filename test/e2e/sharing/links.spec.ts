@@ -35,12 +35,12 @@ test(
       const at = await cursor(page);
       await page.reload();
       await expectCursor(page, at);
-      await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
       await page.keyboard.press('z');
       // What the link brings along can be taken back, and done again.
-      await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).not.toHaveAccessibleName(/^R\d+, down/);
       await page.keyboard.press('Shift+Z');
-      await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
     },
     'the open session is not lost to a bad link': async (page) => {
       await round(page);
@@ -130,7 +130,7 @@ test(
         await other.addInitScript(() => Object.defineProperty(window, 'Worker', { value: undefined }));
         await other.goto(link);
         await expect(other.getByText('All replicas run in one thread here')).toBeVisible();
-        await expect(replica(other, 3)).toHaveAccessibleName(/crashed/);
+        await expect(replica(other, 3)).toHaveAccessibleName(/^R\d+, down/);
         await expectCursor(other, await cursor(page));
         expect(await traceHash(other)).toBe(await traceHash(page));
         await expect(other.getByRole('region', { name: 'Timeline' })).toBeVisible();

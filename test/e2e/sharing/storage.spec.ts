@@ -23,7 +23,7 @@ test(
       await expect(list).toContainText('1 intervention');
       await expectNoAxeViolations(list);
       await list.getByRole('listitem').getByRole('button').first().click();
-      await expect(replica(page, 3)).toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
       expect([await cursor(page), await traceHash(page)]).toEqual([at, hash]);
       // Its save is still pending, and must not bring it back.
       await fromMenu(page, 'Recent sessions');

@@ -20,7 +20,12 @@ export async function side(page: Page, part: string, tab?: string): Promise<Loca
   const opener = page.locator('.hdr-parts').getByRole('button', { name: part });
   if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click();
   const panel = page.getByRole('region', { name: part, exact: true });
-  if (tab !== undefined) await panel.getByRole('tab', { name: tab }).click();
+  // A tab that was pressed keeps the arrow keys.
+  if (
+    tab !== undefined &&
+    (await panel.getByRole('tab', { name: tab }).getAttribute('aria-selected')) !== 'true'
+  )
+    await panel.getByRole('tab', { name: tab }).click();
   return panel;
 }
 
@@ -96,7 +101,7 @@ export function round(page: Page): Promise<void> {
 export async function crash(page: Page, id: number): Promise<void> {
   await page.keyboard.press(String(id));
   await page.keyboard.press('x');
-  await expect(replica(page, id)).toHaveAccessibleName(new RegExp(`^R${id}, crashed`));
+  await expect(replica(page, id)).toHaveAccessibleName(new RegExp(`^R${id}, down`));
 }
 
 /** Begins the open scenario anew with other numbers, by the names of their fields. */

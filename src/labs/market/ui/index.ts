@@ -11,7 +11,6 @@ export const ui: LabUi = {
   cover: {
     title: 'Market',
     icon: Scale,
-    example: { label: 'Open the market', scenario: 'trading-day' },
     panel: async () => (await import('./panel/market-panel.tsx')).MarketPanel,
   },
 };

@@ -19,7 +19,7 @@ test(
       await press('Restart with these');
       await expect(replica(page, 0)).toHaveAccessibleName(/5 votes/);
       await press('All crash');
-      for (const id of [2, 3]) await expect(replica(page, id)).toHaveAccessibleName(/crashed/);
+      for (const id of [2, 3]) await expect(replica(page, id)).toHaveAccessibleName(/^R\d+, down/);
       await panel.getByLabel('Votes of R0').fill('1');
       await press('Ask for this change');
       await expect(panel.getByRole('alert')).toContainText('3 of 4');
