@@ -1,16 +1,23 @@
-/** The board as text: its rows in a table, and below it its brackets and its key. */
+/** The board as text: its rows in a table, and below it its brackets, its key and its blocks. */
 import { isDigest } from '../../core/kernel/form.ts';
-import { shortDigest } from '../../core/text/names.ts';
+import { shortDigest, wholeSentence } from '../../core/text/names.ts';
 import type { Board } from '../../session/frames/board.ts';
 import { CsvButton } from '../parts/export/csv-button.tsx';
 import { boardTable } from './csv.ts';
 import { valueWords } from './parts/words.ts';
+import { treeWords } from './tree/notes.ts';
 
 export function BoardTable({ board }: { readonly board: Board }) {
   const { columns, rows } = boardTable(board);
   const brackets =
-    board.kind === 'tree' ? [] : board.brackets.map(({ column, text }) => `${column}: ${text}.`);
+    board.kind === 'tree'
+      ? board.brackets.map(({ text }) => wholeSentence(text))
+      : board.brackets.map(({ column, text }) => `${column}: ${text}.`);
   const said = [...brackets, ...board.key.map((value) => `${value.letter}: ${valueWords(value)}.`)];
+  const lines = [
+    ...(said.length > 0 ? [said.join(' ')] : []),
+    ...(board.kind === 'tree' ? treeWords(board) : []),
+  ];
   return (
     <table aria-label={board.title}>
       <caption>
@@ -35,11 +42,13 @@ export function BoardTable({ board }: { readonly board: Board }) {
           </tr>
         ))}
       </tbody>
-      {said.length > 0 && (
+      {lines.length > 0 && (
         <tfoot>
-          <tr>
-            <td colSpan={columns.length}>{said.join(' ')}</td>
-          </tr>
+          {lines.map((line) => (
+            <tr key={line}>
+              <td colSpan={columns.length}>{line}</td>
+            </tr>
+          ))}
         </tfoot>
       )}
     </table>

@@ -14,7 +14,7 @@ import { call, type Problem } from '../../session/open/call.ts';
 import { readSession } from '../../session/run/page-session.ts';
 import { sessionFile } from '../../session/run/session-data.ts';
 import { type Cut, cutScenario, payees } from './model/cut.ts';
-import { type CutRun, cutStory } from './model/outcome.ts';
+import { type CutRun, type CutStory, cutStory } from './model/outcome.ts';
 import { cutCaptions } from './text/captions.ts';
 
 export const service = () => ({ runs: call({ full: cutRuns, local: 'same' }) });
@@ -59,8 +59,14 @@ export async function cutRun(source: ScenarioSource): Promise<CutRun | Problem> 
     protocol: { id: manifest.id, title: manifest.title },
     replicas,
     quorum: manifest.cluster.quorum(replicas, faults),
+    opensAt: openingOf(story, events),
     session: sessionFile(told),
   };
+}
+
+function openingOf({ payments, mended }: CutStory, events: readonly TraceEvent[]): number {
+  const times = payments.flatMap(({ answer }) => (answer && answer.at < mended.at ? [answer.at] : []));
+  return times.length === 0 ? mended.cursor : events.findIndex(({ at }) => at > Math.max(...times));
 }
 
 /** The rule by which the replica of an event goes back to an earlier state. */

@@ -168,7 +168,7 @@ export interface BoardBlock {
   readonly count?: VoteCount;
   /** "1 BTC to account 2"; absent if it holds no request. */
   readonly payment?: string;
-  /** Absent without a payment, and until the block is sent. */
+  /** Absent until the block is sent, and for most blocks without a payment. */
   readonly letter?: string;
   /** The payer has signed another payment in its place, which another block holds. */
   readonly isContested?: true;

@@ -48,13 +48,14 @@ const LINE = 1.3;
 const BRACKET = 2.1;
 const BETWEEN_LANES = 0.5;
 /** How far the notes of a block may reach beyond it. */
-const SPREAD = 4.5;
+const SPREAD = 7;
 
 const MOST_BRANCHES = 8;
 
-export function layoutOf(board: TreeBoard & Wanted, room: Room): TreeLayout {
+/** Null if the room is too low for the fork that matters most. */
+export function layoutOf(board: TreeBoard & Wanted, room: Room): TreeLayout | null {
   const all = branchesOf(board.blocks);
-  const ranked = all.toSorted((a, b) => b.weight - a.weight || endOf(b) - endOf(a));
+  const ranked = rankedOf(all);
   const needed = Math.max(1, Math.min(2, ranked.filter(({ weight }) => weight > 1).length));
   const smaller = (share: number): number => Math.max(MIN_FONT, room.font * share);
   const most = Math.min(MOST_BRANCHES, all.length);
@@ -70,7 +71,17 @@ export function layoutOf(board: TreeBoard & Wanted, room: Room): TreeLayout {
     const layout = laidOut(board, withStems(all, ranked.slice(0, count)), { ...room, font }, detail);
     if (layout.height <= room.height) return spread(layout, room.height);
   }
-  return laidOut(board, withStems(all, ranked.slice(0, 1)), { ...room, font: MIN_FONT }, 0);
+  return null;
+}
+
+/** Only the branch that matters most, for a room that holds no more. */
+export function leastLayoutOf(board: TreeBoard, room: Room): TreeLayout {
+  const all = branchesOf(board.blocks);
+  return laidOut(board, withStems(all, rankedOf(all).slice(0, 1)), { ...room, font: MIN_FONT }, 0);
+}
+
+function rankedOf(branches: readonly Branch[]): readonly Branch[] {
+  return branches.toSorted((a, b) => b.weight - a.weight || endOf(b) - endOf(a));
 }
 
 /** Moves the lanes apart if there is room. */
@@ -95,12 +106,7 @@ function withStems(all: readonly Branch[], chosen: readonly Branch[]): readonly 
 function laidOut(board: TreeBoard, branches: readonly Branch[], { width, font }: Room, detail: Detail) {
   const small = Math.max(MIN_FONT, 0.88 * font);
   const { items, gap } = itemsOf(board, branches, width, font);
-  const brackets = bracketsOf(
-    board.brackets.filter(({ isSecret }) => isSecret || detail > 0),
-    items,
-    width,
-    small,
-  );
+  const brackets = detail === 0 ? [] : bracketsOf(board.brackets, items, width, small);
   const tops: number[] = [];
   const lines: Line[] = [];
   let y = 0;
@@ -113,7 +119,7 @@ function laidOut(board: TreeBoard, branches: readonly Branch[], { width, font }:
     lines.push(...own);
     y = Math.max(y, ...own.map((line) => line.y + (LINE * small) / 2)) + BETWEEN_LANES * font;
   }
-  return { font, small, height: y, gap, items, tops, lines, brackets };
+  return { font, small, height: y - 0.3 * font, gap, items, tops, lines, brackets };
 }
 
 /** Where the arrow of a branch turns towards its parent. */
@@ -144,12 +150,10 @@ function linesIn(lane: number, items: readonly Item[], { width, gap, font, top }
     const [before, after] = [noted[index - 1]?.item, noted[index + 1]?.item];
     const margin = font / 5;
     const walls = [
-      ...trunks,
-      item.left - SPREAD * font,
-      item.right + SPREAD * font,
+      ...[...trunks, item.left - SPREAD * font, item.right + SPREAD * font],
       before ? (before.right + item.left) / 2 : -margin,
+      after ? (item.right + after.left) / 2 : width + margin,
     ];
-    walls.push(after ? (item.right + after.left) / 2 : width + margin);
     const from = Math.max(...walls.filter((x) => x < item.left)) + margin;
     const to = Math.min(...walls.filter((x) => x > item.right)) - margin;
     const own = notes.flatMap((note) => {

@@ -1,6 +1,7 @@
 /** The words on a block and below it. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { BoardBlock, Standing } from '../../../session/frames/board.ts';
+import { counted, shortDigest } from '../../../core/text/names.ts';
+import type { BoardBlock, Standing, TreeBoard } from '../../../session/frames/board.ts';
 import { textWidth } from '../parts/measure.ts';
 import { isTold } from './branches.ts';
 
@@ -10,16 +11,13 @@ export interface Note {
   readonly look: 'state' | 'payment' | 'struck' | 'undone-payment' | 'undone' | 'tip' | 'lock';
 }
 
-/**
- * 2: everything. 1: only the payments of the story have words. 0: nor do states, and only a secret chain has
- * a bracket.
- */
+/** 2: everything. 1: only the payments of the story have words. 0: no states and no brackets either. */
 export type Detail = 0 | 1 | 2;
 
 /** "A · epoch 3", or without the axis "A · 3". */
 export function labelOf({ place, letter }: BoardBlock, axis: string): string {
   if (place === 0) return 'start';
-  return `${letter === undefined ? '' : `${letter} · `}${axis} ${place}`.replace(/(^| ) /, '$1');
+  return [letter && `${letter} ·`, axis, place].filter(Boolean).join(' ');
 }
 
 /** From top to bottom. */
@@ -28,6 +26,8 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
   const notes: Note[] = [];
   const state = stateOf(block);
   if (state !== null && detail > 0) notes.push({ text: state, look: 'state' });
+  if (payment === undefined && block.letter !== undefined && detail === 2)
+    notes.push({ text: 'empty', look: 'state' });
   if (payment !== undefined && (detail === 2 || isTold(block))) {
     const look = isRefused ? 'struck' : isUndone ? 'undone-payment' : 'payment';
     notes.push({ text: payment.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0'), look });
@@ -35,7 +35,18 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
     else if (isUndone) notes.push({ text: 'undone', look: 'undone' });
   }
   if (lockOf) notes.push({ text: namesOf(lockOf), look: 'lock' });
-  return [...notes, ...tipOf.map((standing): Note => ({ text: standingWords(standing), look: 'tip' }))];
+  const tips = tipOf.map(standingWords);
+  const lines = detail === 0 && tips.length > 1 ? [tips.join(', ')] : tips;
+  return [...notes, ...lines.map((text): Note => ({ text, look: 'tip' }))];
+}
+
+/** A sentence for each block, the newest first. Hashes tell blocks with the same number apart. */
+export function treeWords({ blocks, axis, omitted }: TreeBoard): readonly string[] {
+  const each = blocks.map((block) => {
+    const after = block.parent === null ? '' : `, after block ${shortDigest(block.parent)}`;
+    return `Block ${shortDigest(block.id)}${after}: ${blockWords(block, axis)}.`;
+  });
+  return [...each.reverse(), ...(omitted > 0 ? [`Left out: ${counted(omitted, 'older block')}.`] : [])];
 }
 
 /** All that the picture says of a block, for those who do not see it. */

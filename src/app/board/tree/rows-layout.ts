@@ -1,4 +1,4 @@
-/** Fits the rows below a tree. They take less than half of the room, and the most telling ones stay. */
+/** Fits the rows below a tree. If they are too many, the most telling ones stay. */
 import type { TreeBoard, TreeRow } from '../../../session/frames/board.ts';
 import { MIN_FONT, type Room, textWidth, widest } from '../parts/measure.ts';
 import { endWidth } from '../parts/row-parts.tsx';
@@ -10,7 +10,7 @@ export interface RowsLayout {
   /** With the line of headings. */
   readonly height: number;
   readonly rows: readonly TreeRow[];
-  /** The number of replicas whose rows have no room. */
+  /** The number of replicas whose rows have no room. The line of headings says it. */
   readonly others: number;
   /** The right end of each balance. */
   readonly balances: readonly number[];
@@ -18,14 +18,18 @@ export interface RowsLayout {
   readonly end: number;
 }
 
-const SHARE = 0.38;
+/** The headings and two rows, whatever the room. */
+const LEAST_LINES = 3;
 /** In units of the font. */
-const PITCH = { least: 1.3, most: 1.6 } as const;
+const PITCH = { least: 1.45, most: 1.7 } as const;
 
 export function rowsLayoutOf(board: TreeBoard, room: Room): RowsLayout {
-  const most = SHARE * room.height;
-  const lines = Math.min(board.rows.length + 1, Math.max(3, Math.floor(most / (PITCH.least * MIN_FONT))));
-  const rows = lines > board.rows.length ? board.rows : tellingOf(board.rows, lines - 2);
+  const most = room.height;
+  const lines = Math.min(
+    board.rows.length + 1,
+    Math.max(LEAST_LINES, Math.floor(most / (PITCH.least * MIN_FONT))),
+  );
+  const rows = lines > board.rows.length ? board.rows : tellingOf(board.rows, lines - 1);
   const others = board.rows.filter((row) => !rows.includes(row)).flatMap(({ replicas }) => replicas).length;
   const across = (font: number) => columnsOf(board, rows, font);
   const fitting = (room.font * room.width) / (across(room.font).end + endWidth(rows, room.font));
@@ -34,11 +38,11 @@ export function rowsLayoutOf(board: TreeBoard, room: Room): RowsLayout {
   return { font, pitch, height: lines * pitch, rows, others, ...across(font) };
 }
 
-/** Liars and states that differ first, then the largest groups. */
+/** Honest replicas whose state differs first, then the largest group, then liars, then by size. */
 function tellingOf(rows: readonly TreeRow[], count: number): readonly TreeRow[] {
-  const rank = ({ lies, end }: TreeRow): number =>
-    Number(lies) + 2 * Number(end !== null && end.differs !== 'no');
-  const ranked = rows.toSorted((a, b) => rank(b) - rank(a) || b.replicas.length - a.replicas.length);
+  const bySize = rows.toSorted((a, b) => b.replicas.length - a.replicas.length);
+  const apart = bySize.filter(({ lies, end }) => !lies && end !== null && end.differs !== 'no');
+  const ranked = [...new Set([...apart, bySize[0], ...bySize.filter(({ lies }) => lies), ...bySize])];
   return rows.filter((row) => ranked.indexOf(row) < count);
 }
 
@@ -48,7 +52,7 @@ export function groupWords(row: TreeRow): string {
 }
 
 function columnsOf({ accounts }: TreeBoard, rows: readonly TreeRow[], font: number) {
-  let x = Math.max(widest(rows.map(groupWords), font, true), 5 * font);
+  let x = Math.max(widest(rows.map(groupWords), font, true), textWidth('00 not shown', font));
   const balances = accounts.map((account, index) => {
     x +=
       font +

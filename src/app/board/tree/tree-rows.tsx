@@ -23,7 +23,7 @@ export function TreeRows({ accounts, layout }: TreeRowsProps) {
         <text x={end} y={pitch / 2}>
           state
         </text>
-        {others > 0 && <text y={(rows.length + 1.5) * pitch}>and {others} more</text>}
+        {others > 0 && <text y={pitch / 2}>{others} not shown</text>}
       </g>
       {rows.map((row, index) => {
         const y = (index + 1.5) * pitch;

@@ -10,10 +10,10 @@ import { useAsked } from '../../store/hooks/veil.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import type { Room } from '../parts/measure.ts';
+import { treeFitOf } from './fit.ts';
 import type { Item } from './items.ts';
-import { layoutOf, type TreeLayout } from './layout.ts';
+import type { TreeLayout } from './layout.ts';
 import { blockWords } from './notes.ts';
-import { rowsLayoutOf } from './rows-layout.ts';
 import { Arrow, Bracket, ItemView, NoteLine } from './tree-parts.tsx';
 import { TreeRows } from './tree-rows.tsx';
 import './tree.css';
@@ -23,22 +23,15 @@ const WhyPopover = lazyPart(
   (module) => module.WhyPopover,
 );
 
-/** If the tree allows it, so many lines are kept free for the rows, so that they do not jump. */
-const USUAL_LINES = 4;
-
 export function TreeView({ board, room }: { readonly board: TreeBoard; readonly room: Room }) {
   const { width, height, font } = room;
   const [fold, setFold] = useState<{ readonly board: TreeBoard; readonly id: string } | null>(null);
   // A fold closes again when the playhead moves.
   const opened = fold?.board === board ? fold.id : undefined;
-  const { rows, tree } = useMemo(() => {
-    const below = rowsLayoutOf(board, { width, height, font });
-    return {
-      rows: below,
-      tree: layoutOf({ ...board, opened }, { width, height: height - below.height, font }),
-    };
-  }, [board, opened, width, height, font]);
-  const top = Math.max(tree.height, height - Math.max(rows.height, USUAL_LINES * rows.pitch));
+  const { rows, tree } = useMemo(
+    () => treeFitOf({ ...board, opened }, { width, height, font }),
+    [board, opened, width, height, font],
+  );
   return (
     <>
       {tree.items.map((item) => (
@@ -51,9 +44,11 @@ export function TreeView({ board, room }: { readonly board: TreeBoard; readonly 
       {tree.lines.map((line) => (
         <NoteLine key={`${line.x} ${line.y}`} line={line} font={tree.small} />
       ))}
-      <g transform={`translate(0 ${top})`}>
-        <TreeRows accounts={board.accounts} layout={rows} />
-      </g>
+      {rows !== null && (
+        <g transform={`translate(0 ${rows.top})`}>
+          <TreeRows accounts={board.accounts} layout={rows} />
+        </g>
+      )}
     </>
   );
 }

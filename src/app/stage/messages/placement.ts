@@ -216,7 +216,10 @@ function styled(flight: Flight, scene: Omit<Scene, keyof When>): Omit<Mark, 'cou
   const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
-  const letter = summary.view === null ? null : (letters.get(valueKey(summary.slot, summary.digest)) ?? null);
+  const letter =
+    summary.view === null || summary.hollow
+      ? null
+      : (letters.get(valueKey(summary.slot, summary.digest)) ?? null);
   const own = style?.small === true ? SMALL_MARK : layout.level.mark;
   const size = letter === null || own < OUTLINED_FROM ? own : LETTER_MARK;
   const outlined = size >= OUTLINED_FROM;

@@ -4,7 +4,7 @@
  */
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import type { Waiting } from '../../../core/kernel/waiting.ts';
-import type { BoardWhy } from '../../../session/frames/board.ts';
+import type { BoardWhy, TreeBoard } from '../../../session/frames/board.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { useUi } from './use-store.ts';
 
@@ -33,6 +33,7 @@ export function veiled(frame: Frame, asked: string): Frame {
     ...frame,
     replicas: frame.replicas.map((replica) => veiledReplica(replica, types)),
     clients: types.has(REPLY) ? frame.clients.map(veiledClient) : frame.clients,
+    ...(frame.board?.kind === 'tree' && { board: veiledTree(frame.board, types) }),
   };
   kept.set(frame, { asked, shown });
   return shown;
@@ -60,6 +61,13 @@ export function veiledWhy(why: BoardWhy, asked: string): BoardWhy {
     votes: votes !== null && types.has(votes.type) ? { ...votes, needed: Number.NaN } : votes,
     waiting: waiting && veiledNeeds(waiting, types),
   };
+}
+
+function veiledTree(board: TreeBoard, types: ReadonlySet<string>): TreeBoard {
+  const blocks = board.blocks.map(({ count, ...block }) =>
+    count ? { ...block, count: types.has(count.type) ? { ...count, needed: null } : count } : block,
+  );
+  return { ...board, blocks };
 }
 
 function ringsIn({ slots, change }: ReplicaGlyph): readonly Ring[] {

@@ -37,7 +37,9 @@ export interface CutRun extends CutStory {
   readonly quorum: number;
   /** What else an answer needs. */
   readonly remark?: string | undefined;
-  /** Opens this run on the stage. */
+  /** The cursor at which the last answer during the cut is complete; without one, the end of the cut. */
+  readonly opensAt: number;
+  /** Opens this run in a player. */
   readonly session: unknown;
 }
 

@@ -7,20 +7,28 @@ import { packs } from '../../../assembly/protocols.ts';
 
 const compared = packs.filter(({ underCut }) => underCut !== false).map(({ definition }) => definition);
 
-test('a longer cut costs a bitcoin where work decides, and the run opens', async ({ page }) => {
-  const runOf = (title: string) => page.getByRole('region', { name: title, exact: true });
-  const lossOf = (title: string) => runOf(title).locator('strong').last();
+test('a longer cut costs a bitcoin where work decides, and the run plays in the lab', async ({ page }) => {
+  const rowOf = (title: string) => page.getByRole('radio', { name: new RegExp(`^${title}\\.`) });
+  const board = page.getByRole('region', { name: 'Board' });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/cut?seconds=5');
-  for (const { title } of compared) await expect(lossOf(title)).toHaveText('0 dollars');
-  await page.getByRole('link', { name: '20 s' }).click();
-  await expect(page.getByRole('link', { name: '20 s' })).toHaveAttribute('aria-current', 'true');
-  await expect(page.locator('[aria-busy=true]')).toHaveCount(0);
-  for (const { title, cluster } of compared)
-    await expect(lossOf(title)).toHaveText(cluster.work ? '60,000 dollars' : '0 dollars');
+  for (const { title } of compared) await expect(rowOf(title)).toHaveAccessibleName(/Consistent\? yes/);
+  await page.getByRole('radio', { name: '20 s' }).click();
+  for (const { title, cluster } of compared) {
+    await rowOf(title).click();
+    const side = cluster.work ? 'availability' : 'consistency';
+    await expect(page.getByRole('region', { name: 'Conclusion' })).toContainText(`${title} keeps ${side}`);
+    await expect(replica(page, 3)).toBeVisible();
+    if (!cluster.work) continue;
+    await page.getByRole('button', { name: /^undone, from/ }).click();
+    await expect(board.getByRole('gridcell', { name: /to account 3, undone/ })).toBeVisible();
+  }
+  await page.getByText('All protocols on one time axis').click();
+  await page
+    .getByRole('button', { name: /^See it/ })
+    .first()
+    .click();
+  await expect(rowOf(compared[0]?.title ?? '')).toBeChecked();
+  await expect(board).toBeInViewport();
   await expectNoAxeViolations(page);
-  const way = page.getByRole('button', { name: /^See it/ }).last();
-  await way.click();
-  await expect(replica(page, 3)).toBeVisible();
-  await page.goBack();
-  await expect(way).toBeVisible();
 });

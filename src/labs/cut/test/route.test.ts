@@ -22,6 +22,12 @@ it.each([
   expect(route.read(hash)).toEqual({ ok: true, value: usual }),
 );
 
+it('names the run that plays, and its moment', () => {
+  const shown = { ...usual, protocol: 'pbft', at: 7 };
+  expect(route.read(hashOfCut(shown))).toEqual({ ok: true, value: shown });
+  expect(route.read('#/cut?at=x')).toEqual({ ok: true, value: usual });
+});
+
 it('takes the first of two values', () =>
   expect(route.read('#/cut?seed=7&seed=8')).toMatchObject({ value: { seed: 7 } }));
 

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { packs } from '../../../assembly/protocols.ts';
 import type { ScenarioSource } from '../../../core/scenario/schema.ts';
+import { createEngine } from '../../../engine/engine.ts';
 import { type Cut, cutScenario } from '../model/cut.ts';
 import { availability, type CutRun, consistency, isLost } from '../model/outcome.ts';
 import { cutRun, cutRuns } from '../service.ts';
@@ -39,6 +40,21 @@ describe.each([{ right: [3] }, { right: [0] }, { right: [2, 3] }])(
     });
   },
 );
+
+it('a run opens during the cut, and has a caption wherever a client learns something', async () => {
+  for (const { session, opensAt, payments, mended } of sound(await cutRuns(usual))) {
+    const engine = createEngine();
+    const { frame } = sound(await engine.open({ kind: 'json', value: session }, 'inline', opensAt));
+    expect([frame.caption?.from, frame.cuts.length > 0]).toEqual([opensAt, true]);
+    for (const moment of [
+      mended,
+      ...payments.flatMap(({ answer, undone }) => [answer ?? [], undone ?? []].flat()),
+    ]) {
+      const moved = await engine.move(0, { kind: 'time', target: moment.at });
+      expect(moved.frame.caption?.from).toBeGreaterThanOrEqual(moment.cursor);
+    }
+  }
+});
 
 it('gives the same result for the same seed', async () => {
   expect(await cutRuns(usual)).toEqual(await cutRuns(usual));

@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { goldenWords } from '../../../../test/support/golden-words.ts';
 import { availability, type CutPayment, consistency } from '../model/outcome.ts';
 import {
+  answerWords,
   availabilityWords,
+  capWords,
   consentWords,
   consistencyWords,
   cutLossWords,
@@ -47,6 +49,7 @@ describe.each([
     says(availabilityWords(story));
     says(cutLossWords(story, [2, 3]));
     for (const payment of payments) says(paymentWords(payment));
+    says(`${answerWords(story)} ${capWords(story, 'it')}`);
   });
 });
 

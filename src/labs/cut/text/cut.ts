@@ -76,14 +76,12 @@ export function answerWords(story: CutStory): string {
 
 /** The side of CAP that a protocol took in this run. */
 export function capWords(story: CutStory, protocol: string): string {
-  const kept = [
-    ...(consistency(story).holds ? ['consistent'] : []),
-    ...(availability(story).holds ? ['available'] : []),
-  ];
-  const side = kept.length === 0 ? 'neither' : kept.length === 1 ? kept[0] : 'both, because one side refused';
+  const [isConsistent, isAvailable] = [consistency(story).holds, availability(story).holds];
+  const one = isConsistent ? 'keeps consistency' : 'keeps availability';
+  const side = isConsistent === isAvailable ? `keeps ${isConsistent ? 'both, by luck' : 'neither'}` : one;
   return (
-    'CAP (Gilbert and Lynch 2002): in a cut, no protocol can promise to be consistent and available. ' +
-    `Here ${protocol} is ${side}.`
+    'CAP (Gilbert and Lynch 2002): in a cut, no protocol can promise both consistency and availability. ' +
+    `Here ${protocol} ${side}.`
   );
 }
 

@@ -61,7 +61,7 @@ export function CutPage() {
       {run === undefined ? (
         loading && <p className="panel-wait">{cutWords.running}</p>
       ) : (
-        <Played run={run} at={at ?? run.mended.cursor} />
+        <Played run={run} at={at ?? run.opensAt} />
       )}
     </LabPage>
   );
@@ -70,7 +70,7 @@ export function CutPage() {
 function Played({ run, at }: { readonly run: CutRun; readonly at: number }) {
   const source = useMemo(() => ({ kind: 'json', value: run.session }) as const, [run]);
   return (
-    <Player source={source} at={at} from={0}>
+    <Player source={source} at={at} from={0} speed={2}>
       <Picture />
       <PlayedLanes run={run} />
     </Player>

@@ -64,7 +64,11 @@ export function Lanes({ run: { payments, mended }, end, onGo, children }: LanesP
         </div>
       ))}
       <p className="cut-axis">
-        <span className="cut-mended">{cutWords.mended(mended.at)}</span>
+        <span className="cut-mended">
+          <button type="button" className="link" onClick={() => onGo(mended.cursor)}>
+            {cutWords.mended(mended.at)}
+          </button>
+        </span>
         {children}
       </p>
     </div>

@@ -1,6 +1,13 @@
 /** Races between miners: chance, the exact laws and the published numbers agree. */
 import { expect, it } from 'vitest';
-import { selfishByChance, selfishByLaw, undoneByChance, undoneByLaw, undoneByPaper } from '../model/races.ts';
+import {
+  enoughBlocks,
+  selfishByChance,
+  selfishByLaw,
+  undoneByChance,
+  undoneByLaw,
+  undoneByPaper,
+} from '../model/races.ts';
 
 it('a payment is undone as often as published', () => {
   const percent = (share: number) => Number((100 * share).toFixed(3));
@@ -15,6 +22,9 @@ it('a payment is undone as often as published', () => {
   expect(undoneByPaper(0.1, 10)).toBeCloseTo(0.0000012, 7);
   expect(undoneByPaper(0.3, 20)).toBeCloseTo(0.0024804, 7);
 });
+
+it('an attacker with more work needs more blocks to wait for', () =>
+  expect([0.1, 0.3, 0.5].map(enoughBlocks)).toEqual([4, 20, 500]));
 
 it('a selfish miner gets what was published', () => {
   const found = [0, 0.5, 1].map((followers) => Number(selfishByLaw(0.3, followers).toFixed(4)));

@@ -5,6 +5,7 @@ import { Fold } from '../../../app/lab/fold.tsx';
 import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
 import { useRoute } from '../../../app/routes/use-route.ts';
+import { useMedia } from '../../../app/widgets/use-media.ts';
 import { enoughBlocks, undoneByLaw } from '../model/races.ts';
 import type { RaceResult } from '../model/real-race.ts';
 import { miningWords as words } from '../text/mining.ts';
@@ -26,6 +27,9 @@ export function MiningPage() {
   const choose = (changes: Parameters<typeof route.hash>[0]): void => {
     location.hash = route.hash({ attacker, blocks, ...changes });
   };
+  // On a phone the picture needs the room.
+  const isPhone = useMedia('(max-width: 760px)');
+  const races = <Races results={list} shown={shown} onChange={(one) => choose({ race: one })} />;
   return (
     <LabPage
       entry={entry}
@@ -44,6 +48,7 @@ export function MiningPage() {
             options={waits}
             onChange={(one) => choose({ blocks: one })}
           />
+          {isPhone && races}
         </>
       }
       conclusion={
@@ -62,7 +67,7 @@ export function MiningPage() {
       ) : (
         <Player source={source} autoplay />
       )}
-      <Races results={list} shown={shown} onChange={(one) => choose({ race: one })} />
+      {!isPhone && races}
     </LabPage>
   );
 }

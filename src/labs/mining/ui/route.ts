@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
 
 export const attackers = [10, 20, 30, 40, 45] as const;
-export const waits = [1, 2, 3, 6, 12] as const;
+export const waits = [1, 2, 3, 6, 20] as const;
 /** The number of a race is its seed. */
 export const raceNumbers = Array.from({ length: 20 }, (_, i) => i + 1);
 

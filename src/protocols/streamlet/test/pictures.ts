@@ -3,10 +3,6 @@ import type { Visit } from '../../../../test/pictures/visit.ts';
 
 export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
   'block-tree': async (visit) => {
-    await visit.go('#/streamlet/streamlet-late-votes?at=80&open=inspector&select=R0');
-    await visit.page
-      .getByRole('heading', { name: /block/i })
-      .first()
-      .evaluate((heading) => heading.scrollIntoView({ block: 'start' }));
+    await visit.go('#/streamlet/streamlet-late-votes?at=80');
   },
 };

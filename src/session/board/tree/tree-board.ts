@@ -4,6 +4,7 @@
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { TreeBracket } from '../../../core/kernel/present.ts';
 import type { BoardBlock, BoardRow, Standing, TreeBoard } from '../../frames/board.ts';
+import { letterOf } from '../key.ts';
 import { rowsOf } from '../rows.ts';
 import type { BoardSource } from '../source.ts';
 import { fatesOf } from './fates.ts';
@@ -29,7 +30,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
     const tipOf = stands.get(id);
     return {
       ...blockOf(one),
-      ...payments.of.get(id),
+      ...(payments.of.get(id) ?? emptyRival(one, merged, source)),
       ...(secrets.blocks.has(id) && { isSecret: true }),
       ...(fates.get(id)?.undoneBy && { isUndone: true }),
       ...(broken.includes(one) && { isBroken: true }),
@@ -65,6 +66,18 @@ function blockOf({ node, parent, isOfLiars }: Merged): BoardBlock {
     state: level === node.level ? state : 'known only to liars',
     ...(votes && node.level < 2 && { count: votes }),
   };
+}
+
+/** An empty block needs its letter only where votes for it and for another block must be told apart. */
+function emptyRival(
+  { node }: Merged,
+  merged: readonly Merged[],
+  source: BoardSource,
+): Pick<BoardBlock, 'letter'> {
+  const isRival =
+    node.votes && node.requests && merged.some((one) => one.node !== node && one.node.place === node.place);
+  const letter = isRival ? letterOf(source, node.id) : null;
+  return letter === null ? {} : { letter };
 }
 
 /** The first blocks of two chains that are final at honest replicas. */

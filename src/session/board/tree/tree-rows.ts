@@ -5,7 +5,7 @@ import type { BoardRow, TreeBoard, TreeRow } from '../../frames/board.ts';
 import type { BoardSource } from '../source.ts';
 import type { HeldTree, Merged } from './merged.ts';
 
-/** A replica whose final chain has left that of an honest one is not behind it. Its state differs. */
+/** A replica whose final chain has left that of an honest one is not behind it: its state differs. */
 export function onForks(
   rows: readonly BoardRow[],
   trees: readonly HeldTree[],
@@ -14,7 +14,8 @@ export function onForks(
 ): readonly BoardRow[] {
   const blocks = new Map<Digest | null | undefined, Merged>(merged.map((one) => [one.node.id, one]));
   const finalOf = ({ tree }: HeldTree) => blocks.get(tree.nodes.findLast(({ level }) => level === 3)?.id);
-  const honest = [...new Set(trees.filter(({ lies }) => !lies).map(finalOf))];
+  const rootOf = ({ replica }: HeldTree) => rows.find(({ replicas }) => replicas[0] === replica)?.end?.root;
+  const honest = [...new Map(trees.filter(({ lies }) => !lies).map((one) => [finalOf(one), rootOf(one)]))];
   const areApart = (one: Merged | undefined, other: Merged | undefined): boolean => {
     if (one === undefined || other === undefined) return false;
     const [earlier, later] = one.node.place < other.node.place ? [one, other] : [other, one];
@@ -22,7 +23,10 @@ export function onForks(
     while (ancestor && ancestor.node.place > earlier.node.place) ancestor = blocks.get(ancestor.parent);
     return ancestor !== undefined && ancestor !== earlier;
   };
-  const apart = trees.filter((one) => honest.some((other) => areApart(finalOf(one), other)));
+  const apart = trees.filter((one) => {
+    const [final, root] = [finalOf(one), rootOf(one)];
+    return honest.some(([other, otherRoot]) => root !== otherRoot && areApart(final, other));
+  });
   return rows.map((row) => {
     if (row.end === null || !apart.some(({ replica }) => replica === row.replicas[0])) return row;
     const differs = frame.broken?.kind === 'always' && !row.lies ? 'broken' : 'yes';
@@ -33,7 +37,7 @@ export function onForks(
 /** The balances of these payees; without any, the one that every board shows. */
 export function withBalances(
   rows: readonly BoardRow[],
-  account: string | null,
+  account: string,
   payees: readonly Holding[],
   { run, holders }: BoardSource,
 ): Pick<TreeBoard, 'rows' | 'accounts'> {
@@ -43,8 +47,8 @@ export function withBalances(
     const balances = payees.length > 0 ? own : [end?.balance ?? []].flat();
     return { ...row, end: end && { ...end, balance: null }, balances };
   });
-  const accounts = payees.length > 0 ? payees.map((payee) => `account ${payee.account}`) : [account ?? []];
-  return { rows: grouped(each), accounts: accounts.flat() };
+  const accounts = payees.length > 0 ? payees.map((payee) => `account ${payee.account}`) : [account];
+  return { rows: grouped(each), accounts };
 }
 
 /** Those that are equal but for their replicas become one. */

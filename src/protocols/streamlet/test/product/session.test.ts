@@ -17,20 +17,13 @@ it('votes and replies are counted in words that fit one, and more than are neede
   expect(said).toContainEqual(expect.stringMatching(/^c0.*1 reply.*R0\.$/));
 });
 
-it('a local view does not say who else holds a block, and speaks of epochs', async () => {
+it('a local view speaks of epochs', async () => {
   const { engine, at } = await opened('streamlet-silent-leader');
   const { cursor } = good(await engine.move(at.frame.cursor, { kind: 'time', target: 150_000 })).frame;
-  const holders = async () => {
-    const found = await engine.replica(cursor, 2);
-    if ('problem' in found) throw new Error(found.problem);
-    return found.detail?.tree?.nodes.flatMap((node) => node.holders) ?? null;
-  };
-  expect((await holders())?.length).toBeGreaterThan(0);
   const [all, own] = [await engine.frame(cursor), await engine.replica(cursor, 2)];
   expect(all.replicas[2]?.glyph?.viewWord).toBe('epoch');
   expect('detail' in own && own.detail?.log.viewWord).toBe('epoch');
   const seen = await engine.setLocalView(2, cursor);
-  expect(await holders()).toEqual([]);
   expect('replicas' in seen && seen.replicas[0]?.heard?.viewWord).toBe('epoch');
 });
 
