@@ -13,16 +13,17 @@ test(
     'the block tree shows a fork, says who holds what, and is walked by keys': async (page) => {
       await openPage(page, FORKED);
       await expect(replica(page, 0)).toHaveAccessibleName(/epoch \d+/);
-      const list = page.getByRole('list', { name: 'Blocks that R2 knows, newest first' });
-      await expect(list.getByRole('button', { name: /^epoch 6 / })).toHaveCount(2);
-      const genesis = list.getByRole('button', { name: /^epoch 0 genesis final/ });
-      await genesis.focus();
+      const board = page.getByRole('region', { name: 'Board' });
+      await expect(board.getByRole('gridcell', { name: /epoch 6, / })).toHaveCount(2);
+      await expect(board.getByText('three in a row: epoch 3 is final')).toBeVisible();
+      await board.getByRole('grid').focus();
       await page.keyboard.press('Enter');
-      await expect(genesis).toHaveAttribute('aria-pressed', 'true');
-      await expect(page.getByText('Genesis is final by definition.')).toBeVisible();
-      await page.keyboard.press('Shift+Tab');
-      await page.keyboard.press('Space');
-      await expect(page.getByText(/^Final at R0, R1, R2 and R3\.$/)).toBeVisible();
+      await expect(page.getByRole('dialog')).toContainText('Final at R0, R1, R2 and R3.');
+      await board.getByRole('gridcell', { name: /epoch 3, final/ }).click();
+      await expect(page.getByRole('dialog')).toContainText('Rule “final”');
+      await page.keyboard.press('ArrowRight');
+      await expect(page.getByRole('dialog')).toHaveAccessibleName('Epoch 4: notarised');
+      await page.keyboard.press('Escape');
       await expectNoAxeViolations(areas(page, 'side', 'stage', 'timeline'));
     },
     'a local view names the epoch of the others': async (page) => {

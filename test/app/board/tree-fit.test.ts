@@ -1,0 +1,147 @@
+/**
+ * A block tree fits its room: no text leaves it or lies on another, and the fork and the tips stay in view.
+ */
+import { describe, expect, it } from 'vitest';
+import { type TreeFit, treeFitOf } from '../../../src/app/board/tree/fit.ts';
+import { BLOCK } from '../../../src/app/board/tree/layout.ts';
+import { notesOf, treeWords } from '../../../src/app/board/tree/notes.ts';
+import { veiled } from '../../../src/app/store/hooks/veil.ts';
+import type { BoardBlock, TreeBoard } from '../../../src/session/frames/board.ts';
+import { scriptedFrame } from '../../support/app/fake-script.ts';
+import { cursorsOf, treeAt, treeRun, treeScenarios } from '../../support/runs/trees.ts';
+
+/** What is left of a phone, a laptop and a projector, below the title. */
+const PHONE = { width: 358, height: 171, font: 11 };
+const ROOMS = [PHONE, { width: 612, height: 286, font: 15 }, { width: 892, height: 572, font: 22 }];
+
+function faultsOf({ tree, rows }: TreeFit, room: (typeof ROOMS)[number]): readonly string[] {
+  const { items, lines, tops, font, small } = tree;
+  const boxes = [
+    ...items.map(({ label, left, right, lane }) => ({
+      name: label,
+      left,
+      right,
+      top: tops[lane] ?? 0,
+      high: BLOCK * font,
+    })),
+    ...lines.map(({ text, x, y, width }) => {
+      return {
+        name: text,
+        left: x - width / 2,
+        right: x + width / 2,
+        top: y - 0.6 * small,
+        high: 1.2 * small,
+      };
+    }),
+    { name: 'rows', left: 0, right: rows?.end ?? 0, top: rows?.top ?? -1, high: rows?.height ?? -1 },
+  ];
+  return boxes.flatMap((one, index) => [
+    ...(one.left < -0.01 || one.right > room.width + 0.01 || one.top + one.high > room.height + 0.01
+      ? [`${one.name} is cut`]
+      : []),
+    ...boxes
+      .slice(0, index)
+      .filter((other) => other.left < one.right && one.left < other.right)
+      .filter((other) => other.top < one.top + one.high && one.top < other.top + other.high)
+      .map((other) => `${one.name} lies on ${other.name}`),
+  ]);
+}
+
+function drawn({ tree }: TreeFit): readonly BoardBlock[] {
+  return tree.items.flatMap(({ isFold, blocks }) => (isFold ? [] : blocks));
+}
+
+it.each(treeScenarios)('$id fits every room, with its rows and an honest tip', async (source) => {
+  const run = await treeRun(source, 500);
+  for (const board of cursorsOf(run, 10).map((cursor) => treeAt(run, cursor))) {
+    for (const room of ROOMS) {
+      const fit = treeFitOf(board, room);
+      expect(faultsOf(fit, room)).toEqual([]);
+      expect(fit.rows).not.toBeNull();
+      expect(drawn(fit).some(({ tipOf }) => tipOf?.some(({ lies }) => !lies))).toBe(true);
+    }
+  }
+});
+
+function chain(name: string, length: number, marks: Readonly<Record<number, Partial<BoardBlock>>>) {
+  return Array.from({ length }, (_, index): BoardBlock => {
+    const parent = index === 0 ? 'start' : `${name}${index}`;
+    return {
+      id: `${name}${index + 1}`,
+      parent,
+      place: index + 1,
+      form: 'held',
+      state: 'held',
+      ...marks[index + 1],
+    };
+  });
+}
+
+describe('a long fork of 64 replicas', () => {
+  const ids = (from: number, count: number) => Array.from({ length: count }, (_, index) => from + index);
+  const tip = (replicas: readonly number[]) => ({
+    tipOf: [{ replicas, lies: false, status: 'up' } as const],
+  });
+  const end = { root: 'ab'.repeat(32), balance: null, behind: 0, differs: 'no' } as const;
+  const board: TreeBoard = {
+    ...{ kind: 'tree', title: '', axis: 'view', account: '', key: [], note: '', omitted: 0, brackets: [] },
+    accounts: ['account 2', 'account 3'],
+    blocks: [
+      { id: 'start', parent: null, place: 0, form: 'final', state: 'final' },
+      ...chain('a', 20, {
+        1: { letter: 'A', payment: '1 BTC to account 2', isUndone: true },
+        20: tip(ids(0, 20)),
+      }),
+      ...chain('b', 90, {
+        89: { lockOf: [20, 21] },
+        90: { ...tip(ids(20, 44)), count: { type: 'VOTE', has: 1200, needed: 4300 } },
+      }),
+    ].sort((a, b) => a.place - b.place) as readonly BoardBlock[],
+    rows: ids(0, 64).map((id) => ({
+      replicas: [id],
+      leads: false,
+      lies: id === 63,
+      status: 'up',
+      end,
+      balances: [],
+    })),
+  };
+
+  it.each(ROOMS)(
+    'keeps the fork, the undone payment and both tips in $width px, and counts the rest',
+    (room) => {
+      const fit = treeFitOf(board, room);
+      expect(faultsOf(fit, room)).toEqual([]);
+      expect(drawn(fit).map(({ id }) => id)).toEqual(expect.arrayContaining(['start', 'a1', 'a20', 'b90']));
+      expect(fit.tree.lines.map(({ look }) => look)).toEqual(
+        expect.arrayContaining(['undone-payment', 'undone']),
+      );
+      const folded = fit.tree.items.reduce((sum, { isFold, label }) => sum + (isFold ? Number(label) : 0), 0);
+      expect(folded + drawn(fit).length).toBe(board.blocks.length);
+      expect((fit.rows?.rows.length ?? 0) + (fit.rows?.others ?? 0)).toBe(64);
+      expect(fit.rows?.rows.some(({ lies }) => lies)).toBe(true);
+    },
+  );
+
+  it('opens a fold at its last block', () => {
+    expect(drawn(treeFitOf({ ...board, opened: 'b50' }, PHONE)).map(({ id }) => id)).toContain('b50');
+  });
+
+  it('gives up its rows before its fork', () => {
+    const fit = treeFitOf(board, { ...PHONE, height: 115 });
+    expect([fit.rows, fit.tree.tops.length]).toEqual([null, 2]);
+  });
+
+  it('has every block in its text twin, and a padlock for a lock', () => {
+    expect(treeWords(board)).toHaveLength(board.blocks.length);
+    expect(treeFitOf(board, ROOMS[2] ?? PHONE).tree.lines).toContainEqual(
+      expect.objectContaining({ look: 'lock', text: 'R20 R21', hasSign: true }),
+    );
+  });
+
+  it('hides the votes that a block needs while a lesson asks for them', () => {
+    const shown = veiled({ ...scriptedFrame(16), board }, 'VOTE').board;
+    const texts = shown?.kind === 'tree' ? shown.blocks.flatMap((block) => notesOf(block, 2)) : [];
+    expect(texts.map(({ text }) => text).join()).toMatch(/1200\sof\s\?/);
+  });
+});
