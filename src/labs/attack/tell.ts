@@ -6,15 +6,17 @@ import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { CommandEvent } from '../../core/kernel/trace.ts';
 import { wholeSentence } from '../../core/text/names.ts';
 import type { Attack } from '../../explore/attack/types.ts';
+import type { Broken, Frame } from '../../session/frames/frame.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import type { Problem } from '../../session/open/call.ts';
 import { commandWords } from '../../session/run/command-words.ts';
 import { PageRun } from '../../session/run/page-run.ts';
 import { readSession } from '../../session/run/page-session.ts';
+import type { SessionSource } from '../../session/run/sources.ts';
 
 export interface ToldAttack {
-  /** "Two honest replicas disagree about slot 1." */
-  readonly headline: string;
+  /** The run to play. */
+  readonly source: SessionSource;
   /** The facts that contradict each other. */
   readonly facts: string;
   /** Why the protocol could not prevent it; null if the number of faults explains nothing. */
@@ -25,26 +27,41 @@ export interface ToldAttack {
   readonly acts: readonly { readonly event: number; readonly at: TimeUs; readonly text: string }[];
 }
 
-export async function tell({ session: value, event }: Pick<Attack, 'session' | 'event'>) {
-  const session = readSession({ kind: 'json', value });
-  if ('problem' in session) return session;
-  const run = await PageRun.begin(session, null, null);
-  await run.extend(() => run.length > event);
-  return toldAt(run, Math.min(run.length, event + 1));
+/**
+ * The search needs no money in the accounts, but a reader does. The attack gets some if it still works then.
+ */
+export async function tell({ session, event, verdict }: Attack): Promise<ToldAttack | Problem> {
+  for (const value of [withMoney(session), session]) {
+    const source = { kind: 'json', value } as const;
+    const opened = readSession(source);
+    if ('problem' in opened) continue;
+    const run = await PageRun.begin(opened, null, null);
+    await run.extend(() => run.length > event);
+    const frame = run.frame(Math.min(run.length, event + 1));
+    if (frame.broken !== undefined && (frame.broken.property === verdict || value === session))
+      return { source, ...toldAt(run, frame, frame.broken) };
+  }
+  return { problem: 'expected a broken promise in the attack, found none' };
 }
 
-function toldAt(run: PageRun, cursor: number): ToldAttack | Problem {
-  const frame = run.frame(cursor);
-  if (frame.broken === undefined) return { problem: 'expected a broken promise in the attack, found none' };
-  const { title, promise, faults } = brokenWords(frame.broken, frame);
-  const inPayments = namerOf(run, cursor);
-  const acts = run.recording.log.commands.slice().filter(({ index }) => index < cursor);
+function withMoney(file: Attack['session']): unknown {
+  const { scenario } = file.session;
+  if (typeof scenario === 'string') return file;
+  const payers = new Set(scenario.workload.commands.map(({ account }) => account));
+  const opening = [...payers].map((account) => ({ account, asset: 'USD', amount: '100' }));
+  const workload = { ...scenario.workload, opening };
+  return { ...file, session: { ...file.session, scenario: { ...scenario, workload } } };
+}
+
+function toldAt(run: PageRun, frame: Frame, broken: Broken): Omit<ToldAttack, 'source'> {
+  const { promise, faults } = brokenWords(broken, frame);
+  const inPayments = namerOf(run, frame.cursor);
+  const acts = run.recording.log.commands.slice().filter(({ index }) => index < frame.cursor);
   return {
-    headline: wholeSentence(title),
-    facts: wholeSentence(inPayments(frame.broken.because)),
+    facts: wholeSentence(inPayments(broken.because)),
     cause: faults,
     promise,
-    event: frame.broken.event,
+    event: broken.event,
     acts: acts.map((act) => ({
       event: act.index,
       at: act.at,

@@ -18,9 +18,10 @@ it('the opening question finds a fork within a few turns, and no digest is left 
   const attack = await attackOf(found, () => false);
   const digest = /\b[0-9a-f]{4}…/;
   expect(attack).toMatchObject({ verdict: 'agreement', because: expect.stringMatching(digest) });
-  const { facts, acts, event } = good(await tell(attack));
+  const { facts, acts, event, source } = good(await tell(attack));
   expect(event).toBe(attack.event);
   expect(acts.map(({ at }) => at)).toEqual(attack.acts.map(({ at }) => at));
+  expect(source.value).toHaveProperty('session.scenario.workload.opening.0.amount', '100');
   expect(facts).not.toMatch(digest);
   expect(facts.match(/[AB] \(.*?\d USD to account \d\)/g)).toHaveLength(2);
 });

@@ -15,17 +15,22 @@ interface Props {
   readonly news: SearchNews;
 }
 
-export function Answer({ news, told }: Pick<Props, 'news'> & { readonly told: ToldAttack | null }) {
+interface AnswerProps extends Pick<Props, 'news'> {
+  readonly told: ToldAttack | null;
+  readonly problem: string | undefined;
+}
+
+export function Answer({ news, told, problem }: AnswerProps) {
   if (told !== null) {
     return (
-      <Conclusion says={attackWords.found(told.headline)} isBroken>
+      <Conclusion says={attackWords.found(news)} isBroken>
         <p>{told.facts}</p>
       </Conclusion>
     );
   }
+  if (problem !== undefined) return <Conclusion says={attackWords.failed(problem)} />;
   if (news.attack !== null) return <Conclusion says={attackWords.shrinking} isBusy />;
   if (!news.isOver) return <Conclusion says={attackWords.searching} isBusy />;
-  if (news.problem !== undefined) return <Conclusion says={attackWords.failed(news.problem)} />;
   return (
     <Conclusion says={news.isCancelled ? attackWords.cancelled(news) : attackWords.nothing(news)}>
       <p>{attackWords.noProof}</p>
@@ -43,7 +48,7 @@ export function Figures({ question, news, start, cancel }: Props & Search) {
     [left, news.isOver ? undefined : attackWords.secondsLeft(question, news)],
   ] as const;
   return (
-    <div className="attack-search">
+    <div className="lab-panel attack-search">
       <p>{attackWords.powers}</p>
       <dl className="attack-figures">
         {figures.map(([name, value]) => (
@@ -61,12 +66,11 @@ export function Figures({ question, news, start, cancel }: Props & Search) {
   );
 }
 
-/** Each act leads to its moment in the run above. */
 export function Acts({ told: { acts, promise, cause, event } }: { readonly told: ToldAttack }) {
   const { move } = useActions();
-  const show = (index: number) => {
+  const show = () => {
     document.querySelector('.lab')?.scrollIntoView();
-    void move({ kind: 'event', target: index + 1 });
+    void move({ kind: 'event', target: event + 1 });
   };
   return (
     <>
@@ -82,7 +86,7 @@ export function Acts({ told: { acts, promise, cause, event } }: { readonly told:
         {promise !== null && attackWords.promise(promise)} {cause}
       </p>
       <p>
-        <button type="button" className="button large" onClick={() => show(event)}>
+        <button type="button" className="button large" onClick={show}>
           {attackWords.atViolation}
         </button>
       </p>

@@ -1,5 +1,4 @@
 /** The page at `#/attack`: the search starts by itself, and what it finds plays here. */
-import { useMemo } from 'react';
 import { Fold } from '../../../app/lab/fold.tsx';
 import { LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
@@ -7,9 +6,8 @@ import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
-import type { Attack } from '../../../explore/attack/types.ts';
-import type { SessionSource } from '../../../session/run/sources.ts';
 import type { service } from '../service.ts';
+import type { ToldAttack } from '../tell.ts';
 import { attackWords } from '../text/attack.ts';
 import type { AttackForm } from '../types.ts';
 import { Acts, Answer, Figures, Methods } from './answer.tsx';
@@ -31,7 +29,7 @@ function Search({ form }: { readonly form: AttackForm }) {
   const search = useSearch(form.question);
   const { news } = search;
   const attack = news.isOver ? news.attack : null;
-  const { value, loading } = useAsk(attack && JSON.stringify(attack.session), async (engine) =>
+  const { value, problem, loading } = useAsk(attack && JSON.stringify(attack.session), async (engine) =>
     attack === null ? null : calls(engine, 'attack').tell(attack),
   );
   const told = attack === null || loading ? null : value;
@@ -55,11 +53,11 @@ function Search({ form }: { readonly form: AttackForm }) {
     <LabPage
       entry={{ ...entry, title }}
       controls={<MainFields form={form} />}
-      conclusion={<Answer news={news} told={told} />}
+      conclusion={<Answer news={news} told={told} problem={(attack && problem) ?? news.problem} />}
       details={details}
     >
       {form.unread !== null && <p className="problem">{attackWords.unread(form.unread)}</p>}
-      {attack === null ? <Figures question={form.question} {...search} /> : <Played attack={attack} />}
+      {told === null ? <Figures question={form.question} {...search} /> : <Played told={told} />}
     </LabPage>
   );
 }
@@ -67,8 +65,7 @@ function Search({ form }: { readonly form: AttackForm }) {
 /** A longer attack opens where the promise breaks, and so does any attack with reduced motion. */
 const PLAYED_EVENTS = 400;
 
-function Played({ attack: { session, event } }: { readonly attack: Attack }) {
-  const source = useMemo((): SessionSource => ({ kind: 'json', value: session }), [session]);
+function Played({ told: { source, event } }: { readonly told: ToldAttack }) {
   const plays = !useReducedMotion() && event < PLAYED_EVENTS;
   return <Player source={source} at={plays ? undefined : event + 1} from={0} autoplay={plays} />;
 }

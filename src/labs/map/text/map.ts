@@ -34,7 +34,7 @@ export const mapWords = {
     own: 'Your own',
   },
   map: 'Map',
-  drag: 'Drag a replica or the client (C) to another city.',
+  drag: 'Drag it (C) or a replica elsewhere.',
   token: (endpoint: Endpoint, city: string) => `${who(endpoint)} in ${city}. Arrow keys move it.`,
   zoomIn: 'Zoom to the replicas',
   zoomOut: 'Show the whole world',

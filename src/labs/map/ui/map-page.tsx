@@ -24,7 +24,7 @@ export function MapPage() {
   const run = value?.[0];
   return (
     <LabPage
-      entry={entry}
+      entry={{ ...entry, says: `${entry.says} ${mapWords.drag}` }}
       controls={<Controls placement={placement} protocols={protocols} />}
       conclusion={<Result run={run} isBusy={loading} />}
       details={<Details placement={placement} run={run} />}

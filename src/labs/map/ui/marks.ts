@@ -15,6 +15,8 @@ type Pair = readonly [City, City];
 export type Marks = ReturnType<typeof marksOf>;
 
 const TOKEN = { width: 37, height: 37 };
+/** The room above a token for the leader's crown, px. */
+const CROWN = 7;
 const NUMBER = { width: 20, height: 20 };
 /** Width of a letter of a name, px. */
 const ADVANCE = 7;
@@ -107,7 +109,7 @@ function sides({ x, y }: Point, { width, height }: Size): readonly Point[] {
   const [dx, dy] = [(TOKEN.width + width) / 2 + 2, (TOKEN.height + height) / 2];
   return [
     { x, y: y + dy },
-    { x, y: y - dy },
+    { x, y: y - dy - CROWN },
     { x: x + dx, y },
     { x: x - dx, y },
     ...[dy, -dy].flatMap((down) => [1, -1].map((side) => ({ x: x + (side * width) / 3, y: y + down }))),

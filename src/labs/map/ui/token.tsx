@@ -29,7 +29,7 @@ export function Token({ token, placement, atlas, standing }: TokenProps) {
   const nearest = (point: Point, among = cities) =>
     least(among, (one) => distance(atlas.pointOf(one), point)) ?? city;
   const moveTo = ({ name }: City) => go(moved(placement, who, name));
-  const { held, cancel, handlers } = useDrag((point) => moveTo(nearest(point)));
+  const { held, cancel, handlers } = useDrag(atlas, (point) => moveTo(nearest(point)));
   const moveTowards = (direction: Point) => {
     const here = atlas.pointOf(city);
     const ahead = cities.filter((one) => liesAhead(here, atlas.pointOf(one), direction));
@@ -70,12 +70,13 @@ function Progress({ leads, votes }: Standing) {
   );
 }
 
-function useDrag(onDrop: (point: Point) => void) {
+function useDrag({ width }: Atlas, onDrop: (point: Point) => void) {
   const start = useRef<Point | null>(null);
   const [held, hold] = useState<Point | null>(null);
+  // A large screen zooms the map, so pixels of the pointer differ from those of the map.
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
     const box = (currentTarget.parentElement ?? currentTarget).getBoundingClientRect();
-    return { x: clientX - box.x, y: clientY - box.y };
+    return { x: ((clientX - box.x) * width) / box.width, y: ((clientY - box.y) * width) / box.width };
   };
   const isDragged = (event: PointerEvent) =>
     start.current !== null && (held !== null || distance(start.current, pointOf(event)) > SLACK);

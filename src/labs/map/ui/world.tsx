@@ -39,7 +39,6 @@ export function World(props: WorldProps) {
   return (
     <section className="map-world" ref={box} aria-label={mapWords.map}>
       {atlas !== null && <Layers {...props} atlas={atlas} />}
-      <p className="map-hint">{mapWords.drag}</p>
       {canZoom && (
         <button type="button" className="button map-zoom" onClick={() => setWantsWorld(!wantsWorld)}>
           <Icon size={14} aria-hidden="true" /> {wantsWorld ? mapWords.zoomIn : mapWords.zoomOut}

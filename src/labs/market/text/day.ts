@@ -59,7 +59,11 @@ const lastPayers: Readonly<Record<Payer['who'], readonly [says: string, bears: s
 /** The answer names the last layer that the default reaches. */
 export function answerWords({ account, cash, demand, buyer, bill }: Default) {
   const [name, last] = [traderName(account), bill.payers.findLast(({ pays }) => pays > 0n)];
-  const sale = `${name} has ${usd(cash)}, and ${traderName(buyer)} asks for ${usd(demand)} to take over its promises.`;
+  const cost =
+    buyer === 0
+      ? `its promises cost ${usd(demand)}`
+      : `${traderName(buyer)} asks for ${usd(demand)} to take over its promises`;
+  const sale = `${name} has ${usd(cash)}, and ${cost}.`;
   if (last === undefined)
     return { says: 'Its own money is still enough.', why: sentenceCase(sale), isBroken: false };
   const [says, bears] = lastPayers[last.who];

@@ -43,7 +43,7 @@ export function Compare({ asked }: { readonly asked: string }) {
       }
       details={<Details played={played} />}
     >
-      <div className="rlp-picture rlp-kinds">
+      <div className="lab-panel rlp-picture rlp-kinds">
         {played.map((one) => (
           <Kind key={one.kind} played={one} longest={longest} />
         ))}

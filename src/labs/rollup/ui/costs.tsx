@@ -66,7 +66,7 @@ export function Costs({ asked }: { readonly asked: string }) {
 
 function Bars({ costs }: { readonly costs: readonly PaymentCost[] }) {
   return (
-    <div className="rlp-picture rlp-kinds">
+    <div className="lab-panel rlp-picture rlp-kinds">
       {efforts.map((effort) => (
         <section key={effort}>
           <h2>{words.efforts[effort]}</h2>

@@ -34,7 +34,7 @@ export function Story(props: StoryProps) {
         {tick === 0 ? startWords(lie, side) : deeds.map((deed) => deedWords(deed, side)).join(' ')}{' '}
         <strong>{questionWords(choices[0] ?? 'next', now?.middle?.step ?? 0)}</strong>
       </p>
-      <div className="rlp-picture">
+      <div className="lab-panel rlp-picture">
         <Levels {...moment} />
         {end === null && isDisputed ? (
           <Dispute searches={searches} now={now} side={side} />

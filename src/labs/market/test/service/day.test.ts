@@ -15,11 +15,12 @@ it.each([
   const markets = good(await playedDay({ rise, fund })).steps.map(({ market }) => market);
   const [end] = markets.at(-1)?.defaults ?? [];
   if (end === undefined) throw new Error('expected a default, found none');
-  expect(end).toMatchObject({ account: seller, buyer: 1002, closed: expect.any(Number) });
+  // A bid that the layers cannot pay loses, and the clearing house takes the promises at their price.
+  const [buyer, reward] = last === 'nobody' ? [0, 0n] : [1002, 20_000_000_000n];
+  expect(end).toMatchObject({ account: seller, buyer, closed: expect.any(Number) });
   expect(end.bill.payers.findLast(({ pays }) => pays > 0n)?.who).toBe(last);
   expect(answerWords(end).isBroken).toBe(last === 'nobody');
-  // The bid is the ledger's own price of the promises, and the reward.
-  expect(end.demand + end.worth).toBe(20_000_000_000n);
+  expect(end.demand + end.worth).toBe(reward);
   // From the trade to the sale, the panel explains the seller, and the figure keeps its debt in view.
   expect(markets.map(({ risk }) => risk?.account)).toEqual(markets.map(() => seller));
   const debts = markets.map((market) => booksOf(market).find(({ account }) => account === seller)?.worth);

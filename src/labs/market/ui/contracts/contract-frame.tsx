@@ -72,7 +72,7 @@ export function ContractFrame(props: ContractFrameProps) {
     >
       {run && <ContractRun scenario={run} />}
       {!run && (
-        <div className="ctr-figure">
+        <div className="lab-panel ctr-figure">
           {showsTerms && terms}
           {children}
         </div>

@@ -19,7 +19,7 @@ export function ContractRun({ scenario }: { readonly scenario: ScenarioSource })
   );
 }
 
-/** The contract stands between the first two parties. A column shows who has which part of all USD. */
+/** The contract stands between the first two parties. Columns show who has which part of the money. */
 function Parties({ market: { contracts, accounts } }: { readonly market: Market }) {
   const [contract] = contracts;
   if (contract === undefined) return null;
@@ -35,19 +35,20 @@ function Parties({ market: { contracts, accounts } }: { readonly market: Market 
       bitcoins: heldOf(contract, btc.number),
       isContract: true,
     });
-  const all = Math.max(
-    1,
-    holders.reduce((sum, { cash }) => sum + Number(cash), 0),
-  );
+  const assets = (['cash', 'bitcoins'] as const)
+    .map((asset) => ({ asset, all: holders.reduce((sum, one) => sum + Number(one[asset]), 0) }))
+    .filter(({ all }) => all > 0);
   return (
-    <div className="parties">
+    <div className="lab-panel parties">
       <ul>
         {holders.map(({ name, cash, bitcoins, isContract }) => (
           <li key={name} className={isContract ? 'is-contract' : undefined}>
             <strong>{name}</strong>
             <b>{holdingWords(cash, bitcoins)}</b>
             <span>
-              <i style={{ height: `${(100 * Number(cash)) / all}%` }} />
+              {assets.map(({ asset, all }) => (
+                <i key={asset} style={{ height: `${(100 * Number({ cash, bitcoins }[asset])) / all}%` }} />
+              ))}
             </span>
           </li>
         ))}

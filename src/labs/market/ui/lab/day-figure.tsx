@@ -19,7 +19,7 @@ export function DayFigure({ market, run, end }: DayFigureProps) {
   const spot = market.quote?.spot ?? 0n;
   const change = changeWords(spot, market.priceBefore);
   return (
-    <div className="day">
+    <div className="lab-panel day">
       <section aria-label={dayWords.accounts}>
         <h2>
           {dayWords.price(spot)} {change !== null && <small>{change}</small>}
