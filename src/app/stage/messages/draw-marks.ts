@@ -232,11 +232,9 @@ function zigzag(pen: Pen, { x, y, size }: Mark, palette: Palette): void {
 
 /** Writes type, count and "again" beside a mark. Returns false if nothing was written. */
 function drawNotes(pen: Pen, mark: Mark, palette: Palette, places: WordPlaces, name: string | null): boolean {
-  const notes = [
-    name ?? '',
-    mark.count > 1 ? `×${mark.count}` : '',
-    mark.resend && name !== null ? 'again' : '',
-  ];
+  // A count that other marks have too is written once, beside the name.
+  const isCounted = mark.count > 1 && (name !== null || !mark.usual);
+  const notes = [name ?? '', isCounted ? `×${mark.count}` : '', mark.resend && name !== null ? 'again' : ''];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
   const room = mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(mark.dx));
