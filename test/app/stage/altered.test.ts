@@ -16,7 +16,6 @@ function marksOf(frame: Frame) {
     layout,
     styles: new Map(),
     letters: new Map(),
-    named: new Set(),
     focus: null,
     selected: null,
     split: null,

@@ -1,143 +1,174 @@
-/**
- * A replica's glyph: rings before the first vote, one vocabulary of phases, who is cut off, on a phone too.
- */
+/** A replica on the ring: its role, its votes, its lock and its timer, as words and as forms. */
 import { describe, expect, it } from 'vitest';
 import { ReplicaGlyphView } from '../../../src/app/stage/glyphs/replica.tsx';
+import { replicaLines, shownRing } from '../../../src/app/stage/glyphs/replica-lines.ts';
+import { drawTimers, runningTimer } from '../../../src/app/stage/timers.ts';
+import { PALETTES } from '../../../src/app/theme/tokens.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
-import type { ReplicaFrame } from '../../../src/session/frames/frame.ts';
+import type { ReplicaGlyph } from '../../../src/core/kernel/present.ts';
+import type { Frame, ReplicaFrame } from '../../../src/session/frames/frame.ts';
 import { phaseWord } from '../../../src/session/frames/text/glyphs.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup } from '../../support/app/render.ts';
+import { saidBeside, tellingOf } from '../../support/app/ring-words.ts';
 import { good, opened } from '../../support/pages.ts';
 
-function drawn(
-  replica: ReplicaFrame,
-  { width = 800, height = 600, slot = 1, contradicts = false, seats = 4, behind = 0 } = {},
-) {
+/** R0 leads view 0, and R1 is prepared. */
+const VOTING = scriptedFrame(16);
+
+function changed(
+  id: number,
+  replica: Partial<ReplicaFrame>,
+  glyph: Partial<ReplicaGlyph> = {},
+  frame = VOTING,
+): Frame {
+  const change = (one: ReplicaFrame) => ({
+    ...one,
+    glyph: one.glyph && { ...one.glyph, ...glyph },
+    ...replica,
+  });
+  return { ...frame, replicas: frame.replicas.map((one) => (one.id === id ? change(one) : one)) };
+}
+
+function drawn(frame: Frame, id: number, layout = stageLayout(4, 1, 650, 350)) {
+  const props = { layout, telling: tellingOf(frame), said: '', selected: false, tabbable: false };
   return markup(
     <svg aria-hidden="true">
-      <ReplicaGlyphView
-        replica={replica}
-        layout={stageLayout(seats, 1, width, height)}
-        slot={slot}
-        mark={behind > 0 ? { kind: 'behind', slots: behind } : { kind: 'equal' }}
-        selected={false}
-        tabbable={false}
-        blocked={false}
-        commonView={0}
-        letter={null}
-        furthest={0}
-        cut={null}
-        ringCount={2}
-        contradicts={contradicts}
-      />
+      <ReplicaGlyphView replica={frame.replicas[id] as ReplicaFrame} {...props} />
     </svg>,
   );
 }
 
-const texts = (html: string) =>
-  [...html.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = '']) => text.replace(/<[^>]*>/g, ''));
-const count = (html: string, what: string) => html.split(what).length - 1;
+const rolesIn = (frame: Frame) => saidBeside(frame).map(([role]) => role);
 
-describe('who leads, and who is on the way to another view', () => {
-  const { 0: leader, 1: backup } = scriptedFrame(16).replicas as readonly [ReplicaFrame, ReplicaFrame];
-  const ring = leader.glyph?.slots[0]?.rings[0];
-  if (leader.glyph === null || ring === undefined) throw new Error('expected a glyph with a ring');
-  const changing = { ...leader, glyph: { ...leader.glyph, change: { target: 1, ring } } } as ReplicaFrame;
-
-  it.each([4, 7, 10, 16, 31])('wears a crown, once, among %i', async (seats) => {
-    expect(count(await drawn(leader, { seats }), '♛')).toBe(1);
-    expect(count(await drawn(backup, { seats }), '♛')).toBe(0);
-  });
-
-  it.each([16, 31])('is marked where there are no words, among %i', async (seats) => {
-    expect(count(await drawn(changing, { seats }), 'mode-mark')).toBe(1);
-    expect(count(await drawn(leader, { seats }), 'mode-mark')).toBe(0);
-  });
-});
-
-describe('words that would run out of the stage', () => {
-  it('end above its lower edge, however many lines the lowest replica has', async () => {
-    const seat = scriptedFrame(16).replicas[2] as ReplicaFrame;
-    const [open] = seat.glyph?.slots ?? [];
-    if (seat.glyph === null || open === undefined) throw new Error('expected an open slot');
-    const voted = { ...seat, glyph: { ...seat.glyph, slots: [open, { ...open, slot: open.slot + 1 }] } };
-    for (const height of [380, 420, 480, 560]) {
-      const html = await drawn(voted, { width: 800, height, behind: 1 });
-      const { y } = stageLayout(4, 1, 800, height).replicas[2] ?? { y: 0 };
-      const baselines = [...html.matchAll(/<text[^>]* y="(-?[\d.]+)"/g)].map(([, at]) => y + Number(at));
-      expect(baselines.length).toBeGreaterThan(2);
-      expect(Math.max(...baselines)).toBeLessThan(height - 8);
-    }
-  });
-
-  it('break before the edge of a stage that is half as wide', async () => {
-    const seat = scriptedFrame(16).replicas[1] as ReplicaFrame;
-    const [open] = seat.glyph?.slots ?? [];
-    const [ring] = open?.rings ?? [];
-    if (seat.glyph === null || open === undefined || ring === undefined) throw new Error('expected a ring');
-    const slots = [{ ...open, rings: [{ ...ring, label: 'PRECOMMIT' }] }];
-    const leads = { ...seat, glyph: { ...seat.glyph, view: 12, viewWord: 'epoch', leaders: [1], slots } };
-    const wide = texts(await drawn(leads, { width: 1100 }));
-    const narrow = texts(await drawn(leads, { width: 604 }));
-    expect(wide).toContain('♛ R1 · epoch 12');
-    expect(narrow.slice(1, 3)).toEqual(['♛ R1', 'epoch 12']);
-    expect(wide.some((text) => /^PRECOMMIT \d/.test(text))).toBe(true);
-    expect(narrow).toContain('PRECOMMIT');
-  });
-
-  it('stand in two lines, where there is room in one', async () => {
-    const voted = scriptedFrame(16).replicas[1] as ReplicaFrame;
-    expect(texts(await drawn(voted, { width: 1200, height: 600 }))).toContainEqual(
-      expect.stringContaining('PREPARE 3/3'),
+describe('a role', () => {
+  it('is leader or follower unless the protocol names it, and two views can each have a leader', async () => {
+    const frame = changed(3, {}, { role: 'scribe' }, changed(2, {}, { view: 2, leaders: [2] }));
+    expect(rolesIn(frame)).toEqual([
+      'leader, view 0',
+      'follower, view 0',
+      'leader, view 2',
+      'scribe, view 0',
+    ]);
+    const crowned = await Promise.all(
+      [0, 1, 2].map(async (id) => (await drawn(frame, id)).includes('crown')),
     );
-    const narrow = texts(await drawn(voted, { width: 600, height: 600 }));
-    expect(narrow).toContain('PREPARE 3/3');
-    expect(narrow).toContain('with\u00a0R0');
+    expect(crowned).toEqual([true, false, true]);
+  });
+
+  it('is liar with a jagged edge, and then the others are honest', async () => {
+    const frame = changed(1, { behaviour: 'silent' });
+    expect(rolesIn(frame).slice(0, 3)).toEqual(['honest leader, view 0', 'liar, view 0', 'honest, view 0']);
+    expect(await drawn(frame, 1)).toContain('<path class="ground"');
+    expect(await drawn(frame, 2)).toContain('<circle class="ground"');
+    const [mine] = replicaLines(frame.replicas[1] as ReplicaFrame, { ...tellingOf(frame), yours: [1] });
+    expect(mine?.forms).toContain('liar (you)');
+  });
+
+  it('is down after a crash, and the others want the next view before its leader has a crown', async () => {
+    const { engine } = await opened('primary-crash');
+    const { frame } = good(await engine.move(0, { kind: 'event', target: 225 }));
+    expect(saidBeside(frame)).toEqual([
+      ['down', 'was leader'],
+      ['next leader, view 1', '1 of 3 VIEW-CHANGEs'],
+      ['wants view 1', '1 of 3 VIEW-CHANGEs'],
+      ['wants view 1', '1 of 3 VIEW-CHANGEs'],
+    ]);
+    expect(await drawn(frame, 1)).not.toContain('crown');
+  });
+
+  it('is unknown in a local view, where nobody is called honest or down', () => {
+    const unknown = { glyph: null, heard: null };
+    const frame = changed(3, { ...unknown, behaviour: 'convicted' }, {}, changed(0, unknown));
+    expect(rolesIn({ ...frame, viewer: 1 })).toEqual([
+      'unknown from here',
+      'follower, view 0',
+      'follower, view 0',
+      'liar',
+    ]);
+  });
+
+  it('says in which direction a replica is cut off', () => {
+    const away = changed(0, { away: true });
+    const [into, outOf] = [[1, 2, 3].map((id) => [id, 0] as const), [1, 2, 3].map((id) => [0, id] as const)];
+    const words = [into, outOf, [...into, ...outOf]].map((cuts) => saidBeside({ ...away, cuts })[0]?.[1]);
+    expect(words).toEqual(['hears nobody', 'unheard', 'cut off']);
   });
 });
 
-describe('rings', () => {
-  it('are there before anybody voted, every segment of them "not heard"', async () => {
-    const glyph = await drawn(scriptedFrame(1).replicas[1] as ReplicaFrame);
-    expect(count(glyph, 'segment is-none')).toBe(8);
-    expect(glyph).not.toContain('class="seal"');
-    expect(texts(glyph)).toContain('waiting');
+describe('votes', () => {
+  it('are counted under their own name on a phone too, not under that of the phase', async () => {
+    const phone = await drawn(VOTING, 1, stageLayout(4, 1, 366, 260));
+    expect(phone).toMatch(/>\d of 3 COMMITs</);
+    expect(phone).not.toContain('prepared');
+    expect(phone.match(/class="segment /g)).toHaveLength(4);
   });
 
-  it('where the slot was executed and forgotten are a seal, and it is said once', async () => {
-    const { engine } = await opened('fault-free');
-    const end = good(await engine.move(0, { kind: 'quiet' }));
-    // The stable checkpoint has taken the slots away.
-    const later = good(await engine.move(end.frame.cursor, { kind: 'time', target: end.frame.at + 100_000 }));
-    const replica = later.frame.replicas[1] as ReplicaFrame;
-    const glyph = await drawn(replica, { slot: 20 });
-    expect(count(glyph, 'segment')).toBe(0);
-    expect(glyph).toContain('class="seal"');
-    expect(texts(glyph).filter((text) => text.startsWith('executed'))).toEqual(['executed 20']);
+  it('are not drawn before the first one, nor when their slot is over unless it is pinned', async () => {
+    expect(await drawn(scriptedFrame(1), 1)).not.toContain('segment');
+    const over = { ...changed(1, {}, { executedSlot: 1 }), inFlight: [] };
+    const ringOf = (keepsVotes: boolean) =>
+      shownRing(over.replicas[1]?.glyph ?? null, { ...tellingOf(over), slot: 1, keepsVotes });
+    expect([ringOf(false), ringOf(true)?.label]).toEqual([undefined, 'COMMIT']);
+  });
+});
+
+it('a lock is a padlock with its value and its view', async () => {
+  const frame = { ...changed(1, {}, { lock: { digest: 'ab', view: 2 } }), letters: { ab: 'B' } };
+  expect(await drawn(frame, 1)).toMatch(/sign-lock.*B, view 2</);
+  expect(await drawn(frame, 2)).not.toContain('sign-lock');
+});
+
+it('without a board, one follower shows its balance', async () => {
+  const { engine } = await opened('first-light');
+  const { frame } = good(await engine.move(0, { kind: 'quiet' }));
+  const balances = (isAlone: boolean) =>
+    saidBeside(frame, { isAlone }).map((lines) => lines.some((line) => line.endsWith('75 USD')));
+  expect([balances(true), balances(false).includes(true)]).toEqual([[false, true, false, false], false]);
+});
+
+it('red marks those whom a broken promise concerns, and no liar for lying', async () => {
+  const { engine } = await opened('fork-two-colluders');
+  const { frame } = good(await engine.move(0, { kind: 'quiet' }));
+  const red = await Promise.all(
+    frame.replicas.map(async ({ id }) => (await drawn(frame, id)).includes('is-blamed')),
+  );
+  expect(red).toEqual([false, false, true, true]);
+});
+
+describe('a timer', () => {
+  const timers = [
+    { name: 'beat', armedAt: 0, dueAt: 50, idle: true },
+    { name: 'timeoutVote', armedAt: 100, dueAt: 500, idle: false },
+  ];
+  const withTimers = (armed?: readonly string[]): ReplicaFrame => {
+    const replica = VOTING.replicas[1] as ReplicaFrame;
+    const { armed: _, ...glyph } = replica.glyph as ReplicaGlyph;
+    return { ...replica, timers, glyph: { ...glyph, ...(armed && { armed }) } };
+  };
+
+  it('is drawn if the protocol names it, and by default if it is not idle', () => {
+    const words = [undefined, ['beat'], []].map((armed) => runningTimer(withTimers(armed))?.word);
+    expect(words).toEqual(['vote', 'beat', undefined]);
   });
 
-  it('of one that is down are what is on its disk, hollow, with its view', async () => {
-    const up = scriptedFrame(16).replicas[1] as ReplicaFrame;
-    if (up.glyph === null) throw new Error('expected a glyph');
-    const down = { ...up, status: 'crashed', glyph: null, root: null } as const;
-    const bare = await drawn(down);
-    expect(count(bare, 'segment is-')).toBe(0);
-    expect(texts(bare)[0]).toBe('R1');
-    const glyph = await drawn({ ...down, onDisk: up.glyph });
-    expect(glyph).toContain('is-hollow');
-    expect(count(glyph, 'segment is-')).toBe(8);
-    expect(texts(glyph)[0]).toBe('R1 · view 0');
-    expect(glyph).toMatch(/crashed.*view 0.*slot 1/);
-    expect(await drawn(up)).not.toContain('is-hollow');
+  it('is an arc that follows the clock in both directions', () => {
+    const arcs: number[] = [];
+    const arc = (...numbers: number[]) => arcs.push((numbers[4] ?? 0) - (numbers[3] ?? 0));
+    // The pen has only what an arc needs.
+    const pen = { beginPath() {}, moveTo() {}, stroke() {}, arc } as unknown as CanvasRenderingContext2D;
+    const scene = { frame: { ...VOTING, replicas: [withTimers()] }, layout: stageLayout(4, 1, 650, 350) };
+    for (const time of [100, 400, 600, 300]) drawTimers(pen, { ...scene, time }, PALETTES.light);
+    expect(arcs.map((angle) => Math.round((100 * angle) / (arcs[0] ?? 1)))).toEqual([100, 25, 0, 50]);
   });
 
-  it('of a replica that broke a promise carry the sign of a violation', async () => {
-    const replica = scriptedFrame(16).replicas[1] as ReplicaFrame;
-    expect(await drawn(replica)).not.toContain('contradicts');
-    const glyph = await drawn(replica, { contradicts: true });
-    expect(glyph).toContain('class="contradiction-mark"');
-    expect(glyph).toMatch(/aria-label="[^"]*, contradicts"/);
+  it('knows when it was armed', async () => {
+    const { engine, at } = await opened('first-light');
+    const { frame } = good(await engine.move(at.frame.cursor, { kind: 'time', target: 45_000 }));
+    expect(runningTimer(frame.replicas[1] as ReplicaFrame)).toMatchObject({
+      word: 'request',
+      armedAt: 40_000,
+    });
   });
 });
 
@@ -148,14 +179,6 @@ it('a slot without a proposal is waited for, whether votes have come or not', ()
   expect(phaseWord({ ...glyph, slots: [idle] }, 7)).toBe('waiting');
   expect(phaseWord({ ...glyph, slots: [] }, 7)).toBe('waiting');
   expect(phaseWord({ ...glyph, slots: [{ ...idle, phase: 'prepared' }] }, 7)).toBe('prepared');
-});
-
-it('on a phone says view, phase and count', async () => {
-  const words = texts(
-    await drawn(scriptedFrame(16).replicas[1] as ReplicaFrame, { width: 390, height: 400 }),
-  );
-  expect(words[0]).toBe('R1 · view 0');
-  expect(words[1]).toMatch(/^prepared \d\/3/);
 });
 
 describe('who is cut off', () => {
@@ -178,15 +201,5 @@ describe('who is cut off', () => {
     ];
     expect(await away({ do: 'partition', groups: halves })).toEqual([apart, apart, apart, apart]);
     expect(await away({ do: 'cut', from: 0, to: 1 })).toEqual([link, link, whole, whole]);
-  });
-
-  it('alone has the scissors; a cut link is only named', async () => {
-    const replica = scriptedFrame(16).replicas[1] as ReplicaFrame;
-    const linked = await drawn({ ...replica, cutOff: true });
-    expect(linked).not.toContain('badge-cut-off');
-    expect(linked).toMatch(/link is cut/);
-    const alone = await drawn({ ...replica, cutOff: true, away: true });
-    expect(alone).toContain('badge-cut-off');
-    expect(alone).toMatch(/aria-label="[^"]*, cut off/);
   });
 });

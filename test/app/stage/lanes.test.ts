@@ -43,7 +43,6 @@ it('two that overtake never touch on their way', () => {
       time,
       styles: new Map(),
       letters: new Map(),
-      named: new Set<string>(),
       selected: null,
       focus: null,
       split: null,

@@ -12,6 +12,8 @@ const PLAIN: Mark = {
   id: 'r0>1#1',
   x: 300,
   y: 200,
+  dx: 0,
+  dy: 0,
   size: 14,
   shape: 'diamond',
   hue: 'change',
@@ -77,6 +79,11 @@ describe('a tag', () => {
 });
 
 describe('a mark', () => {
+  it('has an arrow whose head lies before it', () => {
+    const ahead = drawn({ dx: 0, dy: -1 }).points.filter(({ y }) => y < PLAIN.y - PLAIN.size / 2 - 2);
+    expect(ahead.map(({ x }) => Math.sign(x - PLAIN.x)).sort()).toEqual([-1, 0, 0, 1]);
+  });
+
   it('that is a certificate has a second outline, as far off on all sides of every shape', () => {
     for (const shape of ['bar', 'diamond', 'triangle', 'disc'] as const) {
       const { strokes } = drawn({ shape, double: true });

@@ -10,11 +10,11 @@ const frame = scriptedFrame(0);
 describe('an open stroke', () => {
   it('cuts every link it crosses, each direction by itself', () => {
     const layout = stageLayout(4, 1, 1200, 600);
-    const { centre, radius } = layout;
+    const { centre, radii } = layout;
     // From above between R0 and R1 to the right of R1: the two links between them are in its way.
     const meaning = drawn(layout, [
-      { x: centre.x + radius * 0.3, y: centre.y - radius * 0.3 },
-      { x: centre.x + radius * 0.9, y: centre.y - radius * 0.9 },
+      { x: centre.x + radii.x * 0.3, y: centre.y - radii.y * 0.3 },
+      { x: centre.x + radii.x * 0.9, y: centre.y - radii.y * 0.9 },
     ]);
     expect(meaning.label).toBe('cuts 2 links');
     expect(meaning.acts).toEqual([
@@ -25,10 +25,10 @@ describe('an open stroke', () => {
 
   it('leaves out what is cut already', () => {
     const layout = stageLayout(4, 1, 1200, 600);
-    const { centre, radius } = layout;
+    const { centre, radii } = layout;
     const cut = { ...frame, cuts: [[0, 1]] as const };
-    const from = { x: centre.x + radius * 0.3, y: centre.y - radius * 0.3 };
-    const to = { x: centre.x + radius * 0.9, y: centre.y - radius * 0.9 };
+    const from = { x: centre.x + radii.x * 0.3, y: centre.y - radii.y * 0.3 };
+    const to = { x: centre.x + radii.x * 0.9, y: centre.y - radii.y * 0.9 };
     expect(meaningOf(extendStroke(beginStroke(from), to, cut, layout), layout).label).toBe('cuts 1 link');
   });
 
@@ -41,8 +41,8 @@ describe('an open stroke', () => {
     expect(nothing.acts).toEqual([]);
     const many = stageLayout(10, 1, 1200, 600);
     const crowd = drawn(many, [
-      { x: many.centre.x, y: many.centre.y - many.radius * 0.8 },
-      { x: many.centre.x, y: many.centre.y + many.radius * 0.8 },
+      { x: many.centre.x, y: many.centre.y - many.radii.y * 0.8 },
+      { x: many.centre.x, y: many.centre.y + many.radii.y * 0.8 },
     ]);
     expect(crowd.acts).toEqual([]);
     expect(crowd.label).toMatch(/^crosses (\d+) links/);

@@ -28,7 +28,6 @@ function marksOf(frame: Frame, layout: Layout, time: number) {
     time,
     styles: new Map(),
     letters: new Map(),
-    named: new Set<string>(),
     selected: null,
     focus: null,
     split: null,

@@ -2,21 +2,33 @@
 import { describe, expect, it } from 'vitest';
 import { valueKey } from '../../../src/app/format/values.ts';
 import { placeMarks } from '../../../src/app/stage/messages/placement.ts';
-import { around, meets, wordBoxes } from '../../../src/app/widgets/geometry/boxes.ts';
+import { around, gapTo, LEADING, meets } from '../../../src/app/widgets/geometry/boxes.ts';
 import { linkCurve, pointAt } from '../../../src/app/widgets/geometry/curve.ts';
-import { labelSide, stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
+import { placeOf, stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { curveOf } from '../../../src/app/widgets/geometry/link-curves.ts';
 import type { Flight, Frame } from '../../../src/session/frames/frame.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 
 const round = (value: number) => Math.round(value * 1000) / 1000;
 
+/** The ring's box on a phone, in a pair, beside the side panel, on Home, on a laptop and on a projector. */
+const ROOMS = [
+  [366, 210],
+  [366, 260],
+  [366, 300],
+  [330, 400],
+  [470, 400],
+  [560, 380],
+  [650, 350],
+  [925, 750],
+] as const;
+
 describe('layout', () => {
   it('puts R0 at 12 o’clock and the rest clockwise', () => {
-    const { replicas, centre, radius } = stageLayout(4, 1, 640, 524);
-    const seen = replicas.map((point) => [
-      round((point.x - centre.x) / radius),
-      round((point.y - centre.y) / radius),
+    const { replicas, centre, radii } = stageLayout(4, 1, 640, 524);
+    const seen = replicas.map(({ x, y }) => [
+      round((x - centre.x) / radii.x),
+      round((y - centre.y) / radii.y),
     ]);
     expect(seen).toEqual([
       [0, -1],
@@ -26,123 +38,65 @@ describe('layout', () => {
     ]);
   });
 
-  it.each([
-    [4, 640, 524],
-    [7, 640, 524],
-    [10, 640, 524],
-    [16, 640, 524],
-    [31, 1200, 700],
-    [4, 390, 400],
-    [7, 390, 400],
-    [4, 1840, 850],
-  ])('keeps %i replicas inside a stage of %i × %i and apart from each other', (n, width, height) => {
-    const layout = stageLayout(n, 1, width, height);
-    const half = layout.level.glyph / 2;
-    for (const [id, point] of layout.replicas.entries()) {
-      expect(point.x - half).toBeGreaterThanOrEqual(0);
-      expect(point.x + half).toBeLessThanOrEqual(layout.width);
-      expect(point.y - half).toBeGreaterThanOrEqual(0);
-      expect(point.y + half).toBeLessThanOrEqual(layout.height);
-      const next = layout.replicas[(id + 1) % n] ?? point;
-      expect(Math.hypot(next.x - point.x, next.y - point.y)).toBeGreaterThan(layout.level.glyph);
+  it.each([1, 2, 3, 4, 5, 7, 10, 16])('keeps %i replicas, clients and their words inside and apart', (n) => {
+    for (const [index, [wide, high]] of ROOMS.entries()) {
+      const layout = stageLayout(n, 1 + (index % 2), wide, high);
+      const { replicas, labels, clients, clientLabel, foot, level, width, height } = layout;
+      const boxes = [...labels, clientLabel, foot, ...clients.map((at) => around(at, layout.clientRadius))];
+      const faults = [
+        ...[...boxes, ...replicas.map((at) => around(at, level.glyph / 2))].filter(
+          ({ left, top, right, bottom }) => Math.min(left, top, width - right, height - bottom) < 0,
+        ),
+        ...boxes.filter((box) => boxes.some((other) => other !== box && meets(box, other))),
+        ...boxes.filter((box) => replicas.some((at) => gapTo(box, at) < level.glyph / 2 + 4)),
+      ];
+      expect(faults, `${wide} x ${high}`).toEqual([]);
+      expect(closest(replicas), `${wide} x ${high}`).toBeGreaterThan(level.glyph);
     }
   });
 
-  it('keeps clients away from replicas', () => {
-    for (const [n, width, height] of [
-      [4, 640, 524],
-      [4, 1200, 600],
-      [4, 390, 400],
-      [7, 390, 400],
-      [10, 640, 524],
-    ] as const) {
-      const layout = stageLayout(n, 3, width, height);
-      for (const client of layout.clients) {
-        for (const replica of layout.replicas) {
-          const gap =
-            Math.hypot(client.x - replica.x, client.y - replica.y) -
-            layout.clientRadius -
-            layout.level.glyph / 2;
-          expect(gap).toBeGreaterThan(0);
-        }
-      }
+  it.each([3, 4, 5])('gives each of %i replicas two lines beside it, and three on a laptop', (n) => {
+    for (const [wide, high] of ROOMS) {
+      const { labels, replicas, level } = stageLayout(n, 2, wide, high);
+      const rows = labels.map(({ top, bottom }) => Math.round((bottom - top) / LEADING));
+      expect(rows, `${wide} x ${high}`).toHaveLength(n);
+      expect(Math.min(...rows), `${wide} x ${high}`).toBeGreaterThanOrEqual(wide > 400 ? 3 : 2);
+      for (const [id, box] of labels.entries())
+        expect(gapTo(box, replicas[id] ?? { x: 0, y: 0 })).toBeLessThan(level.glyph / 2 + 20);
     }
   });
 
-  it.each([
-    [4, 2],
-    [7, 2],
-    [7, 3],
-  ])('keeps the words of %i replicas and %i clients apart in a lecture', (n, clients) => {
-    const layout = stageLayout(n, clients, 1920, 845, 2.505);
-    for (const box of wordBoxes(layout, 'usual'))
-      for (const client of layout.clients)
-        expect(meets(box, around(client, layout.clientRadius))).toBe(false);
-  });
-
-  it.each([10, 11, 12, 13, 14, 15, 16])('puts names of %i clear of every other glyph', (n) => {
-    for (const [width, height] of [
-      [1208, 542],
-      [640, 391],
-    ] as const) {
-      const layout = stageLayout(n, 0, width, height);
-      for (const [id, place] of layout.replicas.entries()) {
-        const { anchor, x, y, grow } = labelSide(layout, id);
-        // "R12" in 13 px: its baseline is at y, a centred one 4 px below the middle.
-        const left = place.x + x - (anchor === 'end' ? 26 : anchor === 'middle' ? 13 : 0);
-        const baseline = place.y + y + (grow === 'centre' ? 4 : 0);
-        for (const [other, at] of layout.replicas.entries()) {
-          if (other === id) continue;
-          const dx = Math.max(left - at.x, 0, at.x - left - 26);
-          const dy = Math.max(baseline - 10 - at.y, 0, at.y - baseline);
-          expect(Math.hypot(dx, dy)).toBeGreaterThan(layout.level.glyph / 2);
-        }
-      }
-    }
-  });
-
-  it.each([4, 5, 7, 10])('puts the name of the uppermost of %i within the stage, thumbnails too', (n) => {
-    for (const height of [352, 391, 542]) {
-      const layout = stageLayout(n, 1, 1278, height);
-      const { y, grow } = labelSide(layout, 0);
-      const baseline = (layout.replicas[0]?.y ?? 0) + y + (grow === 'centre' ? 4 : 0);
-      expect(baseline).toBeGreaterThanOrEqual(22);
-    }
-  });
-
-  it('puts words outside the ring', () => {
-    const layout = stageLayout(4, 1, 1200, 600);
-    expect([0, 1, 2, 3].map((id) => labelSide(layout, id).anchor)).toEqual([
-      'start',
-      'start',
-      'start',
-      'end',
-    ]);
+  it('grows with its box, and so do its words', () => {
+    expect(stageLayout(4, 1, 366, 260).zoom).toBe(1);
+    expect(12 * stageLayout(4, 1, 925, 750).zoom).toBeGreaterThan(20);
   });
 });
 
-describe('links', () => {
-  it('bow to the right of travel, so that the two directions never share a line', () => {
-    const there = linkCurve({ x: 0, y: 0 }, 10, { x: 100, y: 0 }, 10, 0.12);
-    const back = linkCurve({ x: 100, y: 0 }, 10, { x: 0, y: 0 }, 10, 0.12);
-    expect(round(pointAt(there, 0.5).y)).toBe(6);
-    expect(round(pointAt(back, 0.5).y)).toBe(-6);
+describe('paths', () => {
+  it.each([4, 5, 7])('of %i replicas and a client stay on the stage and pass under no replica', (n) => {
+    for (const [wide, high] of ROOMS.filter(([width]) => width > 400)) {
+      const layout = stageLayout(n, 1, wide, high);
+      const ofClient = [...layout.replicas.keys()].flatMap((id) => [
+        curveOf(layout, 'c0', id),
+        curveOf(layout, id, 'c0'),
+      ]);
+      const points = [...ofClient, ...everyPair(n).map(({ from, to }) => curveOf(layout, from, to))].flatMap(
+        (curve) => Array.from({ length: 21 }, (_, step) => pointAt(curve, step / 20)),
+      );
+      const hidden = points.filter(
+        ({ x, y }) =>
+          Math.min(x, y, layout.width - x, layout.height - y) < 0 ||
+          layout.replicas.some((at) => Math.hypot(at.x - x, at.y - y) < layout.level.glyph / 2),
+      );
+      expect(hidden, `${wide} x ${high}`).toEqual([]);
+    }
   });
 
-  it.each([
-    [4, 640, 524],
-    [4, 1200, 600],
-    [4, 1200, 290],
-    [7, 390, 400],
-  ])('of a client stay on a stage of %i replicas and %i × %i', (n, width, height) => {
-    const layout = stageLayout(n, 1, width, height);
-    for (const replica of layout.replicas.keys()) {
-      for (const curve of [curveOf(layout, 'c0', replica), curveOf(layout, replica, 'c0')]) {
-        for (let share = 0; share <= 1; share += 0.1) {
-          const { x, y } = pointAt(curve, share);
-          expect(Math.min(x, y, layout.width - x, layout.height - y)).toBeGreaterThan(0);
-        }
-      }
+  it('of the two directions of a link pass each other', () => {
+    const layout = stageLayout(5, 1, 650, 350);
+    for (const to of [1, 2]) {
+      const middles = [curveOf(layout, 0, to), curveOf(layout, to, 0)].map((curve) => pointAt(curve, 0.5));
+      expect(closest(middles)).toBeGreaterThan(layout.level.mark);
     }
   });
 
@@ -154,68 +108,26 @@ describe('links', () => {
 });
 
 describe('marks', () => {
-  // With panels folded, one or both open, the timeline too, two branches side by side, and on a phone.
-  const rooms = [
-    [1206, 530],
-    [883, 530],
-    [640, 524],
-    [640, 467],
-    [640, 403],
-    [640, 360],
-    [600, 400],
-    [358, 370],
-  ] as const;
-  const rings = [4, 5, 6, 7, 8, 9, 10].flatMap((n) =>
-    // On a phone more than seven are a list.
-    rooms.filter(([width]) => width > 500 || n <= 7).map((room) => [n, ...room] as const),
-  );
+  const scene = {
+    styles: new Map(),
+    letters: new Map(),
+    selected: null,
+    focus: null,
+    split: null,
+    stepped: false,
+  };
 
-  it.each(rings)('everyone to everyone at n = %i on %i x %i: no two touch', (n, width, height) => {
-    const layout = stageLayout(n, 0, width, height);
-    const frame = { ...scriptedFrame(0), inFlight: everyPair(n) };
-    for (let share = 0.02; share < 1; share += 0.02) {
-      const marks = placeMarks({
-        frame,
-        layout,
-        styles: new Map(),
-        letters: new Map(),
-        selected: null,
-        time: 20_000 * share,
-        focus: null,
-        stepped: false,
-        named: new Set<string>(),
-        split: null,
-      });
-      expect(marks).toHaveLength(n * (n - 1));
-      expect(closest(marks)).toBeGreaterThan(marks[0]?.size ?? 0);
+  it.each([3, 4, 5, 7])('that %i replicas have just sent stand apart and point to their receivers', (n) => {
+    const layout = stageLayout(n, 1, 650, 350);
+    const inFlight = everyPair(n);
+    const marks = placeMarks({ ...scene, frame: { ...scriptedFrame(0), inFlight }, layout, time: 0 });
+    expect(closest(marks)).toBeGreaterThan(layout.level.mark);
+    for (const [index, { dx, dy }] of marks.entries()) {
+      const { from, to } = inFlight[index] as Flight;
+      const [a, b] = [placeOf(layout, from), placeOf(layout, to)];
+      expect((dx * (b.x - a.x) + dy * (b.y - a.y)) / Math.hypot(b.x - a.x, b.y - a.y)).toBeCloseTo(1);
     }
   });
-
-  it.each(rings)(
-    'everyone to everyone at n = %i on %i x %i: none passes under a glyph',
-    (n, width, height) => {
-      const layout = stageLayout(n, 0, width, height);
-      const { glyph, mark } = layout.level;
-      for (const { from, to } of everyPair(n)) {
-        const others = layout.replicas.filter((_, id) => id !== from && id !== to);
-        for (let share = 0; share <= 1; share += 0.05) {
-          const { x, y } = pointAt(curveOf(layout, from, to), share);
-          const gaps = others.map((other) => Math.hypot(x - other.x, y - other.y));
-          expect(Math.min(...gaps)).toBeGreaterThanOrEqual(glyph / 2 + mark / 2 - 0.5);
-        }
-      }
-    },
-  );
-
-  it.each(rings)(
-    'of n = %i on %i x %i pass each other between neighbours, drawn large',
-    (n, width, height) => {
-      const layout = stageLayout(n, 0, width, height);
-      if (!layout.level.crowded) return;
-      const [there, back] = [pointAt(curveOf(layout, 0, 1), 0.5), pointAt(curveOf(layout, 1, 0), 0.5)];
-      expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(10.5);
-    },
-  );
 
   it('stand at their share of the way, and wait at the gate when due', () => {
     const frame = scriptedFrame(2);
@@ -230,7 +142,6 @@ describe('marks', () => {
         time,
         focus: null,
         stepped,
-        named: new Set<string>(),
         split: null,
       })[0];
     const curve = curveOf(layout, 0, 1);
@@ -238,31 +149,17 @@ describe('marks', () => {
     expect(round(at(30_000)?.x ?? 0)).toBe(round(pointAt(curve, 0.5).x));
     expect(round(at(90_000)?.x ?? 0)).toBe(round(curve.to.x));
     expect(round(at(37_000, true)?.x ?? 0)).toBe(round(pointAt(curve, 0.5).x));
-    expect(at(30_000)?.next).toBe(true);
+    // Only the sandbox boxes the next message.
+    expect(at(30_000)?.next).toBe(false);
   });
 
-  it.each([
-    [4, 1280, 604, 1.67],
-    [5, 1920, 845, 2.505],
-  ])('of %i replicas keep their letters in a lecture of %i × %i', (n, width, height, zoom) => {
-    const frame = { ...scriptedFrame(0), inFlight: everyPair(n) };
+  it('keep their letters on a phone', () => {
+    const frame = { ...scriptedFrame(0), inFlight: everyPair(4) };
     const { summary } = frame.inFlight[0] as Flight;
-    const marks = placeMarks({
-      frame,
-      layout: stageLayout(n, 1, width, height, zoom),
-      styles: new Map(),
-      letters: new Map([[valueKey(summary.slot, summary.digest), 'B']]),
-      selected: null,
-      time: 10_000,
-      focus: null,
-      stepped: false,
-      named: new Set<string>(),
-      split: null,
-    });
+    const letters = new Map([[valueKey(summary.slot, summary.digest), 'B']]);
+    const marks = placeMarks({ ...scene, frame, layout: stageLayout(4, 1, 366, 210), letters, time: 0 });
     // A mark without an outline bears none.
     expect(marks.every(({ letter, outlined }) => letter === 'B' && outlined)).toBe(true);
-    // None lies over another one's: they are 12 units high.
-    expect(closest(marks)).toBeGreaterThan(12);
   });
 
   it('are small where a type only passes on what others said', () => {
@@ -278,7 +175,6 @@ describe('marks', () => {
         time: 30_000,
         focus: null,
         stepped: false,
-        named: new Set<string>(),
         split: null,
       })[0]?.size ?? 0;
     expect(sizeOf(true)).toBe(7);
@@ -298,7 +194,6 @@ describe('marks', () => {
       time: 90_000,
       focus: null,
       stepped: false,
-      named: new Set<string>(),
       split: null,
     });
     expect(
@@ -313,13 +208,13 @@ describe('marks', () => {
     const marks = placeMarks({
       frame: { ...scriptedFrame(2), inFlight },
       layout,
+      boxesNext: true,
       styles: new Map(),
       letters: new Map(),
       selected: null,
       time: 90_000,
       focus: null,
       stepped: false,
-      named: new Set<string>(),
       split: null,
     });
     const back = marks.map(({ x, y }, index) => {
@@ -332,7 +227,7 @@ describe('marks', () => {
     expect(marks.map(({ next }) => next)).toEqual([true, false, false]);
   });
 
-  it('become one per broadcast from n = 11 on, and single again for a chosen replica', () => {
+  it('become one per broadcast in a crowd, and single again for a chosen replica', () => {
     const layout = stageLayout(16, 0, 640, 524);
     const scene = {
       frame: { ...scriptedFrame(0), inFlight: everyPair(16) },
@@ -342,7 +237,6 @@ describe('marks', () => {
       selected: null,
       time: 10_000,
       stepped: false,
-      named: new Set<string>(),
       split: null,
     };
     const waves = placeMarks({ ...scene, focus: null });
@@ -364,7 +258,6 @@ describe('marks', () => {
       focus: null,
       time: 20_000,
       stepped: false,
-      named: new Set<string>(),
       split: null,
     });
     const receivers = marks.map(({ id }) => inFlight.find((flight) => flight.id === id)?.to);

@@ -29,7 +29,7 @@ const PLAIN: Mark = {
   ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', hue: 'vote1', outlined: true, text: '' },
   ...{ hollow: false, double: false, pips: 0, letter: null, side: 1, inward: null, count: 1, usual: false },
   ...{ next: false, selected: false, held: false, altered: false, duplicate: false, resend: false },
-  ...{ name: null, way: 0 },
+  ...{ dx: 0, dy: 0, name: null, way: 0 },
 };
 
 const PROPOSAL = { shape: 'square', hue: 'proposal' } as const;
@@ -40,6 +40,7 @@ const ADDED: readonly Cell[] = [
   { words: 'value C', mark: { ...PROPOSAL, size: 18, letter: 'C' } },
   { words: 'says “nothing”', mark: { ...PROPOSAL, hollow: true } },
   { words: '2 certificates', mark: { shape: 'diamond', hue: 'change', pips: 2 } },
+  { words: 'goes to the right', mark: { dx: 1 } },
   { words: 'arrives next', mark: { next: true } },
   { words: 'selected', mark: { selected: true } },
   { words: 'held back', mark: { held: true } },

@@ -147,7 +147,7 @@ function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, ce
     pen.textAlign = 'right';
     if (id % down === 0 || id === chosen) pen.fillText(String(id), MARGIN - 6, start + cell / 2);
     pen.textAlign = 'center';
-    const x = Math.min(start + cell / 2, side - pen.measureText(String(id)).width / 2);
+    const x = Math.min(start + cell / 2, side - 4 * String(id).length);
     if (id % across === 0 || id === chosen) pen.fillText(String(id), x, MARGIN / 2);
   }
 }

@@ -6,10 +6,9 @@ import type { Mark } from './mark.ts';
 const MAX_ARROWS = 120;
 
 export function drawArrows(pen: CanvasRenderingContext2D, marks: readonly Mark[], palette: Palette): void {
-  if (marks.length > MAX_ARROWS) return;
+  if (marks.length > MAX_ARROWS || marks.every(({ dx, dy }) => dx === 0 && dy === 0)) return;
   pen.beginPath();
   for (const { x, y, dx, dy, size, outlined } of marks) {
-    if (dx === 0 && dy === 0) continue;
     const [tail, tip, barb] = outlined ? [size / 2 + 9, size / 2 + 11, 3] : [0, size / 2 + 6, 2];
     const [tipX, tipY] = [x + dx * tip, y + dy * tip];
     pen.moveTo(x - dx * tail, y - dy * tail);

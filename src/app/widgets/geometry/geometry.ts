@@ -62,7 +62,7 @@ const CLIENT_ROWS_FROM = [270, 300] as const;
 /** @param width in CSS px, as is `height` */
 export function stageLayout(replicas: number, clients: number, width: number, height: number): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
-  const [wide, high] = replicas <= 5 ? [490, 305] : [560, 380];
+  const [wide, high] = replicas <= 5 ? [490, 305] : replicas <= 10 ? [560, 380] : [640, 520];
   const zoom = Math.min(2.5, Math.max(1, Math.min(width / wide, height / high)));
   const [w, h] = [width / zoom, height / zoom];
   const footTop = h - EDGE - LEADING * (replicas >= BAR_FROM ? 2 : 1);

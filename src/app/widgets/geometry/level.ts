@@ -28,5 +28,5 @@ export function levelOf(replicas: number, room: number): Level {
   // A crowd draws no links between neighbours, so its replicas stand closer.
   const share = crowd ? (replicas > BAR_FROM ? 0.8 : 0.66) : 0.44;
   const glyph = Math.round(Math.max(crowd ? 18 : 28, Math.min(60, 0.38 * room, share * pitch)));
-  return { glyph, mark: glyph >= 48 ? 14 : 12, wavefront, crowd };
+  return { glyph, mark: glyph >= 48 && replicas < WAVES_FROM.small ? 14 : 12, wavefront, crowd };
 }

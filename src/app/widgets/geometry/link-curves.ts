@@ -39,11 +39,11 @@ function laneOf(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   const passing = level.crowd ? 0 : level.mark / 2 + 2;
   // Between neighbours both directions move inwards, away from the words outside the ring.
-  const aside = isOuter(layout, from, to) ? 0 : isOuter(layout, to, from) ? 1.6 * passing : passing;
+  const aside = passing * (isOuter(layout, from, to) ? 0.35 : isOuter(layout, to, from) ? 1.25 : 1);
   const at = (far: number): Point => ({ x: a.x + dx * far - dy * aside, y: a.y + dy * far + dx * aside });
   // A replica's links fan out. Its messages begin where they no longer touch each other.
   const fanned = level.wavefront ? 0 : ((level.mark + 8) * replicas.length) / Math.PI;
-  const rim = level.glyph / 2 + ARROW_ROOM;
+  const rim = level.glyph / 2 + (level.crowd ? ARROW_ROOM / 2 : ARROW_ROOM);
   const start = Math.min(MAX_SKIPPED * length, Math.max(rim + 4, fanned));
   const end = length - Math.min(MAX_SKIPPED * length, rim);
   return { from: at(start), control: at((start + end) / 2), to: at(end) };

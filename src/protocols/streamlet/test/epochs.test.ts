@@ -5,7 +5,6 @@
 import { describe, expect, it } from 'vitest';
 import { good } from '../../../../test/support/pages.ts';
 import { lettersOf, valueKey } from '../../../app/format/values.ts';
-import { keyOf } from '../../../app/stage/values-key.tsx';
 import { createEngine } from '../../../engine/engine.ts';
 
 async function at(id: string, time: number) {
@@ -21,7 +20,6 @@ describe('letters in Streamlet', () => {
       { slot: 2, digest: expect.any(String), letter: 'A', byView: true },
       { slot: 2, digest: expect.any(String), letter: 'B', byView: true },
     ]);
-    expect(keyOf(frame, 1).map(({ letter }) => letter)).toEqual(['A', 'B']);
     const letters = lettersOf(frame);
     const [a, b] = frame.contested;
     // A glyph knows the block by its place in the chain, a message by its epoch, a log row by both.
