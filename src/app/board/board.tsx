@@ -3,7 +3,7 @@ import { type ReactNode, useRef } from 'react';
 import type { BoardBase, Board as BoardData, GridBoard } from '../../session/frames/board.ts';
 import { useShownFrame } from '../store/hooks/veil.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
-import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf } from './grid/fit.ts';
+import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withRowsFor } from './grid/fit.ts';
 import { GridView } from './grid/grid-view.tsx';
 import { FOOT_LINE, Foot, placeFoot } from './parts/foot.tsx';
 import { type Room, smaller, textWidth } from './parts/measure.ts';
@@ -45,8 +45,9 @@ function Drawing({ board, size }: DrawingProps) {
   );
 }
 
-function Grid({ board, size }: DrawingProps<GridBoard>) {
+function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const room = roomIn(size, size.height < 260 ? 2 : 3);
+  const board = withRowsFor(whole, room);
   const fit = fitOf(board, room);
   const height = (HEAD + BRACKETS) * room.font + board.rows.length * rowHeightOf(board, room);
   const { key, note } = footOf(board, fit);

@@ -16,7 +16,7 @@ export interface BoardView<State> {
   variables?(state: State, ctx: DescribeContext): readonly BoardVariable[];
   /** The log, in ascending order. Default: the slots of `glyph`. */
   entries?(state: State, ctx: DescribeContext): readonly BoardEntry[];
-  /** The rules by which a replica gives up entries of its log. The board then shows them struck through. */
+  /** The rules by which a replica gives up entries of its log. The board then says what a cell has lost. */
   readonly dropsBy?: readonly RuleId[];
 }
 

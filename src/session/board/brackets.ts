@@ -3,18 +3,22 @@ import type { BoardVariable } from '../../core/kernel/board.ts';
 import type { Slot } from '../../core/kernel/ids.ts';
 import { endpointNames } from '../../core/text/names.ts';
 import type { Bracket } from '../frames/board.ts';
-import { entryAt, type Line, nameOf } from './cells.ts';
+import { entryAt, isHeld, type Line, nameOf } from './cells.ts';
 import { letterOf } from './key.ts';
 import type { BoardSource } from './source.ts';
 
 const MAX_BRACKETS = 3;
 
-/** The brackets of one column: a variable that asks to be counted, or else the slot that matters. */
+/** The brackets of one column: a variable that asks to be counted, a fresh loss, or the slot that matters. */
 export function bracketsOf(source: BoardSource, lines: readonly Line[], focus: Slot): readonly Bracket[] {
   const honest = lines.filter(({ isHonest }) => isHonest);
   const of = `of ${honest.length}${honest.length < lines.length ? ' honest' : ''}`;
-  const ofVariable = variableBrackets(source, honest, of);
-  const found = ofVariable.length > 0 ? ofVariable : slotBrackets(source, honest, focus, of);
+  const candidates = [
+    variableBrackets(source, honest, of),
+    lossBrackets(source, honest, focus, of),
+    slotBrackets(source, honest, focus, of),
+  ];
+  const found = candidates.find(({ length }) => length > 0) ?? [];
   return found.toSorted((a, b) => b.replicas.length - a.replicas.length).slice(0, MAX_BRACKETS);
 }
 
@@ -41,6 +45,24 @@ function variableBrackets(source: BoardSource, lines: readonly Line[], of: strin
       ? []
       : { column, replicas, text: `${words}: ${inside.length} ${of}`, ...needed };
   });
+}
+
+/** The newest value that replicas held near the slot that matters, and that none holds any more. */
+function lossBrackets(
+  source: BoardSource,
+  lines: readonly Line[],
+  focus: Slot,
+  of: string,
+): readonly Bracket[] {
+  const gone = lines
+    .flatMap(({ lost }) => lost)
+    .filter(({ slot, value }) => slot >= focus - 1 && !isHeld(lines, value));
+  const newest = gone.toSorted((a, b) => b.cursor - a.cursor)[0];
+  if (newest === undefined) return [];
+  const { slot, value } = newest;
+  const replicas = [...new Set(gone.filter((one) => one.value === value).map(({ replica }) => replica))];
+  const text = `${letterOf(source, value)} was on ${replicas.length} ${of}, and is lost`;
+  return [{ column: `slot ${slot}`, replicas, text }];
 }
 
 /** Each value's bracket holds the replicas where it came furthest. None once all that run have decided. */

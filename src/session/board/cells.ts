@@ -27,19 +27,26 @@ const MAX_LETTERS = 3;
 export function lineOf({ run, frame }: BoardSource, { id, ctx, held }: Holder): Line {
   const { manifest } = run.assembly;
   const { behaviour, status } = frame.replicas[id] ?? {};
+  const entries = held ? entriesOf(manifest, held.protocol, ctx) : [];
+  const first = Math.min(entries[0]?.slot ?? Infinity, (held?.glyph.executedSlot ?? 0) + 1);
+  const isInLog = ({ replica, slot }: LostEntry): boolean => replica === id && slot >= first;
   return {
     id,
     isHonest: behaviour === 'honest',
     isUp: status !== 'crashed',
     executed: held?.glyph.executedSlot ?? 0,
     variables: held ? variablesOf(manifest, held.protocol, ctx) : [],
-    entries: held ? entriesOf(manifest, held.protocol, ctx) : [],
-    lost: held ? run.recording.log.lost.recentAt(frame.cursor).filter(({ replica }) => replica === id) : [],
+    entries,
+    lost: held ? run.recording.log.lost.recentAt(frame.cursor).filter(isInLog) : [],
   };
 }
 
 export function entryAt({ entries }: Pick<Line, 'entries'>, slot: Slot): BoardEntry | undefined {
   return entries.find((entry) => entry.slot === slot);
+}
+
+export function isHeld(lines: readonly Line[], digest: Digest): boolean {
+  return lines.some(({ entries }) => entries.some(({ value }) => value === digest));
 }
 
 export function slotCell(source: BoardSource, lines: readonly Line[], line: Line, slot: Slot): BoardCell {
@@ -48,7 +55,7 @@ export function slotCell(source: BoardSource, lines: readonly Line[], line: Line
   const letter = entry && nameOf(source, entry);
   const before = line.lost.findLast((one) => one.slot === slot)?.value;
   const lost = before !== undefined && before !== entry?.value && letterOf(source, before, slot);
-  if (entry === undefined) return { form: 'empty', text: lost ? 'lost' : '', ...(lost && { lost }) };
+  if (entry === undefined) return { form: 'empty', text: '', ...(lost && { lost }) };
   const { value, view, phase, stage } = entry;
   const { viewWord = 'view' } = source.run.assembly.manifest;
   const decidedOther = (other: Line): boolean => {

@@ -2,16 +2,19 @@
 import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { BoardColumn, GridBoard, GridRow } from '../frames/board.ts';
+import { equalRowsJoined } from '../frames/equal-rows.ts';
 import { bracketsOf } from './brackets.ts';
-import { type Line, lineOf, NO_OP, slotCell, variableCell } from './cells.ts';
+import { isHeld, type Line, lineOf, NO_OP, slotCell, variableCell } from './cells.ts';
 import { keyOf, letterOf } from './key.ts';
-import { groupedRows, rowsOf } from './rows.ts';
+import { rowsOf } from './rows.ts';
 import type { BoardSource } from './source.ts';
 
 /** The page gets so many slots, and shows those that fit. */
 const WINDOW = 8;
 /** The window reaches so far past the slot that matters. */
 const AHEAD = 3;
+/** From this number of replicas on, equal rows become one. */
+const GROUPED_FROM = 16;
 
 export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridBoard {
   const { rows: ends, account } = rowsOf(source);
@@ -30,7 +33,7 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     kind,
     title: source.run.assembly.manifest.board?.title ?? 'What each replica holds',
     columns: [...variables, ...slots.map((slot) => ({ name: `slot ${slot}`, slot }))],
-    rows: groupedRows(withForks(rows)),
+    rows: rows.length < GROUPED_FROM ? withForks(rows) : equalRowsJoined(withForks(rows)),
     account,
     focus,
     lastSlot: kind === 'logs' ? lastSlot : 0,
@@ -88,9 +91,9 @@ function valuesOf(source: BoardSource, lines: readonly Line[], slots: readonly S
     ...[...entries, ...lost].filter(inWindow).flatMap(({ value }) => value ?? NO_OP),
     ...variables.flatMap(ofVariable),
   ]);
-  const isHeld = (digest: Digest): boolean =>
-    lines.some(({ entries }) => entries.some(({ value }) => value === digest));
-  const gone = lines.flatMap(({ lost }) => lost.filter(inWindow)).filter(({ value }) => !isHeld(value));
+  const gone = lines
+    .flatMap(({ lost }) => lost.filter(inWindow))
+    .filter(({ value }) => !isHeld(lines, value));
   const letters = new Set(gone.map(({ value }) => letterOf(source, value)));
   return keyOf(source, shown).map((one) => (letters.has(one.letter) ? { ...one, isLost: true } : one));
 }

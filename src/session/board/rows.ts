@@ -3,8 +3,6 @@ import type { Application, Holding } from '../../core/kernel/application.ts';
 import type { BoardBase, BoardRow, RowEnd } from '../frames/board.ts';
 import type { BoardSource, Held, Holder } from './source.ts';
 
-/** From this number of replicas on, equal rows become one. */
-const GROUPED_FROM = 16;
 /** The newest operation is looked for among about so many slots. */
 const SLOTS_SEARCHED = 16;
 const FIRST_ACCOUNT = 1;
@@ -40,17 +38,6 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
     };
   });
   return { rows, account: `account ${holding.account}` };
-}
-
-/** In a large cluster, rows that are equal but for their replicas become one. */
-export function groupedRows<Row extends BoardRow>(rows: readonly Row[]): readonly Row[] {
-  if (rows.length < GROUPED_FROM) return rows;
-  const groups = new Map<string, Row>();
-  for (const row of rows) {
-    const key = JSON.stringify({ ...row, replicas: null });
-    groups.set(key, { ...row, replicas: [...(groups.get(key)?.replicas ?? []), ...row.replicas] });
-  }
-  return [...groups.values()];
 }
 
 /**

@@ -24,7 +24,10 @@ export function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width
   const wide = textWidth(label, font, true);
   const [middle, bottom] = [column.x + column.width / 2, top + rows.length * rowHeight];
   const runs = brackets.slice(0, texts.length).flatMap(({ replicas }) => {
-    const inside = rows.map((row) => row.replicas.every((id) => replicas.includes(id)));
+    // A cell of a fork has its red frame already.
+    const inside = rows.map(
+      (row) => !row.cells[column.index]?.isBroken && row.replicas.every((id) => replicas.includes(id)),
+    );
     const starts = inside.flatMap((is, row) => (is && !inside[row - 1] ? [row] : []));
     return starts.map((row) => ({ row, end: [...inside, false].indexOf(false, row) }));
   });

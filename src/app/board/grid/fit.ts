@@ -1,6 +1,7 @@
 /** Chooses the columns of logs and tables that fit into a width, and places them. Pure. */
 import { counted } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard } from '../../../session/frames/board.ts';
+import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { MIN_FONT, type Room, smaller, textWidth, widest } from '../parts/measure.ts';
 import { endHead, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
 
@@ -30,44 +31,50 @@ export interface Fit extends Look {
 /** Sizes in font sizes: the heads of the columns, the line of the brackets, and the highest row. */
 export const [HEAD, BRACKETS, MAX_ROW] = [1.5, 2.1, 3.6];
 /** The lowest rows with one and with two lines. */
-const [LOW_ROW, TALL_ROW] = [1.55, 2.7];
+const [LOW_ROW, TALL_ROW] = [1.55, 3];
 const GAP = 0.55;
-/** The widths of a box: wished for, least, and most. */
-const [BOX, NARROW_BOX, WIDE_BOX] = [6.8, 4.2, 9];
+/** The widths of a box: wished for, least, least for a slot in one line, and most. */
+const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [6.8, 4.4, 6.2, 9];
+const TIGHT_BELOW = 36;
 const SLOTS_WISHED = 3;
 const SHRINKING = [1, 0.92, 0.85];
+
+/** Equal rows become one if the rows are too many for the room. */
+export function withRowsFor(board: GridBoard, { height, font }: Room): GridBoard {
+  const fits = board.rows.length * LOW_ROW * MIN_FONT <= height - (HEAD + BRACKETS) * font;
+  return fits ? board : { ...board, rows: equalRowsJoined(board.rows) };
+}
 
 export function rowHeightOf({ rows }: GridBoard, { height, font }: Room): number {
   const share = (height - (HEAD + BRACKETS) * font) / Math.max(1, rows.length);
   return Math.max(LOW_ROW * MIN_FONT, Math.min(MAX_ROW * font, share));
 }
 
-/**
- * To fit, it says less at the rows' ends, narrows the boxes, shrinks the text, and last leaves columns out.
- */
+/** To fit, it narrows the boxes, then shrinks the text, and last leaves columns out. */
 export function fitOf(board: GridBoard, room: Room): Fit {
   const row = rowHeightOf(board, room);
-  const isTall = row >= TALL_ROW * Math.max(MIN_FONT, 0.85 * room.font);
+  const isTall = row >= TALL_ROW * 0.85 * room.font;
   const largest = Math.min(room.font, row / (isTall ? TALL_ROW : LOW_ROW));
   const all = board.columns.map((column, index) => ({ ...column, index }));
   const kept = all.filter(({ slot }) => slot === undefined);
   const slots = all.filter(({ slot }) => slot !== undefined);
   const wished = slots.slice(0, SLOTS_WISHED);
-  const spare = (columns: readonly Column[], look: Look, box = NARROW_BOX): number =>
-    room.width - usedWidth(board, columns, look, box);
-  const fonts = SHRINKING.map((by) => Math.max(MIN_FONT, Math.min(largest, by * room.font)));
-  const tight = (font: number): Look => ({ font, isTall, isTight: true });
-  const smallest = tight(Math.min(...fonts));
+  // It must not depend on what the cells say, or the rows' ends would change their form during a run.
+  const isTight = room.width < TIGHT_BELOW * room.font || board.kind === 'table';
+  const spare = (columns: readonly Column[], look: Look): number =>
+    room.width - usedWidth(board, columns, look);
+  const lookAt = (share: number): Look => ({
+    font: Math.max(MIN_FONT, Math.min(largest, share * room.font)),
+    isTall,
+    isTight,
+  });
+  const smallest = lookAt(Math.min(...SHRINKING));
   const gone: Column[] = [];
   while (kept.length > 0 && spare([...kept, ...wished.slice(1)], smallest) < 0)
     gone.push(...kept.splice(leastNeeded(kept), 1));
-  const wide = { font: largest, isTall, isTight: false };
-  const look =
-    spare([...kept, ...wished], wide, BOX - 1) >= 0
-      ? wide
-      : (fonts.map(tight).find((one) => spare([...kept, ...wished], one) >= 0) ?? smallest);
+  const look = SHRINKING.map(lookAt).find((one) => spare([...kept, ...wished], one) >= 0) ?? smallest;
   const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
-  const count = Math.max(1, fitting(BOX), Math.min(SLOTS_WISHED, fitting(NARROW_BOX)));
+  const count = Math.max(1, fitting(BOX), Math.min(SLOTS_WISHED, fitting(isTall ? NARROW_BOX : LOW_BOX)));
   const shown = [...kept, ...slotsAround(board, slots, count)];
   return {
     ...look,
@@ -83,7 +90,7 @@ function placed(board: GridBoard, shown: readonly Column[], look: Look, spare: n
   const extra = Math.min((WIDE_BOX - NARROW_BOX) * font, spare / Math.max(1, boxes));
   let x = nameWidth(board.rows, font, look) + GAP * font;
   const columns = shown.map((column) => {
-    const width = widthOf(board, column, font, NARROW_BOX) + (isBoxed(board, column.index) ? extra : 0);
+    const width = widthOf(board, column, font) + (isBoxed(board, column.index) ? extra : 0);
     x += width + GAP * font;
     return { ...column, x: x - width - GAP * font, width };
   });
@@ -91,14 +98,14 @@ function placed(board: GridBoard, shown: readonly Column[], look: Look, spare: n
 }
 
 /** Of the rows' names and ends, and of these columns between them. */
-function usedWidth(board: GridBoard, columns: readonly Column[], look: Look, box: number): number {
+function usedWidth(board: GridBoard, columns: readonly Column[], look: Look): number {
   const { font } = look;
   const end = Math.max(
     endWidth(board.rows, font, look),
     textWidth(endHead(board.account, look), smaller(font)),
   );
   const sides = nameWidth(board.rows, font, look) + 1.5 * GAP * font + end;
-  return columns.reduce((sum, column) => sum + widthOf(board, column, font, box) + GAP * font, sides);
+  return columns.reduce((sum, column) => sum + widthOf(board, column, font) + GAP * font, sides);
 }
 
 function cellsIn({ rows }: GridBoard, index: number): readonly BoardCell[] {
@@ -109,10 +116,10 @@ function isBoxed(board: GridBoard, index: number): boolean {
   return cellsIn(board, index).some(({ form }) => form !== 'plain');
 }
 
-function widthOf(board: GridBoard, { index, name, longest = '' }: Column, font: number, box: number): number {
+function widthOf(board: GridBoard, { index, name, longest = '' }: Column, font: number): number {
   const texts = cellsIn(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
   const plain = Math.max(textWidth(name, smaller(font)), widest([longest, ...texts], font) + font / 4);
-  return isBoxed(board, index) ? Math.max(plain, box * font) : plain;
+  return isBoxed(board, index) ? Math.max(plain, NARROW_BOX * font) : plain;
 }
 
 function leastNeeded(columns: readonly BoardColumn[]): number {
@@ -149,7 +156,6 @@ export function footOf(board: GridBoard, { columns, isTall }: Fit): Pick<GridBoa
   const cells = columns.flatMap(({ index }) => cellsIn(board, index));
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
-    cells.some(({ lost }) => lost) && 'Struck through: overwritten.',
     cells.some(({ isRival }) => isRival) && 'Hatched: a rival value.',
     board.rows.some(({ status, end }) => status === 'down' && end) && 'Grey row: what its disk holds.',
     !isTall && board.kind === 'logs' && cells.some(({ form }) => form === 'final') && 'Filled: committed.',

@@ -101,7 +101,7 @@ interface RowProps {
 function Row({ id, row, fit, y, width, height, before, active, onClick }: RowProps) {
   const { font, isTall, isTight } = fit;
   const ends = { row, font, isTall, isTight, y: y + height / 2 };
-  const gap = Math.min(0.3 * font, height / 11);
+  const gap = Math.min(0.3 * font, height / 13);
   return (
     <g role="row" className={`board-row is-${row.status}`}>
       <g role="rowheader" aria-label={rowWords(row)}>
