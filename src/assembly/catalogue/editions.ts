@@ -107,7 +107,7 @@ const editions: readonly Edition[] = [
           hidden !== undefined || commands.some(tells('equivocate', 'double-vote')),
       },
       {
-        what: 'when a PBFT replica gives up on its primary, and how it catches up',
+        what: 'when a PBFT replica gives up on its leader, and how it catches up',
         concerns: (run) =>
           run.protocol.id === 'pbft' &&
           (run.commands.length > 0 || run.hidden !== undefined || run.network.lossRate > 0 || hasQueue(run)),

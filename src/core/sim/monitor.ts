@@ -137,7 +137,7 @@ interface MonitorState {
   wakesAfter: TimeUs;
 }
 
-const conserved = 'Every state of a correct replica holds exactly what was paid in.';
+const conserved = 'Every state of an honest replica holds exactly what was paid in.';
 
 function monitorOf(state: MonitorState): Monitor {
   const { world, shared, own, audits, patience } = state;

@@ -22,7 +22,7 @@ const slotMachine = setup({
     idle: {
       description: 'No PRE-PREPARE accepted in this view.',
       on: {
-        proposed: { target: 'pre-prepared', description: 'This primary assigned the slot.' },
+        proposed: { target: 'pre-prepared', description: 'This leader assigned the slot.' },
         accepted: {
           target: 'pre-prepared',
           actions: 'sendPrepare',
@@ -96,12 +96,12 @@ const modeMachine = setup({
               on: { requested: 'waiting' },
             },
             waiting: {
-              description: 'A request waits, and the primary has T to get it executed.',
+              description: 'A request waits, and the leader has T to get it executed.',
               after: { request: { target: '#mode.view.changing', actions: 'startViewChange' } },
               on: {
                 progressed: { target: 'waiting', reenter: true, description: 'Executed; another one waits.' },
                 drained: 'idle',
-                behind: { target: 'idle', description: 'Fetches a state: the primary is not to blame.' },
+                behind: { target: 'idle', description: 'Fetches a state: the leader is not to blame.' },
               },
             },
           },
@@ -116,7 +116,7 @@ const modeMachine = setup({
               on: { gathered: 'awaiting' },
             },
             awaiting: {
-              description: 'q VIEW-CHANGEs are here; the new primary has T to send its NEW-VIEW.',
+              description: 'q VIEW-CHANGEs are here; the new leader has T to send its NEW-VIEW.',
               after: { 'new-view': { target: 'collecting', actions: 'startViewChange' } },
             },
           },

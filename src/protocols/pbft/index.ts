@@ -24,7 +24,7 @@ export const pbft = defineProtocol({
   idea: [
     'n replicas execute the same requests in the same order, even if up to f = ⌊(n − 1) / 3⌋ of ' +
       'them lie.',
-    'Views are numbered, and replica v mod n is the primary of view v. The primary gives each ' +
+    'Views are numbered, and replica v mod n leads view v: the paper’s primary. The leader gives each ' +
       'request a slot and proposes it to the backups: PRE-PREPARE.',
     'A backup that accepts the proposal votes for it: PREPARE. A replica is prepared when it ' +
       'holds the PRE-PREPARE and q − 1 PREPAREs. Two quorums share an honest replica, so no other ' +
@@ -36,7 +36,7 @@ export const pbft = defineProtocol({
       'the checkpoint is stable, and the log up to it is deleted.',
     'When a request waits too long, a replica leaves the view and reports what it has prepared: ' +
       'VIEW-CHANGE.',
-    'With q VIEW-CHANGEs, the primary of the new view proposes again: NEW-VIEW. Each slot gets ' +
+    'With q VIEW-CHANGEs, the leader of the new view proposes again: NEW-VIEW. Each slot gets ' +
       'the request whose certificate has the highest view, or a null request if there is no ' +
       'certificate. Every backup computes these proposals itself from the same VIEW-CHANGEs.',
     'The timeout doubles with each view that fails. When f + 1 replicas want a later view, the ' +

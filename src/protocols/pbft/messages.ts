@@ -40,8 +40,8 @@ const place = { view: view(), slot: slot(), digest: digest('value') };
 const proposed = {
   shape: 'square',
   hue: 'proposal',
-  says: 'The primary gives a request its slot in this view.',
-  why: 'The primary gives the request a slot, and tells each backup.',
+  says: 'The leader gives a request its slot in this view.',
+  why: 'The leader gives the request a slot, and tells each backup.',
   text: 'PRE-PREPARE view {view}, slot {slot}, {digest}',
   vote: true,
 } as const;
@@ -129,7 +129,7 @@ export const newView = signed(
     shape: 'diamond',
     hue: 'change',
     double: true,
-    says: 'The new primary proposes again what may have been decided, with the proof.',
+    says: 'The new leader proposes again what may have been decided, with the proof.',
     text: 'NEW-VIEW {view}: {changes} VIEW-CHANGEs, {proposals} proposed again',
     pips: 'proposals',
   },

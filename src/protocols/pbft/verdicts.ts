@@ -59,7 +59,7 @@ function commitBacked(kept: number, { replicas, faults }: PropertyConfig): Alway
   const needed = quorum(replicas, faults) - 1;
   return {
     id: 'pbft/commit-backed',
-    promise: 'Every slot that a correct replica decided was prepared by f + 1 correct ones.',
+    promise: 'Every slot that an honest replica decided was prepared by f + 1 honest ones.',
     judge({ prepared, stable }, event, world) {
       const effects = effectsOf(event, world);
       for (const effect of effects) {
@@ -119,7 +119,7 @@ function unbacked(
   const who = backers.length === 0 ? 'none' : backers.map((id) => `R${id}`).join(', ');
   const facts = stated(
     'R{replica} decided {value} at slot {slot} in view {view}; ' +
-      'of the correct replicas {who} had prepared it, {needed} must.',
+      'of the honest replicas {who} had prepared it, {needed} must.',
     { replica, value: valueSaid(digest ?? nullDigest), slot, view, who, needed },
   );
   return { replicas: [replica], ...facts };
@@ -129,7 +129,7 @@ function unbacked(
 function preparedUnique(kept: number): AlwaysRule<Agreed> {
   return {
     id: 'pbft/prepared-unique',
-    promise: 'No two correct replicas prepared different values at one view and slot.',
+    promise: 'No two honest replicas prepared different values at one view and slot.',
     judge({ said }, event, world) {
       for (const effect of effectsOf(event, world)) {
         const vote = votedIn(effect);
@@ -147,7 +147,7 @@ function preparedUnique(kept: number): AlwaysRule<Agreed> {
 function checkpointAgree(kept: number): AlwaysRule<Agreed> {
   return {
     id: 'pbft/checkpoint-agree',
-    promise: 'No two correct replicas hold stable checkpoints of one slot that differ.',
+    promise: 'No two honest replicas hold stable checkpoints of one slot that differ.',
     judge({ said }, event, world) {
       for (const effect of effectsOf(event, world)) {
         if (effect.kind !== 'stable') continue;

@@ -40,7 +40,7 @@ export function streamletProperties({ replicas }: PropertyConfig, read: Read): r
         oneQuorum('VOTE', ({ view }) => `in epoch ${view}`),
       ],
       'longest-rule': [
-        'No correct replica voted for a block on a shorter chain than it had voted on before.',
+        'No honest replica voted for a block on a shorter chain than it had voted on before.',
         longestRule,
       ],
     }),

@@ -45,7 +45,7 @@ const machine = setup({
               on: { waited: 'waiting' }, // L21
             },
             waiting: {
-              description: 'A request waits. The proposer of the round has to propose a value in time.',
+              description: 'A request waits. The leader of the round has to propose a value in time.',
               // L58, L60
               after: { timeoutPropose: { target: '#round.step.prevote', actions: 'onTimeoutPropose' } },
             },

@@ -30,7 +30,7 @@ const vote = { ...place, digest: digest('value') };
 export const proposal = signed('PROPOSAL', value, {
   shape: 'square',
   hue: 'proposal',
-  says: 'The proposer of this round proposes a request. It names the earlier round that backed it.',
+  says: 'The leader of this round proposes a request. It names the earlier round that backed it.',
   text: 'PROPOSAL slot {slot}, round {round}, {value}, valid round {validRound}',
   vote: true,
   value: (one) => requestDigest(one.request),

@@ -33,8 +33,8 @@ const short = (digest: Digest): string => `value ${digest.slice(0, 4)}`;
 export function tendermintProperties(_config: PropertyConfig, read: Read) {
   return sentVoteProperties('tendermint', read, {
     'one-polka': ['At most one value had a polka in every round.', oneQuorum('PREVOTE', place)],
-    'lock-rule': ['No correct replica precommitted without a polka, or prevoted against its lock.', lockRule],
-    'valid-value': ['No correct replica proposed a new value after it had seen a polka.', validValue],
+    'lock-rule': ['No honest replica precommitted without a polka, or prevoted against its lock.', lockRule],
+    'valid-value': ['No honest replica proposed a new value after it had seen a polka.', validValue],
   });
 }
 

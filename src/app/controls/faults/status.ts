@@ -13,7 +13,7 @@ export interface Condition {
 export function conditionsOf(frame: Frame, replica: ReplicaFrame): readonly Condition[] {
   const found: Condition[] = [];
   if (replica.status === 'crashed')
-    found.push({ kind: 'crashed', text: 'Crashed: it receives nothing and sends nothing.' });
+    found.push({ kind: 'crashed', text: 'Down: it receives nothing and sends nothing.' });
   if (replica.status === 'paused')
     found.push({ kind: 'paused', text: 'Paused: deliveries and timers wait until it resumes.' });
   if (replica.behaviour !== 'honest') {

@@ -13,7 +13,7 @@ export function agreement(): SharedProperty {
 const rule: Rule<CommonLog<Digest | null>> = {
   id: 'agreement',
   wants: sign.decided,
-  promise: 'No two correct replicas executed different values in one slot.',
+  promise: 'No two honest replicas executed different values in one slot.',
   copy: copyLog,
   judge(log, event, world) {
     if (event.kind !== 'replica') return null;

@@ -41,7 +41,7 @@ interface Memory {
 }
 
 const id = 'catch-up';
-const promise = 'Every correct replica that is up and connected has executed as far as the others.';
+const promise = 'Every honest replica that is up and connected has executed as far as the others.';
 const never = Number.POSITIVE_INFINITY;
 
 export function catchUp(replicas: number, patience: Patience): SharedProperty {

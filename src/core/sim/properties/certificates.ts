@@ -82,7 +82,7 @@ function faultOf(
   const sent = surelyCorrect(members.quorum, liars);
   if (weightOf(members, senders) >= sent) return null;
   const known =
-    senders.length === 0 ? 'no correct replica' : `of the correct replicas only ${replicaNames(senders)}`;
+    senders.length === 0 ? 'no honest replica' : `of the honest replicas only ${replicaNames(senders)}`;
   return stated(
     `R{replica} executed {value} at slot {slot} on {phase}s of ${viewWord} {view}, ` +
       'but {known} had sent one; ' +

@@ -65,7 +65,7 @@ function accept(memory: Memory, { client, action }: ClientEvent, world: TraceWor
   if (sound.length > 0 || !voters.every((replica) => world.hasLied(replica))) return null;
   const source = known.find(({ receipt }) => receipt === result);
   if (source === undefined)
-    return liarsWord({ client, timestamp, voters }, 'no correct replica has executed it');
+    return liarsWord({ client, timestamp, voters }, 'no honest replica has executed it');
   memory.owed = [...memory.owed, { client, timestamp, voters, slot: source.slot }];
   return null;
 }

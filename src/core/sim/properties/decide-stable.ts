@@ -22,7 +22,7 @@ export function decideStable(): SharedProperty {
 const rule: Rule<Memory> = {
   id: 'decide-stable',
   wants: sign.decided,
-  promise: 'No correct replica decided a slot a second time and differently.',
+  promise: 'No honest replica decided a slot a second time and differently.',
   copy(memory) {
     memory.owner = {};
     return { ...memory, owner: {} };

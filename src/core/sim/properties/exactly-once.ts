@@ -28,7 +28,7 @@ export function exactlyOnce(): SharedProperty {
 const rule: Rule<Memory> = {
   id: 'exactly-once',
   wants: sign.decided,
-  promise: 'No correct replica executed a request twice.',
+  promise: 'No honest replica executed a request twice.',
   copy(memory) {
     memory.owner = {};
     return { ...memory, owner: {} };

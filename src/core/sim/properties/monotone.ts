@@ -23,7 +23,7 @@ type Place = Pick<Vote, 'view' | 'slot'>;
 
 export function monotone(replicas: number, inSlots: boolean, viewWord: string): SharedProperty {
   const views = new Array<ReadonlyMap<string, Place>>(replicas).fill(new Map());
-  const promise = `No correct replica stepped back in executed slot or in ${viewWord}.`;
+  const promise = `No honest replica stepped back in executed slot or in ${viewWord}.`;
   return alwaysProperty({ ...rule, promise }, { views, inSlots, viewWord });
 }
 

@@ -13,7 +13,7 @@ export function noEquivocation(viewWord: string): SharedProperty {
   const rule: Rule<null> = {
     id: 'no-equivocation',
     wants: sign.voted,
-    promise: `No correct replica signed two different votes for one phase, ${viewWord} and slot.`,
+    promise: `No honest replica signed two different votes for one phase, ${viewWord} and slot.`,
     copy: () => null,
     judge(_memory, _event, world) {
       for (const { vote, before } of world.voted) {

@@ -40,9 +40,9 @@ function hindranceAmong(members: Electorate, world: TraceWorld, group: Group): s
   const excess = connected < quorum ? null : excessOf(members, world, group);
   if (connected >= enough || excess !== null) return excess;
   const needed = connected < quorum ? quorum : enough;
-  if (needed === 1) return 'no correct replica is up and connected, without loss, with the client';
+  if (needed === 1) return 'no honest replica is up and connected, without loss, with the client';
   const who = areEqual(members)
-    ? `fewer than ${needed} correct replicas`
+    ? `fewer than ${needed} honest replicas`
     : `correct members with fewer than ${needed} votes`;
   return `${who} are up and connected, without loss, with each other and the client`;
 }

@@ -17,7 +17,7 @@ export function prefix(): SharedProperty {
 const rule: Rule<CommonLog<Digest | null>> = {
   id: 'prefix',
   wants: sign.decided,
-  promise: 'Of any two decided logs of correct replicas one is a prefix of the other.',
+  promise: 'Of any two decided logs of honest replicas one is a prefix of the other.',
   copy: copyLog,
   judge(log, event, world) {
     if (event.kind !== 'replica') return null;

@@ -125,7 +125,7 @@ export const bugWorkUnchecked = planted({
   title: 'Nakamoto without proof of work',
   story: [
     'Miners accept blocks whose digest shows no work.',
-    'Replica 0 lies: it takes the payments out of its block, and sends the block without a new search.',
+    'R0 lies: it takes the payments out of its block, and sends the block without a new search.',
     'The others build on that block and execute it.',
   ],
   protocol: { id: 'nakamoto', options: { clientRetryMs: 60_000, own: { confirmations: 1 } } },

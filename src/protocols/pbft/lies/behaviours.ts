@@ -32,7 +32,7 @@ export const behaviours: Readonly<Record<string, Behaviour<PbftState>>> = {
   'wrong-digest': wrongDigest,
   'wrong-o': wrongO,
   'double-vote': {
-    title: 'tells both groups their value, and also sends PREPAREs as the primary',
+    title: 'tells both groups their value, and also sends PREPAREs as the leader',
     parameters,
     outbound: doubleVote,
   },

@@ -18,7 +18,7 @@ import { entriesOf, type PbftState } from '../state.ts';
 import { quorumOf } from '../turn.ts';
 
 export const slowPrimary: Behaviour<PbftState> = {
-  title: 'as primary proposes just before the others lose patience',
+  title: 'as leader proposes just before the others lose patience',
   parameters: {
     share: {
       kind: 'count',
@@ -39,7 +39,7 @@ export const slowPrimary: Behaviour<PbftState> = {
 
 /** The primary and q − 1 backups form a quorum. The others learn of the slot from COMMITs. */
 export const ppToSome: Behaviour<PbftState> = {
-  title: 'as primary proposes to q − 1 backups only',
+  title: 'as leader proposes to q − 1 backups only',
   parameters: {
     to: { kind: 'replicas', optional: true, says: 'Replicas that get proposals. Default: the first q − 1.' },
   },

@@ -53,7 +53,7 @@ export const orderingRules = {
     state: 'pre-prepared',
     source: ordering,
     sentence:
-      'R{self} is the primary of view {view}. It gives the request of {client} slot {slot}, the next free ' +
+      'R{self} is the leader of view {view}. It gives the request of {client} slot {slot}, the next free ' +
       'one; its window ends at slot {high}.',
     code: ['REQUEST', '  if I am primary, active and n + 1 <= H: n := n + 1; broadcast PRE-PREPARE(v, n, d)'],
   },
@@ -62,7 +62,7 @@ export const orderingRules = {
     state: 'pre-prepared',
     source: ordering,
     sentence:
-      'R{primary} is the primary of view {view}, slot {slot} is free and in the window, and the client ' +
+      'R{primary} is the leader of view {view}, slot {slot} is free and in the window, and the client ' +
       'signed the request: R{self} accepts the PRE-PREPARE and broadcasts PREPARE.',
     code: [
       'PRE-PREPARE',
@@ -70,8 +70,8 @@ export const orderingRules = {
       '    log it; broadcast PREPARE(v, n, d)',
     ],
     refusals: {
-      'not-the-primary': ['R{primary} is the primary of view {view}, not R{found}', foreign],
-      'own-proposal': ['this replica is the primary and makes the proposals itself', foreign],
+      'not-the-primary': ['R{primary} is the leader of view {view}, not R{found}', foreign],
+      'own-proposal': ['this replica is the leader and makes the proposals itself', foreign],
       'already-committed': ['slot {slot} is decided already', needless],
       'null-request': ['only a NEW-VIEW may propose a null request', needless],
       'digest-mismatch': [
@@ -113,7 +113,7 @@ export const orderingRules = {
     code: ['PREPARE', '  prepares[v, n] += i'],
     refusals: {
       'prepare-from-primary': [
-        'R{signer} is the primary of view {view}, and its PRE-PREPARE is its vote',
+        'R{signer} is the leader of view {view}, and its PRE-PREPARE is its vote',
         orderingListings.PREPARE,
       ],
       'PREPARE duplicate': null,
@@ -121,8 +121,8 @@ export const orderingRules = {
     },
     bugs: {
       'primary-prepares': [
-        'PB11: a PREPARE of the primary counts',
-        'The primary’s PRE-PREPARE is its vote already: with a PREPARE too it counts twice.',
+        'PB11: a PREPARE of the leader counts',
+        'The leader’s PRE-PREPARE is its vote already: with a PREPARE too it counts twice.',
       ],
       'duplicates-counted': [
         'PB12: every copy of a vote counts',
@@ -145,7 +145,7 @@ export const orderingRules = {
     bugs: {
       'short-prepare-quorum': [
         'PB1: q − 2 PREPAREs are enough to be prepared',
-        'Two sets of q − 1 replicas need not share an honest one, so a lying primary gets two requests ' +
+        'Two sets of q − 1 replicas need not share an honest one, so a lying leader gets two requests ' +
           'prepared in one view and slot.',
       ],
     },

@@ -7,7 +7,7 @@ export const corruptedState: ScenarioSource = {
   id: 'corrupted-state',
   title: 'A ledger is damaged',
   story: [
-    'A memory error adds a million to an account at replica 2, without any transaction.',
+    'A memory error adds 1 USD to an account at R2, without any transaction.',
     'Its state root differs from then on. Its votes and replies do not show it, ' +
       'because they name requests only.',
     'At the next checkpoint three equal roots outvote it, and it fetches the certified state.',

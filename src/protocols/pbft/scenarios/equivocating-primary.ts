@@ -5,9 +5,9 @@ import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 export const equivocatingPrimary: ScenarioSource = {
   version: 1,
   id: 'equivocating-primary',
-  title: 'The primary says two things',
+  title: 'The leader says two things',
   story: [
-    'Replica 0 lies: it proposes one request to replica 1 and another to replicas 2 and 3, in the same slot.',
+    'R0 lies: it proposes one request to R1 and another to R2 and R3, in the same slot.',
     'The two requests cannot both get a quorum, because two quorums always share an honest replica.',
     'The backups change the view, and each request is ordered once. The two signed proposals are evidence.',
   ],

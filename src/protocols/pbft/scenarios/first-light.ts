@@ -7,7 +7,7 @@ export const firstLight: ScenarioSource = {
   title: 'One transfer, four replicas',
   story: [
     'Account 1 asks four replicas to pay 25 USD to account 2. No replica trusts another.',
-    'Replica 0 proposes the order. Each replica waits for the votes of enough others before it acts.',
+    'R0 proposes the order. Each replica waits for the votes of enough others before it acts.',
     'Two equal replies prove to the client that the transfer is paid, because at most one replica can lie.',
   ],
   protocol: { id: 'pbft', replicas: 4 },

@@ -7,7 +7,7 @@ export const longCrash: ScenarioSource = {
   id: 'long-crash',
   title: 'Back after a long absence',
   story: [
-    'Replica 3 crashes early and comes back when the others have passed several checkpoints.',
+    'R3 crashes early and comes back when the others have passed several checkpoints.',
     'The others have deleted the messages that it missed.',
     'It fetches the state of a stable checkpoint, checks its hashes against the certificate and votes again.',
   ],

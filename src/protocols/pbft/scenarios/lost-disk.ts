@@ -10,7 +10,7 @@ export const lostDisk: ScenarioSource = {
   id: 'lost-disk',
   title: 'A disk is lost',
   story: [
-    'Replica 2 crashes and loses its disk. When it comes back, it no longer knows its own votes.',
+    'R2 crashes and loses its disk. When it comes back, it no longer knows its own votes.',
     'It could contradict itself without knowing it, so it counts as one of the f faulty replicas for now.',
     'It counts as correct again once it holds a stable checkpoint above every slot ' +
       'that it may have voted on.',

@@ -7,8 +7,8 @@ export const paidTwice: ScenarioSource = {
   title: 'One bitcoin pays two people',
   story: [
     'Account 1 has one bitcoin. It sends the same bitcoin to account 2 and to account 3.',
-    'Replicas 0 and 1 lie together. Replica 2 hears of the first payment first, and replica 3 of the second.',
-    'On replica 2, account 2 has the bitcoin, and on replica 3, account 3. One of them loses it.',
+    'R0 and R1 lie together. R2 hears of the first payment first, and R3 of the second.',
+    'On R2, account 2 has the bitcoin, and on R3, account 3. One of them loses it.',
   ],
   protocol: { id: 'pbft', replicas: 4 },
   network: { delayMs: { min: 20, max: 20 } },

@@ -7,8 +7,8 @@ export const partitionThreeOne: ScenarioSource = {
   id: 'partition-3-1',
   title: 'Three against one',
   story: [
-    'Replica 3 is cut off. The other three are a quorum and go on.',
-    'Replica 3 suspects the primary and asks for a view change, but nobody joins.',
+    'R3 is cut off. The other three are a quorum and go on.',
+    'R3 suspects the leader and asks for a view change, but nobody joins.',
     'After the network heals, it learns the decisions from certificates and checkpoints, which it can check.',
   ],
   protocol: { id: 'pbft', replicas: 4 },

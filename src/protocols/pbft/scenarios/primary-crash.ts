@@ -5,12 +5,12 @@ import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 export const primaryCrash: ScenarioSource = {
   version: 1,
   id: 'primary-crash',
-  title: 'The primary crashes',
+  title: 'The leader crashes',
   story: [
-    'Replica 0 leads view 0 and crashes while requests wait.',
+    'R0 leads view 0 and crashes while requests wait.',
     'The client asks all replicas. The backups’ timers run out, and each sends a ' +
       'VIEW-CHANGE with its certificates.',
-    'Replica 1 collects three of them. Its NEW-VIEW proves that no decision of view 0 is lost.',
+    'R1 collects three of them. Its NEW-VIEW proves that no decision of view 0 is lost.',
   ],
   protocol: { id: 'pbft', replicas: 4 },
   network: { delayMs: { min: 20, max: 20 } },

@@ -7,9 +7,9 @@ export const silentBackup: ScenarioSource = {
   id: 'silent-backup',
   title: 'One backup says nothing',
   story: [
-    'Replica 3 receives everything and sends nothing during the whole run.',
+    'R3 receives everything and sends nothing during the whole run.',
     'Three of four are a quorum, so each phase completes without it. But no other vote may be missing.',
-    'No view changes, because the primary is not the one who is silent.',
+    'No view changes, because the leader is not the one who is silent.',
   ],
   protocol: { id: 'pbft', replicas: 4 },
   network: { delayMs: { min: 20, max: 20 } },

@@ -5,11 +5,11 @@ import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 export const twoPrimariesCrash: ScenarioSource = {
   version: 1,
   id: 'two-primaries-crash',
-  title: 'Two primaries crash in a row',
+  title: 'Two leaders crash in a row',
   story: [
-    'Seven replicas tolerate two faults, and the primaries of views 0 and 1 crash together.',
-    'View 1 has no primary that works, so its timer runs out, and the next timeout is twice as long.',
-    'Replica 2 leads view 2, and the requests that waited are ordered there.',
+    'Seven replicas tolerate two faults, and the leaders of views 0 and 1 crash together.',
+    'View 1 has no leader that works, so its timer runs out, and the next timeout is twice as long.',
+    'R2 leads view 2, and the requests that waited are ordered there.',
   ],
   protocol: { id: 'pbft', replicas: 7 },
   network: { delayMs: { min: 10, max: 20 } },

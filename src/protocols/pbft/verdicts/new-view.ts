@@ -41,7 +41,7 @@ interface ViewMemory {
 export function newViewPreserves(slotsKept: number, quorum: number): AlwaysRule<ViewMemory> {
   return {
     id: 'pbft/newview-preserves',
-    promise: 'Every NEW-VIEW proposed again what correct replicas had decided in earlier views.',
+    promise: 'Every NEW-VIEW proposed again what honest replicas had decided in earlier views.',
     judge(memory, event, world) {
       const effects = effectsOf(event, world);
       const message = effects.length === 0 ? null : installedIn(event as ReplicaEvent);

@@ -52,7 +52,7 @@ export const changeRules = {
     bugs: {
       'empty-prepared-set': [
         'PB3: VIEW-CHANGEs do not report what was prepared',
-        'The next primary learns of no decision that it has not seen itself, and gives the slot to ' +
+        'The next leader learns of no decision that it has not seen itself, and gives the slot to ' +
           'another request.',
       ],
       'certificates-forgotten': [
@@ -73,11 +73,11 @@ export const changeRules = {
       'checkpoint-unneeded': ['a checkpoint at slot 0 has no proof', valid],
       'prepared-too-small': ['P for slot {slot} needs {needed} PREPAREs, has {found}', valid],
       'prepared-repeats-signer': ['P for slot {slot} counts a backup twice', valid],
-      'prepared-by-primary': ['P for slot {slot} counts a PREPARE of its primary R{primary}', valid],
+      'prepared-by-primary': ['P for slot {slot} counts a PREPARE of its leader R{primary}', valid],
       'prepared-mixed': ['a PREPARE in P for slot {slot} does not match the PRE-PREPARE', valid],
       'prepared-forged': ['a vote in P for slot {slot} is not its signer’s', valid],
       'prepared-wrong-primary': [
-        'P for slot {slot}: R{primary} is the primary of view {view}, not R{found}',
+        'P for slot {slot}: R{primary} is the leader of view {view}, not R{found}',
         valid,
       ],
       'prepared-too-late': ['P for slot {slot} is from view {found}, not before view {target}', valid],
@@ -109,7 +109,7 @@ export const changeRules = {
     title: 'view change: timer',
     source: liveness,
     sentence:
-      '{count} replicas have left the earlier views (needed: {needed}): the primary of view {view} now ' +
+      '{count} replicas have left the earlier views (needed: {needed}): the leader of view {view} now ' +
       'has {timeoutMs} ms for its NEW-VIEW.',
     code: ['VIEW-CHANGE', '  if q replicas want w: start the new-view timer T'],
   },
@@ -117,7 +117,7 @@ export const changeRules = {
     title: 'new view: lead',
     source: change,
     sentence:
-      'R{self} is the primary of view {view} and holds VIEW-CHANGEs of {signers}. Its NEW-VIEW proposes ' +
+      'R{self} is the leader of view {view} and holds VIEW-CHANGEs of {signers}. Its NEW-VIEW proposes ' +
       'again what they report as prepared, for each slot the latest. Slots: {slots}.',
     code: ['VIEW-CHANGE', '  if I am primary(w) and hold q for w: broadcast NEW-VIEW(w, V, O)'],
     bugs: {
@@ -128,7 +128,7 @@ export const changeRules = {
       ],
       'gaps-unfilled': [
         'PB7: a NEW-VIEW leaves gaps without a null request',
-        'No primary ever proposes the missing slot, so the slots above it are never executed.',
+        'No leader ever proposes the missing slot, so the slots above it are never executed.',
       ],
     },
   },
@@ -141,7 +141,7 @@ export const changeRules = {
       'again: {slots}.',
     code: ['NEW-VIEW', '  otherwise: install w; log O; broadcast PREPAREs for it'],
     refusals: {
-      'new-view-not-primary': ['R{primary} is the primary of view {view}, not R{found}', follows],
+      'new-view-not-primary': ['R{primary} is the leader of view {view}, not R{found}', follows],
       'new-view-too-small': ['V needs {needed} VIEW-CHANGEs, has {found}', follows],
       'new-view-repeats-signer': ['V counts a replica twice', follows],
       'new-view-mixed': ['V holds R{signer}’s VIEW-CHANGE for view {found}, not {view}', follows],
@@ -152,7 +152,7 @@ export const changeRules = {
     bugs: {
       'new-view-unchecked': [
         'PB4: backups do not compute O again',
-        'A lying primary can propose anything in slots that were decided before.',
+        'A lying leader can propose anything in slots that were decided before.',
       ],
     },
   },

@@ -36,9 +36,9 @@ function variablesOf(state: PbftState, ctx: DescribeContext): ReplicaDetail['var
   const needed = quorum(ctx.replicas, ctx.faults);
   const replies = Object.entries(state.replies).map(([client, reply]) => `${client} #${reply.timestamp}`);
   return variables(
-    ['v', view, `view; its primary is R${primaryOf(view, ctx.replicas)}`],
+    ['v', view, `view; its leader is R${primaryOf(view, ctx.replicas)}`],
     ['active', isActive(state) ? 'yes' : 'no', 'no: VIEW-CHANGE sent, NEW-VIEW not yet installed'],
-    ['n', state.seqNo, 'highest slot assigned by this replica as primary'],
+    ['n', state.seqNo, 'highest slot assigned by this replica as leader'],
     ['h', stable.slot, 'low watermark: slot of the last stable checkpoint'],
     ['H', stable.slot + windowSlots, `high watermark: h + ${windowSlots}`],
     ['last-exec', state.lastExec, 'last executed slot'],

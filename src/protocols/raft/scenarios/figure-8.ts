@@ -17,9 +17,9 @@ export const raftFigureEight: ScenarioSource = {
   id: 'raft-figure-8',
   title: 'Raft: Figure 8, an old entry on a majority',
   story: [
-    'A payment of term 1 is on replicas 0 and 1, and one of term 2 on replica 4 only. Both leaders crash.',
-    'Replica 1 leads next and brings the payment of term 1 to a majority. It may not commit it yet.',
-    'Replica 4 comes back and is elected, because its last entry is newer. It replaces the old payment.',
+    'A payment of term 1 is on R0 and R1, and one of term 2 on R4 only. Both leaders crash.',
+    'R1 leads next and brings the payment of term 1 to a majority. It may not commit it yet.',
+    'R4 comes back and is elected, because its last entry is newer. It replaces the old payment.',
   ],
   protocol: {
     id: 'raft',

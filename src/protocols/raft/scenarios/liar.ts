@@ -32,7 +32,7 @@ export const raftLies: readonly ScenarioSource[] = [
     title: 'Raft meets one liar, who votes twice',
     violated: 'agreement',
     story: [
-      'Replicas 0 and 1 cannot hear each other, and both ask replica 2 for its vote in term 1.',
+      'R0 and R1 cannot hear each other, and both ask R2 for its vote in term 1.',
       'It votes for both, so the term has two leaders. It also acknowledges what both send.',
       'Each leader counts two of three replicas, and each commits another payment in slot 2.',
     ],
@@ -48,7 +48,7 @@ export const raftLies: readonly ScenarioSource[] = [
     violated: 'raft/committed-kept',
     workload: oneTransfer,
     story: [
-      'Replicas 0 and 1 commit a payment. Replica 2 has heard of nothing.',
+      'R0 and R1 commit a payment. R2 has heard of nothing.',
       'It asks for votes and says that its log goes up to slot 99 of term 99. Nobody can check that.',
       'It leads term 2 with an empty log, and the payment disappears from the others.',
     ],
@@ -78,8 +78,8 @@ export const raftLies: readonly ScenarioSource[] = [
     workload: oneTransfer,
     network: { delayMs: { min: 10, max: 10 } },
     story: [
-      'Replica 2 claims to lead, although nobody has voted. Votes cannot be shown to others, so nobody asks.',
-      'It sends a payment to replica 0 and an empty entry to replica 1, and calls both committed.',
+      'R2 claims to lead, although nobody has voted. Votes cannot be shown to others, so nobody asks.',
+      'It sends a payment to R0 and an empty entry to R1, and calls both committed.',
       'Two messages are enough: no replica compares what the others were told.',
     ],
     commands: [{ atMs: 0, do: 'behave', replica: 2, as: 'equivocate', a: [0], b: [1] }],
@@ -89,9 +89,9 @@ export const raftLies: readonly ScenarioSource[] = [
     title: 'Raft: one liar takes over a term',
     violated: 'agreement',
     story: [
-      'Replica 0 was elected and commits the first payment.',
-      'With the next one, replica 2 tells replica 1 that it leads a higher term, and that slot 3 is empty.',
-      'Replica 0 commits the payment in slot 3, with the acknowledgement of replica 2.',
+      'R0 was elected and commits the first payment.',
+      'With the next one, R2 tells R1 that it leads a higher term, and that slot 3 is empty.',
+      'R0 commits the payment in slot 3, with the acknowledgement of R2.',
     ],
     workload: oneTransfer,
     commands: [{ atMs: 0, do: 'behave', replica: 2, as: 'equivocate', a: [], b: [1] }, laterTransfer(500)],
@@ -101,9 +101,9 @@ export const raftLies: readonly ScenarioSource[] = [
     title: 'Raft: one liar commits too early',
     violated: 'agreement',
     story: [
-      'Replica 0 commits an empty entry in slot 1, with the acknowledgement of replica 2 alone.',
-      'Replica 2 hears no leader any more. It is elected by the rules: its log is the best.',
-      'It sends replica 1 another entry for slot 1, and says that it is committed. Nobody counts copies.',
+      'R0 commits an empty entry in slot 1, with the acknowledgement of R2 alone.',
+      'R2 hears no leader any more. It is elected by the rules: its log is the best.',
+      'It sends R1 another entry for slot 1, and says that it is committed. Nobody counts copies.',
     ],
     commands: [
       {
@@ -128,9 +128,9 @@ export const raftLies: readonly ScenarioSource[] = [
     title: 'Raft: one liar forgets what it acknowledged',
     violated: 'agreement',
     story: [
-      'Replica 0 commits a payment, because replica 2 says that it stores it. Replica 1 hears nothing.',
-      'Replica 1 asks for votes. Replica 2 votes for it, as if it had never stored the payment.',
-      'Replica 1 leads without the payment and replaces it.',
+      'R0 commits a payment, because R2 says that it stores it. R1 hears nothing.',
+      'R1 asks for votes. R2 votes for it, as if it had never stored the payment.',
+      'R1 leads without the payment and replaces it.',
     ],
     commands: [
       { atMs: 0, do: 'behave', replica: 2, as: 'double-vote' },
@@ -149,7 +149,7 @@ export const raftLies: readonly ScenarioSource[] = [
         links: [{ from: 2, to: [0, 1], delayMs: { min: 5, max: 5 } }],
       },
       story: [
-        'Whenever a leader sends its first message, replica 2 asks for votes in the next term.',
+        'Whenever a leader sends its first message, R2 asks for votes in the next term.',
         'A higher term makes every leader step down, whoever names it.',
         'One message per election is enough, and the payment waits for ever.',
       ],

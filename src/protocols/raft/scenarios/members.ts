@@ -19,7 +19,7 @@ export const raftMembers: readonly ScenarioSource[] = [
     id: 'raft-members',
     title: 'Raft: one server joins, the leader leaves',
     story: [
-      'Three servers are members, and replica 3 joins. Whoever stores that entry needs 3 of 4 from then on.',
+      'Three servers are members, and R3 joins. Whoever stores that entry needs 3 of 4 from then on.',
       'Then the leader removes itself. It leads until 2 of the other 3 store that entry, and steps down.',
       'Members change by one at a time, so an old and a new majority always share a server.',
     ],
@@ -33,9 +33,9 @@ export const raftMembers: readonly ScenarioSource[] = [
     id: 'raft-removed-server',
     title: 'Raft: a removed server disturbs',
     story: [
-      'Replica 3 is removed. No message reaches it any more, so it never learns that.',
+      'R3 is removed. No message reaches it any more, so it never learns that.',
       'It hears no leader and asks for votes. Its higher term deposes a leader that was well.',
-      'The members lose time until replica 3 is switched off. The option preVote prevents this.',
+      'The members lose time until R3 is switched off. The option preVote prevents this.',
     ],
     protocol: { id: 'raft', replicas: 4, options },
     workload: payments(4, 1, 500),
@@ -50,11 +50,11 @@ export const raftMembers: readonly ScenarioSource[] = [
 
 export const changeTooEarly = planted({
   id: 'bug-change-too-early',
-  title: 'RM12: a new leader changes members at once',
+  title: 'Bug: a new leader changes members at once',
   story: [
-    'Replica 0 leads four members and adds replica 4. Only replica 4 hears of it.',
-    'Replica 1 is elected and removes replica 0 at once. With replica 2 it is 2 of 3, and commits that.',
-    'Replicas 0, 3 and 4 are 3 of 5, and commit the other change. The two majorities share nobody.',
+    'R0 leads four members and adds R4. Only R4 hears of it.',
+    'R1 is elected and removes R0 at once. With R2 it is 2 of 3, and commits that.',
+    'R0, R3 and R4 are 3 of 5, and commit the other change. The two majorities share nobody.',
   ],
   bug: 'change-too-early',
   violated: 'agreement',

@@ -8,9 +8,9 @@ export const streamletEquivocation: ScenarioSource = {
   id: 'streamlet-equivocation',
   title: 'Streamlet: two blocks in one epoch',
   story: [
-    'Replica 1 lies: it proposes one block to replica 0 and another to replicas 2 and 3.',
+    'R1 lies: it proposes one block to R0 and another to R2 and R3.',
     'Honest replicas vote once in an epoch, so at most one of the blocks is notarised.',
-    'Echoes bring both signed proposals to all replicas, as evidence against replica 1.',
+    'Echoes bring both signed proposals to all replicas, as evidence against R1.',
   ],
   protocol: { id: 'streamlet', replicas: 4, options: { own: { epochMs: 40 } } },
   network: { delayMs: { min: 20, max: 20 } },

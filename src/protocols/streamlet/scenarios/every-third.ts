@@ -10,7 +10,7 @@ export const streamletEveryThird: ScenarioSource = {
   id: 'streamlet-every-third',
   title: 'Streamlet: every third leader is silent',
   story: [
-    'Replicas 2 and 5 of six say nothing: every third epoch has no block.',
+    'R2 and 5 of six say nothing: every third epoch has no block.',
     'The four others are two thirds of six, and notarise a block in each of their epochs.',
     'Three such epochs never come in a row, so the chain grows but no block becomes final.',
   ],

@@ -6,8 +6,7 @@ export const streamletFork: ScenarioSource = {
   id: 'streamlet-fork',
   title: 'Streamlet: two of four vote twice',
   story: [
-    'Replicas 1 and 3 lie together: each runs two copies with one key, one for ' +
-      'replica 0 and one for replica 2.',
+    'R1 and R3 lie together: each runs two copies with one key, one for ' + 'R0 and one for R2.',
     'The network separates 0 and 2 for a while, and each of them gets votes of two thirds.',
     'Both chains become final. With more than f liars no protocol can prevent this, ' +
       'but the votes convict both.',

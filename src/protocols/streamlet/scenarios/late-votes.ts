@@ -9,7 +9,7 @@ export const streamletLateVotes: ScenarioSource = {
   id: 'streamlet-late-votes',
   title: 'Streamlet: votes shown late',
   story: [
-    'Replica 3 lies: it sends its votes one epoch late. Replica 2 misses the block of epoch 2.',
+    'R3 lies: it sends its votes one epoch late. R2 misses the block of epoch 2.',
     'That block is notarised during epoch 3, beside the block of epoch 3: two chains have the same length.',
     'All later votes go to one of the chains. Three epochs in a row make it final, and the other one ends.',
   ],

@@ -8,7 +8,7 @@ export const streamletShortChain: ScenarioSource = {
   id: 'streamlet-short-chain',
   title: 'Streamlet: a leader extends an old block',
   story: [
-    'Replica 1 lies: its proposals leave out the last two blocks of the notarised chain.',
+    'R1 lies: its proposals leave out the last two blocks of the notarised chain.',
     'Honest replicas vote only for a block on a longest notarised chain, and they know a longer one.',
     'Its epochs pass without a block, as if it were silent. Its own votes for a shorter chain convict it.',
   ],

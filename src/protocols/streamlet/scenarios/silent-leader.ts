@@ -8,7 +8,7 @@ export const streamletSilentLeader: ScenarioSource = {
   id: 'streamlet-silent-leader',
   title: 'Streamlet: a leader is silent',
   story: [
-    'Replica 1 says nothing, so every fourth epoch passes without a block.',
+    'R1 says nothing, so every fourth epoch passes without a block.',
     'The votes of the other three are two thirds of four.',
     'Three epochs in a row fit between two silent ones, so blocks become final in groups of three.',
   ],

@@ -33,8 +33,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     also: ['tendermint/lock-rule'],
     story: [
       'A rule is missing: a replica that is locked on a value prevotes another one.',
-      'Replicas 0, 2 and 3 lock value A in round 0, and replica 3 decides it. Nobody lies.',
-      'Replica 1 proposes B in round 1, and the others decide B.',
+      'R0, R2 and R3 lock value A in round 0, and R3 decides it. Nobody lies.',
+      'R1 proposes B in round 1, and the others decide B.',
     ],
     commands: onlyR3Decides,
   }),
@@ -46,8 +46,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     also: ['tendermint/lock-rule'],
     story: [
       'A rule is missing: nobody checks the PREVOTEs behind a valid round.',
-      'Replicas 0, 2 and 3 lock value A in round 0, and replica 3 decides it.',
-      'Replica 1 lies: it proposes B in round 1 and claims that round 0 backed it.',
+      'R0, R2 and R3 lock value A in round 0, and R3 decides it.',
+      'R1 lies: it proposes B in round 1 and claims that round 0 backed it.',
     ],
     commands: [
       ...onlyR3Decides,
@@ -62,11 +62,11 @@ export const tendermintBugs: readonly ScenarioSource[] = [
   }),
   plantedInTendermint({
     id: 'bug-lock-before',
-    title: 'Bug: a control',
+    title: 'No bug: a lock that opens later',
     bug: 'lock-before',
     story: [
       'A rule is changed: a lock opens only for a polka of a later round, not of its own.',
-      'Replicas 0, 2 and 3 lock value A in round 0, and replica 3 decides it.',
+      'R0, R2 and R3 lock value A in round 0, and R3 decides it.',
       'Nothing goes wrong, because a round has only one polka. So this bug needs no alarm.',
     ],
     commands: onlyR3Decides,
@@ -79,9 +79,9 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     also: ['tendermint/valid-value'],
     untilMs: 60_000,
     story: [
-      'A rule is missing: a proposer does not repeat the value that it is locked on.',
-      'Replica 0 crashes. Only replica 1 is locked on its value A.',
-      'Replicas 1, 2 and 3 propose B for ever, and replica 1 refuses it each time.',
+      'A rule is missing: a leader does not repeat the value that it is locked on.',
+      'R0 crashes. Only R1 is locked on its value A.',
+      'R1, R2 and R3 propose B for ever, and R1 refuses it each time.',
     ],
     commands: [...lost(5, [0, 3]), { atMs: 15, do: 'crash', replica: 0 }, ...lost(15, [1, 2])],
   }),
@@ -102,8 +102,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     },
     story: [
       'A rule is missing: after its PRECOMMIT, a replica takes no notice of a polka.',
-      'One PREVOTE for A reaches replica 1 late. Others are locked on A by then.',
-      'Replica 1 proposes B in round 1, though it has seen that most accept A.',
+      'One PREVOTE for A reaches R1 late. Others are locked on A by then.',
+      'R1 proposes B in round 1, though it has seen that most accept A.',
     ],
   }),
   plantedInTendermint({
@@ -114,8 +114,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     untilMs: 60_000,
     story: [
       'A rule is missing: PRECOMMITs count only in the current round.',
-      'Replica 3 misses the proposal of round 0, and goes on to round 1.',
-      'The others have decided in round 0. Replica 3 gets the proof and ignores it.',
+      'R3 misses the proposal of round 0, and goes on to round 1.',
+      'The others have decided in round 0. R3 gets the proof and ignores it.',
     ],
     commands: lost(5, [0, 3]),
   }),
@@ -127,8 +127,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     untilMs: 60_000,
     story: [
       'A rule is missing: a replica does not follow others to a later round.',
-      'Replica 3 is down. Replica 0 lies and prevotes nil, so rounds 0 and 1 fail. Then it is silent.',
-      'Replica 3 comes back and waits in round 0. The others need its votes in round 2.',
+      'R3 is down. R0 lies and prevotes nil, so rounds 0 and 1 fail. Then it is silent.',
+      'R3 comes back and waits in round 0. The others need its votes in round 2.',
     ],
     commands: [
       {
@@ -150,8 +150,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     violated: 'agreement',
     story: [
       'A rule is missing: one PRECOMMIT less is enough for a decision.',
-      'Only replicas 2 and 3 lock value A, and replica 3 decides it with two PRECOMMITs.',
-      'Replica 2 lies: it forgets its lock and helps to decide B in round 1.',
+      'Only R2 and R3 lock value A, and R3 decides it with two PRECOMMITs.',
+      'R2 lies: it forgets its lock and helps to decide B in round 1.',
     ],
     commands: [{ atMs: 0, do: 'behave', replica: 2, as: 'amnesia' }, ...lost(15, [3, 0]), ...onlyR3Decides],
   }),
@@ -163,8 +163,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     untilMs: 60_000,
     story: [
       'A rule is missing: a second vote of a replica does not count, not even for its own value.',
-      'Replica 3 lies: it prevotes A to replica 0 and nil to the others, and is silent from then on.',
-      'Replica 0 locks A. The others never see the polka that would make them accept it.',
+      'R3 lies: it prevotes A to R0 and nil to the others, and is silent from then on.',
+      'R0 locks A. The others never see the polka that would make them accept it.',
     ],
     commands: [
       {
@@ -186,8 +186,8 @@ export const tendermintBugs: readonly ScenarioSource[] = [
     also: ['tendermint/lock-rule'],
     story: [
       'A rule is missing: a replica forgets its lock when it restarts.',
-      'Replicas 0, 2 and 3 lock value A in round 0, and replica 3 decides it.',
-      'Replicas 0 and 2 restart. In round 1 they accept B.',
+      'R0, R2 and R3 lock value A in round 0, and R3 decides it.',
+      'R0 and R2 restart. In round 1 they accept B.',
     ],
     commands: [
       ...onlyR3Decides,

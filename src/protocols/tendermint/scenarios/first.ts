@@ -10,7 +10,7 @@ export const tendermintFirst: ScenarioSource = {
   story: [
     'In every slot the next replica proposes a request, and all replicas vote twice.',
     'After three PREVOTEs, a replica locks the value. After three PRECOMMITs, it decides.',
-    'Each decision takes three message delays. Nobody changes a view: the next proposer has its turn anyway.',
+    'Each decision takes three message delays. Nobody changes a view: the next leader has its turn anyway.',
   ],
   protocol: { id: 'tendermint', replicas: 4 },
   network: { delayMs: { min: 20, max: 20 } },

@@ -31,9 +31,9 @@ export const tendermintLies: readonly ScenarioSource[] = [
   {
     ...shared,
     id: 'tendermint-silent-proposer',
-    title: 'Tendermint: a proposer says nothing',
+    title: 'Tendermint: a leader says nothing',
     story: [
-      'Replica 0 is silent, and round 0 of the first slot is its turn.',
+      'R0 is silent, and round 0 of the first slot is its turn.',
       'The others wait for a while, vote for no value (nil), and go on to round 1.',
       'The next round costs as many messages as any other: there is no separate view change.',
     ],
@@ -43,11 +43,11 @@ export const tendermintLies: readonly ScenarioSource[] = [
   {
     ...shared,
     id: 'tendermint-equivocation',
-    title: 'Tendermint: one proposer, two values',
+    title: 'Tendermint: one leader, two values',
     story: [
-      'Replica 1 lies: in slot 2 it proposes one request to replica 0 and another to replicas 2 and 3.',
-      'Replicas 2 and 3 see three PREVOTEs and lock theirs. A third PRECOMMIT is missing: round 1 begins.',
-      'Replica 2 proposes the locked value again, and all accept it. The two proposals convict replica 1.',
+      'R1 lies: in slot 2 it proposes one request to R0 and another to R2 and R3.',
+      'R2 and R3 see three PREVOTEs and lock theirs. A third PRECOMMIT is missing: round 1 begins.',
+      'R2 proposes the locked value again, and all accept it. The two proposals convict R1.',
     ],
     protocol: { ...shared.protocol, options: quick },
     workload: threeClients,
@@ -59,9 +59,9 @@ export const tendermintLies: readonly ScenarioSource[] = [
     id: 'tendermint-hidden-lock',
     title: 'Tendermint: a hidden lock',
     story: [
-      'Replica 3 lies: it shows its PREVOTE to replica 0 only, which locks a value that the others do not.',
-      'Then the liar is silent, and nothing can be decided without replica 0. The others wait in round 0.',
-      'Replica 0 relays the PREVOTEs behind its lock. The others accept them, and the value wins round 1.',
+      'R3 lies: it shows its PREVOTE to R0 only, which locks a value that the others do not.',
+      'Then the liar is silent, and nothing can be decided without R0. The others wait in round 0.',
+      'R0 relays the PREVOTEs behind its lock. The others accept them, and the value wins round 1.',
     ],
     protocol: { ...shared.protocol, options: quick },
     network: { ...shared.network, links: [{ from: 0, to: 2, cut: true }] },
@@ -77,9 +77,9 @@ export const tendermintLies: readonly ScenarioSource[] = [
     id: 'tendermint-hidden-polka',
     title: 'Tendermint: a hidden polka',
     story: [
-      'Replica 3 lies: it prevotes a value to replica 0, and nil to the others. Then it is silent.',
-      'Only replica 0 sees a polka and locks the value. It refuses all others, and is needed for a decision.',
-      'When replica 0 proposes again, it shows the PREVOTEs behind its lock, and the others accept it.',
+      'R3 lies: it prevotes a value to R0, and nil to the others. Then it is silent.',
+      'Only R0 sees a polka and locks the value. It refuses all others, and is needed for a decision.',
+      'When R0 proposes again, it shows the PREVOTEs behind its lock, and the others accept it.',
     ],
     protocol: { ...shared.protocol, options: quick },
     network: { ...shared.network, links: onlyToR0 },
@@ -102,8 +102,8 @@ export const tendermintLies: readonly ScenarioSource[] = [
     id: 'tendermint-amnesia',
     title: 'Tendermint: two of four forget',
     story: [
-      'Replicas 2 and 3 lie: they forget what they are locked on, and vote for whatever is proposed.',
-      'Replica 0 decides its value in round 0, and nobody hears of it. Another value wins round 1.',
+      'R2 and R3 lie: they forget what they are locked on, and vote for whatever is proposed.',
+      'R0 decides its value in round 0, and nobody hears of it. Another value wins round 1.',
       'Nobody signed two votes in one round. The liars voted against their locks, and that convicts them.',
     ],
     protocol: { ...shared.protocol, options: quick },
@@ -123,7 +123,7 @@ export const tendermintLies: readonly ScenarioSource[] = [
     id: 'tendermint-fork',
     title: 'Tendermint: two of four vote twice',
     story: [
-      'Replicas 1 and 3 lie together: in slot 2 they tell replica 0 one value and replica 2 another.',
+      'R1 and R3 lie together: in slot 2 they tell R0 one value and R2 another.',
       'Each of the two honest replicas sees three PREVOTEs and three PRECOMMITs for its own value.',
       'Both decide in round 0. More than f replicas lie, and the votes that they signed twice convict both.',
     ],

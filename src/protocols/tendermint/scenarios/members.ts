@@ -17,8 +17,8 @@ export const tendermintMembers: readonly ScenarioSource[] = [
     title: 'Tendermint: votes have weights',
     story: [
       'Four replicas have 4, 3, 2 and 1 votes. A quorum is more than two thirds of them: 7 of 10.',
-      'Replicas 2 and 3 crash. Half of the replicas are gone, but the other two have 7 votes and go on.',
-      'Both recover, and replica 0 crashes. Three of four run, but 6 votes decide nothing until it returns.',
+      'R2 and R3 crash. Half of the replicas are gone, but the other two have 7 votes and go on.',
+      'Both recover, and R0 crashes. Three of four run, but 6 votes decide nothing until it returns.',
     ],
     protocol: { id: 'tendermint', replicas: 4, weights: [4, 3, 2, 1] },
     workload: payments(4, 1, 200),
@@ -37,9 +37,9 @@ export const tendermintMembers: readonly ScenarioSource[] = [
     id: 'tendermint-members',
     title: 'Tendermint: one validator joins, another leaves',
     story: [
-      'Replica 4 only listens. A client asks to give it 2 votes and remove replica 0.',
+      'R4 only listens. A client asks to give it 2 votes and remove R0.',
       'The old members order this request in slot 2. They still decide slot 3, and the new ones slot 4.',
-      'Then replicas 0 and 1 crash. That would have stopped the old members, but the new ones go on.',
+      'Then R0 and R1 crash. That would have stopped the old members, but the new ones go on.',
     ],
     protocol: { id: 'tendermint', replicas: 5, weights: [1, 1, 1, 1, 0] },
     workload: payments(5),
@@ -63,7 +63,7 @@ export const tendermintMembers: readonly ScenarioSource[] = [
     title: 'Tendermint: nine keys, one firm',
     story: [
       'Nine validators tolerate two liars. But the firm Acme runs five of them, and a thief takes its keys.',
-      'All five tell replicas 0 and 6 one value, and replicas 7 and 8 another. Each pair counts 7 votes.',
+      'All five tell R0 and R6 one value, and R7 and R8 another. Each pair counts 7 votes.',
       'Both values are decided. Nine keys are nine safeguards only if they fail independently.',
     ],
     protocol: {

@@ -5,19 +5,19 @@
 import { sentenceCase } from '../../../core/text/names.ts';
 
 const meanings: Readonly<Record<string, string>> = {
-  agreement: 'No two correct replicas decide different values for one slot.',
+  agreement: 'No two honest replicas decide different values for one slot.',
   prefix: 'Of any two decided logs, one is a prefix of the other.',
   'total-order': 'Correct replicas execute the same commands in the same order.',
   validity: 'Every decided command was sent by a client that is allowed to send it.',
   'exactly-once': 'No request changes a replica’s state twice.',
   'decide-stable': 'What is decided at a slot never changes or disappears.',
-  'state-root': 'After the same slot, correct replicas have the same state.',
+  'state-root': 'After the same slot, honest replicas have the same state.',
   'client-sound': 'Clients accept only the results that the decided order gives.',
   certificates: 'A certificate holds a quorum of votes that were really cast.',
-  'no-equivocation': 'A correct replica never votes for two values in one phase.',
-  monotone: 'Views, slots and locks of a correct replica never go back.',
+  'no-equivocation': 'An honest replica never votes for two values in one phase.',
+  monotone: 'Views, slots and locks of an honest replica never go back.',
   progress: 'Every request is answered once the network is good.',
-  'catch-up': 'Every connected correct replica catches up with the others.',
+  'catch-up': 'Every connected honest replica catches up with the others.',
   evidence: 'Proof of lying never names an honest replica.',
 };
 

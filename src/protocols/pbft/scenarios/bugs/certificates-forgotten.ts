@@ -9,8 +9,7 @@ export const certificatesForgotten = plantedInPbft({
   also: ['pbft/newview-preserves'],
   story: [
     'A rule is missing: a replica forgets what it has prepared as soon as a VIEW-CHANGE has said it.',
-    'Only replica 0 decides slot 1, and it is cut off. Replica 1’s NEW-VIEW would keep ' +
-      'the decision, but it is lost.',
+    'Only R0 decides slot 1, and it is cut off. R1’s NEW-VIEW would keep ' + 'the decision, but it is lost.',
     'The second view change no longer reports the certificate, so slot 1 gets another request. Nobody lies.',
   ],
   commands: [

@@ -9,7 +9,7 @@ export const checkpointUnproved = plantedInPbft({
   violated: 'pbft/newview-preserves',
   story: [
     'A rule is missing: the checkpoint that a VIEW-CHANGE names needs no signatures.',
-    'Two slots are decided, and the primary crashes. Replica 3 claims falsely that slot ' +
+    'Two slots are decided, and the leader crashes. R3 claims falsely that slot ' +
       '8 is its stable checkpoint.',
     'The new view begins above slot 8 and proposes nothing below it, so both decisions are lost.',
   ],

@@ -8,9 +8,8 @@ export const duplicatesCounted = plantedInPbft({
   violated: 'pbft/prepared-unique',
   story: [
     'A rule is missing: replicas count PREPAREs instead of the replicas that signed them.',
-    'Two of seven lie: replicas 0 and 6 send one request to replicas 1, 2 and 3, and ' +
-      'another to replicas 4 and 5.',
-    'Replica 4 receives replica 6’s PREPARE twice and counts both, so two requests are prepared in one slot.',
+    'Two of seven lie: R0 and R6 send one request to R1, R2 and R3, and ' + 'another to R4 and R5.',
+    'R4 receives R6’s PREPARE twice and counts both, so two requests are prepared in one slot.',
   ],
   protocol: { replicas: 7 },
   commands: [

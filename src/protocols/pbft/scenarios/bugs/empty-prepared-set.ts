@@ -9,8 +9,8 @@ export const emptyPreparedSet = plantedInPbft({
   also: ['pbft/newview-preserves'],
   story: [
     'A rule is missing: VIEW-CHANGE does not say what its sender has prepared.',
-    'Only replica 0 gets enough COMMITs for slot 1. It executes the request and is cut off. Nobody lies.',
-    'The other three believe that the slot is free, and their new primary gives it to another request.',
+    'Only R0 gets enough COMMITs for slot 1. It executes the request and is cut off. Nobody lies.',
+    'The other three believe that the slot is free, and their new leader gives it to another request.',
   ],
   commands: [
     // Replica 1 receives the two proposals in the other order, and will propose them in that order.

@@ -9,8 +9,8 @@ export const executedAgain = plantedInPbft({
   violated: 'exactly-once',
   story: [
     'A rule is missing: in a new view a replica executes every slot above its stable checkpoint again.',
-    'Two requests are executed, then the primary crashes, and a third one waits.',
-    'The new primary proposes both again, as the protocol demands, and they change the state a second time.',
+    'Two requests are executed, then the leader crashes, and a third one waits.',
+    'The new leader proposes both again, as the protocol demands, and they change the state a second time.',
   ],
   workload: {
     ...twoTransfers,

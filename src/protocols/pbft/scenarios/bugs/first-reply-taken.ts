@@ -8,7 +8,7 @@ export const firstReplyTaken = plantedInPbft({
   violated: 'pbft/client-sound',
   story: [
     'A rule is missing: a client believes the first reply.',
-    'Replica 0 orders and executes correctly, but lies to the clients about the result.',
+    'R0 orders and executes correctly, but lies to the clients about the result.',
     'Its reply arrives first. With the rule in place, a client waits for two equal replies.',
   ],
   commands: [

@@ -9,7 +9,7 @@ export const gapsUnfilled = plantedInPbft({
   untilMs: 60_000,
   story: [
     'A rule is missing: a NEW-VIEW leaves out the slots for which nobody has a certificate.',
-    'The primary’s first proposal is lost on every link. Its second one is prepared, and then it crashes.',
+    'The leader’s first proposal is lost on every link. Its second one is prepared, and then it crashes.',
     'Every later view proposes slot 2 again but nothing for slot 1, so no request is ever executed.',
   ],
   commands: [

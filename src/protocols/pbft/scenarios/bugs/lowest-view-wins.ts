@@ -8,10 +8,9 @@ export const lowestViewWins = plantedInPbft({
   violated: 'agreement',
   also: ['pbft/newview-preserves'],
   story: [
-    'A rule is missing: if a slot has two certificates, a new primary takes the one of the lowest view.',
-    'In view 0 only replica 3 prepares a request for the slot. In view 1 replica 1 ' +
-      'alone decides another one there.',
-    'The primary of view 2 sees both certificates and proposes the older request. Nobody lies.',
+    'A rule is missing: if a slot has two certificates, a new leader takes the one of the lowest view.',
+    'In view 0 only R3 prepares a request for the slot. In view 1 R1 ' + 'alone decides another one there.',
+    'The leader of view 2 sees both certificates and proposes the older request. Nobody lies.',
   ],
   commands: [
     // Replica 1 receives the two proposals in the other order, and will propose them in that order.

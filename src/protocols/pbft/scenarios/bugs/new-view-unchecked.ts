@@ -9,8 +9,8 @@ export const newViewUnchecked = plantedInPbft({
   also: ['pbft/newview-preserves'],
   story: [
     'A rule is missing: backups do not compute for themselves what a NEW-VIEW must propose again.',
-    'Replicas 0 and 2 have decided slot 1. The primary of view 1 lies and proposes another request there.',
-    'Replica 3 decides that request. With the rule in place, it refuses the NEW-VIEW and moves to view 2.',
+    'R0 and R2 have decided slot 1. The leader of view 1 lies and proposes another request there.',
+    'R3 decides that request. With the rule in place, it refuses the NEW-VIEW and moves to view 2.',
   ],
   commands: [
     {

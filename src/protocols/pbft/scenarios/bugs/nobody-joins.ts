@@ -9,8 +9,8 @@ export const nobodyJoins = plantedInPbft({
   untilMs: 60_000,
   story: [
     'A rule is missing: a replica does not follow f + 1 VIEW-CHANGEs of others.',
-    'Replica 3 is down, and the primary’s messages are lost until replicas 1 and 2 have left its view.',
-    'From then on the network is good. But the old primary never suspects itself, so ' +
+    'R3 is down, and the leader’s messages are lost until R1 and R2 have left its view.',
+    'From then on the network is good. But the old leader never suspects itself, so ' +
       'no view has three replicas.',
   ],
   commands: [

@@ -9,7 +9,7 @@ export const shortCommitQuorum = plantedInPbft({
   also: ['certificates', 'pbft/newview-preserves'],
   story: [
     'A rule is missing: two COMMITs of four are enough to decide.',
-    'The primary lies: it commits a request that it has not prepared. Only replica 1 ' +
+    'The leader lies: it commits a request that it has not prepared. Only R1 ' +
       'decides it, and is cut off.',
     'The others’ VIEW-CHANGEs do not name the request, so view 2 gives slot 1 to another one.',
   ],

@@ -9,7 +9,7 @@ export const stableAlone = plantedInPbft({
   untilMs: 60_000,
   story: [
     'A rule is missing: a replica deletes its log after its own CHECKPOINT, without those of others.',
-    'After the checkpoint at slot 4 the primary crashes while a request waits.',
+    'After the checkpoint at slot 4 the leader crashes while a request waits.',
     'The VIEW-CHANGEs name a checkpoint with too few signatures, so every replica refuses them for ever.',
   ],
   workload: { source: 'builtin:transfers', everyMs: 50, count: 6 },

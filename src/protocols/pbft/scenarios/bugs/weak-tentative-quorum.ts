@@ -8,7 +8,7 @@ export const weakTentativeQuorum = plantedInPbft({
   violated: 'pbft/client-sound',
   story: [
     'A rule is missing: a client believes f + 1 = 2 tentative replies, although nothing is decided yet.',
-    'Only replicas 0 and 1 are prepared and answer. Then 1 is cut off, and 0 hides its ' +
+    'Only R0 and R1 are prepared and answer. Then 1 is cut off, and 0 hides its ' +
       'certificate from the view change.',
     'View 2 orders the two requests the other way round, so the payment that was refused goes through.',
   ],

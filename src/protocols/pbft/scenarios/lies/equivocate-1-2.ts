@@ -3,11 +3,11 @@ import { lieScenario } from './lie-scenario.ts';
 
 export const equivocateOneTwo = lieScenario({
   id: 'lie-equivocate-1-2',
-  title: 'Lie: A to two, B to one',
+  title: 'Lie: one request to two, another to one',
   story: [
-    'In slot 2 replica 0 sends request B to replica 3 and request A to replicas 1 and 2.',
-    'Replicas 1 and 2 and the liar are a quorum for A. Replica 3 and the liar are no quorum for B.',
-    'Replica 3 learns from the COMMITs of the others that they decided A, and catches up.',
+    'In slot 2 R0 proposes one request to R1 and R2, and another to R3.',
+    'R1, R2 and the liar are a quorum for the first. R3 and the liar are no quorum for the second.',
+    'R3 falls behind, and catches up from the state that the others have signed.',
   ],
   commands: [
     {

@@ -5,9 +5,9 @@ export const forgedCertificate = lieScenario({
   id: 'lie-forged-certificate',
   title: 'Lie: a forged certificate',
   story: [
-    'Replica 0 crashes, and replica 6 adds to its VIEW-CHANGE a certificate for a request that nobody made.',
+    'R0 crashes, and R6 adds to its VIEW-CHANGE a certificate for a request that nobody made.',
     'It signs for others with its own key. Every replica checks the signatures and refuses the message.',
-    'The other five are a quorum without it, and replica 1 leads.',
+    'The other five are a quorum without it, and R1 leads.',
   ],
   replicas: 7,
   commands: [

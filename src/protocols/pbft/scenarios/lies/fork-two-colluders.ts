@@ -5,7 +5,7 @@ export const forkTwoColluders = lieScenario({
   id: 'fork-two-colluders',
   title: 'Two of four collude',
   story: [
-    'Replicas 0 and 1 lie together: they tell replica 2 one order of requests and replica 3 another.',
+    'R0 and R1 lie together: they tell R2 one order of requests and R3 another.',
     'Each side gets a full quorum of signed votes for its order. Both execute, and their logs differ.',
     'With more than f liars no protocol can prevent this. The signatures on both sides convict the two.',
   ],

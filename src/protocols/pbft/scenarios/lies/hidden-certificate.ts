@@ -5,7 +5,7 @@ export const hiddenCertificate = lieScenario({
   id: 'lie-hidden-certificate',
   title: 'Lie: a hidden certificate',
   story: [
-    'Replica 0 crashes while requests are in flight, and replica 6 hides the certificates that it holds.',
+    'R0 crashes while requests are in flight, and R6 hides the certificates that it holds.',
     'A quorum had prepared each decided request, and two quorums always share an honest replica.',
     'So another VIEW-CHANGE carries the certificate, and no decision is lost.',
   ],

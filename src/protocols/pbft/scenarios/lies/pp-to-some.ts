@@ -6,9 +6,9 @@ export const ppToSome = lieScenario({
   id: 'lie-pp-to-some',
   title: 'Lie: one backup hears no proposal',
   story: [
-    'Replica 0 leads and sends its proposals to replicas 1 and 2 only, which is enough for a quorum.',
+    'R0 leads and sends its proposals to R1 and R2 only, which is enough for a quorum.',
     'The other replicas notice nothing: each request commits as fast as without the lie.',
-    'Replica 3 receives votes for a request that it never saw. It asks for the request and executes it.',
+    'R3 receives votes for a request that it never saw. It asks for the request and executes it.',
   ],
   commands: [{ atMs: 0, do: 'behave', replica: 0, as: 'pp-to-some' }],
   until: { quiet: false, ms: 2_000 },

@@ -3,11 +3,11 @@ import { lieScenario } from './lie-scenario.ts';
 
 export const silentPrimary = lieScenario({
   id: 'lie-silent-primary',
-  title: 'Lie: the primary says nothing',
+  title: 'Lie: the leader says nothing',
   story: [
-    'Replica 0 leads and is silent. The others cannot tell whether it has crashed or lies.',
+    'R0 leads and is silent. The others cannot tell whether it has crashed or lies.',
     'The clients ask all replicas, the backups get no proposal, and their timers run out.',
-    'One view change later replica 1 leads, and every request is ordered there.',
+    'One view change later R1 leads, and every request is ordered there.',
   ],
   commands: [{ atMs: 0, do: 'behave', replica: 0, as: 'silent' }],
   view: 1,

@@ -5,9 +5,9 @@ export const smallV = lieScenario({
   id: 'lie-small-v',
   title: 'Lie: a NEW-VIEW with too few VIEW-CHANGEs',
   story: [
-    'Replica 0 crashes, and replica 1 opens its view with one VIEW-CHANGE fewer than a quorum.',
+    'R0 crashes, and R1 opens its view with one VIEW-CHANGE fewer than a quorum.',
     'So few reports may miss a decision, so no honest replica accepts them.',
-    'The backups refuse and move on to replica 2.',
+    'The backups refuse and move on to R2.',
   ],
   replicas: 7,
   commands: [

@@ -5,7 +5,7 @@ export const twin = lieScenario({
   id: 'lie-twin',
   title: 'Lie: one key, two replicas',
   story: [
-    'Replica 0 runs twice with one key: replica 1 talks to the first copy, replicas 2 and 3 to the second.',
+    'R0 runs twice with one key: R1 talks to the first copy, R2 and R3 to the second.',
     'Each copy follows the protocol, but the two copies can contradict each other.',
     'A key counts only once in a quorum, however many copies use it, so the logs agree.',
   ],

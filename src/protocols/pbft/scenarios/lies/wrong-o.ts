@@ -3,11 +3,11 @@ import { lieScenario } from './lie-scenario.ts';
 
 export const wrongO = lieScenario({
   id: 'lie-wrong-o',
-  title: 'Lie: the new primary invents proposals',
+  title: 'Lie: the new leader invents proposals',
   story: [
-    'Replica 0 crashes, and replica 1, next in line, opens its view with a value that nobody prepared.',
+    'R0 crashes, and R1, next in line, opens its view with a value that nobody prepared.',
     'Each backup computes from the same VIEW-CHANGEs what must be proposed, and gets another result.',
-    'They refuse the view at once and move on to replica 2, with a doubled timeout.',
+    'They refuse the view at once and move on to R2, with a doubled timeout.',
   ],
   replicas: 7,
   commands: [

@@ -9,8 +9,8 @@ export const alwaysTruncate = plantedInRaft({
   violated: 'raft/leader-completeness',
   story: [
     'A rule is missing: a follower deletes all entries after those in the last message, even if they fit.',
-    'Replica 0 commits two payments with replica 1. A late copy of the first message deletes the second one.',
-    'Replica 1 then leads the next term without it.',
+    'R0 commits two payments with R1. A late copy of the first message deletes the second one.',
+    'R1 then leads the next term without it.',
   ],
   network: { delayMs: { min: 10, max: 10 } },
   noOp: true,

@@ -8,7 +8,7 @@ export const anyCandidate = plantedInRaft({
   violated: 'raft/leader-completeness',
   story: [
     'A rule is missing: replicas vote for a candidate even if its log is behind their own.',
-    'Replicas 0 and 2 commit a payment. Replica 1 hears nothing of it, nor of the leader.',
+    'R0 and R2 commit a payment. R1 hears nothing of it, nor of the leader.',
     'It asks for votes, is elected without the payment, and will replace it.',
   ],
   commands: [

@@ -9,8 +9,8 @@ export const commitUnchecked = plantedInRaft({
   violated: 'agreement',
   story: [
     'A rule is missing: a follower commits as many slots as the leader, whatever it stores there.',
-    'Replica 0 stores a payment that nobody else receives. Replica 1 leads next and commits another one.',
-    'A heartbeat says that slot 1 is committed, and replica 0 executes its own old entry there.',
+    'R0 stores a payment that nobody else receives. R1 leads next and commits another one.',
+    'A heartbeat says that slot 1 is committed, and R0 executes its own old entry there.',
   ],
   workload: oneTransfer,
   commands: [

@@ -9,8 +9,8 @@ export const noStepDown = plantedInRaft({
   violated: 'raft/election-safety',
   story: [
     'A rule is missing: a leader that hears of a higher term goes on to lead.',
-    'Replica 1 hears nothing from the leader, replica 0, and asks for votes in term 2.',
-    'Replica 0 votes for it and keeps sending heartbeats, now in term 2 as well.',
+    'R1 hears nothing from the leader, R0, and asks for votes in term 2.',
+    'R0 votes for it and keeps sending heartbeats, now in term 2 as well.',
   ],
   noOp: true,
   workload: oneTransfer,

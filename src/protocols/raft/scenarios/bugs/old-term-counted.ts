@@ -9,8 +9,8 @@ export const oldTermCounted = plantedInRaft({
   also: ['raft/leader-completeness', 'raft/committed-kept'],
   story: [
     'A rule is missing: a leader commits an entry of an old term as soon as a majority stores it.',
-    'Replica 0 leads term 1 and stores one payment; replica 1 leads term 2 and stores another one.',
-    'Replica 0 leads term 3 and commits its payment. Replica 1 is elected again and replaces it.',
+    'R0 leads term 1 and stores one payment; R1 leads term 2 and stores another one.',
+    'R0 leads term 3 and commits its payment. R1 is elected again and replaces it.',
   ],
   commands: [
     // The first payment reaches replica 0 only, and the second one replica 1 only.

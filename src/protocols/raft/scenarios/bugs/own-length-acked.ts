@@ -11,8 +11,8 @@ export const ownLengthAcked = plantedInRaft({
   violated: 'raft/leader-completeness',
   story: [
     'A rule is missing: a follower acknowledges its whole log, not only what it has compared.',
-    'Replica 0 stores a payment that nobody else receives, and acknowledges it to the next leader.',
-    'Replica 1 counts this for its own payment and commits it alone. Replica 0 leads again without it.',
+    'R0 stores a payment that nobody else receives, and acknowledges it to the next leader.',
+    'R1 counts this for its own payment and commits it alone. R0 leads again without it.',
   ],
   workload: oneTransfer,
   commands: [

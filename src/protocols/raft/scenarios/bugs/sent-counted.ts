@@ -9,8 +9,8 @@ export const sentCounted = plantedInRaft({
   also: ['raft/leader-completeness'],
   story: [
     'A rule is missing: the leader counts the entries that it has sent, not those that others acknowledge.',
-    'Replica 0 commits a payment that no other replica receives.',
-    'Replica 1 leads the next term and commits another payment in the same slot.',
+    'R0 commits a payment that no other replica receives.',
+    'R1 leads the next term and commits another payment in the same slot.',
   ],
   commands: [
     { atMs: 311, do: 'cut', from: 0, to: 1 },

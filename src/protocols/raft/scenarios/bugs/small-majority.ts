@@ -9,7 +9,7 @@ export const smallMajority = plantedInRaft({
   also: ['raft/election-safety'],
   story: [
     'A rule is missing: one replica less than a majority decides, which is one of three.',
-    'The network separates replica 0 from the others. Both sides have a leader of term 1.',
+    'The network separates R0 from the others. Both sides have a leader of term 1.',
     'Both commit another payment in slot 1.',
   ],
   commands: [

@@ -10,8 +10,8 @@ export const voteForgotten = plantedInRaft({
   also: ['raft/vote-once'],
   story: [
     'A rule is missing: replicas do not write their votes to disk.',
-    'Replica 0 leads term 1, crashes at once and forgets that it voted for itself.',
-    'Replica 2 has not heard of term 1. It asks for votes in the same term, and gets one from replica 0.',
+    'R0 leads term 1, crashes at once and forgets that it voted for itself.',
+    'R2 has not heard of term 1. It asks for votes in the same term, and gets one from R0.',
   ],
   workload: oneTransfer,
   commands: [

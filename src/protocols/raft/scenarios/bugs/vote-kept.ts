@@ -9,8 +9,8 @@ export const voteKept = plantedInRaft({
   untilMs: 30_000,
   story: [
     'A rule is missing: a replica does not get a new vote when a term begins.',
-    'All vote for replica 0 in term 1, and it crashes.',
-    'Replicas 1 and 2 ask each other for votes in term after term, and refuse.',
+    'All vote for R0 in term 1, and it crashes.',
+    'R1 and R2 ask each other for votes in term after term, and refuse.',
   ],
   commands: [{ atMs: 330, do: 'crash', replica: 0 }],
 });

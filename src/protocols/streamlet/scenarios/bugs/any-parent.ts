@@ -11,8 +11,8 @@ export const anyParent = plantedInStreamlet({
   untilMs: 600,
   story: [
     'A rule is missing: replicas vote for a block on any notarised chain, not only on a longest one.',
-    'Replica 0 sees two blocks in a row and the first of them final; replica 2 hears of neither.',
-    'Replica 2 starts another branch, all replicas vote for it, and three epochs ' +
+    'R0 sees two blocks in a row and the first of them final; R2 hears of neither.',
+    'R2 starts another branch, all replicas vote for it, and three epochs ' +
       'later it is final. Nobody lies.',
   ],
   commands: [

@@ -10,7 +10,7 @@ export const epochGaps = plantedInStreamlet({
   story: [
     'A rule is missing: three blocks in a row make the middle one final even if their ' +
       'epochs are not consecutive.',
-    'Replica 3 lies: it votes for every block. Some votes arrive late or never.',
+    'R3 lies: it votes for every block. Some votes arrive late or never.',
     'Two branches grow in turns, one in epochs 2 and 4, the other in 3 and 5, and each gets a final block.',
   ],
   commands: [

@@ -11,7 +11,7 @@ export const finaliseThird = plantedInStreamlet({
   untilMs: 600,
   story: [
     'A rule is missing: of three blocks in a row the last one becomes final, not the middle one.',
-    'Only replica 1 sees that the block of epoch 2 is notarised after the block of epoch 1. Nobody lies.',
+    'Only R1 sees that the block of epoch 2 is notarised after the block of epoch 1. Nobody lies.',
     'The others extend the block before it for three epochs and make another block final.',
   ],
   commands: [

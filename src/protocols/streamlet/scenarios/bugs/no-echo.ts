@@ -11,8 +11,8 @@ export const noEcho = plantedInStreamlet({
   untilMs: 5000,
   story: [
     'A rule is missing: replicas do not pass on the messages that they see.',
-    'Replica 3 lies: it proposes to replicas 0 and 1 only, and sends its votes to replica 0 only.',
-    'Replica 1 learns too late which chain is longest. At most two epochs in a row ' +
+    'R3 lies: it proposes to R0 and R1 only, and sends its votes to R0 only.',
+    'R1 learns too late which chain is longest. At most two epochs in a row ' +
       'succeed, and finality needs three.',
   ],
   commands: [

@@ -10,9 +10,8 @@ export const twoConsecutive = plantedInStreamlet({
   story: [
     'A rule is missing: two blocks of consecutive epochs make the first one final, ' +
       'although three are needed.',
-    'Replica 3 lies: it votes for every block. Some votes arrive late or never.',
-    'Replica 2 sees blocks of epochs 3 and 4 in a row. Replicas 0 and 1 see epochs ' +
-      '5 and 6 on another branch.',
+    'R3 lies: it votes for every block. Some votes arrive late or never.',
+    'R2 sees blocks of epochs 3 and 4 in a row. R0 and R1 see epochs ' + '5 and 6 on another branch.',
   ],
   commands: [
     { atMs: 0, do: 'behave', replica: 3, as: 'double-vote' },

@@ -11,7 +11,7 @@ export const twoVotes = plantedInStreamlet({
   network: { delayMs: { min: 10, max: 10 } },
   story: [
     'A rule is missing: replicas vote for every proposal of an epoch, not only for the first one.',
-    'Replica 1 lies: it proposes one block to replica 0 and another to replicas 2 and 3.',
+    'R1 lies: it proposes one block to R0 and another to R2 and R3.',
     'Echoes bring both blocks to all replicas. All vote twice, and two blocks of one epoch are notarised.',
   ],
   commands: [{ atMs: 0, do: 'behave', replica: 1, as: 'equivocate', a: [0], b: [2, 3] }],
