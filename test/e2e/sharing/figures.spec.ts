@@ -28,7 +28,7 @@ test(
         const svg = await textOf(await save(page, figure, 'SVG'));
         const seen = await inspect(page, svg);
         expect(seen).toMatchObject({ valid: true, referring: [], foreign: [], dangling: [] });
-        expect(seen.title).toContain('primary says two');
+        expect(seen.title).toContain('leader says two');
         expect(seen.title).toMatch(/n = 4, f = 1.*event 40/);
         expect(seen.description).toMatch(/: [0-9a-f]{64}\./);
         const words = seen.words.join('\n');
@@ -92,7 +92,7 @@ test(
       const points = (Math.min(...sizes) * 85 * 72) / 25.4 / Number(units);
       expect(points).toBeGreaterThanOrEqual(7);
       const playhead = /<path d="M([\d.]+),[\d.]+L\1,[\d.]+"[^>]* stroke="#161AB0"/;
-      for (const part of [/>The primary says two things</, />Quorumscope · trace/, playhead]) {
+      for (const part of [/>The leader says two things</, />Quorumscope · trace/, playhead]) {
         expect(sheet).toMatch(part);
         expect(svg).not.toMatch(part);
       }

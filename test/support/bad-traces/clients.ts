@@ -1,4 +1,4 @@
-/** Bad traces: clients accept results that no correct replica gave. */
+/** Bad traces: clients accept results that no honest replica gave. */
 
 import { a, type BadTrace, b, begun } from './shared.ts';
 import type { TraceBuilder } from './trace-builder.ts';
@@ -27,11 +27,11 @@ export const clients: readonly BadTrace[] = [
   },
   {
     property: 'client-sound',
-    title: 'liars alone vouch for it, and no correct replica has executed it',
+    title: 'liars alone vouch for it, and no honest replica has executed it',
     trace: twoLiars().accept(a),
     replicas: [0, 1],
     because:
-      /^c0 accepted a result of its request 1 from R0 and R1 alone, which lie; no correct replica has executed it\.$/,
+      /^c0 accepted a result of its request 1 from R0 and R1 alone, which lie; no honest replica has executed it\.$/,
   },
   {
     property: 'client-sound',

@@ -54,7 +54,7 @@ export const votes: readonly BadTrace[] = [
     title: 'votes that were never sent',
     trace: unsentVotes(),
     replicas: [2],
-    because: /but of the correct replicas only R2 had sent one; at least 2 must have\.$/,
+    because: /but of the honest replicas only R2 had sent one; at least 2 must have\.$/,
   },
   {
     property: 'no-equivocation',

@@ -170,7 +170,7 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
     'decided where only one correct replica was prepared',
     [at(1, [wrote(certificate(0, 1, A))]), at(3, [decided(1, 0, A)])],
     [3],
-    'of the correct replicas R1 had prepared it, 2 must.',
+    'of the honest replicas R1 had prepared it, 2 must.',
   ],
   [
     'pbft/commit-backed',
@@ -182,7 +182,7 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
       at(3, [decided(1, 0, A)]),
     ],
     [3],
-    'of the correct replicas none had prepared it',
+    'of the honest replicas none had prepared it',
   ],
   ...[
     ['one PREPARE', [1]],
@@ -197,7 +197,7 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
           at(replica, [wrote(preparedBy(signers as number[])), ...(replica === 2 ? [decided(1, 0, A)] : [])]),
         ),
         [2],
-        'of the correct replicas none had prepared it',
+        'of the honest replicas none had prepared it',
       ] as const,
   ),
 ];
