@@ -1,5 +1,4 @@
 /** What is measured inside the page: frames, script, long tasks, seeks, memory. Times in ms. */
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { CDPSession, Page } from '@playwright/test';
 import { type Summary, summary } from './summary.ts';
@@ -213,15 +212,5 @@ function rendererOf(process: string, marker: string): readonly Renderer[] {
   } catch {
     // It ended meanwhile.
     return [];
-  }
-}
-
-/** "First visit: 120.1 kB of 160.0 kB", of the page in `dist`. */
-export function firstVisit(): string {
-  try {
-    const words = execFileSync(process.execPath, ['scripts/size.mjs'], { encoding: 'utf8' });
-    return /First visit: (.*)/.exec(words)?.[1] ?? '';
-  } catch {
-    return 'over its budget, or there is no dist';
   }
 }

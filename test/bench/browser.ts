@@ -8,7 +8,6 @@ import { parseArgs } from 'node:util';
 import {
   baseline,
   collectGarbage,
-  firstVisit,
   flownMeanwhile,
   framesDuring,
   longestTask,
@@ -53,7 +52,6 @@ export async function measureBrowser(root: string, isQuick: boolean): Promise<re
       process.stderr.write(`${line(figure)}\n`);
     };
     note('baseline: 20,000,000 square roots', Math.round(base), 'ms', '');
-    note('initial JavaScript and page, gzip', firstVisit(), '', '<= 160 kB');
     noteMemory(note, 'memory, page just opened', '');
     await blank.close();
     note('from localhost to a usable page, median of 5', await usable(ground), 'ms', '<= 1000');
@@ -131,7 +129,7 @@ async function levelOf(page: Parameters<typeof eventsOf>[0]): Promise<string> {
   return words === '' ? 'single' : 'columns';
 }
 
-/** Until the first replica can be seen and the guide's button pressed. */
+/** Until Home shows its first replica. */
 async function usable({ browser, address }: Ground): Promise<number> {
   const times: number[] = [];
   for (let turn = 0; turn < 5; turn += 1) {
@@ -139,7 +137,7 @@ async function usable({ browser, address }: Ground): Promise<number> {
     const page = await context.newPage();
     const begun = performance.now();
     await page.goto(address);
-    await page.getByRole('button', { name: /^R0, / }).waitFor();
+    await page.getByLabel(/^R0, /).first().waitFor();
     times.push(performance.now() - begun);
     await context.close();
   }
@@ -164,7 +162,7 @@ async function linkLength(ground: Ground): Promise<number> {
 
 /** n = 10: one COMMIT round is 90 messages, and each client has a request of its own on the way. */
 async function flying(ground: Ground, clients: number) {
-  const { page, cdp, close } = await openFresh(ground, '', true);
+  const { page, cdp, close } = await openFresh(ground, '#/sandbox', true);
   await loadRun(page, { replicas: 10, requests: 40 * clients, clients });
   await page.getByRole('button', { name: 'Play' }).click();
   await page.waitForTimeout(1_500);
@@ -179,7 +177,7 @@ async function flying(ground: Ground, clients: number) {
 async function roundOf64(ground: Ground): Promise<number> {
   const times: number[] = [];
   for (let turn = 0; turn < 3; turn += 1) {
-    const { page, close } = await openFresh(ground, '', true);
+    const { page, close } = await openFresh(ground, '#/sandbox', true);
     await loadRun(page, { replicas: 64, requests: 1, clients: 1 });
     for (let round = 0; round < 2; round += 1) await roundTime(page);
     times.push(await roundTime(page));

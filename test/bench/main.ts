@@ -3,7 +3,7 @@
  * another has warmed up or left behind.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { readFlags } from '../../scripts/flags.mjs';
 import { protocols } from '../../src/assembly/protocols.ts';
@@ -57,9 +57,13 @@ function whole(): void {
     ...memoryFigures(inProcess('memory', values.quick ? 16 : 128)),
     ...[4, 16].flatMap((n) => historyFigures(inProcess('history', n))),
     ...(values.quick ? [] : [4, 33]).flatMap((n) => longFigures(inProcess('long', n))),
-    ...sizeFigures(),
   ];
-  if (values.browser) figures.push(...browserFigures());
+  if (values.browser)
+    figures.push(
+      ...sizeFigures(),
+      ...browserFigures('start', ['--tries', values.quick ? '1' : '5']),
+      ...browserFigures('browser', values.quick ? ['--quick'] : []),
+    );
   print(figures);
   if (values.json === undefined) return;
   const machine = { node: process.version, processor: cpus()[0]?.model ?? 'unknown', cores: cpus().length };
@@ -81,13 +85,12 @@ function inProcess<T>(name: string, replicas: number, protocol = 'pbft'): T {
 }
 
 /**
- * The part in a real browser is a program of its own: it brings Playwright, which is larger than all the
+ * A part in a real browser is a program of its own: it brings Playwright, which is larger than all the
  * rest.
  */
-function browserFigures(): readonly Figure[] {
+function browserFigures(name: string, flags: readonly string[]): readonly Figure[] {
   const report = 'node_modules/.cache/bench-browser.json';
-  const program = ['scripts/run-ts.mjs', 'test/bench/browser.ts', '--json', report];
-  const args = [...program, ...(values.quick ? ['--quick'] : [])];
+  const args = ['scripts/run-ts.mjs', `test/bench/${name}.ts`, '--json', report, ...flags];
   const done = spawnSync(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] });
   if (done.status !== 0)
     throw new Error('the part in a browser failed: is there a dist folder and a Chromium?');
@@ -95,13 +98,15 @@ function browserFigures(): readonly Figure[] {
   return figures.map(({ name, value, unit, aim }) => ({ name, value, unit, aim }));
 }
 
-/** What scripts/size.mjs says of the built page, if there is one. */
+/** What scripts/size.mjs says of the built page. */
 function sizeFigures(): readonly Figure[] {
-  if (!existsSync('dist/index.html')) return [];
   const { stdout } = spawnSync(process.execPath, ['scripts/size.mjs'], { encoding: 'utf8' });
-  const [, kilobytes] = /First visit: ([0-9.]+) kB/.exec(stdout) ?? [];
-  if (kilobytes === undefined) return [];
-  return [{ name: 'first visit, gzipped', value: Number(kilobytes), unit: 'kB', aim: '<= 160' }];
+  return [...stdout.matchAll(/^(.*): ([\d.]+) kB in (\d+) files$/gm)].map(([, name, kilobytes, files]) => ({
+    name: `${name}, ${files} files`,
+    value: Number(kilobytes),
+    unit: 'kB',
+    aim: name === 'Home, until the first replica' ? '<= 250' : '',
+  }));
 }
 
 function print(figures: readonly Figure[]): void {
