@@ -1,6 +1,6 @@
 /**
  * Cuts the page into files. The page and its workers are one build, so no code is fetched under two names.
- * What Home's first picture needs is gathered in a few files; the bundler cuts the rest at each `import()`.
+ * What is needed together is gathered in a few files; the bundler cuts the rest at each `import()`.
  */
 import { basename, dirname, resolve } from 'node:path';
 import { normalizePath } from 'vite';
@@ -57,26 +57,42 @@ export function fewFiles() {
     fileOf ??= filesOf(graph);
     return fileOf(id);
   };
-  return { includeDependenciesRecursively: false, groups: [{ name, debugName: 'first picture' }] };
+  return { includeDependenciesRecursively: false, groups: [{ name, debugName: 'files' }] };
 }
 
+/** The folders of the page whose small modules most screens share. */
+const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fields)\/[^/]+$/;
+
 /**
- * A file imports only those above it here. So no worker loads code of the page, and no replica the simulator.
+ * The first rule that fits a module decides. No worker may load code of the page, and a replica's worker
+ * should load no simulator.
  * @param {Graph} graph
  * @returns {(id: string) => string | null} the name of a module's file; null leaves it to the bundler
  */
 function filesOf(graph) {
-  const page = importedBy(graph, ['src/main.tsx', 'src/app/screens/home/home.tsx']);
-  const engine = importedBy(graph, ['src/engine/engine.worker.ts']);
-  const replica = importedBy(graph, ['src/assembly/replica.worker.ts', 'src/protocols/kit/index.ts']);
-  const inWorkers = importedBy(graph, [...workers], true);
+  const atOnce = (/** @type {string[]} */ ...starts) => importedBy(graph, starts, () => false);
+  const inWorkers = importedBy(graph, [...workers], () => true);
+  // A `serve.ts` is a worker's program. The page loads it only where there are no workers.
+  const onPage = importedBy(graph, ['src/main.tsx'], (id) => !id.endsWith('/serve.ts'));
+  const home = atOnce('src/main.tsx', 'src/app/screens/home/home.tsx');
+  const replica = atOnce('src/assembly/replica.worker.ts', 'src/protocols/kit/index.ts');
+  const engine = atOnce('src/engine/engine.worker.ts');
+  const protocols = atOnce(...[...inWorkers].filter((id) => /\/src\/protocols\/[^/]+\/index\.ts$/.test(id)));
+  const ledgerModules = atOnce('src/assembly/ledger-modules.ts');
+  const catalogue = atOnce('src/assembly/known.ts', 'src/assembly/catalogue/catalogue.ts');
+  const isPart = (/** @type {string} */ id) =>
+    [...atOnce(id)].every((used) => home.has(used) || (PARTS.test(used) && !inWorkers.has(used)));
   return (id) => {
     if (workers.has(id)) return null;
-    if (id.startsWith('\0') || (page.has(id) && inWorkers.has(id))) return 'common';
+    if (id.startsWith('\0') || (home.has(id) && inWorkers.has(id))) return 'common';
     if (replica.has(id)) return 'replica';
     if (engine.has(id)) return 'engine';
-    if (/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
-    return page.has(id) ? 'page' : null;
+    if (/\/node_modules\/(react|react-dom|scheduler)\//.test(id)) return 'react';
+    if (home.has(id)) return 'page';
+    if (onPage.has(id)) return PARTS.test(id) && isPart(id) ? 'parts' : null;
+    if (protocols.has(id)) return null;
+    if (ledgerModules.has(id)) return 'ledger-modules';
+    return catalogue.has(id) ? 'catalogue' : null;
   };
 }
 
@@ -84,13 +100,13 @@ function filesOf(graph) {
  * These modules and all that they import.
  * @param {Graph} graph
  * @param {readonly string[]} starts
- * @param {boolean} later also with `import()`
+ * @param {(id: string) => boolean} follows which `import()` counts too
  */
-function importedBy(graph, starts, later = false) {
+function importedBy(graph, starts, follows) {
   const found = new Set(starts.map((path) => normalizePath(resolve(fromRoot('.'), path))));
   for (const id of found) {
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {};
-    for (const next of [...importedIds, ...(later ? dynamicallyImportedIds : [])]) found.add(next);
+    for (const next of [...importedIds, ...dynamicallyImportedIds.filter(follows)]) found.add(next);
   }
   return found;
 }

@@ -6,6 +6,7 @@
  * Playwright.
  */
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readFlags } from './flags.mjs';
@@ -31,7 +32,7 @@ const HELP = 'No browser for the tests: install Chrome, Chromium or Edge, or set
  * @returns {Promise<string | null>} the path of a Chromium, or null
  */
 export async function findBrowser({ install }) {
-  const present = fromEnvironment() ?? (await playwrightsOwn()) ?? onPath(NAMES) ?? inUsualPlaces();
+  const present = fromEnvironment() ?? playwrightsOwn() ?? onPath(NAMES) ?? inUsualPlaces();
   if (present !== null || !install) return present;
   return (await withApt()) ?? (await withPlaywright());
 }
@@ -44,10 +45,16 @@ function fromEnvironment() {
   return null;
 }
 
-async function playwrightsOwn() {
+/** Playwright is loaded as it is, because a bundle of it would not find its own files. */
+export function playwright() {
+  return /** @type {typeof import('@playwright/test')} */ (
+    createRequire(fromRoot('package.json'))('@playwright/test')
+  );
+}
+
+function playwrightsOwn() {
   try {
-    const { chromium } = await import('@playwright/test');
-    return programOrNull(chromium.executablePath());
+    return programOrNull(playwright().chromium.executablePath());
   } catch {
     return null;
   }

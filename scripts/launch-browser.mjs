@@ -1,7 +1,5 @@
 /** Starts this machine's Chromium for a program that measures the page. */
-import { createRequire } from 'node:module';
-import { findBrowser, NO_BROWSER } from './find-browser.mjs';
-import { fromRoot } from './run.mjs';
+import { findBrowser, NO_BROWSER, playwright } from './find-browser.mjs';
 
 export const BROWSER_FLAGS = [
   // Chromium refuses to run its sandbox as root, and only then may it be switched off.
@@ -13,13 +11,6 @@ export const BROWSER_FLAGS = [
   '--disable-component-update',
   '--disable-sync',
 ];
-
-/** Playwright is loaded as it is, because a bundle of it would not find its own files. */
-export function playwright() {
-  return /** @type {typeof import('@playwright/test')} */ (
-    createRequire(fromRoot('package.json'))('@playwright/test')
-  );
-}
 
 /** @param {readonly string[]} [flags] */
 export async function launchBrowser(flags = []) {

@@ -1,6 +1,7 @@
 /** The screens. Each loads when it is first shown. */
 import type { ComponentType } from 'react';
 import type { Screen } from '../routes/screens.ts';
+import { LabScreen } from '../screens/labs/lab-screen.tsx';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 
 export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
@@ -36,10 +37,8 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     () => import('../screens/labs/labs-screen.tsx'),
     (module) => module.LabsScreen,
   ),
-  lab: lazyPart(
-    () => import('../screens/labs/lab-screen.tsx'),
-    (module) => module.LabScreen,
-  ),
+  // It only chooses the lab's page, which loads later.
+  lab: LabScreen,
   sandbox: lazyPart(
     () => import('../screens/sandbox/sandbox.tsx'),
     (module) => module.Sandbox,

@@ -10,7 +10,6 @@ import type { Manifest } from '../kernel/protocol.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
-import { withoutCommentary } from '../scenario/captions.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
 import { lastMs } from '../scenario/last-ms.ts';
 import { writtenOut } from '../scenario/network-links.ts';
@@ -24,6 +23,7 @@ import {
   type ScenarioCommand,
   type ScenarioWorkload,
 } from '../scenario/types.ts';
+import { withoutCommentary } from '../scenario/without-commentary.ts';
 import { limits } from '../sim/limits.ts';
 import { neighboursOf } from '../sim/network/graph.ts';
 import type { NetworkConfig } from '../sim/network/network-config.ts';

@@ -55,8 +55,3 @@ export function captionsFault({ captions = [], protocol }: Scenario, known: Know
     return (replica ?? 0) < protocol.replicas ? null : { path: ['replica'], expected, found: show(replica) };
   });
 }
-
-/** For a scenario that was changed: what its author said may no longer be true. */
-export function withoutCommentary({ captions: _all, conclusion: _last, ...scenario }: Scenario): Scenario {
-  return scenario;
-}

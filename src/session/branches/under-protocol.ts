@@ -7,12 +7,12 @@
 import { known } from '../../assembly/known.ts';
 import { manifestOf } from '../../assembly/manifest-of.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { withoutCommentary } from '../../core/scenario/captions.ts';
 import { commandsFault } from '../../core/scenario/checks/cross-check.ts';
 import { changeFault, weightsFault } from '../../core/scenario/checks/members-check.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import type { Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
+import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { ReplacedLie, Unplayed } from '../frames/unplayed.ts';
 import type { Problem } from '../open/call.ts';
 import { inCurrentEdition, type PageSession, withInterventions } from '../run/page-session.ts';

@@ -9,7 +9,6 @@ import { shelved } from '../../assembly/catalogue/shelves.ts';
 import { known } from '../../assembly/known.ts';
 import { protocols } from '../../assembly/protocols.ts';
 import { workloadRows } from '../../assembly/workload.ts';
-import { withoutCommentary } from '../../core/scenario/captions.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
@@ -24,6 +23,7 @@ import {
   validateScenario,
   validateSession,
 } from '../../core/scenario/validate.ts';
+import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
 import type { Problem } from './problem.ts';
 import type { CatalogueEntry, RestartWith, RowsFile, SessionSource } from './sources.ts';

@@ -3,7 +3,7 @@ import { Pause, Play } from 'lucide-react';
 import { useEffect } from 'react';
 import { HOME_SCENARIO } from '../../../course/path/model/home-run.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
-import { Picture } from '../../picture/picture.tsx';
+import { RingPicture } from '../../picture/ring-picture.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 
@@ -26,7 +26,7 @@ export function LiveRun() {
   const Icon = playing ? Pause : Play;
   return (
     <>
-      <Picture board={false} />
+      <RingPicture />
       <figcaption>
         A real run of {protocol}, in your browser
         <button type="button" className="button quiet" onClick={playing ? actions.pause : play}>

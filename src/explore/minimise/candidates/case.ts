@@ -3,12 +3,12 @@
  * commands of the scenario and of the session. The result becomes a session file again.
  */
 
-import { withoutCommentary } from '../../../core/scenario/captions.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import { builtinTransfers } from '../../../core/scenario/rows/builtin-transfers.ts';
 import type { FindScenario } from '../../../core/scenario/session.ts';
 import type { Row, Scenario, ScenarioCommand, SessionFile } from '../../../core/scenario/types.ts';
+import { withoutCommentary } from '../../../core/scenario/without-commentary.ts';
 
 export interface Case {
   /** Its own list of commands is empty. */
