@@ -1,6 +1,6 @@
 /**
- * Goes through Home, a lesson and a lab in Firefox, and photographs each. `npm test` uses Chromium alone, so
- * this is a program of its own. Playwright drives the installed Firefox by WebDriver BiDi.
+ * Goes through Home, a lesson and the labs in Firefox, and photographs each. `npm test` uses Chromium alone,
+ * so this is a program of its own. Playwright drives the installed Firefox by WebDriver BiDi.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,9 +9,10 @@ import { playwright } from '../../scripts/find-browser.mjs';
 import { readFlags, refuseFlags } from '../../scripts/flags.mjs';
 import { onPath } from '../../scripts/programs.mjs';
 import { serve } from '../../scripts/static-server.mjs';
+import { labs } from '../../src/labs/labs.ts';
 
 const HELP = `node scripts/run-ts.mjs test/e2e/firefox.ts [--firefox PROGRAM] [--pictures FOLDER]
-    Goes through Home, a lesson and a lab of the built page in Firefox. Run npm run build first.`;
+    Goes through Home, a lesson and the labs of the built page in Firefox. Run npm run build first.`;
 
 const { values } = readFlags(HELP, {
   options: {
@@ -46,16 +47,21 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     }
     throw new Error(`expected a lesson of at most ${MAX_PRESSES} presses`);
   },
-  async lab(page) {
-    await page.getByRole('link', { name: 'Labs', exact: true }).first().click();
-    await page.locator('a.card[href="#/cut"]').click();
-    const deliver = page.getByRole('button', { name: 'Deliver' });
-    await expect(deliver).toBeVisible();
-    const before = await cursorOf(page);
-    await deliver.click();
-    await expect.poll(() => cursorOf(page)).toBeGreaterThan(before);
-  },
+  ...Object.fromEntries(labs.map((lab) => [`lab-${lab.id}`, (page: Page) => openLab(page, lab.id)])),
 };
+
+/** Waits for the lab's conclusion, and goes on with its run if it shows one. */
+async function openLab(page: Page, id: string): Promise<void> {
+  await page.getByRole('link', { name: 'Labs', exact: true }).first().click();
+  await page.locator(`a.card[href^="#/${id}"]`).click();
+  await expect(page.locator('.lab-conclusion')).toBeVisible();
+  await expect(page.locator('[aria-busy=true], .panel-wait')).toHaveCount(0);
+  const deliver = page.getByRole('button', { name: 'Deliver' });
+  if (!(await deliver.isVisible())) return;
+  const before = await cursorOf(page);
+  await deliver.click();
+  await expect.poll(() => cursorOf(page)).not.toBe(before);
+}
 
 function cursorOf(page: Page): Promise<number> {
   return page.evaluate(() => quorumscope.player.store.getState().cursor);
