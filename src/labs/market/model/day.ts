@@ -1,4 +1,5 @@
 /** What a visitor chooses in the market's lab, and what the lab draws of each account. */
+import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 import type { Market, Position } from './picture.ts';
 
 export interface Day {
@@ -39,3 +40,6 @@ export function booksOf({ accounts, defaults }: Pick<Market, 'accounts' | 'defau
       };
     });
 }
+
+/** A run of the lab. The service chooses the replicas that order it. */
+export type LabScenario = Omit<ScenarioSource, 'protocol'>;

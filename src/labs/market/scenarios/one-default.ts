@@ -4,7 +4,7 @@
  */
 import { usdText, wholeDollar } from '../../../core/kernel/assets.ts';
 import type { Row } from '../../../core/kernel/operation.ts';
-import type { ScenarioSource } from '../../../core/scenario/schema.ts';
+import type { LabScenario } from '../model/day.ts';
 import { type Day, seller } from '../model/day.ts';
 import { createPricer } from '../model/margin/pricer.ts';
 
@@ -62,7 +62,7 @@ export function rowsOf({ rise, fund }: Day): { readonly opening: Row[]; readonly
   };
 }
 
-export function oneDefault(rows: readonly Row[]): ScenarioSource {
+export function oneDefault(rows: readonly Row[]): LabScenario {
   return {
     version: 1,
     id: 'one-default',
@@ -70,7 +70,6 @@ export function oneDefault(rows: readonly Row[]): ScenarioSource {
     story: [
       `Account ${seller} promises to sell ten bitcoins at 66,000 USD each. Overnight their price jumps.`,
     ],
-    protocol: { id: 'pbft', replicas: 4 },
     network: { delayMs: { min: 20, max: 20 } },
     workload: { source: 'inline', clients: 1, everyMs: 200, commands: [...rows] },
   };

@@ -1,10 +1,10 @@
 /** Runs a short scenario ahead, so that a lab can step through its commands and knows how it ends. */
-import type { ScenarioSource } from '../../../core/scenario/schema.ts';
+
 import type { Problem } from '../../../session/open/call.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
 import { readSession } from '../../../session/run/page-session.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
-import type { Day } from '../model/day.ts';
+import type { Day, LabScenario } from '../model/day.ts';
 import type { Market } from '../model/picture.ts';
 import { oneDefault, rowsOf } from '../scenarios/one-default.ts';
 import { wholeMarket } from './whole-market.ts';
@@ -24,8 +24,8 @@ export function playedDay(day: Day): Promise<PlayedMarket | Problem> {
 }
 
 /** @param skipped so many commands at the start are not shown */
-export async function played(value: ScenarioSource, skipped = 0): Promise<PlayedMarket | Problem> {
-  const source = { kind: 'json', value } as const;
+export async function played(value: LabScenario, skipped = 0): Promise<PlayedMarket | Problem> {
+  const source = { kind: 'json', value: { ...value, protocol: { id: 'pbft', replicas: 4 } } } as const;
   const session = readSession(source);
   if ('problem' in session) return session;
   const run = await PageRun.begin(session, null, null);

@@ -1,18 +1,17 @@
-/**
- * The market, as somebody finds it who knows no finance: one press from the scenarios, and in plain words.
- */
+/** The market over the sandbox's stage, as somebody reads it who knows no finance. */
 import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { journey, test } from '../../../../test/e2e/support/journey.ts';
-import { openFirstScreen } from '../../../../test/e2e/support/open.ts';
+import { openPage } from '../../../../test/e2e/support/open.ts';
 
 test(
   'the market',
   journey({
-    'from the first screen to a promise, its margin, and an order that is refused': async (page) => {
-      await openFirstScreen(page);
-      await page.getByRole('button', { name: /^Scenario: / }).click();
-      await page.getByRole('button', { name: 'Open the market' }).click();
+    'from the lab to a promise, its margin, and an order that is refused': async (page) => {
+      await openPage(page);
+      await page.goto('./#/market');
+      await page.getByText('a whole trading day').click();
+      await page.getByRole('link', { name: 'Open a day' }).click();
       const market = page.getByRole('region', { name: 'The market' });
       await market.getByRole('button', { name: 'Next turning point' }).click();
       await expect(market).toContainText('60,000 USD');
@@ -36,7 +35,7 @@ test(
       await expect(page.getByRole('button', { name: /^R0, / })).toBeVisible();
     },
     'a mistake in the ledger is moved to other replicas': async (page) => {
-      await openFirstScreen(page, '#/pbft/ledger-signature-unchecked?at=4&open=inspector&tab=verdicts');
+      await openPage(page, '#/pbft/ledger-signature-unchecked?at=4&open=inspector&tab=verdicts');
       const replicas = page.getByLabel(/^Replicas with this mistake: M3/);
       await expect(replicas).toHaveValue('1,2,3');
       await expectNoAxeViolations(page.locator('.rule-card.is-removed'));

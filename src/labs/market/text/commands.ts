@@ -45,7 +45,7 @@ function plainWords(row: Row, { series, quote }: Pick<Market, 'series' | 'quote'
       return `${who('account')} offers to take over the promises of ${who('estate')}, ${price}`;
     }
     case 'close':
-      return `The promises of ${who('estate')} go to the lowest bid, or to the clearing house if none can be paid`;
+      return `The promises of ${who('estate')} go to the lowest bid that can be paid, or to the house`;
     case 'contract':
       return `The parties sign contract ${row['contract']}, and the replicas store it`;
     case 'input':

@@ -2,6 +2,7 @@
 
 import { decimalText, readableAmount } from '../../../core/kernel/amount.ts';
 import { btc, usd } from '../../../core/kernel/assets.ts';
+import { momentText } from '../../../core/kernel/moment.ts';
 import { dollarWords, roundedDollars } from '../../../core/text/dollars.ts';
 import { grouped } from '../../../core/text/names.ts';
 import type { HeldContract } from '../model/picture.ts';
@@ -121,7 +122,8 @@ export function gainWords(gains: readonly Money[]): string {
 /** "24,000 USD and 1 bitcoin" */
 export function holdingWords(cash: bigint, bitcoins: bigint): string {
   if (bitcoins === 0n) return dollarWords(cash);
-  return `${cash > 0n ? `${dollarWords(cash)} and ` : ''}${moneyWords({ asset: btc.number, amount: bitcoins })}`;
+  const coins = moneyWords({ asset: btc.number, amount: bitcoins });
+  return cash === 0n ? coins : `${dollarWords(cash)} and ${coins}`;
 }
 
 /** "You, the holder (account 1)". The visitor is always account 1. */
@@ -143,8 +145,10 @@ export function heldWords({ code, held, awaited, until }: Omit<HeldContract, 'pa
   const next = awaited.map((one) =>
     one === 'price' ? 'a price' : `account ${one.account} to ${one.does === 'pay' ? 'pay in' : 'decide'}`,
   );
+  const time = BigInt(until);
+  const moment = time % secondsPerDay === 0n ? `day ${daysIn(time)}` : momentText(time);
   const wait = next.length === 0 ? 'It waits' : `It waits for ${[...new Set(next)].join(' or ')},`;
-  return `${code} holds ${money || 'nothing yet'}. ${wait} until day ${Math.ceil(until / Number(secondsPerDay))}.`;
+  return `${code} holds ${money || 'nothing yet'}. ${wait} until ${moment}.`;
 }
 
 /** "It is the holder in contract C1. Account 2 is the writer." */

@@ -112,7 +112,8 @@ export const costWords = {
   title: 'What does one payment cost the replicas?',
   says: 'The same payments are ordered one by one, and in a batch.',
   saves: (messages: number, bytes: number) =>
-    `A rollup needs ${Math.round(messages)} times fewer messages, but still ${Math.round(100 * bytes)} % of the bytes.`,
+    `A rollup needs ${Math.round(messages)} times fewer messages, ` +
+    `but still ${Math.round(100 * bytes)} % of the bytes.`,
   because: 'A batch shares its messages. But each payment keeps its signature, unless there is a proof.',
   table: 'All numbers, measured and by formula',
   batch: 'Payments in a batch',

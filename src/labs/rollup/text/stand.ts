@@ -24,7 +24,8 @@ export function standWords({ reached, isProved, searches, end }: Stand) {
   }
   const search = searches.at(-1);
   if (search?.isOn) {
-    const why = `The search has ${counted(search.high.step - search.low.step, 'step')} left. The replicas will execute only one.`;
+    const left = counted(search.high.step - search.low.step, 'step');
+    const why = `The search has ${left} left. The replicas will execute only one.`;
     return { says: 'The challenger has noticed.', why, isBroken: false };
   }
   const now = levelsOf(isProved).findLast(({ level }) => reached[level] !== undefined);

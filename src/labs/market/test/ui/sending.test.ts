@@ -24,7 +24,10 @@ interface Played {
 
 /** Sends the rows of the run, one in each slot. */
 function played(play: Play): Played {
-  const checked = validateScenario(scenarioOf(play, []), knownForTests);
+  const checked = validateScenario(
+    { ...scenarioOf(play, []), protocol: { id: 'pbft', replicas: 4 } },
+    knownForTests,
+  );
   if (!checked.ok) throw new Error(checked.problem);
   const { opening, commands } = checked.value.workload;
   const market = clearingOf({}, [1, 2, 3]);

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { Choice } from '../../../../app/lab/choice.tsx';
 import { LabPage } from '../../../../app/lab/lab-page.tsx';
-import type { ScenarioSource } from '../../../../core/scenario/schema.ts';
+import type { LabScenario } from '../../model/day.ts';
 import { ContractRun } from './contract-run.tsx';
 import { deals } from './deals.ts';
 import { readyMade } from './ready-made.ts';
@@ -19,7 +19,7 @@ interface ContractFrameProps {
   /** The terms open by themselves. */
   readonly isEdited: boolean;
   /** Makes the run of the contract, or says why it has none. Null while a field is wrong. */
-  readonly scenario: (() => ScenarioSource | string) | null;
+  readonly scenario: (() => LabScenario | string) | null;
   readonly conclusion: ReactNode;
   readonly details?: ReactNode;
   readonly children: ReactNode;
@@ -31,7 +31,7 @@ const ownSays = 'A contract pays what its terms say, whatever its sides want lat
 export function ContractFrame(props: ContractFrameProps) {
   const { id, says = ownSays, terms, isEdited, scenario, conclusion, details, children } = props;
   const [wantsTerms, setWantsTerms] = useState(isEdited);
-  const [sent, setSent] = useState<ScenarioSource | string | null>(null);
+  const [sent, setSent] = useState<LabScenario | string | null>(null);
   useEffect(() => setWantsTerms((wants) => wants || isEdited), [isEdited]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another contract ends the run.
   useEffect(() => setSent(null), [id]);

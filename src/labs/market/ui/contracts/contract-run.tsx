@@ -1,13 +1,13 @@
 /** A contract on the ledger of four replicas: its money moves between the parties, command by command. */
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
 import { btc, usd } from '../../../../core/kernel/assets.ts';
-import type { ScenarioSource } from '../../../../core/scenario/schema.ts';
+import type { LabScenario } from '../../model/day.ts';
 import type { HeldContract, Market } from '../../model/picture.ts';
 import { heldWords, holdingWords, roleName } from '../../text/contracts.ts';
 import { marketCalls } from '../calls.ts';
 import { LedgerPlayer } from '../lab/ledger-player.tsx';
 
-export function ContractRun({ scenario }: { readonly scenario: ScenarioSource }) {
+export function ContractRun({ scenario }: { readonly scenario: LabScenario }) {
   const key = JSON.stringify(scenario);
   const { value: run, problem, loading } = useAsk(key, (engine) => marketCalls(engine).played(scenario));
   if (problem !== null) return <p className="problem">{problem}</p>;

@@ -6,7 +6,6 @@
 import { decimalText } from '../../../../core/kernel/amount.ts';
 import { btc, usd, usdText, wholeDollar } from '../../../../core/kernel/assets.ts';
 import type { Row } from '../../../../core/kernel/operation.ts';
-import type { ScenarioSource } from '../../../../core/scenario/schema.ts';
 import { checkTerm, partiesOf } from '../../model/contracts/bounds.ts';
 import { termCodec } from '../../model/contracts/bytes.ts';
 import { oracle } from '../../model/contracts/debts.ts';
@@ -15,6 +14,7 @@ import { collateralFor, enforce } from '../../model/contracts/enforce.ts';
 import type { Holding, Party, Term } from '../../model/contracts/escrow.ts';
 import { bitcoin, type Payoff } from '../../model/contracts/payoff.ts';
 import { answers } from '../../model/contracts/processes.ts';
+import type { LabScenario } from '../../model/day.ts';
 import { larger, smaller } from '../../model/pricing/fixed-point.ts';
 import { start } from './blocks.ts';
 
@@ -57,7 +57,7 @@ export function playOf(payoff: Payoff, highest: bigint, seen: bigint): Play | 'e
 export function scenarioOf(
   { term, ending: { turns, needs }, price }: Play,
   story: readonly string[],
-): ScenarioSource {
+): LabScenario {
   const parties = partiesOf(term).map((party) => accounts[party] ?? 0);
   const open = { kind: 'contract', contract, parties, term: termCodec.write(term) };
   return {
@@ -65,7 +65,6 @@ export function scenarioOf(
     id: 'contract',
     title: 'A contract that pays by itself',
     story: [...story],
-    protocol: { id: 'pbft', replicas: 4 },
     network: { delayMs: { min: 20, max: 20 } },
     workload: {
       source: 'inline',

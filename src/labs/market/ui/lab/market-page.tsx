@@ -80,7 +80,7 @@ function Details({ run, end }: { readonly run: PlayedMarket; readonly end: Defau
       <Fold title={dayWords.more}>
         <p>{dayWords.simplified}</p>
         <p>
-          <a href="#/pbft/trading-day?open=market">{dayWords.wholeDay}</a>
+          <a href="#/trading-day?open=market">{dayWords.wholeDay}</a>
         </p>
       </Fold>
     </>
