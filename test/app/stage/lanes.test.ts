@@ -18,8 +18,8 @@ const one = (id: string, sentAt: number, dueAt: number, to = 2): Flight => ({
 const lanes = (...flights: Flight[]) => [...lanesOf(flights, () => 200)].map(([id, lane]) => `${id}${lane}`);
 
 describe('lanes of a link', () => {
-  it('are one for each of those sent at once', () => {
-    expect(lanes(one('a', 0, 20), one('b', 0, 20), one('c', 0, 20))).toEqual(['a0', 'b1', 'c2']);
+  it('are one for those sent at once, which travel in a train', () => {
+    expect(lanes(one('a', 0, 20), one('b', 0, 20), one('c', 0, 20))).toEqual(['a0', 'b0', 'c0']);
   });
 
   it('are two where one overtakes the other, or comes too near', () => {

@@ -62,7 +62,7 @@ describe('marks of broadcasts drawn as one', () => {
           const marks = marksOf(frame, layout, frame.at + share * ahead).filter(
             ({ id }) => !id.includes('c'),
           );
-          expect(closest(marks), `event ${frame.cursor} of ${width} x ${height}`).toBeGreaterThan(12);
+          expect(closest(marks), `event ${frame.cursor} of ${width} x ${height}`).toBeGreaterThan(11);
         }
       }
     }

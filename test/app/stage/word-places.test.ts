@@ -144,7 +144,7 @@ describe('broadcasts drawn as one', () => {
 });
 
 describe('messages sent together on one link', () => {
-  it('fly side by side and fall in line at the gate', () => {
+  it('travel one behind the other, all the way', () => {
     const frame = scriptedFrame(5);
     const [first] = frame.inFlight;
     if (first === undefined) throw new Error('no message');
@@ -165,7 +165,7 @@ describe('messages sent together on one link', () => {
       return Math.hypot((a?.x ?? 0) - (b?.x ?? 0), (a?.y ?? 0) - (b?.y ?? 0));
     };
     for (const share of [0, 0.3, 0.6, 0.9, 1]) expect(apart(share)).toBeGreaterThan(8);
-    expect(apart(0.5)).toBeCloseTo(19, 0);
+    expect(apart(0.5)).toBeCloseTo(20, 0);
   });
 });
 

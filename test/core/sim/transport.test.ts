@@ -169,11 +169,7 @@ describe('a run', () => {
     expect(info.neighbours).toEqual([[3], [3], [3], [0, 1, 2]]);
     const places = frame.inFlight.map((flight) => {
       const place = { x: 0, y: 0 };
-      walk(
-        walkerOf(flight, stageLayout(4, 1, 800, 600, null), 0, 0),
-        { time: 15_000, stepped: false },
-        place,
-      );
+      walk(walkerOf(flight, stageLayout(4, 1, 800, 600)), { time: 15_000, stepped: false }, place);
       return place;
     });
     expect(places).toEqual([places[0], places[0], places[0]]);

@@ -76,7 +76,7 @@ test(
       await crash(page, 1);
       await page.keyboard.press('Escape');
       await page.keyboard.press('Escape');
-      await expect(replica(page, 1)).not.toHaveAccessibleName(/crashed/);
+      await expect(replica(page, 1)).not.toHaveAccessibleName(/^R1, down/);
       await expect(sentence).toHaveText('And slot 5?');
       await page.keyboard.press('PageDown');
       await expect(sentence).toHaveText('Who hears now?');

@@ -146,7 +146,7 @@ async function withoutNetwork(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await page.keyboard.press('x');
   await expect(page).toHaveURL(/#3\./);
-  await expect(replica(page, 1)).toHaveAccessibleName(/crashed/);
+  await expect(replica(page, 1)).toHaveAccessibleName(/^R1, down/);
   await page.getByRole('button', { name: 'Story', expanded: false }).click();
   await expect(page.getByRole('tab', { name: 'Lessons' })).toBeVisible();
 }

@@ -2,6 +2,7 @@
  * Figures as files: an SVG that stands by itself, the same whatever theme is on; a PNG of the same picture.
  * Opened alone in the browser it must show what it says.
  */
+
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { differenceOf, inkOf, inspect, save } from '../support/figures.ts';
@@ -12,7 +13,8 @@ import { expectCursor, moveByKey, savedBy, textOf } from '../support/page.ts';
 const MOMENT = '#/pbft/equivocating-primary?at=40&select=R1&open=inspector,timeline';
 
 const FIGURES = [
-  ['Stage', ['R0 · view 0', 'c0']],
+  ['Stage', ['R0', 'liar', 'view 0', 'c0']],
+  ['Ring and board', ['liar', 'USD']],
   ['Timeline', ['R0', 'R3', 'view 0']],
   [/^Statechart: Slots/, ['pre-prepared', 'committed']],
   [/^Statechart: Mode/, ['waiting', 'changing']],

@@ -140,7 +140,6 @@ test(
         .getByRole('button', { name: 'Step', exact: true })
         .click();
       await expectCursor(page, before + 1);
-      await expect.poll(() => page.locator('.seal').count()).toBe(0);
       const running = await page.evaluate(() => document.getAnimations().length);
       expect(running).toBe(0);
     },

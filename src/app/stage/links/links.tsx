@@ -52,7 +52,7 @@ export function Links({ frame, layout, hovered }: LinksProps) {
       {fencesOf(sides, layout).map((fence, index) => (
         <g key={pathOf(fence)}>
           <path className="fence" d={pathOf(fence)} />
-          {index === 0 && <Scissors {...pointAt(fence, 0.5)} />}
+          {index === 0 && <Scissors {...pointAt(fence, 0.3)} />}
         </g>
       ))}
     </g>

@@ -1,6 +1,6 @@
 /**
- * Puts messages on one link side by side if they would overlap: messages sent at the same time, and messages
- * that overtake others.
+ * Keeps the messages on one link apart. Those sent at the same time travel in a train, and one that overtakes
+ * another takes a lane beside it.
  */
 import type { Flight } from '../../../session/frames/frame.ts';
 
@@ -20,7 +20,7 @@ export function lanesOf(
   const lanes = new Map<string, number>();
   const links = new Map<string, Flight[]>();
   for (const flight of [...flights].sort((a, b) => a.sentAt - b.sentAt)) {
-    const key = `${flight.from}>${flight.via?.[0]?.replica ?? flight.to}`;
+    const key = firstLink(flight);
     const before = links.get(key) ?? [];
     const taken = new Set(
       before.filter((other) => meet(flight, other, lengthOf(flight))).map(({ id }) => lanes.get(id)),
@@ -33,9 +33,33 @@ export function lanesOf(
   return lanes;
 }
 
+/** A message's place in its train: how many travel before it, and how many there are. */
+export interface Wagon {
+  readonly before: number;
+  readonly of: number;
+}
+
+/** @param flights in their order of arrival */
+export function wagonsOf(flights: readonly Flight[]): ReadonlyMap<string, Wagon> {
+  const trains = new Map<string, string[]>();
+  for (const flight of flights) {
+    const key = `${firstLink(flight)}/${flight.sentAt}`;
+    const train = trains.get(key) ?? [];
+    train.push(flight.id);
+    trains.set(key, train);
+  }
+  return new Map(
+    [...trains.values()].flatMap((ids) => ids.map((id, before) => [id, { before, of: ids.length }])),
+  );
+}
+
+function firstLink({ from, via, to }: Flight): string {
+  return `${from}>${via?.[0]?.replica ?? to}`;
+}
+
 /** True if two messages on one link come too close. Both move evenly, so the ends decide. */
 function meet(a: Flight, b: Flight, length: number): boolean {
-  if (a.sentAt === b.sentAt) return true;
+  if (a.sentAt === b.sentAt) return false;
   const [start, end] = [Math.max(a.sentAt, b.sentAt), Math.min(a.dueAt, b.dueAt)];
   if (end <= start) return false;
   const [first, last] = [ahead(a, b, start) * length, ahead(a, b, end) * length];

@@ -10,7 +10,7 @@ import { type Letters, rankOf, valueKey } from '../../format/values.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { bearers, type Track } from './bearers.ts';
-import { lanesOf } from './lanes.ts';
+import { lanesOf, wagonsOf } from './lanes.ts';
 import type { Mark } from './mark.ts';
 import { WAVE_SHARE, type Walker, type When, walk, walkerOf } from './walker.ts';
 import { inRingOrder, isWave, type Singled, waveKey } from './waves.ts';
@@ -84,16 +84,16 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   }
   const nextIn = counter();
   const gate = frame.inFlight[0]?.to;
-  const lanes = lanesOf(single, (flight) => walkerOf(flight, layout, 0, 0).length);
+  const lanes = lanesOf(single, (flight) => walkerOf(flight, layout).length);
+  const wagons = wagonsOf(single);
   const actors = single.map((flight): Actor => {
     // At the replica of the next delivery, the queue of waiting messages shows their order of delivery.
     const from = flight.to === gate ? '' : flight.from;
-    const walker = walkerOf(
-      flight,
-      layout,
-      nextIn(`${from}>${flight.to}/${flight.dueAt}`),
-      lanes.get(flight.id) ?? 0,
-    );
+    const walker = walkerOf(flight, layout, {
+      queued: nextIn(`${from}>${flight.to}/${flight.dueAt}`),
+      lane: lanes.get(flight.id),
+      wagon: wagons.get(flight.id),
+    });
     return { mark: singleMark(flight, scene), walker };
   });
   const waves: Wave[] = [];
@@ -102,11 +102,11 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   const bearerOf = bearers(
     layout.replicas.length,
     actors.map(({ mark, walker }) => ({ track: trackOf(walker), next: mark.next })),
-    (flight, queued) => trackOf(walkerOf(flight, layout, queued, 0, WAVE_SHARE)),
+    (flight, queued) => trackOf(walkerOf(flight, layout, { queued, max: WAVE_SHARE })),
   );
   // The broadcasts with the fewest choices are placed first.
   const longest = (group: readonly Flight[]) =>
-    Math.max(...group.map((flight) => walkerOf(flight, layout, 0, 0).length));
+    Math.max(...group.map((flight) => walkerOf(flight, layout).length));
   const inTurn = [...groups]
     .map(([key, group]) => ({ key, group, reach: longest(group) }))
     .sort((a, b) => a.group.length - b.group.length || a.reach - b.reach);
@@ -117,8 +117,11 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
     const bearer = bearerOf(members, isDue, isNext);
     if (bearer === undefined) continue;
     const mark = waveMark(bearer.flight, members, isUsual(group), scene);
-    const walkers = members.map((flight) => walkerOf(flight, layout, 0, 0));
-    actors.push({ mark, walker: walkerOf(bearer.flight, layout, bearer.queued, 0, WAVE_SHARE) });
+    const walkers = members.map((flight) => walkerOf(flight, layout));
+    actors.push({
+      mark,
+      walker: walkerOf(bearer.flight, layout, { queued: bearer.queued, max: WAVE_SHARE }),
+    });
     waves.push({ front: { key, hue: mark.hue, points: members.map(() => ({ x: 0, y: 0 })) }, walkers });
   }
   return { marks: actors.map(({ mark }) => mark), fronts: waves.map(({ front }) => front), actors, waves };
@@ -248,6 +251,6 @@ function styled(flight: Flight, scene: Omit<Scene, keyof When>): Omit<Mark, 'cou
     duplicate: flight.duplicate,
     resend: flight.resend,
     name: summary.type,
-    way: walkerOf(flight, layout, 0, 0).length,
+    way: walkerOf(flight, layout).length,
   };
 }

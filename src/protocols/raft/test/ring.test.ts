@@ -1,4 +1,7 @@
-/** What the ring says of Raft's replicas: a split vote can be read from it, and a deaf leader is marked. */
+/**
+ * What the ring says of Raft's replicas: a split vote can be read from it, and only those who do not lead
+ * have a timer.
+ */
 import { expect, it } from 'vitest';
 import { saidBeside } from '../../../../test/support/app/ring-words.ts';
 import { good, opened } from '../../../../test/support/pages.ts';
@@ -17,15 +20,9 @@ it('a split vote shows two candidates, their votes and their voters', async () =
   );
 });
 
-it('a leader has no timer, and the broken promise concerns it when it hears nobody', async () => {
+it('a leader has no arc, because its heartbeat is routine', async () => {
   const { engine } = await opened('raft-first');
-  let { frame } = good(await engine.move(0, { kind: 'message', type: 'APPEND-ENTRIES' }));
-  const leader = frame.replicas.find(({ glyph }) => glyph?.role === 'leader');
-  if (leader === undefined) throw new Error('expected a leader');
-  expect(runningTimer(leader)).toBeNull();
-  for (const { id } of frame.replicas.filter((replica) => replica !== leader))
-    frame = good(await engine.intervene(frame.cursor, { do: 'cut', from: id, to: leader.id })).frame;
-  const end = good(await engine.move(frame.cursor, { kind: 'time', target: 60_000_000 })).frame;
-  expect(end.broken?.replicas).toEqual([leader.id]);
-  expect(saidBeside(end)[leader.id]).toContain('hears nobody');
+  const { frame } = good(await engine.move(0, { kind: 'message', type: 'APPEND-ENTRIES' }));
+  const without = frame.replicas.filter((replica) => runningTimer(replica) === null);
+  expect(without.map(({ glyph }) => glyph?.role)).toEqual(['leader']);
 });

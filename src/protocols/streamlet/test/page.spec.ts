@@ -31,7 +31,9 @@ test(
       await page.getByRole('button', { name: 'What R0 knows' }).click();
       await page.getByRole('button', { name: 'What is true and what R0 knows, side by side' }).click();
       const known = page.getByRole('region', { name: 'As R0 knows it' });
-      await expect(known.getByRole('button', { name: /^R2, epoch \d+, heard/ })).toBeVisible();
+      await expect(
+        known.getByRole('button', { name: /^R2, unknown from here, epoch \d+, heard/ }),
+      ).toBeVisible();
     },
   }),
 );
