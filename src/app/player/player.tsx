@@ -7,7 +7,7 @@ import { Caption } from '../picture/caption.tsx';
 import { Picture } from '../picture/picture.tsx';
 import { LiveSentence } from '../stage/live-sentence.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { type Played, usePlayed } from './use-played.ts';
+import { type Played, useHasEnded, usePlayed } from './use-played.ts';
 import './player.css';
 
 interface PlayerProps extends Played {
@@ -20,7 +20,7 @@ interface PlayerProps extends Played {
 export function Player({ children = <Picture />, from, ...played }: PlayerProps) {
   const isOpen = usePlayed(played);
   return (
-    <section className="player" aria-label="Run">
+    <section className="player" aria-label="Run" aria-busy={!isOpen}>
       <NoticeFor control="scenario" />
       {isOpen && <Caption />}
       <div className="player-picture">{isOpen && children}</div>
@@ -33,10 +33,12 @@ export function Player({ children = <Picture />, from, ...played }: PlayerProps)
 export function PlayerButtons({ from }: { readonly from: number }) {
   const playing = useUi((state) => state.playing);
   const { play, pause, move } = useActions();
+  const again = () => move({ kind: 'event', target: from });
+  const start = useHasEnded() ? () => void again().then(play) : play;
   const Icon = playing ? Pause : Play;
   return (
     <div className="player-buttons" role="toolbar" aria-label="Playback">
-      <button type="button" className="button large primary" onClick={playing ? pause : play}>
+      <button type="button" className="button large primary" onClick={playing ? pause : start}>
         <Icon size={16} aria-hidden="true" /> {playing ? 'Pause' : 'Play'}
       </button>
       <button type="button" className="button large" onClick={() => void move({ kind: 'round', back: true })}>
@@ -45,11 +47,7 @@ export function PlayerButtons({ from }: { readonly from: number }) {
       <button type="button" className="button large" onClick={() => void move({ kind: 'round' })}>
         Deliver <ChevronsRight size={16} aria-hidden="true" />
       </button>
-      <button
-        type="button"
-        className="button large"
-        onClick={() => void move({ kind: 'event', target: from })}
-      >
+      <button type="button" className="button large" onClick={() => void again()}>
         <RotateCcw size={16} aria-hidden="true" /> Again
       </button>
       <ToSandbox />

@@ -1,9 +1,11 @@
 /** Opens a run while a component is shown, and stops it afterwards. */
+
 import { useEffect, useState } from 'react';
 import type { SessionSource } from '../../session/run/sources.ts';
 import { usePreparedWorkers } from '../store/hooks/use-prepared.ts';
-import { usePage } from '../store/hooks/use-store.ts';
+import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { useReducedMotion } from '../store/hooks/use-theme.ts';
+import { isAllDone } from '../store/playback/move-shown.ts';
 
 export interface Played {
   /** Another object opens the run again, so keep it between renders. */
@@ -20,7 +22,12 @@ export function usePlayed({ source, at, autoplay = false, speed = 1 }: Played): 
   const { store } = usePage();
   const plays = !useReducedMotion() && autoplay;
   const [opened, setOpened] = useState<SessionSource | null>(null);
+  const hasEnded = useHasEnded();
   usePreparedWorkers();
+  // Routine messages would go on for ever.
+  useEffect(() => {
+    if (hasEnded) store.getState().actions.pause();
+  }, [store, hasEnded]);
   useEffect(() => {
     const { actions } = store.getState();
     let isCurrent = true;
@@ -36,4 +43,13 @@ export function usePlayed({ source, at, autoplay = false, speed = 1 }: Played): 
     };
   }, [store, source, at, plays, speed]);
   return opened === source;
+}
+
+/** True when all work is done or the time is up. A run goes on after a broken promise. */
+export function useHasEnded(): boolean {
+  return useUi(({ landed, info }) => {
+    if (landed === null || info === null) return false;
+    const isLast = info.ended !== null && landed.cursor === info.length;
+    return isLast || landed.at >= (info.until ?? Number.POSITIVE_INFINITY) || isAllDone(landed, info);
+  });
 }

@@ -7,6 +7,7 @@ import { useEffect, useState } from 'react';
 import type { MessageStyle } from '../../core/kernel/present.ts';
 import type { RuleBook } from '../../session/inspection/rule-book.ts';
 import { clusterWords } from '../format/quorums.ts';
+import { scenarioHash } from '../routes/scenario-hash.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
@@ -139,7 +140,7 @@ function Listing({
                 <span key={why}>
                   {' '}
                   Without it: {why}{' '}
-                  {scenario !== null && <a href={`#/${protocol}/${scenario}`}>See the run</a>}
+                  {scenario !== null && <a href={scenarioHash(protocol, scenario)}>See the run</a>}
                 </span>
               ))}
             </span>

@@ -10,6 +10,7 @@ import './home.css';
 const Shelves = lazyPart(
   () => import('./shelves.tsx'),
   (module) => module.Shelves,
+  <div aria-busy />,
 );
 
 export function Home() {
@@ -35,7 +36,7 @@ export function Home() {
             <a href={SANDBOX}>Open the sandbox</a>
           </p>
         </div>
-        <figure className="hero-run">
+        <figure className="hero-run" aria-busy={!isOpen && problem === undefined}>
           {isOpen ? <LiveRun /> : problem && <p role="alert">{problem}</p>}
         </figure>
       </section>

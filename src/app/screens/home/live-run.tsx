@@ -1,9 +1,11 @@
 /** The run on Home. It is simulated like every other run, and begins again a moment after its end. */
+
 import { Pause, Play } from 'lucide-react';
 import { useEffect } from 'react';
 import { HOME_SCENARIO } from '../../../course/path/model/home-run.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
 import { RingPicture } from '../../picture/ring-picture.tsx';
+import { useHasEnded } from '../../player/use-played.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 
@@ -14,7 +16,7 @@ const REST_MS = 2500;
 export function LiveRun() {
   const protocol = useUi((state) => state.info?.protocol.title);
   const playing = useUi((state) => state.playing);
-  const hasEnded = useUi((state) => state.stopped !== null && !state.playing);
+  const hasEnded = useHasEnded();
   const actions = useActions();
   const repeats = !useReducedMotion() && hasEnded;
   useEffect(() => {

@@ -1,6 +1,7 @@
 /**
  * What can be done to the open protocol: the lies that a replica can tell, and the rules that can be removed.
  */
+import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { useRuleBook } from '../../story/protocol-tab.tsx';
 
@@ -28,7 +29,9 @@ export function Mischief() {
         <p>Each run removes one rule, and shows why the protocol has it.</p>
         <ul className="protocol-list">
           {protocol.bugs?.map(({ id, title, why }) => (
-            <li key={id}>{runOf(why) ? <a href={`#/${protocol.id}/${runOf(why)}`}>{title}</a> : title}</li>
+            <li key={id}>
+              {runOf(why) ? <a href={scenarioHash(protocol.id, runOf(why) ?? '')}>{title}</a> : title}
+            </li>
           ))}
         </ul>
       </section>

@@ -36,7 +36,7 @@ function ProtocolPage({ id, about }: PageProps) {
   const titleOf = (run: string) =>
     runs.find((one) => one.id === run)?.title.replace(`${about.title}: `, '') ?? run;
   return (
-    <main className="protocol">
+    <main className="protocol" aria-busy={!isOpen}>
       <div className="protocol-first">
         <Crumbs door="learn" here={about.title}>
           {chosen && (

@@ -3,6 +3,7 @@
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { takeBeside } from '../../routes/beside-link.ts';
 import { nearest } from '../../routes/nearest.ts';
+import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { type Address, readHash } from '../../routes/session-link.ts';
 import { applyPlace } from '../../routes/view-state.ts';
 import type { Page } from '../../store/hooks/use-store.ts';
@@ -80,7 +81,7 @@ function routeProblem(
   const entry = catalogue.find((one) => one.id === id);
   if (id === null || (entry !== undefined && (protocol ?? entry.protocol) === entry.protocol)) return null;
   const meant = entry ?? catalogue.find((one) => one.id === nearest(id, names(catalogue)));
-  const offer = meant && { text: meant.title, hash: `#/${meant.protocol}/${meant.id}` };
+  const offer = meant && { text: meant.title, hash: scenarioHash(meant.protocol, meant.id) };
   const text =
     entry === undefined
       ? `There is no scenario "${id}".`

@@ -6,6 +6,7 @@ import { find } from '../../format/find.ts';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';
 import type { Entry } from '../../routes/entry.ts';
 import { labEntries } from '../../routes/lab-entries.ts';
+import { scenarioHash } from '../../routes/scenario-hash.ts';
 import { GLOSSARY, termHash } from '../../screens/terms/glossary.ts';
 
 export interface Found extends Entry {
@@ -31,7 +32,7 @@ export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[])
     GLOSSARY.map((term) => ({ ...term, hash: termHash(term) })),
   );
   const textOf = ({ kind, hash, says, protocol = '', also = '' }: Found) =>
-    [kind, hash, says, protocol, also].join(' ');
+    [kind, hash.split('?')[0], says, protocol, also].join(' ');
   return [[...screens, ...terms], as('scenario', catalogue.map(entryOf))].flatMap((all) =>
     find(all, typed, textOf),
   );
@@ -49,7 +50,7 @@ function entryOf({
   protocolTitle = protocol,
 }: CatalogueEntry): Omit<Found, 'kind'> {
   return {
-    hash: `#/${protocol}/${id}`,
+    hash: scenarioHash(protocol, id),
     title,
     says: `${protocolTitle}. ${story[0] ?? ''}`,
     also: story.join(' '),

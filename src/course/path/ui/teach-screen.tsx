@@ -1,8 +1,10 @@
 /** The screen behind the link "Teach": what a teacher can do, each with an example. */
+
 import { type ReactNode, useState } from 'react';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { NOWHERE } from '../../../app/routes/place.ts';
 import { routes } from '../../../app/routes/routes.ts';
+import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
 import { hashOf } from '../../../app/routes/session-link.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
@@ -12,7 +14,7 @@ import '../../../app/widgets/shared.css';
 import './teach.css';
 
 const EXAMPLE = { protocol: 'pbft', scenario: 'primary-crash', at: 147 };
-const moment = `#/${EXAMPLE.protocol}/${EXAMPLE.scenario}?edition=${EDITION}&at=${EXAMPLE.at}`;
+const moment = `${scenarioHash(EXAMPLE.protocol, EXAMPLE.scenario)}&at=${EXAMPLE.at}`;
 
 export function TeachScreen() {
   return (

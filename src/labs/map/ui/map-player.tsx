@@ -1,6 +1,5 @@
 /** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
 import { useMemo } from 'react';
-import { useStopAtEnd } from '../../../app/lab/use-stop-at-end.ts';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
 import { PlayerButtons } from '../../../app/player/player.tsx';
 import { usePlayed } from '../../../app/player/use-played.ts';
@@ -21,7 +20,6 @@ interface MapPlayerProps {
 export function MapPlayer({ placement, run }: MapPlayerProps) {
   const source = useMemo((): SessionSource => ({ kind: 'json', value: run.session }), [run]);
   const isOpen = usePlayed({ source, at: run.cursor, autoplay: true, speed: speedOf(run) });
-  useStopAtEnd();
   const frame = useUi((state) => (isOpen ? state.frame : null));
   const done = stepsDone(run, frame?.at ?? -1);
   return (

@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Fold } from '../../../app/lab/fold.tsx';
 import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
-import { useStopAtEnd } from '../../../app/lab/use-stop-at-end.ts';
 import { Player } from '../../../app/player/player.tsx';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import type { Moment } from '../game/game.ts';
@@ -115,7 +114,6 @@ function Details({ side, lie, moment }: PlayProps & { readonly moment: Moment | 
 /** Four replicas order the rows that the decisions have made. */
 function Ordered({ decisions, onBack }: { readonly decisions: Decisions; readonly onBack: () => void }) {
   const { value, problem } = useAsk('once', (engine) => rollupCalls(engine).run(decisions));
-  useStopAtEnd();
   return (
     <>
       <p className="rlp-back">

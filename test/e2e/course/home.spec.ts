@@ -1,0 +1,107 @@
+/** A first visit: Home, the bar with its search and its menu, and a protocol's page. */
+import { expect } from '@playwright/test';
+import { expectNoAxeViolations } from '../support/axe.ts';
+import { rested } from '../support/course.ts';
+import { journeyOnNewPage, test } from '../support/journey.ts';
+import { button, crash, openFile, replica, tabTo } from '../support/page.ts';
+import { shown, visit } from '../support/screens.ts';
+
+const door = (page, name) => page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name });
+const playerAt = (page) => page.evaluate(() => quorumscope.player.store.getState().cursor);
+
+test(
+  'a visitor finds everything from Home',
+  journeyOnNewPage({
+    'the bare address plays a run in workers, until it is paused': async (page) => {
+      await page.goto('./');
+      await expect(replica(page, 0)).toBeVisible();
+      const first = await playerAt(page);
+      await expect.poll(() => playerAt(page)).toBeGreaterThan(first);
+      await button(page, 'Pause').click();
+      const { host, playing } = await page.evaluate(() => {
+        const { info, playing } = quorumscope.player.store.getState();
+        return { host: info?.host, playing };
+      });
+      expect({ host, playing, hash: new URL(page.url()).hash }).toEqual({
+        host: 'workers',
+        playing: false,
+        hash: '',
+      });
+    },
+
+    'one button starts the first lesson, also by keyboard, and Back leads home': async (page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await tabTo(page, page.getByRole('link', { name: /^Start/ }));
+      await page.keyboard.press('Enter');
+      await rested(page);
+      await expect(door(page, 'Learn')).toHaveAttribute('aria-current', 'page');
+      await page.goBack();
+      await expect(button(page, 'Play')).toBeVisible();
+    },
+
+    'the search leads to a term and to a scenario of today': async (page) => {
+      const search = async (words) => {
+        await page.keyboard.press('/');
+        await page.getByRole('combobox', { name: /^Lesson, lab/ }).fill(words);
+        await expect(page.getByRole('option').first()).toBeVisible();
+      };
+      await search('liveness');
+      await expectNoAxeViolations(page.getByRole('dialog'));
+      await page.keyboard.press('Enter');
+      await expect(page.locator('.terms [aria-current] dt')).toHaveText('progress');
+      await expect(page.locator('.terms [aria-current]')).toBeInViewport();
+      await search('primary-crash');
+      await page.keyboard.press('Enter');
+      await expect(replica(page, 3)).toBeVisible();
+      const { id, notices } = await page.evaluate(() => {
+        const { info, notices } = quorumscope.store.getState();
+        return { id: info?.scenario.id, notices };
+      });
+      expect({ id, notices }).toEqual({ id: 'primary-crash', notices: {} });
+    },
+
+    'the session of the sandbox waits while a protocol’s page plays its own': async (page) => {
+      await crash(page, 3);
+      await door(page, 'Learn').click();
+      await page.getByRole('link', { name: /^PBFT/ }).click();
+      await expect(replica(page, 3)).not.toHaveAccessibleName(/crashed|down/);
+      const first = await playerAt(page);
+      await button(page, 'Deliver').click();
+      await expect.poll(() => playerAt(page)).toBeGreaterThan(first);
+      await door(page, 'Sandbox').click();
+      await expect(replica(page, 3)).toHaveAccessibleName(/crashed|down/);
+    },
+
+    'a run on a protocol’s page stops at its end, and opens in the sandbox': async (page) => {
+      await visit(page, '#/pbft');
+      await page.evaluate(() =>
+        quorumscope.player.store.getState().actions.setSpeed(Number.POSITIVE_INFINITY),
+      );
+      await button(page, 'Play').click();
+      await expect(page.locator('[data-says=conclusion]')).toBeVisible();
+      await expect(button(page, 'Play')).toBeVisible();
+      const end = await playerAt(page);
+      const link = page.getByRole('link', { name: 'Open this moment in the sandbox' });
+      await expect(link).toHaveAttribute('href', new RegExp(`at=${end}$`));
+      await link.click();
+      await expect.poll(() => page.evaluate(() => quorumscope.store.getState().cursor)).toBe(end);
+    },
+
+    'the menu sets the theme of all screens, and a file opens in the sandbox': async (page) => {
+      await door(page, 'Labs').click();
+      await shown(page);
+      await button(page, 'Menu').click();
+      await page.getByRole('radio', { name: 'dark' }).check();
+      await expectNoAxeViolations(page.getByRole('dialog'));
+      await page.keyboard.press('Escape');
+      await expect(button(page, 'Menu')).toBeFocused();
+      await openFile(
+        page,
+        'seven.json',
+        JSON.stringify({ version: 1, id: 'seven', protocol: { id: 'pbft', replicas: 7 } }),
+      );
+      await expect(replica(page, 6)).toBeVisible();
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    },
+  }),
+);
