@@ -155,12 +155,8 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
     'a table instead of a ring: row sends to column, a cell is the newest message; ' +
       'Inspect shows the votes',
   ],
-  [
-    17,
-    'a broadcast is one line with one mark; a replica is its number and its count: select it for the rest',
-  ],
-  [11, 'a broadcast is one line with one mark: point at it, or select a replica, to see its messages'],
-  [8, 'only the messages of one replica are large: the selected one, else the one nearest to its quorum'],
+  [11, 'a broadcast is one line with one mark, and links and votes are left out: Inspect shows them'],
+  [8, 'a broadcast is one line with one mark: point at it, or select a replica, to see its messages'],
 ];
 
 function Simplified({ info }: { readonly info: RunInfo }) {

@@ -18,7 +18,6 @@ test(
       for (const width of [390, 1280]) {
         await resize(page, width, 800);
         await expect(replica(page, 9)).toBeVisible();
-        await expect(page.getByText('simplified: n = 10')).toBeVisible();
         await expectNoAxeViolations(areas(page, 'stage'));
       }
     },
@@ -28,7 +27,8 @@ test(
       const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2A9977"\/>/g)]
         .map(([, path]) => path)
         .join('');
-      expect(discs.match(/M/g)).toHaveLength(90);
+      // One mark for each broadcast.
+      expect(discs.match(/M/g)).toHaveLength(10);
       expect(await inspect(page, svg)).toMatchObject({ valid: true, foreign: [] });
     },
     'the tables name all ten': async (page) => {
@@ -42,7 +42,7 @@ test(
       await expect(page.getByRole('img', { name: /Links as a matrix/ })).toBeVisible();
       const seen = await inspect(page, await textOf(await save(page, 'Stage', 'SVG')));
       expect(seen).toMatchObject({ valid: true, referring: [], dangling: [] });
-      expect(seen.words).toContain('38');
+      expect(seen.words).toEqual(expect.arrayContaining(['0', 'leader: R0']));
       expect(seen.shapes).toBeGreaterThan(40);
     },
     'a cell of the matrix opens its message': async (page) => {
@@ -50,7 +50,7 @@ test(
       await round(page);
       await round(page);
       const matrix = page.getByRole('img', { name: /^Links as a matrix/ });
-      await expect(page.getByText('simplified: n = 40')).toBeVisible();
+      await expect(page.locator('.stage-key')).toContainText(/leader: R0.*of 27 PREPAREs/);
       await expectNoAxeViolations(areas(page, 'stage'));
       const box = await stillBox(matrix);
       const cell = (box.width - 28) / 40;

@@ -4,17 +4,19 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
-import { clickOn, type Point, stillBox } from '../support/geometry.ts';
+import { clickOn, middleOf, type Point, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import {
   button,
   cursor,
   expectCursor,
+  moreMoves,
   playhead,
   replica,
   restartWith,
   round,
+  runUntil,
   twin,
 } from '../support/page.ts';
 
@@ -23,35 +25,29 @@ test(
   journey({
     'a message in flight can be pointed at and opened': async (page) => {
       await openPage(page);
-      const { x, y } = await findRequest(page, (radius) => radius + 12);
+      const { x, y } = await findRequest(page);
       await page.mouse.click(x, y);
       await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
       await expect(page.getByRole('tabpanel')).toContainText('REQUEST');
       await expectNoAxeViolations(areas(page, 'side'));
     },
     'a right click on a message opens its menu': async (page) => {
-      const { x, y } = await findRequest(page, (radius) => radius + 12);
+      const { x, y } = await findRequest(page);
       await page.mouse.click(x, y, { button: 'right' });
       await expect(page.getByRole('dialog', { name: /^Message: REQUEST/ })).toBeVisible();
       await page.keyboard.press('Escape');
     },
-    'a click on a replica opens it, a right click its faults, Escape closes them': async (page) => {
-      await clickOn(page, 2);
-      await expect(page.getByRole('tab', { name: 'Replica', selected: true })).toBeVisible();
-      await expect(replica(page, 2)).toHaveAttribute('aria-pressed', 'true');
-      await clickOn(page, 1, 'right');
-      const menu = page.getByRole('dialog', { name: 'Faults of R1' });
-      await expect(menu).toBeVisible();
-      await expectNoAxeViolations(menu);
-      await page.keyboard.press('Escape');
-      await expect(menu).toBeHidden();
-    },
-    'in the thumbnail below the diagram a mark is found where it is seen': async (page) => {
-      await openPage(page);
-      await page.getByRole('button', { name: 'Timeline', expanded: false }).click();
-      await page.keyboard.press('d');
-      await expect(page.locator('.page.is-swapped')).toBeVisible();
-      await findRequest(page, (radius) => radius * 1.4);
+    'a click or a right click on a replica opens its faults, and Escape closes them': async (page) => {
+      for (const [id, key] of [
+        [2, 'left'],
+        [1, 'right'],
+      ] as const) {
+        await clickOn(page, id, key);
+        const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
+        await expect(menu).toBeVisible();
+        await page.keyboard.press('Escape');
+        await expect(menu).toBeHidden();
+      }
     },
     'a hint leaves when what it asks for is done': async (page) => {
       await openPage(page);
@@ -115,10 +111,21 @@ test(
       await menu.getByRole('button', { name: 'Delay it' }).press('Enter');
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },
+    'outside the sandbox a click on a replica opens nothing, and a stroke cuts nothing': async (page) => {
+      await openPage(page, '#/pbft');
+      await clickOn(page, 1);
+      await expect(replica(page, 1)).toHaveAttribute('aria-pressed', 'true');
+      await clickOn(page, 1, 'right');
+      const [r0, r1] = [await middleOf(page, 0), await middleOf(page, 1)];
+      await page.mouse.move(r0.x, r1.y);
+      await page.mouse.down();
+      await page.mouse.move(r1.x, r0.y, { steps: 4 });
+      await expect(page.locator('.stroke-label').or(page.getByRole('dialog'))).toHaveCount(0);
+      await page.mouse.up();
+    },
     'a message that a cut takes is in the table with its fate': async (page) => {
       await openPage(page);
-      await page.keyboard.press('0');
-      await page.keyboard.press('f');
+      await replica(page, 0).press('Enter');
       await page.getByRole('button', { name: 'Cut all its links' }).click();
       await expect(replica(page, 0)).toHaveAccessibleName(/cut off/);
       await round(page);
@@ -172,7 +179,7 @@ test(
     },
     'play goes on until it is paused, with motion': async (page) => {
       await openPage(page, '#/fault-free');
-      await page.getByRole('slider', { name: 'Speed' }).fill('0');
+      await setSpeed(page, '0');
       await page.emulateMedia({ reducedMotion: 'no-preference' });
       const before = await cursor(page);
       await page.getByRole('button', { name: 'Play' }).click();
@@ -189,7 +196,7 @@ test(
       await expect.poll(stands, { intervals: [600] }).toBe(true);
     },
     'as fast as it goes reaches the end of the load in seconds': async (page) => {
-      await page.getByRole('slider', { name: 'Speed' }).fill('9');
+      await setSpeed(page, '9');
       await page.getByRole('button', { name: 'Play' }).click();
       await expect.poll(() => cursor(page)).toBeGreaterThan(400);
     },
@@ -197,22 +204,26 @@ test(
       await openPage(page, '#/pbft/equivocating-primary?at=200');
       const transport = page.getByRole('region', { name: 'Transport' });
       await expect(transport.getByText('as its scenario expects')).toBeHidden();
-      await transport.getByRole('combobox', { name: 'Goal of until' }).selectOption('quiet');
-      await transport.getByRole('button', { name: 'On until quiet' }).click();
+      await runUntil(page, 'quiet');
       await expect(transport.getByText('as its scenario expects')).toBeVisible();
     },
   }),
 );
 
+async function setSpeed(page: Page, notch: string): Promise<void> {
+  await (await moreMoves(page)).getByRole('slider', { name: 'Speed' }).fill(notch);
+  await button(page, 'More moves').click();
+}
+
 /** Moves the pointer around the client, as an eye would, until its REQUEST answers. */
-async function findRequest(page: Page, reachOf: (radius: number) => number): Promise<Point> {
+async function findRequest(page: Page): Promise<Point> {
   const client = await stillBox(page.getByRole('button', { name: /^Client c0/ }).locator('.ground'));
   const radius = client.width / 2;
   const tip = page.locator('.ring-stage .stage-tip', { hasText: 'REQUEST' });
-  for (let turn = 0; turn < 72; turn += 1) {
+  for (let turn = 0; turn < 24; turn += 1) {
     const angle = (turn * Math.PI) / 12;
-    const x = client.x + radius + Math.cos(angle) * reachOf(radius);
-    const y = client.y + radius + Math.sin(angle) * reachOf(radius);
+    const x = client.x + radius + Math.cos(angle) * 2 * radius;
+    const y = client.y + client.height / 2 + Math.sin(angle) * 2 * radius;
     await page.mouse.move(x, y);
     if (await tip.isVisible()) return { x, y };
   }

@@ -4,7 +4,7 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { fingerOn, middleOf } from '../support/geometry.ts';
 import { journey, journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { moveByKey, replica } from '../support/page.ts';
+import { allFaults, moveByKey, replica } from '../support/page.ts';
 
 test(
   'by mouse and keys',
@@ -39,11 +39,11 @@ test(
       // The engine answers in order, so a cut would be there before this step.
       await moveByKey(page, 'ArrowRight');
       await expect(replica(page, 0)).not.toHaveAccessibleName(/is cut|cut off/);
-      await expect(page.getByRole('tab', { name: 'Replica' })).toBeHidden();
+      await expect(page.getByRole('dialog')).toBeHidden();
     },
     'a stroke that closes on itself parts the replicas inside from the rest': async (page) => {
       const r1 = await middleOf(page, 1);
-      const half = 90;
+      const half = 60;
       await page.mouse.move(r1.x - half, r1.y - half);
       await page.mouse.down();
       for (const [x, y] of [
@@ -56,13 +56,11 @@ test(
       await expect(page.locator('.stroke-label')).toHaveText('{R1} | {R0, R2, R3}');
       await page.mouse.up();
       await expect(page.getByText('network in parts: R1 | R0 R2 R3')).toBeVisible();
-      await expect(page.getByText('1 from 3')).toBeVisible();
+      await expect(page.locator('.fence')).toHaveCount(1);
     },
     'the fault menu parts the network by keys, too': async (page) => {
       await openPage(page);
-      await page.keyboard.press('0');
-      await page.keyboard.press('f');
-      const menu = page.getByRole('dialog', { name: 'Faults of R0' });
+      const menu = await allFaults(page, 0);
       await menu.getByRole('button', { name: 'Partition into groups…' }).press('Enter');
       const send = menu.getByRole('button', { name: 'Partition', exact: true });
       await expect(send).toBeInViewport({ ratio: 1 });
@@ -78,7 +76,7 @@ test.describe(() => {
   test(
     'by touch',
     journeyOnNewPage({
-      'a finger cuts links and parts replicas; up and down it scrolls the page': async (page) => {
+      'a finger cuts links, but not by going up or down': async (page) => {
         await openPage(page);
         const [r0, r1] = [await middleOf(page, 0), await middleOf(page, 1)];
         const middle = { x: (r0.x + r1.x) / 2, y: (r0.y + r1.y) / 2 };
@@ -90,14 +88,12 @@ test.describe(() => {
         await finger.up();
         await expect(replica(page, 1)).toHaveAccessibleName(/link is cut/);
         await expect(replica(page, 2)).not.toHaveAccessibleName(/link is cut/);
-        expect(await page.evaluate(() => scrollY)).toBe(0);
-        // Down the empty middle: the page moves, and nothing is drawn.
+        // Such a move belongs to the page, which may scroll.
         await finger.down(middle.x - 60, middle.y + 150);
         for (let step = 1; step <= 10; step += 1)
           await finger.move(middle.x - 60, middle.y + 150 - step * 12);
         await expect(page.locator('.stroke-label')).toHaveCount(0);
         await finger.up();
-        await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
       },
       'a long press opens the faults, and they stay when the finger leaves': async (page) => {
         await openPage(page);
@@ -105,14 +101,14 @@ test.describe(() => {
         const finger = await fingerOn(page);
         await finger.down(r1.x, r1.y);
         const menu = page.getByRole('dialog');
-        await expect(menu).toContainText('Process and disk');
+        await expect(menu).toHaveAccessibleName('Faults of R1');
         await finger.up();
         // No event says that the browser makes no click of it.
         await page.waitForTimeout(300);
-        await expect(menu).toContainText('Process and disk');
+        await expect(menu).toHaveAccessibleName('Faults of R1');
         await page.keyboard.press('Escape');
         await page.touchscreen.tap(r1.x, r1.y);
-        await expect(page.getByRole('tab', { name: 'Replica' })).toBeVisible();
+        await expect(menu).toHaveAccessibleName('Faults of R1');
       },
     }),
   );

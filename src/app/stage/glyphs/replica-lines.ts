@@ -2,7 +2,7 @@
 import type { Slot } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
-import { pluralOf } from '../../../core/text/names.ts';
+import { counted as inNumber, pluralOf } from '../../../core/text/names.ts';
 import { currentRing, ringsOf, slotGlyph } from '../../../session/frames/focus.ts';
 import type { Frame, Heard, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { shortCount, viewName } from '../../../session/frames/text/glyphs.ts';
@@ -149,14 +149,11 @@ export function countedWords(ring: Ring): readonly [count: string, counted: stri
 /** Longer names of operators are shortened. */
 const MAX_NAME_LENGTH = 8;
 
-/** Who runs the replica, and how many votes it believes it has if that is not one of equal votes. */
+/** Who runs the replica, and how many votes it believes it has. */
 function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: Telling): Line | null {
   const name = operators?.find(({ replicas }) => replicas.includes(id))?.name;
   const weights = (glyph ?? onDisk)?.weights;
-  const own = weights?.[id] ?? 1;
-  const weight = own === 0 ? 'no vote' : `weight ${shareOfVotes(own, { weights: weights ?? [] }) ?? own}`;
-  const isUsual = own === 1 && !weights?.some((other) => other > 1);
-  const parts = [name ?? [], isUsual ? [] : weight].flat();
+  const parts = [name ?? [], weights === undefined ? [] : weightText(weights, id)].flat();
   const [first] = parts;
   if (first === undefined) return null;
   return {
@@ -168,4 +165,12 @@ function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: Telling)
     ],
     tone: 'muted',
   };
+}
+
+/** "weight 3", "weight 8.8 %", or among equal members how many it counts: "5 members" */
+function weightText(weights: readonly number[], id: number): string {
+  const own = weights[id] ?? 0;
+  if (own === 0) return 'no vote';
+  if (weights.some((weight) => weight > 1)) return `weight ${shareOfVotes(own, { weights }) ?? own}`;
+  return inNumber(weights.filter((weight) => weight > 0).length, 'member');
 }

@@ -271,13 +271,14 @@ function letter(pen: Pen, mark: Mark, palette: Palette): void {
   const y = mark.y + (mark.shape === 'triangle' ? 6 : 4);
   pen.font = '600 12px system-ui, sans-serif';
   pen.textAlign = 'center';
-  if (text !== 'A') {
+  const isSolid = !mark.hollow && (mark.rank ?? 0) === 0;
+  if (!isSolid) {
     pen.lineJoin = 'round';
     pen.lineWidth = mark.shape === 'triangle' ? 2 : 3;
     pen.strokeStyle = palette.paper;
     pen.strokeText(text, mark.x, y);
   }
-  pen.fillStyle = text === 'A' && !mark.hollow ? (dark ? palette.onAccent : palette.onHue) : palette.ink;
+  pen.fillStyle = isSolid ? (dark ? palette.onAccent : palette.onHue) : palette.ink;
   pen.fillText(text, mark.x, y);
   pen.textAlign = 'start';
 }
