@@ -32,6 +32,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
       <Clients
         frame={frame}
         layout={layout}
+        isQuiet={telling.isAlone === true}
         selected={selection?.kind === 'client' ? selection.client : null}
       />
       {frame.replicas.map((replica) => (

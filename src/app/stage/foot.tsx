@@ -22,15 +22,21 @@ interface FootProps {
   readonly layout: Layout;
   /** The replica whose votes the bar shows; null: the one nearest to a quorum. */
   readonly chosen: number | null;
+  /** True if a caption names the broken promise. */
+  readonly captioned?: boolean;
 }
 
 const BETWEEN = 16;
 
-export function Foot({ telling, layout, chosen }: FootProps) {
+export function Foot({ telling, layout, chosen, captioned }: FootProps) {
   const { left, right, bottom } = layout.foot;
   const count = layout.replicas.length;
   let x = left;
-  const rows = footLines(telling.frame, layout.labels.length === 0 || count >= MATRIX_FROM).flatMap((line) =>
+  const rows = footLines(
+    telling.frame,
+    layout.labels.length === 0 || count >= MATRIX_FROM,
+    captioned,
+  ).flatMap((line) =>
     fitted([line], right - x, 1).map((row) => {
       x += row.width + BETWEEN;
       return { row, x: x - row.width - BETWEEN };
@@ -48,13 +54,17 @@ export function Foot({ telling, layout, chosen }: FootProps) {
 }
 
 /** @param namesRoles true if the replicas have no words beside them */
-export function footLines(frame: Frame, namesRoles: boolean): Line[] {
+export function footLines(frame: Frame, namesRoles: boolean, captioned = false): Line[] {
   const broken = shownBroken(frame);
   const isRing = frame.replicas.length < MATRIX_FROM;
   const timers = new Set(frame.replicas.flatMap((replica) => runningTimer(replica)?.word ?? []));
   const lines: Line[] = [];
   if (broken !== null)
-    lines.push({ forms: [broken.headline ?? [], 'broken promise'].flat(), tone: 'broken', sign: 'broken' });
+    lines.push({
+      forms: [captioned ? [] : (broken.headline ?? []), 'broken promise'].flat(),
+      tone: 'broken',
+      sign: 'broken',
+    });
   if (hidesSomething(frame)) lines.push({ forms: ['? is what the lesson asks'], tone: 'muted' });
   if (namesRoles) lines.push(...roleLines(frame));
   if (timers.size > 0 && isRing)

@@ -156,7 +156,7 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
       'Inspect shows the votes',
   ],
   [11, 'a broadcast is one line with one mark, and links and votes are left out: Inspect shows them'],
-  [8, 'a broadcast is one line with one mark: point at it, or select a replica, to see its messages'],
+  [6, 'among many messages, a broadcast is one line with one mark: point at it to see its messages'],
 ];
 
 function Simplified({ info }: { readonly info: RunInfo }) {

@@ -68,13 +68,15 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
   const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
+  const captioned = useUi((state) => state.captioned);
   const { yours } = useGestures();
   const telling: Telling = {
     frame,
-    slot: focusSlot(frame, pinned),
+    slot: focusSlot(frame, pinned ?? shownBroken(frame)?.slot ?? null),
     letters: lettersOf(frame),
     keepsVotes: pinned !== null || shownBroken(frame) !== null,
-    isAlone,
+    // A local view needs all its words, also without a board.
+    isAlone: isAlone && frame.viewer === undefined,
     yours,
     operators: info.operators,
   };
@@ -86,7 +88,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         aria-hidden="true"
       >
-        <Foot {...{ telling, layout, chosen }} />
+        <Foot {...{ telling, layout, chosen, captioned }} />
       </svg>
     </>
   );

@@ -29,12 +29,3 @@ export function shareOfVotes(votes: number, { weights = [] }: Weighed): string |
   const { total } = membersWith(weights);
   return total < 1_000 ? null : percentWords(votes, total);
 }
-
-/** "3 votes" or "8.8 %". Among equal members, their number says more: "1 of 5". */
-export function memberWords(weights: readonly number[], replica: number): string {
-  const own = weights[replica] ?? 0;
-  const isEqual = own === 1 && weights.every((weight) => weight <= 1);
-  return isEqual
-    ? `1 of ${weights.filter((weight) => weight > 0).length}`
-    : (shareOfVotes(own, { weights }) ?? weightWords(own));
-}

@@ -1,7 +1,7 @@
 /** A replica on the ring: its role, its votes, its lock and its timer, as words and as forms. */
 import { describe, expect, it } from 'vitest';
 import { ReplicaGlyphView } from '../../../src/app/stage/glyphs/replica.tsx';
-import { replicaLines, shownRing } from '../../../src/app/stage/glyphs/replica-lines.ts';
+import { countedWords, replicaLines, shownRing } from '../../../src/app/stage/glyphs/replica-lines.ts';
 import { drawTimers, runningTimer } from '../../../src/app/stage/timers.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
@@ -102,6 +102,11 @@ describe('votes', () => {
     expect(phone).toMatch(/>\d of 3 COMMITs</);
     expect(phone).not.toContain('prepared');
     expect(phone.match(/class="segment /g)).toHaveLength(4);
+  });
+
+  it('of more than are needed are only a number, so that it agrees with the board', () => {
+    const ring = { label: 'VOTE', hue: 'vote1', segments: [], proposer: null, threshold: 3 } as const;
+    expect([3, 4].map((count) => countedWords({ ...ring, count })[0])).toEqual(['3 of 3', '4']);
   });
 
   it('are not drawn before the first one, nor when their slot is over unless it is pinned', async () => {

@@ -117,7 +117,7 @@ describe('marks', () => {
     stepped: false,
   };
 
-  it.each([3, 4, 5, 7])('that %i replicas have just sent stand apart and point to their receivers', (n) => {
+  it.each([3, 4, 5])('that %i replicas have just sent stand apart and point to their receivers', (n) => {
     const layout = stageLayout(n, 1, 650, 350);
     const inFlight = everyPair(n);
     const marks = placeMarks({ ...scene, frame: { ...scriptedFrame(0), inFlight }, layout, time: 0 });
@@ -225,6 +225,17 @@ describe('marks', () => {
     expect(back[1]).toBeGreaterThan(10);
     expect(back[2]).toBeGreaterThan((back[1] ?? 0) + 10);
     expect(marks.map(({ next }) => next)).toEqual([true, false, false]);
+  });
+
+  it('of seven replicas are single while they are few', () => {
+    const countOf = (inFlight: readonly Flight[]) =>
+      placeMarks({
+        ...scene,
+        frame: { ...scriptedFrame(0), inFlight },
+        layout: stageLayout(7, 1, 650, 350),
+        time: 0,
+      }).length;
+    expect([countOf(everyPair(7).slice(0, 6)), countOf(everyPair(7))]).toEqual([6, 7]);
   });
 
   it('become one per broadcast in a crowd, and single again for a chosen replica', () => {

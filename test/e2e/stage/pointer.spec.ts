@@ -17,6 +17,7 @@ import {
   restartWith,
   round,
   runUntil,
+  side,
   twin,
 } from '../support/page.ts';
 
@@ -202,10 +203,10 @@ test(
     },
     'a run that is over says whether it ended as its scenario expects': async (page) => {
       await openPage(page, '#/pbft/equivocating-primary?at=200');
-      const transport = page.getByRole('region', { name: 'Transport' });
-      await expect(transport.getByText('as its scenario expects')).toBeHidden();
+      const verdicts = await side(page, 'Verdicts');
+      await expect(verdicts.getByText('as its scenario expects')).toBeHidden();
       await runUntil(page, 'quiet');
-      await expect(transport.getByText('as its scenario expects')).toBeVisible();
+      await expect(verdicts.getByText('as its scenario expects')).toBeVisible();
     },
   }),
 );

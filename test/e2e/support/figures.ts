@@ -1,11 +1,10 @@
 /** Saves figures as files, and reads them as a program would that knows nothing of this page. */
 import { type Download, expect, type Page } from '@playwright/test';
-import { savedBy } from './page.ts';
+import { fromMenu, savedBy } from './page.ts';
 
 export async function save(page: Page, figure: string | RegExp, format: 'SVG' | 'PNG'): Promise<Download> {
   const share = page.getByRole('dialog', { name: 'Share' });
-  if (!(await share.isVisible()))
-    await page.getByRole('button', { name: 'Share this session as a link' }).click();
+  if (!(await share.isVisible())) await fromMenu(page, 'Share');
   const list = share.getByRole('combobox');
   const label = await list.getByRole('option', { name: figure, exact: true }).first().innerText();
   await list.selectOption({ label });

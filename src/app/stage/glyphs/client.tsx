@@ -1,7 +1,7 @@
 /** The clients: a small box for each, and above them what they ask for and how many replies they have. */
 import { weightOf } from '../../../core/kernel/members.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
-import { endpointNames, repliesWords } from '../../../core/text/names.ts';
+import { endpointNames, plural, repliesWords } from '../../../core/text/names.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
 import { CLIENTS_SHOWN, type Layout } from '../../widgets/geometry/geometry.ts';
 import { Label } from './label.tsx';
@@ -11,9 +11,11 @@ interface ClientsProps {
   readonly frame: Frame;
   readonly layout: Layout;
   readonly selected: string | null;
+  /** True leaves out what they ask for and what they are told. */
+  readonly isQuiet: boolean;
 }
 
-export function Clients({ frame, layout, selected }: ClientsProps) {
+export function Clients({ frame, layout, selected, isQuiet }: ClientsProps) {
   const { clientRadius: half, clientLabel } = layout;
   const hidden = frame.clients.length - CLIENTS_SHOWN;
   return (
@@ -39,7 +41,11 @@ export function Clients({ frame, layout, selected }: ClientsProps) {
           </g>
         );
       })}
-      <Label lines={clientLines(frame)} box={clientLabel} near={{ x: 0, y: clientLabel.bottom }} />
+      <Label
+        lines={isQuiet ? [nameLine(frame.clients)] : clientLines(frame)}
+        box={clientLabel}
+        near={{ x: 0, y: clientLabel.bottom }}
+      />
     </>
   );
 }
@@ -59,10 +65,12 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
   const [first, second] = clients;
   if (first === undefined) return [];
   if (second !== undefined) {
-    const asking = clients.filter(({ request }) => request !== null).slice(0, CLIENTS_SHOWN);
-    return asking.length === 0
-      ? [{ forms: ['clients'], tone: 'muted' }]
-      : asking.map((one) => stateLine(one, [`client ${one.id}`, one.id]));
+    const answered = clients
+      .filter(({ request }) => (request?.equal.length ?? 0) > 0)
+      .slice(0, CLIENTS_SHOWN);
+    return answered.length === 0
+      ? [nameLine(clients)]
+      : answered.map((one) => stateLine(one, [`client ${one.id}`, one.id]));
   }
   const lines = [stateLine(first, ['client'])];
   const { request } = first;
@@ -73,6 +81,10 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
   if (lost.size > 0)
     lines.splice(1, 0, { forms: [`cut off from ${endpointNames([...lost])}`, 'cut off'], tone: 'muted' });
   return lines;
+}
+
+function nameLine({ length }: Frame['clients']): Line {
+  return { forms: [plural(length, 'client')], tone: 'muted' };
 }
 
 /** "client: 1 of 2 replies", "c1: paid" */

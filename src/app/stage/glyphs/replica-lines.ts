@@ -19,7 +19,7 @@ export interface Telling {
   readonly letters: Letters;
   /** True if the votes stay after the slot is executed and all is quiet. */
   readonly keepsVotes: boolean;
-  /** True if there is no board. */
+  /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
   /** The replicas that the visitor plays. */
   readonly yours?: readonly number[] | undefined;
@@ -50,7 +50,7 @@ export function replicaLines(replica: ReplicaFrame, telling: Telling, brief = fa
 }
 
 /** "leader, term 4", "liar (you), view 0", "honest, view 0", "down" */
-function roleLine(replica: ReplicaFrame, { frame, yours }: Telling): Line {
+function roleLine(replica: ReplicaFrame, { frame, yours, isAlone }: Telling): Line {
   const { id, glyph } = replica;
   const role = roleOf(replica);
   const isPlain =
@@ -64,7 +64,7 @@ function roleLine(replica: ReplicaFrame, { frame, yours }: Telling): Line {
   const tone = lies(replica) || !isPlain ? 'strong' : 'muted';
   if (who === UNKNOWN) return { forms: [who, 'unknown\nfrom here', 'unknown'], tone };
   const shortest = [`${words.join('\n')}${you}`, lies(replica) ? 'liar' : (words.at(-1) ?? role)];
-  if (glyph === null) return { forms: [who, ...shortest], tone };
+  if (glyph === null || isAlone === true) return { forms: [who, ...shortest], tone };
   // A replica that only asks whether it could change is still in its old view.
   const isMoving = glyph.role === undefined && glyph.change?.target === glyph.view;
   const view = `${isMoving && isPlain ? 'wants ' : ''}${viewName(glyph)}`;
@@ -138,12 +138,12 @@ function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {
   return { forms: [...long.slice(0, letter === null ? 2 : 3), ...short], tone: 'plain' };
 }
 
-/** "2 of 3" and "PREPAREs". The count stops at what is needed. */
+/** "2 of 3" and "PREPAREs". Of more votes than needed, only their number is left. */
 export function countedWords(ring: Ring): readonly [count: string, counted: string] {
   const { count, threshold, asked, label, counted = pluralOf(label) } = ring;
   const needed = asked === true ? '?' : (shareOfVotes(threshold, ring) ?? threshold);
-  const held = shareOfVotes(count, ring) ?? (asked === true ? count : Math.min(count, threshold));
-  return [`${held} of ${needed}`, counted];
+  const held = shareOfVotes(count, ring) ?? count;
+  return [count > threshold && asked !== true ? `${held}` : `${held} of ${needed}`, counted];
 }
 
 /** Longer names of operators are shortened. */

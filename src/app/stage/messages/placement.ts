@@ -55,6 +55,8 @@ function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>): strin
 }
 
 const OUTLINED_FROM = 12;
+/** Up to this many messages are drawn singly, so that one sees who is told what. */
+const MAX_SINGLE = 20;
 /** For messages that only relay what others said. */
 const SMALL_MARK = 7;
 const LETTER_MARK = 18;
@@ -73,8 +75,9 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   const { frame, layout } = scene;
   const single: Flight[] = [];
   const groups = new Map<string, Flight[]>();
+  const areFew = frame.inFlight.length <= MAX_SINGLE && !layout.level.crowd;
   for (const flight of frame.inFlight) {
-    if (!isWave(flight, layout, scene)) single.push(flight);
+    if (areFew || !isWave(flight, layout, scene)) single.push(flight);
     else {
       const key = waveKey(flight);
       const group = groups.get(key);

@@ -5,15 +5,13 @@ export interface Level {
   readonly glyph: number;
   /** Size of a message's mark. */
   readonly mark: number;
-  /** True if one mark stands for a whole broadcast. */
+  /** True if one mark stands for a whole broadcast while many messages are in flight. */
   readonly wavefront: boolean;
   /** True if links, votes and the usual roles are left out. */
   readonly crowd: boolean;
 }
 
-/** The room that each replica needs for the single messages of a round, as a part of the radius. */
-const ROOM_PER_REPLICA = 20;
-const WAVES_FROM = { small: 6, any: 8 } as const;
+const WAVES_FROM = 6;
 const CROWD_FROM = 11;
 /** From this many replicas on, a bar shows the progress to the quorum. */
 export const BAR_FROM = 16;
@@ -22,11 +20,11 @@ export const MATRIX_FROM = 32;
 
 /** @param room the radius of the largest circle on the stage */
 export function levelOf(replicas: number, room: number): Level {
-  const wavefront = replicas >= (room < ROOM_PER_REPLICA * replicas ? WAVES_FROM.small : WAVES_FROM.any);
+  const wavefront = replicas >= WAVES_FROM;
   const crowd = replicas >= CROWD_FROM;
   const pitch = 1.64 * room * Math.sin(Math.PI / Math.max(2, replicas));
   // A crowd draws no links between neighbours, so its replicas stand closer.
   const share = crowd ? (replicas > BAR_FROM ? 0.8 : 0.66) : 0.44;
   const glyph = Math.round(Math.max(crowd ? 18 : 28, Math.min(60, 0.38 * room, share * pitch)));
-  return { glyph, mark: glyph >= 48 && replicas < WAVES_FROM.small ? 14 : 12, wavefront, crowd };
+  return { glyph, mark: glyph >= 48 && !wavefront ? 14 : 12, wavefront, crowd };
 }
