@@ -4,12 +4,24 @@ import { cutAtTerms, type Used } from '../format/terms.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 
+interface ToldProps {
+  readonly text: string;
+  /** Only this many terms can be opened. */
+  readonly most?: number;
+}
+
 /** A text in which each explained term can be opened at its first use. */
-export function Told({ text }: { readonly text: string }) {
-  const info = useCluster();
-  return cutAtTerms(text, info).map((part) =>
-    typeof part === 'string' ? part : <Term key={part.word} word={part.word} meaning={part.meaning} />,
-  );
+export function Told({ text, most = Number.POSITIVE_INFINITY }: ToldProps) {
+  const parts = cutAtTerms(text, useCluster());
+  const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
+  return parts.map((part) => {
+    if (typeof part === 'string') return part;
+    return opened.includes(part) ? (
+      <Term key={part.word} word={part.word} meaning={part.meaning} />
+    ) : (
+      part.word
+    );
+  });
 }
 
 /** One word with its explanation. */

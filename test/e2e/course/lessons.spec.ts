@@ -10,8 +10,9 @@ import { button, replica } from '../support/page.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
-/** All but the bar and what the picture holds. */
-const controls = (page: Page) => page.locator('main :is(a, button, select, input):not(.picture *):visible');
+/** All but the bar and the replicas. The board is one control. */
+const controls = (page: Page) =>
+  page.locator('main :is(a, button, select, input, [tabindex="0"]):not([data-replica]):visible');
 
 test(
   'lessons',
@@ -46,19 +47,24 @@ test(
       await expect(button(page, 'Check')).toBeVisible();
       await rested(page);
       await expect(replica(page, 2)).toHaveAccessibleName(/1 of \?/);
-      expect(await controls(page).count()).toBeLessThanOrEqual(12);
       await replica(page, 3).press('Enter');
       await expect(button(page, 'R3')).toHaveAttribute('aria-pressed', 'true');
       await mainButton(page).press('Enter');
       await expect(page.getByText('You were right')).toBeVisible();
       await expect(mainButton(page)).toBeFocused();
     },
+    'the step with the most answers and terms has at most twelve controls': async (page) => {
+      await openCourse(page, '#/lesson/one-decision/3');
+      await expect(heading(page)).toContainText('quorum');
+      expect(await controls(page).count()).toBeLessThanOrEqual(12);
+      await pressInLesson(page);
+    },
     'a presented lesson fills the window, and follows a remote control': async (page) => {
       await button(page, 'Present').click();
       await expect(page.getByRole('banner')).toBeHidden();
       await rested(page);
       await page.keyboard.press('PageDown');
-      await expect(page).toHaveURL(/one-decision\/5\?present=1$/);
+      await expect(page).toHaveURL(/one-decision\/4\?present=1$/);
       await page.keyboard.press('Escape');
       await expect(page.getByRole('banner')).toBeVisible();
     },

@@ -7,6 +7,7 @@ import { Crumbs } from '../../../app/parts/crumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
 import { DOORS, type Door } from '../../../app/routes/screens.ts';
 import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import { wholeSentence } from '../../../core/text/names.ts';
 import './frame.css';
 
 export interface Press {
@@ -86,8 +87,7 @@ export function NotOpen({ door, what, problem }: NotOpenProps) {
       </h1>
       {problem !== null && (
         <p role="alert">
-          The address is wrong: {problem.replace(/\.$/, '')}. Choose one in{' '}
-          <a href={`#/${door}`}>{DOORS[door]}</a>.
+          {wholeSentence(problem)} See all in <a href={`#/${door}`}>{DOORS[door]}</a>.
         </p>
       )}
     </main>

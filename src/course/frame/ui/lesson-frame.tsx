@@ -38,7 +38,7 @@ export function LessonFrame({ place, steps, caption, back, ...rest }: LessonFram
     <div className="course-caption" aria-live="polite" data-in-view>
       <h1>{caption[0]}</h1>
       <p>
-        <Told text={caption[1]} />
+        <Told text={caption[1]} most={1} />
       </p>
     </div>
   );

@@ -20,6 +20,8 @@ export interface Play<State> {
   readonly change: (change: Change<State, State>) => void;
 }
 
+const NOT_LOADED = 'a part of the page could not be loaded, so reload it';
+
 let kept: { readonly key: string; readonly state: unknown; readonly moment: Moment } | null = null;
 let running: Promise<void> = Promise.resolve();
 
@@ -33,7 +35,7 @@ export function usePlay<State extends object>(key: string, begin: Change<State |
     show((before) => ({ ...before, busy: true }));
     running = running.then(async () => {
       if (signal.aborted) return;
-      const next = await change(signal).catch((error: Error) => ({ problem: error.message }));
+      const next = await change(signal).catch(() => ({ problem: NOT_LOADED }));
       if (signal.aborted) return;
       if ('problem' in next) return show({ state: null, problem: next.problem, busy: false });
       kept = { key, state: next, moment: momentNow(page) };

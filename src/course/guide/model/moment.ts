@@ -55,6 +55,7 @@ export type GuideSaid =
     }
   | {
       readonly kind: 'disagreement';
+      readonly replicas: number;
       readonly liars: number;
       readonly faults: number;
       readonly sides: readonly { readonly letter: string; readonly by: readonly ReplicaId[] }[];

@@ -55,7 +55,7 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
   request: ({ replicas, faults, asked }) => ({
     caption: [
       `${numberWord(replicas)} computers keep one ledger, and ${word(faults)} of them may lie.`,
-      `They are called replicas. A client asks their leader to pay ${asked}.`,
+      `They are called replicas. A client asks their leader: account 1 shall pay ${asked}.`,
     ],
     asks: 'Press Deliver, and the request arrives.',
   }),
@@ -155,10 +155,11 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
       `${votes.map(({ letter, count }) => `${letter} has ${count}`).join(' and ')} of the ${needed} votes that decide.`,
     ],
   }),
-  disagreement: ({ liars, faults, sides }) => ({
+  disagreement: ({ replicas, liars, faults, sides }) => ({
     caption: [
-      `Honest replicas disagree for ever: ${liars} liars are more than f = ${faults}.`,
-      `${sides.map(({ letter, by }) => `${endpointNames(by)} decided ${letter}`).join(', ')}. Their quorums share only liars.`,
+      'Honest replicas disagree, and they will for ever.',
+      `${sides.map(({ letter, by }) => `${endpointNames(by)} decided ${letter}`).join(', ')}. ` +
+        `Their quorums share only liars. ${numberWord(replicas)} replicas tolerate ${counted(faults, 'liar')}, but not ${liars}.`,
     ],
   }),
 };

@@ -104,6 +104,12 @@ function lieSucceeded(frame: Frame, { faults }: RunInfo, split: Split): GuideSte
   if (broken?.property !== 'agreement')
     return { said: { kind: 'liars-voted', votes: votesFor(camps), needed }, split, act: ROUND };
   const sides = camps.map(({ letter, digest }) => ({ letter, by: executedBy(frame, slot, digest) }));
-  const said = { kind: 'disagreement', liars: liars.length, faults, sides } as const;
+  const said = {
+    kind: 'disagreement',
+    replicas: split.replicas,
+    liars: liars.length,
+    faults,
+    sides,
+  } as const;
   return { said, split, act: null };
 }

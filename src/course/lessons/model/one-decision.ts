@@ -135,12 +135,12 @@ export const oneDecision: Lesson = {
       found: {
         n,
         held: { measure: 'count', of: { measure: 'signers' } },
-        balance: { measure: 'balance', replica: 2, account: 2, asset: 'USD' },
+        balance: { measure: 'balance', replica: 2, account: 1, asset: 'USD' },
       },
       explain: [
         'R2 decided with {held} of {n} COMMITs, and paid.',
         'Any two quorums share an honest replica, which votes only once per slot and view. In R2’s ' +
-          'ledger, account 2 now has {balance} USD.',
+          'ledger, account 1 has {balance} USD left.',
       ],
     },
     {

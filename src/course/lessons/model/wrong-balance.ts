@@ -55,14 +55,15 @@ export const wrongBalance: Lesson = {
       begin: { until: 'root-differs', replica: 2 },
       text: [
         'No replica knows of the damage, but you see every ledger.',
-        'Each row ends with the hash of the replica’s state. Replicas that have executed the same ' +
-          'slots should have the same hash.',
+        'Each row ends with the hash of the replica’s whole state. Equal states have equal hashes.',
       ],
       ask: {
-        ask: 'number',
-        text: 'At which slot does R2’s state differ now?',
-        others: [1, { measure: 'sum', of: [differs, -1] }, { measure: 'checkpoint-interval' }],
-        answer: differs,
+        ask: 'choice',
+        text: 'R2 has executed the same payments as the others. Is its state the same?',
+        choices: [
+          { text: 'Yes: equal payments give equal states.', holds: equal(differs, 0) },
+          { text: 'No: it began with another balance.', holds: more(differs, 0) },
+        ],
       },
       found: {
         slot: differs,
