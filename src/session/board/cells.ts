@@ -51,11 +51,14 @@ export function isHeld(lines: readonly Line[], digest: Digest): boolean {
 
 export function slotCell(source: BoardSource, lines: readonly Line[], line: Line, slot: Slot): BoardCell {
   const entry = entryAt(line, slot);
-  if (entry === undefined && slot <= line.executed) return { form: 'saved', text: 'executed' };
-  const letter = entry && nameOf(source, entry);
-  const before = line.lost.findLast((one) => one.slot === slot)?.value;
-  const lost = before !== undefined && before !== entry?.value && letterOf(source, before, slot);
-  if (entry === undefined) return { form: 'empty', text: '', ...(lost && { lost }) };
+  const name = entry && nameOf(source, entry);
+  const before = line.lost.findLast((one) => one.slot === slot && one.value !== entry?.value);
+  const letter = before && letterOf(source, before.value, slot);
+  const lost = letter && { lost: letter, ...(before.wasFinal && line.isHonest && breaks(source)) };
+  if (entry === undefined)
+    return slot <= line.executed && !lost
+      ? { form: 'saved', text: 'executed' }
+      : { form: 'empty', text: '', ...lost };
   const { value, view, phase, stage } = entry;
   const { viewWord = 'view' } = source.run.assembly.manifest;
   const decidedOther = (other: Line): boolean => {
@@ -64,12 +67,12 @@ export function slotCell(source: BoardSource, lines: readonly Line[], line: Line
   };
   return {
     form: stage,
-    ...(letter && { letter }),
+    ...(name && { letter: name }),
     text: phase,
     ...(view !== undefined && { view: `${viewWord} ${view}` }),
     ...(isRival(source, value ?? NO_OP, slot) && { isRival: true }),
     ...(stage === 'final' && line.isHonest && lines.some(decidedOther) && breaks(source)),
-    ...(lost && { lost }),
+    ...lost,
   };
 }
 

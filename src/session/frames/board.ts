@@ -96,7 +96,7 @@ export interface BoardCell {
   /** Its value is not the first one of its slot. */
   readonly isRival?: true;
   readonly isLock?: true;
-  /** Its final value contradicts that of another honest replica. */
+  /** Its final value contradicts that of another honest replica, or has replaced a final one. */
   readonly isBroken?: true;
   /** The letter of the value that the replica held here before. */
   readonly lost?: string;

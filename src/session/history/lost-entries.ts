@@ -9,6 +9,8 @@ export interface LostEntry {
   readonly replica: ReplicaId;
   readonly slot: Slot;
   readonly value: Digest;
+  /** Only lies and planted bugs make a replica give up what it has committed. */
+  readonly wasFinal: boolean;
 }
 
 /** A board looks at so many losses, so that its cost does not grow with the run. */
@@ -23,7 +25,7 @@ export class LostEntries {
     const held = new Map(after.map(({ slot, value }) => [slot, value]));
     for (const { slot, value, stage } of before) {
       if (value === null || held.get(slot) === value || (stage === 'final' && slot < first)) continue;
-      this.lost.push({ cursor, replica, slot, value });
+      this.lost.push({ cursor, replica, slot, value, wasFinal: stage === 'final' });
     }
   }
 

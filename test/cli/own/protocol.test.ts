@@ -17,6 +17,7 @@ import { search } from '../../../src/explore/attack/search.ts';
 import type { Question } from '../../../src/explore/attack/text/progress.ts';
 import { labs, pathOf } from '../../../src/labs/labs.ts';
 import { loadFiles, template, unload } from '../../support/cli/own-protocols.ts';
+import { catalogueRun, column, gridAt } from '../../support/runs/grids.ts';
 
 const bounds = { replicas: 4, requests: 2, liars: 1, timeouts: 0, crashes: 1, seconds: 600, memory: 800 };
 const question: Question = {
@@ -185,3 +186,17 @@ it('overwrites nothing, attacks in threads, plays the attack, and reports a mist
   const { status, stderr } = sim('check', '--protocol=mine.ts', '--method=exhaustive');
   expect([status, stderr]).toEqual([2, expect.stringMatching(/loop.*mine.ts:\d+\n$/)]);
 }, 120_000);
+
+it('the template gets a table, and logs if it asks for them', async () => {
+  const boardOf = async (source: string) => {
+    const run = await catalogueRun(`${(await load(source)).id}-first`, 200);
+    return gridAt(run, run.length);
+  };
+  const table = await boardOf(template);
+  expect(table.columns.map(({ name }) => name)).toEqual(expect.arrayContaining(['view', 'executed']));
+  expect(column(table, 'newest value')[1]).toMatchObject({ form: 'final', letter: table.key[0]?.letter });
+  const logs = await boardOf(template.replace('  steps: {', "  view: { board: { kind: 'logs' } },\n$&"));
+  expect(column(logs, 'slot 1').map(({ form, letter }) => `${letter} ${form}`)).toEqual(
+    Array(4).fill('A final'),
+  );
+});

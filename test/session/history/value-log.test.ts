@@ -22,12 +22,12 @@ const as = (nonce: string): OperationReading => ({
   nonce,
   row: { kind: 'transfer' },
 });
-const asking = (operation: string) => () => [
-  { type: 'REQUEST', client: 'c0', timestamp: 1, operation, signature: '' } as const,
-];
+const asking =
+  (operation: string, client: 'c0' | 'c1' = 'c0') =>
+  () => [{ type: 'REQUEST', client, timestamp: 1, operation, signature: '' } as const];
 
 describe('letters of values', () => {
-  it('are given at the second value of a slot, in order of first sight', () => {
+  it('follow the order of first sight in the run, and are listed from a slot’s second value on', () => {
     const log = new ValueLog();
     log.see(says(1, 'ff'), 3);
     log.see(says(2, 'cc'), 4);
@@ -35,8 +35,8 @@ describe('letters of values', () => {
     log.see(says(1, '00', 1), 9);
     expect(log.contestedAt(8, as)).toEqual([]);
     expect(log.contestedAt(9, as)).toEqual([
-      { slot: 1, digest: 'ff', letter: 'A' },
-      { slot: 1, digest: '00', letter: 'B' },
+      { slot: 1, digest: 'ff', letter: 'A', rank: 0 },
+      { slot: 1, digest: '00', letter: 'C', rank: 1 },
     ]);
     expect(log.indexOf(says(1, '00'))).toBe(1);
   });
@@ -52,6 +52,12 @@ describe('letters of values', () => {
     log.see(says(2, 'ff'), 4, asking('0'));
     log.see(says(2, 'ee'), 5, asking('1'));
     expect(words(2)).toEqual(['payment 1: 25 USD to account 2', 'payment 2: 25 USD to account 2']);
+    log.see(says(3, 'ff'), 6, asking('0'));
+    log.see(says(3, 'dd'), 7, asking('0', 'c1'));
+    expect(words(3)).toEqual(['25 USD to account 2, sent by c0', '25 USD to account 2, sent by c1']);
+    log.see({ ...says(4, 'b1b1'), hollow: true }, 8);
+    log.see({ ...says(4, 'b2b2'), hollow: true }, 9);
+    expect(words(4)).toEqual(['nothing, hash b1b1', 'nothing, hash b2b2']);
   });
 
   it('are not for digests of states', () => {
@@ -68,7 +74,11 @@ describe('letters of values', () => {
     log.see(says(1, '00'), 5);
     const branch = log.upTo(4);
     branch.see(says(1, 'aa'), 6);
-    expect(branch.contestedAt(9, as).map((value) => value.digest)).toEqual(['ff', 'aa']);
-    expect(log.contestedAt(9, as).map((value) => value.digest)).toEqual(['ff', '00']);
+    const named = (one: ValueLog) =>
+      one.contestedAt(9, as).map(({ letter, digest }) => `${letter} ${digest}`);
+    expect([named(branch), named(log)]).toEqual([
+      ['A ff', 'B aa'],
+      ['A ff', 'B 00'],
+    ]);
   });
 });

@@ -1,0 +1,43 @@
+/** The board of PBFT: a view change, a fork, and a damaged state. */
+import { expect, it } from 'vitest';
+import { catalogueRun, column, gridAt, whyAt } from '../../../../../test/support/runs/grids.ts';
+import { veiledWhy } from '../../../../app/store/hooks/veil.ts';
+
+it('a view change shows who asks for it, and what each carries over', async () => {
+  const run = await catalogueRun('primary-crash', 245);
+  const board = gridAt(run, 222);
+  expect(board.brackets).toMatchObject([{ column: 'view', replicas: [1, 2], needed: 3 }]);
+  expect(column(board, 'carries over').map(({ letter }) => letter)).toEqual([undefined, 'E', 'E', undefined]);
+  expect(column(board, 'slot 4').map(({ form }) => form)).toEqual(Array(4).fill('saved'));
+  expect(column(gridAt(run, 245), 'carries over')).toEqual([]);
+});
+
+it('a fork is red only at honest replicas, and only once both have decided', async () => {
+  const run = await catalogueRun('fork-two-colluders', 54);
+  const red = (cursor: number) =>
+    column(gridAt(run, cursor), 'slot 1').map(({ isBroken }) => isBroken === true);
+  expect([red(52), red(53)]).toEqual([Array(4).fill(false), [false, false, true, true]]);
+  expect(gridAt(run, 53).rows.map(({ end }) => end?.differs)).toEqual(['no', 'no', 'broken', 'broken']);
+});
+
+it('a damaged state differs, a state that is behind does not, and neither breaks a promise', async () => {
+  const run = await catalogueRun('corrupted-state', 200);
+  const ends = gridAt(run, 200).rows.map(({ end }) => end);
+  expect(ends.map((end) => end?.differs)).toEqual(['no', 'no', 'yes', 'no']);
+  expect(ends[2]?.balance).not.toBe(ends[0]?.balance);
+  const early = gridAt(run, run.recording.log.work.executions.at(0)?.cursor ?? 0).rows;
+  expect(early.map(({ end }) => `${end?.behind} ${end?.differs}`).sort()).toEqual([
+    '0 no',
+    '1 no',
+    '1 no',
+    '1 no',
+  ]);
+});
+
+it('the reason for a cell hides the threshold that a lesson asks for', async () => {
+  const run = await catalogueRun('fork-two-colluders', 33);
+  const why = whyAt(run, 33, 2, 'slot 1');
+  expect(why.votes).toMatchObject({ type: 'COMMIT', needed: 3 });
+  const veiled = veiledWhy(why, 'COMMIT');
+  expect([veiled.votes?.needed, veiled.event?.words === why.event?.words]).toEqual([Number.NaN, false]);
+});

@@ -1,0 +1,59 @@
+/** Logs and tables fit their room, keep the slot that matters, and say what they leave out. */
+import { expect, it } from 'vitest';
+import { boardTable } from '../../../src/app/board/csv.ts';
+import { hasChanged } from '../../../src/app/board/grid/changed.ts';
+import { fitOf, footOf, withRowsFor } from '../../../src/app/board/grid/fit.ts';
+import { placeFoot } from '../../../src/app/board/parts/foot.tsx';
+import { textWidth } from '../../../src/app/board/parts/measure.ts';
+import { endWidth } from '../../../src/app/board/parts/row-parts.tsx';
+import { catalogueRun, column, gridAt, gridPacks } from '../../support/runs/grids.ts';
+import { cursorsOf } from '../../support/runs/trees.ts';
+
+/** What is left of a phone, a laptop and a projector, between title and key. */
+const PHONE = { width: 358, height: 143, font: 11 };
+const ROOMS = [PHONE, { width: 612, height: 250, font: 15 }, { width: 892, height: 583, font: 22 }];
+
+it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
+  '$id fits every room',
+  async ({ id }) => {
+    const run = await catalogueRun(id, 260);
+    for (const board of cursorsOf(run, 8).map((cursor) => gridAt(run, cursor)))
+      for (const room of ROOMS) {
+        const fit = fitOf(board, room);
+        expect(fit.endX + endWidth(board.rows, fit.font, fit)).toBeLessThanOrEqual(room.width + 0.01);
+        const names = fit.columns.map(({ name }) => name);
+        if (board.kind === 'logs') expect(names).toContain(`slot ${board.focus}`);
+        const held = board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot);
+        if (held.some(({ name }) => !names.includes(name))) expect(fit.leftOut).not.toBe('');
+        for (const { x, text } of placeFoot(footOf(board, fit), room.width, room.font, 2))
+          expect(x + textWidth(text, room.font)).toBeLessThanOrEqual(room.width);
+      }
+  },
+);
+
+const first = await catalogueRun(gridPacks[0].scenarios[0].id, 40);
+
+it('equal rows become one where they are too many for the room', () => {
+  const board = gridAt(first, 0);
+  expect(withRowsFor(board, PHONE).rows).toEqual(board.rows);
+  expect(withRowsFor(board, { ...PHONE, height: 80 }).rows.length).toBeLessThan(board.rows.length);
+});
+
+it('a move marks the cells that it changed, in both directions', () => {
+  const [start, end] = [gridAt(first, 0), gridAt(first, first.length)];
+  const marked = (before: typeof start, after: typeof start) =>
+    after.columns
+      .filter(({ name }) => hasChanged(before, 1, name, column(after, name)[1]))
+      .map(({ name }) => name);
+  expect(marked(start, end).length).toBeGreaterThan(0);
+  expect([marked(end, start), marked(end, end)]).toEqual([marked(start, end), []]);
+});
+
+it('the text twin has every row, with its cells, its balance and its whole hash', () => {
+  const board = gridAt(first, first.length);
+  const { columns, rows } = boardTable(board);
+  expect(rows.map(({ length }) => length)).toEqual(board.rows.map(() => columns.length));
+  const { end, cells } = board.rows[1];
+  expect(rows[1]).toEqual(expect.arrayContaining([end?.root, end?.balance]));
+  for (const { letter = '' } of cells) expect(rows[1].join()).toContain(letter);
+});

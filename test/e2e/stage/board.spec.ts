@@ -1,0 +1,48 @@
+/** The board beside the ring: it follows the run, says why, and is part of figures and of the text twin. */
+import { expect } from '@playwright/test';
+import { expectNoAxeViolations } from '../support/axe.ts';
+import { save } from '../support/figures.ts';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { cursor, moveByKey, round, textOf, twin } from '../support/page.ts';
+
+test(
+  'board',
+  journey({
+    'a cell changes with its message, forwards and backwards, and says why': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      const board = page.getByRole('region', { name: 'Board' });
+      const cell = board.getByRole('row').nth(1).getByRole('gridcell').nth(1);
+      await expect(cell).toHaveAccessibleName('slot 1: empty');
+      for (let press = 0; press < 6 && !(await cell.getAttribute('aria-label'))?.includes('A,'); press++)
+        await round(page);
+      await expect(cell).toHaveAccessibleName('slot 1: A, pre-prepared');
+      await expect(cell.locator('.board-changed')).toBeVisible();
+      await cell.click();
+      const why = page.getByRole('dialog', { name: /^R1, slot 1/ });
+      await expect(why).toContainText('§4.2');
+      await expectNoAxeViolations(board.or(why));
+      const at = await cursor(page);
+      await page.keyboard.press('ArrowDown');
+      await expect(page.getByRole('dialog', { name: /^R2, slot 1/ })).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(page.locator('.board-why')).toHaveCount(0);
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('dialog', { name: /^R2, view/ })).toBeVisible();
+      expect(await cursor(page)).toBe(at);
+      await page.keyboard.press('Escape');
+      await board.getByRole('grid').blur();
+      expect(await twin(page)).toContain('A, pre-prepared');
+      await moveByKey(page, 'Home');
+      await expect(cell).toHaveAccessibleName('slot 1: empty');
+    },
+    'a saved figure has the board, and a local view has one row': async (page) => {
+      await openPage(page, '#/pbft/fork-two-colluders?at=53');
+      const svg = await textOf(await save(page, 'Ring and board', 'SVG'));
+      for (const word of ['>slot 1<', '>differs<', 'USD to account']) expect(svg).toContain(word);
+      await openPage(page, '#/pbft/fork-two-colluders?at=15&seat=R3');
+      await expect(page.getByRole('region', { name: 'Board' }).getByRole('row')).toHaveCount(1);
+    },
+  }),
+);
