@@ -84,7 +84,9 @@ function slotBrackets(
     const replicas = ([final, backed].find(({ length }) => length > 0) ?? camp).map(({ id }) => id);
     const phase = final.length > 0 ? 'committed' : backed[0] && entryAt(backed[0], slot)?.phase;
     const isNamed = camps.length > 1 && phase !== undefined && replicas.length <= 2;
-    const where = isNamed ? endpointNames(replicas) : `${replicas.length} ${of}`;
+    const isMajority = phase === undefined && 2 * replicas.length > lines.length;
+    const count = `${replicas.length} ${of}${isMajority ? ', not committed' : ''}`;
+    const where = isNamed ? endpointNames(replicas) : count;
     return {
       column: `slot ${slot}`,
       replicas,

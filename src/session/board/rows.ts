@@ -1,5 +1,5 @@
 /** The parts of a row that all boards share: who the replica is, and the state that it has reached. */
-import type { Application, Holding } from '../../core/kernel/application.ts';
+import type { Holding } from '../../core/kernel/application.ts';
 import type { BoardBase, BoardRow, RowEnd } from '../frames/board.ts';
 import type { BoardSource, Held, Holder } from './source.ts';
 
@@ -12,7 +12,7 @@ export function rowsOf(source: BoardSource): Pick<BoardBase, 'rows' | 'account'>
   const { run, frame, holders } = source;
   const { application } = run.assembly;
   const rivals = holders.map((holder) => rivalOf(holder, source));
-  const holding = differingIn(holders, rivals, application) ?? latestPayer(source);
+  const holding = differingIn(source, rivals) ?? latestPayer(source);
   // Nobody is behind a liar.
   const honest = holders.filter(({ id }) => frame.replicas[id]?.behaviour === 'honest');
   const furthest = Math.max(0, ...honest.map(({ held }) => held?.glyph.executedSlot ?? 0));
@@ -63,14 +63,15 @@ function rivalOf({ held }: Holder, { run, frame, holders }: BoardSource): Held |
 }
 
 /** Where states differ, the story is about a balance that shows it. */
-function differingIn(
-  holders: readonly Holder[],
-  rivals: readonly (Held | null)[],
-  application: Application,
-): Holding | null {
+function differingIn({ run, frame, holders }: BoardSource, rivals: readonly (Held | null)[]): Holding | null {
   const index = rivals.findIndex((rival) => rival !== null);
-  const [ours, theirs] = [holders[index]?.held, rivals[index]];
-  return ours && theirs ? application.differing(ours.application, theirs.application) : null;
+  const blamed = frame.broken?.kind === 'always' ? frame.broken.replicas.map((id) => holders[id]?.held) : [];
+  const pairs = [blamed, [holders[index]?.held, rivals[index]]];
+  const found = pairs.map(
+    ([ours, theirs]) =>
+      ours && theirs && run.assembly.application.differing(ours.application, theirs.application),
+  );
+  return found.find(Boolean) ?? null;
 }
 
 /** Otherwise it is about the account of the newest operation that a replica on the board has executed. */

@@ -51,9 +51,10 @@ export class ValueLog {
     cursor: number,
     carried: () => readonly Request[] = () => [],
   ): void {
-    // A digest without a view belongs to a state, not to a proposal.
-    if (view === null || digest === null || forNone === true) return;
     const slot = named ?? view;
+    if (slot === null || digest === null || forNone === true) return;
+    // A digest without a view belongs to a state, unless its requests come with it.
+    if (view === null && carried().length === 0) return;
     this.byView ||= named === null;
     const known = this.seen(slot);
     if (known?.some((value) => value.digest === digest)) return;

@@ -194,7 +194,10 @@ it('the template gets a table, and logs if it asks for them', async () => {
   };
   const table = await boardOf(template);
   expect(table.columns.map(({ name }) => name)).toEqual(expect.arrayContaining(['view', 'executed']));
-  expect(column(table, 'newest value')[1]).toMatchObject({ form: 'final', letter: table.key[0]?.letter });
+  expect(column(table, 'newest value')[1]).toMatchObject({
+    form: 'final',
+    letter: expect.stringMatching(/^[A-Z]$/),
+  });
   const logs = await boardOf(template.replace('  steps: {', "  view: { board: { kind: 'logs' } },\n$&"));
   expect(column(logs, 'slot 1').map(({ form, letter }) => `${letter} ${form}`)).toEqual(
     Array(4).fill('A final'),

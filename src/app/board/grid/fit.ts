@@ -3,7 +3,7 @@ import { counted } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { MIN_FONT, type Room, smaller, textWidth, widest } from '../parts/measure.ts';
-import { endHead, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
+import { endHead, endWidth, nameWidth, PATTERN, type RowShape } from '../parts/row-parts.tsx';
 
 interface Column extends BoardColumn {
   /** Its place among the board's columns and in each row's cells. */
@@ -102,7 +102,7 @@ function usedWidth(board: GridBoard, columns: readonly Column[], look: Look): nu
   const { font } = look;
   const end = Math.max(
     endWidth(board.rows, font, look),
-    textWidth(endHead(board.account, look), smaller(font)),
+    PATTERN * font + textWidth(endHead(board.account, look), smaller(font)),
   );
   const sides = nameWidth(board.rows, font, look) + 1.5 * GAP * font + end;
   return columns.reduce((sum, column) => sum + widthOf(board, column, font) + GAP * font, sides);

@@ -9,7 +9,7 @@ import { useUi } from '../../store/hooks/use-store.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { CellBox, grown } from '../parts/cell-box.tsx';
 import { type Room, smaller } from '../parts/measure.ts';
-import { endHead, RowEndView, RowName } from '../parts/row-parts.tsx';
+import { endHead, PATTERN, RowEndView, RowName } from '../parts/row-parts.tsx';
 import { cellWords, rowWords } from '../parts/words.ts';
 import { Brackets } from './brackets.tsx';
 import { CellText } from './cell-text.tsx';
@@ -78,7 +78,7 @@ function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: nu
           {name}
         </text>
       ))}
-      <text {...head} x={fit.endX}>
+      <text {...head} x={fit.endX + PATTERN * fit.font}>
         {endHead(board.account, fit)}
       </text>
     </g>

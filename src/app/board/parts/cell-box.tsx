@@ -13,14 +13,14 @@ interface CellBoxProps extends Box, Pick<BoardCell, 'form' | 'isRival' | 'isBrok
 /** Text on a `final` box needs a parent with the class `is-final`. */
 export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
   if (form === 'plain') return null;
-  const [side, edge] = [hatchWidth(box), Math.max(1.5, box.height / 18)];
-  const inner = { ...grown(box, -edge), x: box.x + side, width: box.width - 2 * side };
+  const side = hatchWidth(box);
+  const inner = { ...box, x: box.x + side, width: box.width - 2 * side };
   const shape = `board-box is-${form}`;
   if (!isRival) return <rect {...box} rx={3} className={isBroken ? `${shape} is-broken` : shape} />;
   return (
     <>
       <rect {...box} rx={3} className="board-box" />
-      <path d={hatching(box, Math.max(5, 0.8 * side))} className="board-hatch" />
+      <path d={hatching(box, Math.max(6, side))} className="board-hatch" />
       <rect {...inner} className={`${shape} is-inner`} />
       <rect {...box} rx={3} className={`board-box is-rim is-${form}${isBroken ? ' is-broken' : ''}`} />
     </>
@@ -29,7 +29,7 @@ export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
 
 /** The width of the hatching at each side of a rival. */
 export function hatchWidth({ width }: Box): number {
-  return Math.max(4, width / 11);
+  return Math.max(5, width / 9);
 }
 
 export function grown({ x, y, width, height }: Box, by: number): Box {

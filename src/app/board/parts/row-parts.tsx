@@ -22,7 +22,7 @@ interface RowProps extends RowShape {
 /** Two lines lie so many font sizes above and below the middle. */
 export const HALF_LINE = 0.56;
 /** The width of a state's pattern with the gap after it, in font sizes. */
-const PATTERN = 1.5;
+export const PATTERN = 1.5;
 
 /** It has room for words that come and go, so that the columns stand still. */
 export function nameWidth(rows: readonly BoardRow[], font: number, { isTall }: RowShape = {}): number {
@@ -55,12 +55,14 @@ function endLines(end: RowEnd, { isTall, isTight }: RowShape): readonly [string,
   const [hash, words] = [shortDigest(end.root), endWords(end)];
   const short = words.replace(/ slots?/, '');
   if (!isTight) return [[hash, end.balance].filter(Boolean).join(' · '), isTall ? words : short];
-  return [end.balance ?? hash, isTall ? short || (end.balance ? hash : '') : ''];
+  return [end.balance ?? hash, isTall ? short || (end.balance ? `state ${hash}` : '') : ''];
 }
 
 export function endWidth(rows: readonly BoardRow[], font: number, shape: RowShape = {}): number {
   const usual: RowEnd = { root: '0000', balance: '100 USD', behind: 1, differs: 'no' };
-  const ends = [usual, ...rows.flatMap(({ end }) => end ?? [])].map((end) => endLines(end, shape));
+  const ends = [usual, { ...usual, behind: 0 }, ...rows.flatMap(({ end }) => end ?? [])].map((end) =>
+    endLines(end, shape),
+  );
   const first = widest(
     ends.map(([line]) => line),
     font,

@@ -18,6 +18,7 @@ it('a fork is red only at honest replicas, and only once both have decided', asy
     column(gridAt(run, cursor), 'slot 1').map(({ isBroken }) => isBroken === true);
   expect([red(52), red(53)]).toEqual([Array(4).fill(false), [false, false, true, true]]);
   expect(gridAt(run, 53).rows.map(({ end }) => end?.differs)).toEqual(['no', 'no', 'broken', 'broken']);
+  expect(gridAt(run, 53).rows[2].end?.balance).not.toBe(gridAt(run, 53).rows[3].end?.balance);
 });
 
 it('a damaged state differs, a state that is behind does not, and neither breaks a promise', async () => {
