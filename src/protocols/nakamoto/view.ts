@@ -95,7 +95,11 @@ export const describeReplica: Describe<NakamotoState> = (state, ctx) => {
       finalWord: 'confirmed',
       bracket: confirmationsIn(state, k),
       phaseOf: () => ({ state: 'chained', level: 1 }),
-      supportOf: ({ length }) => (length > 0 ? `${text(length)} confirmations` : 'its chain is not complete'),
+      supportOf({ length, digest }) {
+        if (length === 0) return 'its chain is not complete';
+        const isOnChain = blocksIn(state, length - 1)[0]?.digest === digest;
+        return isOnChain ? `${text(length)} confirmations` : 'beside the longest chain';
+      },
     }),
   };
 };

@@ -56,6 +56,12 @@ export class TurningPoints {
     return this.found.map(({ from }) => from);
   }
 
+  /** If a caption waits for the end of the newest instant, simulates one more event to see that end. */
+  async settle(): Promise<void> {
+    this.readOn();
+    if (this.due !== null) await this.run.extend(() => this.run.length > this.read);
+  }
+
   private get expectsViolation(): boolean {
     const { until, expect } = this.run.session.scenario;
     return until.violated !== undefined || Object.values(expect.verdicts).includes('violated');

@@ -62,6 +62,7 @@ async function movePlayhead(session: OpenSession, from: number, move: Move): Pro
   run.takeWorkers();
   const { cursor, stopped, unfinished } = await moveToCaption(session, from, move);
   if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
+  if (move.kind === 'event') await session.told?.settle();
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;
   const taken = takenBetween(run.recording, from, cursor, view?.replica ?? null);

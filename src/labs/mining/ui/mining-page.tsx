@@ -24,40 +24,27 @@ export function MiningPage() {
   const session = list[shown - 1]?.session;
   const source = useMemo(() => ({ kind: 'json', value: session }) as const, [session]);
   const enough = useMemo(() => enoughBlocks(attacker / 100), [attacker]);
-  const choose = (changes: Parameters<typeof route.hash>[0]): void => {
-    location.hash = route.hash({ attacker, blocks, ...changes });
-  };
   // On a phone the picture needs the room.
   const isPhone = useMedia('(max-width: 760px)');
-  const races = <Races results={list} shown={shown} onChange={(one) => choose({ race: one })} />;
+  const races = (
+    <Races results={list} shown={shown} onChange={(one) => go({ attacker, blocks, race: one })} />
+  );
+  const odds = <Odds percent={attacker} blocks={blocks} waits={list.length < raceNumbers.length} />;
   return (
     <LabPage
       entry={entry}
       controls={
         <>
-          <Choice
-            label={words.attacker}
-            value={attacker}
-            options={attackers}
-            textOf={words.percent}
-            onChange={(one) => choose({ attacker: one })}
-          />
-          <Choice
-            label={words.wait}
-            value={blocks}
-            options={waits}
-            onChange={(one) => choose({ blocks: one })}
-          />
+          <Choices attacker={attacker} blocks={blocks} />
           {isPhone && races}
+          {isPhone && odds}
         </>
       }
       conclusion={
-        <>
-          <Conclusion says={words.enough(enough)}>
-            <p>{words.risk(blocks, undoneByLaw(attacker / 100, blocks))}</p>
-          </Conclusion>
-          <Odds percent={attacker} blocks={blocks} waits={list.length < raceNumbers.length} />
-        </>
+        <Conclusion says={words.enough(enough)}>
+          <p>{words.risk(blocks, undoneByLaw(attacker / 100, blocks))}</p>
+          {!isPhone && odds}
+        </Conclusion>
       }
       details={<Details attacker={attacker} />}
     >
@@ -69,6 +56,30 @@ export function MiningPage() {
       )}
       {!isPhone && races}
     </LabPage>
+  );
+}
+
+function go(parameters: Parameters<typeof route.hash>[0]): void {
+  location.hash = route.hash(parameters);
+}
+
+function Choices({ attacker, blocks }: { readonly attacker: number; readonly blocks: number }) {
+  return (
+    <>
+      <Choice
+        label={words.attacker}
+        value={attacker}
+        options={attackers}
+        textOf={words.percent}
+        onChange={(one) => go({ attacker: one, blocks })}
+      />
+      <Choice
+        label={words.wait}
+        value={blocks}
+        options={waits}
+        onChange={(one) => go({ attacker, blocks: one })}
+      />
+    </>
   );
 }
 

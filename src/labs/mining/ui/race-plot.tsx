@@ -20,7 +20,7 @@ interface RacePlotProps {
   readonly xText: (x: number) => string;
   readonly lines: readonly RaceLine[];
   readonly dots: readonly Dot[];
-  /** Marks the dot at this x. Such a plot is small: it takes the room that is left, and magnifies nothing. */
+  /** Marks the dot at this x. Such a plot is small: its box sets its height, and it magnifies nothing. */
   readonly marked?: number;
 }
 

@@ -31,6 +31,7 @@ it('a secret chain grows unseen, becomes the longest, and undoes the payment', a
   ]);
   const why = good(whyBlock(sourceOf(run, run.frame(83)), paying(after)[0]?.id ?? ''));
   expect([why.event?.index, why.rule?.title]).toEqual([74, 'undone']);
+  expect(why.meaning).not.toContain('confirmations');
 });
 
 it('the shorter side of a cut differs from the longer one, and is not behind it', async () => {
