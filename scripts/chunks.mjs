@@ -33,6 +33,9 @@ export function workersInOneBuild() {
         return { code: withFiles, map: null };
       },
     },
+    // Vite tells the window of a file that did not load. In a worker, that would hide the real error.
+    renderChunk: (code) =>
+      code.includes('vite:preloadError') ? code.replace('window.dispatchEvent', 'self.dispatchEvent') : null,
   };
 }
 

@@ -13,13 +13,23 @@ import { restartWords } from '../open/text/acts.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
-import type { RestartWith, SessionSource } from '../run/sources.ts';
+import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.ts';
 
 /** It brings the checks, the catalogue and all protocols, which a checked scenario does not need. */
 const reading = () => import('../run/page-session.ts');
 
+/** Listing the catalogue checks every scenario, so each session does it once. */
+const catalogues = new WeakMap<OpenSession, readonly CatalogueEntry[]>();
+
 export const loadingService = (session: OpenSession) => ({
-  catalogue: call({ full: async () => (await reading()).catalogueEntries(), local: 'same' }),
+  catalogue: call({
+    async full(): Promise<readonly CatalogueEntry[]> {
+      const entries = catalogues.get(session) ?? (await reading()).catalogueEntries();
+      catalogues.set(session, entries);
+      return entries;
+    },
+    local: 'same',
+  }),
   open: call({
     async full(source: SessionSource, host: HostKind, cursor?: number): Promise<Moved | Problem> {
       const opened =

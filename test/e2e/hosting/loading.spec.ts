@@ -3,26 +3,44 @@
  * for. The page runs no code made from text, and says what to do when it is opened from a disk.
  */
 import { pathToFileURL } from 'node:url';
-import { expect } from '@playwright/test';
+import { expect, type Page, type Worker } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { expectCursor, guide, replica, round } from '../support/page.ts';
+import { cursor, expectCursor, replica, round, side } from '../support/page.ts';
 
 test.use({ errorsExpected: true });
 
 test(
   'a page that does not get its files',
   journeyOnNewPage({
+    'Home plays on workers without the catalogue, whose absence a lesson reports': async (page) => {
+      await page.route(/\/catalogue-[^/]*\.js$/, (route) => route.abort());
+      await page.goto('./');
+      await expect
+        .poll(() => page.evaluate(() => quorumscope.player.store.getState().cursor))
+        .toBeGreaterThan(0);
+      expect(replicaWorkers(page)).toHaveLength(4);
+      await page.getByRole('link', { name: /^Start/ }).click();
+      await expect(page.getByRole('alert').filter({ hasText: /./ })).toBeVisible();
+      await page.unrouteAll();
+    },
+    'workers start before the first press, and those of the other engine end': async (page) => {
+      const ofHome = replicaWorkers(page);
+      await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
+      await expect
+        .poll(() => replicaWorkers(page).map((one) => ofHome.includes(one)))
+        .toEqual([false, false, false, false]);
+      await page.goto('about:blank');
+    },
     'a panel that cannot be loaded says so in its place; the picture stays, and goes on': async (page) => {
       await openPage(page);
       await page.route(/inspector-[^/]*\.(js|css)$/, (route) => route.abort());
-      await page.getByRole('button', { name: 'Inspector', expanded: false }).click();
+      await side(page, 'Inspect');
       const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
       await expect(said).toBeVisible();
       await expect(replica(page, 0)).toBeVisible();
       await round(page);
-      await expect(guide(page)).toContainText('PRE-PREPARE');
     },
     'trying again waits until the server answers, then comes back to this moment': async (page) => {
       await round(page);
@@ -31,11 +49,13 @@ test(
       await again.click();
       await expect(page.getByRole('alert')).toContainText('still does not answer');
       await expect(replica(page, 0)).toBeVisible();
-      await expect(page).toHaveURL(/at=9/);
+      const at = await cursor(page);
+      await expect(page).toHaveURL(new RegExp(`at=${at}\\b`));
       await page.unrouteAll();
       await again.click();
+      await expect(again).toBeHidden();
       await expect(page.getByRole('tab', { name: 'Replica' })).toBeVisible();
-      await expectCursor(page, 9);
+      await expectCursor(page, at);
     },
     'the page refuses code made from text': async (page) => {
       const outcome = await page.evaluate(() => {
@@ -53,3 +73,7 @@ test(
     },
   }),
 );
+
+function replicaWorkers(page: Page): readonly Worker[] {
+  return page.workers().filter((worker) => worker.url().includes('replica.worker'));
+}

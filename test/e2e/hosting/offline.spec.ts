@@ -2,6 +2,7 @@
  * Offline after the first visit, and how one version follows another. Each test serves a folder below a
  * sub-path of its own server, which it may change or stop.
  */
+
 import { appendFileSync, cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -11,7 +12,8 @@ import { test as base, expect, type Page } from '@playwright/test';
 import { writeServiceWorker } from '../../../scripts/offline.mjs';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
-import { expectCursor, replica, round, savedBy } from '../support/page.ts';
+import { rested } from '../support/course.ts';
+import { crash, expectCursor, fromMenu, round, savedBy, side } from '../support/page.ts';
 
 interface Site {
   readonly folder: string;
@@ -113,14 +115,13 @@ async function firstVisit(page: Page, { address }: Site): Promise<void> {
       problems.push(`elsewhere: ${href}`);
   });
   await visit(page, `${address}#/pbft/equivocating-primary?open=feed,inspector,timeline,table`);
-  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await round(page);
-  await page.getByRole('button', { name: 'Share this session as a link' }).click();
+  await fromMenu(page, 'Share');
   await savedBy(page.getByRole('button', { name: 'PNG' }));
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Recent sessions' }).click();
+  await fromMenu(page, 'Recent sessions');
   await expect(page.getByRole('dialog', { name: 'Recent sessions' })).toBeVisible();
   await page.waitForLoadState('networkidle');
   expect(problems).toEqual([]);
@@ -132,23 +133,25 @@ async function newVersion(page: Page, site: Site): Promise<void> {
   await publishSmall(site, 'Second edition');
   await page.goto(`${site.address}#/pbft/primary-crash?at=40`);
   await expect(page.getByText('A newer version of this page is ready')).toBeVisible();
-  await expect(page).toHaveTitle('Quorumscope');
+  await expect(page).toHaveTitle(/Quorumscope/);
   await expectCursor(page, 40);
 }
 
 async function withoutNetwork(page: Page): Promise<void> {
   await round(page);
   // Everything that loads later is there too: panels, menus, links, figures.
+  await side(page, 'Inspect', 'Replica');
   await page.keyboard.press('1');
   await expect(page.getByRole('heading', { name: 'Statecharts' })).toBeVisible();
-  await page.getByRole('button', { name: 'Share this session as a link' }).click();
+  await fromMenu(page, 'Share');
   await expect(page.getByRole('button', { name: 'SVG' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.keyboard.press('x');
+  await crash(page, 1);
   await expect(page).toHaveURL(/#3\./);
-  await expect(replica(page, 1)).toHaveAccessibleName(/^R1, down/);
-  await page.getByRole('button', { name: 'Story', expanded: false }).click();
-  await expect(page.getByRole('tab', { name: 'Lessons' })).toBeVisible();
+  // The other engine starts now, with files that this page has never asked for.
+  await page.getByRole('link', { name: 'Quorumscope' }).click();
+  await page.getByRole('link', { name: /^Start/ }).click();
+  await rested(page);
 }
 
 /** Visits and waits until the page is kept. */

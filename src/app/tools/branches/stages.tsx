@@ -2,7 +2,6 @@
  * One stage, or two side by side under one clock: the open branch on the left, which takes the acts, and the
  * other branch, which only follows.
  */
-import { Suspense } from 'react';
 import { Picture } from '../../picture/picture.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import './stages.css';
@@ -23,6 +22,7 @@ const KnownAndTrue = lazyPart(
 const OtherStage = lazyPart(
   () => import('./pair.tsx'),
   (module) => module.OtherStage,
+  <div className="stages-seat" />,
 );
 
 export function Stages() {
@@ -31,19 +31,11 @@ export function Stages() {
   if (viewer !== undefined) return <KnownAndTrue viewer={viewer} />;
   return (
     <div className={beside ? 'stages is-pair' : 'stages'} data-figure={beside ? 'two branches' : undefined}>
-      {beside && (
-        <Suspense fallback={null}>
-          <PairHead />
-        </Suspense>
-      )}
+      {beside && <PairHead />}
       <div className="stages-seat">
         <Picture editable>{beside && <HereOverlay />}</Picture>
       </div>
-      {beside && (
-        <Suspense fallback={<div className="stages-seat" />}>
-          <OtherStage />
-        </Suspense>
-      )}
+      {beside && <OtherStage />}
     </div>
   );
 }
