@@ -59,7 +59,7 @@ async function openLab(page: Page, id: string): Promise<void> {
   const deliver = page.getByRole('button', { name: 'Deliver' });
   if (!(await deliver.isVisible())) return;
   const before = await cursorOf(page);
-  await deliver.click();
+  await deliver.press('Enter');
   await expect.poll(() => cursorOf(page)).not.toBe(before);
 }
 

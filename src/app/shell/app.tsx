@@ -7,6 +7,7 @@ import { type Screen, screenOf } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { type Page, PageContext, usePage } from '../store/hooks/use-store.ts';
 import { useApplyTheme } from '../store/hooks/use-theme.ts';
+import { SENTENCES, tellOnce } from '../store/state/circumstances.ts';
 import { Bar } from './bar/bar.tsx';
 import { SCREENS } from './screens.ts';
 
@@ -41,7 +42,10 @@ function Shown({ screen }: { readonly screen: Screen }) {
   useEffect(() => {
     // The catalogue brings all protocols, and Home needs one.
     if (screen !== 'home' && store.getState().catalogue.length === 0)
-      void engine.catalogue().then((catalogue) => store.setState({ catalogue }));
+      engine.catalogue().then(
+        (catalogue) => store.setState({ catalogue }),
+        () => tellOnce(store, SENTENCES.notLoaded),
+      );
     return () => store.getState().actions.pause();
   }, [store, engine, screen]);
   return (
