@@ -16,6 +16,9 @@ export function withBoard(run: PageRun, frame: Frame): Frame {
 }
 
 function boardOf(source: BoardSource): Board {
-  const kind = source.run.assembly.manifest.board?.kind ?? 'table';
+  const { manifest } = source.run.assembly;
+  const { held, ctx } = source.holders.find((holder) => holder.held !== null) ?? {};
+  const kind =
+    manifest.board?.kind ?? (held && ctx && manifest.describe(held.protocol, ctx).tree ? 'tree' : 'table');
   return kind === 'tree' ? treeBoardOf(source) : gridBoardOf(source, kind);
 }

@@ -72,7 +72,7 @@ it.each(treeScenarios)('$id: blocks are final, undone and secret as in the trace
   }
 });
 
-describe.each(treePacks)('$definition.title', ({ definition, scenarios }) => {
+describe.each(treePacks)('$definition.title', ({ scenarios }) => {
   const [first] = scenarios;
   if (first === undefined) throw new Error('expected a scenario');
 
@@ -89,11 +89,22 @@ describe.each(treePacks)('$definition.title', ({ definition, scenarios }) => {
     expect(whyBlock(sourceOf(run, run.frame(0)), id)).toHaveProperty('problem');
   });
 
-  it.runIf(definition.cluster.work)('shows no more blocks in a long run than in a shorter one', async () => {
-    const protocol = { ...first.protocol, options: { own: { always: true } } };
-    const run = await treeRun({ ...first, protocol }, 4_000);
-    const [earlier, later] = [treeAt(run, 3_000), treeAt(run, 4_000)];
-    expect(later.omitted).toBeGreaterThan(earlier.omitted);
-    expect(Math.abs(later.blocks.length - earlier.blocks.length)).toBeLessThan(4);
+  it('has a tree also if it names no board', async () => {
+    const run = await treeRun(first, 50);
+    const { board: _, ...manifest } = run.assembly.manifest;
+    const bare = Object.create(run, { assembly: { value: { ...run.assembly, manifest } } });
+    expect(treeAt(bare, 50).blocks).toEqual(treeAt(run, 50).blocks);
   });
+});
+
+const mined = treePacks
+  .filter(({ definition }) => definition.cluster.work)
+  .flatMap(({ scenarios }) => scenarios[0] ?? []);
+
+it.each(mined)('$id shows no more blocks in a long run than in a shorter one', async (source) => {
+  const protocol = { ...source.protocol, options: { own: { always: true } } };
+  const run = await treeRun({ ...source, protocol }, 4_000);
+  const [earlier, later] = [treeAt(run, 3_000), treeAt(run, 4_000)];
+  expect(later.omitted).toBeGreaterThan(earlier.omitted);
+  expect(Math.abs(later.blocks.length - earlier.blocks.length)).toBeLessThan(4);
 });

@@ -19,9 +19,9 @@ export function treeRun(source: ScenarioSource, events: number): Promise<PageRun
 }
 
 export function treeAt(run: PageRun, cursor: number, viewer?: number): TreeBoard {
-  const all = run.frame(cursor);
-  const frame = viewer === undefined ? all : seenIn({ run, replica: viewer, hidesLiar: false }, all);
-  const { board } = withBoard(run, frame);
+  const frame = run.frame(cursor);
+  const { board } =
+    viewer === undefined ? withBoard(run, frame) : seenIn({ run, replica: viewer, hidesLiar: false }, frame);
   if (board?.kind !== 'tree') throw new Error(`expected a tree, found ${board?.kind}`);
   return board;
 }

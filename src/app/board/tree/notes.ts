@@ -30,7 +30,7 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
     notes.push({ text: 'empty', look: 'state' });
   if (payment !== undefined && (detail === 2 || isTold(block))) {
     const look = isRefused ? 'struck' : isUndone ? 'undone-payment' : 'payment';
-    notes.push({ text: payment.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0'), look });
+    notes.push({ text: payment, look });
     if (isRefused) notes.push({ text: 'refused', look: 'state' });
     else if (isUndone) notes.push({ text: 'undone', look: 'undone' });
   }

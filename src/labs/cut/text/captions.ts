@@ -24,7 +24,7 @@ export function cutCaptions(story: CutStory, ruleAt: (cursor: number) => string 
       ...(rule ? [{ cursor: undone.cursor, on: rule, say: lost }] : []),
     ];
   });
-  const say = `The cut ends after ${secondsText(mended.at)}. Now each side hears what the other one has done.`;
+  const say = `The cut ends after ${secondsText(mended.at)}. Each side hears what the other has done.`;
   const all = [...told, { cursor: mended.cursor + 1, on: 'heal', say }].sort((a, b) => a.cursor - b.cursor);
   return [{ on: 'start', say: start }, ...all.map(({ cursor: _, ...caption }) => caption)];
 }

@@ -20,12 +20,13 @@ export function Protocols({ runs, chosen, onChange }: ProtocolsProps) {
         const { id, title } = run.protocol;
         const [isConsistent, isAvailable] = [consistency(run).holds, availability(run).holds];
         const [consistent, available] = [cutWords.answer(isConsistent), cutWords.answer(isAvailable)];
+        const both = `${cutWords.consistent} ${consistent}. ${cutWords.available} ${available}.`;
         return (
           <label key={id}>
             <input
               type="radio"
               name="protocol"
-              aria-label={`${title}. ${cutWords.consistent} ${consistent}. ${cutWords.available} ${available}.`}
+              aria-label={`${title}. ${both}`}
               checked={run === chosen}
               onChange={() => onChange(id)}
             />

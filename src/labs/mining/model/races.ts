@@ -22,8 +22,9 @@ export function undoneByChance(power: number, confirmations: number, runs: numbe
   const key = streamKey(1, `undone ${power} ${confirmations}`);
   let draws = 0;
   const isAttacker = (): boolean => drawAt(key, draws++) < power;
-  const tooFar = Math.log(givesUp.chance) / Math.log(power / (1 - power));
-  const hopeless = power < 0.5 ? Math.min(tooFar, givesUp.behind) : givesUp.behind;
+  let hopeless = 0;
+  for (let chance = 1; chance > givesUp.chance && hopeless < givesUp.behind; hopeless++)
+    chance *= power / (1 - power);
   let won = 0;
   for (let run = 0; run < runs; run++) {
     let behind = 0;
@@ -68,12 +69,19 @@ export function undoneByPaper(power: number, confirmations: number): number {
   const odds = power / (1 - power);
   const expected = confirmations * odds;
   let sum = 0;
-  let chance = Math.exp(-expected);
+  let chance = 1 / exponential(expected);
   for (let found = 0; found <= confirmations; found++) {
     sum += chance * (1 - odds ** (confirmations - found));
     chance *= expected / (found + 1);
   }
   return 1 - sum;
+}
+
+/** By its series, because engines differ in `Math.exp`. Enough terms for arguments up to 100. */
+function exponential(x: number): number {
+  let sum = 1;
+  for (let k = 300; k > 0; k--) sum = 1 + (sum * x) / k;
+  return sum;
 }
 
 const batches = 100;

@@ -34,7 +34,7 @@ export function raceScenario({ attacker, blocks, seed }: RealRace, protocol: str
     title: 'A secret chain races the public one',
     story: [
       `Account 1 pays its only bitcoin to account ${payees.public}.`,
-      `R${attackerId} does ${attacker} % of all work. Its secret chain pays account ${payees.secret} instead.`,
+      `R${attackerId} does ${attacker} % of all work. Its secret chain pays account ${payees.secret}.`,
     ],
     seed,
     protocol: {

@@ -52,8 +52,8 @@ export const miningWords = {
   dot: (share: number, low: number, high: number, law: number) =>
     `${inPercent(share)} by chance (${inPercent(low)} to ${inPercent(high)}), ${inPercent(law)} by the law`,
   runs: (tries: number) =>
-    `Each dot stands for ${grouped(tries)} tries. The bar below it is its confidence interval: it holds the ` +
-    'true value in 95 of 100 cases.',
+    `Each dot stands for ${grouped(tries)} tries. The bar below it is its confidence interval: it holds ` +
+    'the true value in 95 of 100 cases.',
 } as const;
 
 /** The captions of a real race, by how it ends. */

@@ -46,7 +46,7 @@ export function paymentsOf(
     const letter = letterOf(source, first.place < place ? first.id : id) ?? letterOf(source, id);
     const receipts = fates.get(id)?.executed.receipts ?? [];
     const isRefused = receipts.length > 0 && receipts.every((one) => application.readReceipt(one)?.code);
-    const payment = valuesInWords([{ digest: id, requests }], () => reads[0] ?? null)[0] ?? '';
+    const payment = glued(valuesInWords([{ digest: id, requests }], () => reads[0] ?? null)[0] ?? '');
     const marks = {
       ...(isRefused && { isRefused }),
       ...(reads.some(isContested) && { isContested: true as const }),
@@ -61,6 +61,11 @@ export function paymentsOf(
     of: new Map(payments),
     payees: [...payees.values()].slice(-PAYEES).sort((a, b) => a.account - b.account),
   };
+}
+
+/** Where the words wrap, an amount stays with its asset, and an account with its number. */
+function glued(words: string): string {
+  return words.replace(/(account|\d) (?=\d|[A-Z]{3})/g, '$1\u00a0');
 }
 
 const readings = new WeakMap<Request, OperationReading | null>();
