@@ -29,7 +29,7 @@ export async function measureStage(root: string): Promise<readonly StageFigure[]
       [10, 5_000],
       [16, 5_000],
     ] as const) {
-      const { page, cdp, close } = await openFresh(ground, '', true);
+      const { page, cdp, close } = await openFresh(ground, '#/sandbox', true);
       await fill(page, replicas, messages);
       const { scriptPerFrame, interval } = await framesDuring(page, cdp, () => fly(page));
       figures.push({ messages, replicas, scriptPerFrame, interval: interval.p95 });

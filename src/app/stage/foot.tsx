@@ -9,7 +9,7 @@ import { viewName } from '../../session/frames/text/glyphs.ts';
 import { hidesSomething } from '../store/hooks/veil.ts';
 import { LEADING } from '../widgets/geometry/boxes.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
-import { BAR_FROM, MATRIX_FROM } from '../widgets/geometry/level.ts';
+import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
 import { countedWords, shownRing, type Telling } from './glyphs/replica-lines.ts';
@@ -30,13 +30,8 @@ const BETWEEN = 16;
 
 export function Foot({ telling, layout, chosen, captioned }: FootProps) {
   const { left, right, bottom } = layout.foot;
-  const count = layout.replicas.length;
   let x = left;
-  const rows = footLines(
-    telling.frame,
-    layout.labels.length === 0 || count >= MATRIX_FROM,
-    captioned,
-  ).flatMap((line) =>
+  const rows = footLines(telling.frame, layout.labels.length === 0, captioned).flatMap((line) =>
     fitted([line], right - x, 1).map((row) => {
       x += row.width + BETWEEN;
       return { row, x: x - row.width - BETWEEN };
@@ -48,7 +43,7 @@ export function Foot({ telling, layout, chosen, captioned }: FootProps) {
       {rows.map(({ row, x: at }) => (
         <RowView key={row.text} row={row} x={at + indent} top={bottom - LEADING} share={0} />
       ))}
-      {count >= BAR_FROM && <QuorumBar {...{ telling, layout, chosen }} />}
+      {layout.level.crowd && <QuorumBar {...{ telling, layout, chosen }} />}
     </g>
   );
 }

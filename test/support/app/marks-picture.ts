@@ -35,9 +35,9 @@ const PLAIN: Mark = {
 const PROPOSAL = { shape: 'square', hue: 'proposal' } as const;
 
 const ADDED: readonly Cell[] = [
-  { words: 'value A', mark: { ...PROPOSAL, size: 18, letter: 'A' } },
-  { words: 'value B', mark: { ...PROPOSAL, size: 18, letter: 'B' } },
-  { words: 'value C', mark: { ...PROPOSAL, size: 18, letter: 'C' } },
+  { words: 'the first value', mark: { ...PROPOSAL, size: 18, letter: 'A' } },
+  { words: 'its rival', mark: { ...PROPOSAL, size: 18, letter: 'B', rank: 1 } },
+  { words: 'a third value', mark: { ...PROPOSAL, size: 18, letter: 'C', rank: 2 } },
   { words: 'says “nothing”', mark: { ...PROPOSAL, hollow: true } },
   { words: '2 certificates', mark: { shape: 'diamond', hue: 'change', pips: 2 } },
   { words: 'goes to the right', mark: { dx: 1 } },

@@ -26,18 +26,15 @@ export interface Telling {
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
 }
 
-/** @param brief in a crowd: only what sets this replica apart */
-export function replicaLines(replica: ReplicaFrame, telling: Telling, brief = false): Line[] {
+export function replicaLines(replica: ReplicaFrame, telling: Telling): Line[] {
   const { glyph, heard } = replica;
-  const role = roleLine(replica, telling);
   // A fence already shows that a whole group is apart.
   const isFenced = telling.frame.groups.some((group) => group.length > 1 && group.includes(replica.id));
   const troubles = troublesOf(isFenced ? { ...replica, away: false } : replica, telling.frame).map(
     (word): Line => ({ forms: wholeOrHalved(word), tone: 'strong' }),
   );
-  if (brief) return [...(role.tone === 'strong' ? [role] : []), ...troubles];
   const lines: (Line | null)[] = [
-    role,
+    roleLine(replica, telling),
     ...troubles,
     heard === undefined ? null : heardLine(heard),
     wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,

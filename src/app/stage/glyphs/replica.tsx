@@ -67,7 +67,7 @@ export function ReplicaGlyphView({ replica, layout, telling, said, selected, tab
         {blamed && !crowd && <Sign kind="broken" x={-half * 0.8} y={-half * 0.8} />}
         <HearsChip replica={id} y={size < NAMED_FROM ? 0 : half - 1} />
       </g>
-      {box !== undefined && <Label lines={replicaLines(replica, telling, crowd)} box={box} near={place} />}
+      {box !== undefined && <Label lines={replicaLines(replica, telling)} box={box} near={place} />}
     </g>
   );
 }

@@ -260,7 +260,7 @@ function bars(pen: Pen, mark: Mark, palette: Palette): void {
   pen.fillRect(x + 4, mark.y - 5, 2, 10);
 }
 
-/** The letter of a value: paper on the dark hues, ink on the others, with a rim on textures. */
+/** The letter of a value: paper on the dark hues, ink on the others, and on a disc of paper in a texture. */
 function letter(pen: Pen, mark: Mark, palette: Palette): void {
   const text = mark.letter ?? '';
   const dark =
@@ -273,10 +273,10 @@ function letter(pen: Pen, mark: Mark, palette: Palette): void {
   pen.textAlign = 'center';
   const isSolid = !mark.hollow && (mark.rank ?? 0) === 0;
   if (!isSolid) {
-    pen.lineJoin = 'round';
-    pen.lineWidth = mark.shape === 'triangle' ? 2 : 3;
-    pen.strokeStyle = palette.paper;
-    pen.strokeText(text, mark.x, y);
+    pen.beginPath();
+    pen.arc(mark.x, y - 4, mark.shape === 'triangle' ? 5 : 6.5, 0, 2 * Math.PI);
+    pen.fillStyle = palette.paper;
+    pen.fill();
   }
   pen.fillStyle = isSolid ? (dark ? palette.onAccent : palette.onHue) : palette.ink;
   pen.fillText(text, mark.x, y);

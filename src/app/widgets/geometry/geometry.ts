@@ -8,7 +8,7 @@ import type { Neighbours } from '../../../core/kernel/topology.ts';
 import { around, type Box, gapTo, LEADING, meets } from './boxes.ts';
 import type { Point } from './curve.ts';
 import { labelBoxes, type Seating } from './label-boxes.ts';
-import { BAR_FROM, type Level, levelOf } from './level.ts';
+import { CROWD_FROM, type Level, levelOf } from './level.ts';
 
 export interface Layout {
   /** Size in drawing units; one unit is `zoom` CSS px. */
@@ -62,10 +62,10 @@ const CLIENT_ROWS_FROM = [270, 300] as const;
 /** @param width in CSS px, as is `height` */
 export function stageLayout(replicas: number, clients: number, width: number, height: number): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
-  const [wide, high] = replicas <= 5 ? [490, 305] : replicas <= 10 ? [560, 380] : [640, 520];
+  const [wide, high] = replicas <= 5 ? [490, 305] : replicas < CROWD_FROM ? [560, 380] : [640, 520];
   const zoom = Math.min(2.5, Math.max(1, Math.min(width / wide, height / high)));
   const [w, h] = [width / zoom, height / zoom];
-  const footTop = h - EDGE - LEADING * (replicas >= BAR_FROM ? 2 : 1);
+  const footTop = h - EDGE - LEADING * (replicas >= CROWD_FROM ? 2 : 1);
   const room = { left: EDGE, top: EDGE, right: w - EDGE, bottom: footTop };
   const level = levelOf(replicas, Math.min(w, footTop) / 2);
   const rows = 1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length;
@@ -76,7 +76,7 @@ export function stageLayout(replicas: number, clients: number, width: number, he
   }));
   const taken = clients === 0 ? [] : [asked, ...seats.map((at) => around(at, CLIENT_RADIUS + 2))];
   const rings = ringsIn({ room, reach: level.glyph / 2 + HALO, taken }, replicas);
-  const { seating, labels } = seated(rings, replicas < BAR_FROM);
+  const { seating, labels } = seated(rings, !level.crowd);
   return {
     width: w,
     height: h,

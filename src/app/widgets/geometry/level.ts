@@ -7,14 +7,13 @@ export interface Level {
   readonly mark: number;
   /** True if one mark stands for a whole broadcast while many messages are in flight. */
   readonly wavefront: boolean;
-  /** True if links, votes and the usual roles are left out. */
+  /** True if links, votes and the words beside replicas are left out. */
   readonly crowd: boolean;
 }
 
 const WAVES_FROM = 6;
-const CROWD_FROM = 11;
-/** From this many replicas on, a bar shows the progress to the quorum. */
-export const BAR_FROM = 16;
+/** From this many replicas on, the lines below the ring name the roles and show the votes as a bar. */
+export const CROWD_FROM = 11;
 /** From this many replicas on, a matrix replaces the ring. */
 export const MATRIX_FROM = 32;
 
@@ -24,7 +23,7 @@ export function levelOf(replicas: number, room: number): Level {
   const crowd = replicas >= CROWD_FROM;
   const pitch = 1.64 * room * Math.sin(Math.PI / Math.max(2, replicas));
   // A crowd draws no links between neighbours, so its replicas stand closer.
-  const share = crowd ? (replicas > BAR_FROM ? 0.8 : 0.66) : 0.44;
+  const share = crowd ? (replicas > 16 ? 0.8 : 0.62) : 0.44;
   const glyph = Math.round(Math.max(crowd ? 18 : 28, Math.min(60, 0.38 * room, share * pitch)));
   return { glyph, mark: glyph >= 48 && !wavefront ? 14 : 12, wavefront, crowd };
 }

@@ -42,10 +42,10 @@ function laneOf(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const aside = passing * (isOuter(layout, from, to) ? 0.35 : isOuter(layout, to, from) ? 1.25 : 1);
   const at = (far: number): Point => ({ x: a.x + dx * far - dy * aside, y: a.y + dy * far + dx * aside });
   // A replica's links fan out. Its messages begin where they no longer touch each other.
-  const fanned = level.crowd ? 0 : ((level.mark + 8) * replicas.length) / Math.PI;
-  const rim = level.glyph / 2 + (level.crowd ? ARROW_ROOM / 2 : ARROW_ROOM);
-  const start = Math.min(MAX_SKIPPED * length, Math.max(rim + 4, fanned));
-  const end = length - Math.min(MAX_SKIPPED * length, rim);
+  const fanned = ((level.mark + 8) * replicas.length) / Math.PI;
+  const rim = level.glyph / 2 + ARROW_ROOM;
+  const start = Math.min(MAX_SKIPPED * length, level.crowd ? rim : Math.max(rim + 4, fanned));
+  const end = length - Math.min(MAX_SKIPPED * length, level.crowd ? rim - ARROW_ROOM / 2 : rim);
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
 }
 
