@@ -7,6 +7,7 @@ test(
   'the map',
   journeyOnNewPage({
     'the page asks for the column of delays, and names an unknown place': async (page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/map');
       await page.getByText('Where the delays come from').click();
       const buffer = Buffer.from('from,to,min,avg\nParis,Tokyo,180,200\nParis,Atlantis,8,9');
@@ -39,6 +40,8 @@ test(
       await expect(standings).toContainText('leader');
       await token('Deliver').click();
       await expect(page.locator('.map-flight')).toHaveCount(3);
+      await token('Deliver').click();
+      await token('Deliver').click();
       await token('Play').click();
       await expect(standings.getByText('executed')).toHaveCount(4);
       await expect(token('Play')).toBeVisible();

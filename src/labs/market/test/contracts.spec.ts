@@ -1,15 +1,16 @@
 /** The market's lab: see who pays, then choose a contract, change it, and let the replicas run it. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
-import { journey, test } from '../../../../test/e2e/support/journey.ts';
+import { journeyOnNewPage, test } from '../../../../test/e2e/support/journey.ts';
 
 const conclusion = (page: Page) => page.getByRole('region', { name: 'Conclusion' });
 const run = (page: Page) => page.getByRole('region', { name: 'Run' });
 
 test(
   'the lab of the market',
-  journey({
+  journeyOnNewPage({
     'a default plays inside the lab, and a smaller jump has another payer': async (page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/market');
       await expect(conclusion(page)).toContainText('39,463 USD');
       for (let step = 0; step < 6; step++) await page.getByRole('button', { name: 'Next' }).click();
