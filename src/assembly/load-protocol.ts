@@ -4,11 +4,14 @@ import type { Manifest } from '../core/kernel/protocol.ts';
 import { withGenericBehaviours } from '../core/replica/behaviours/generic.ts';
 import { loaded } from './loaded.ts';
 
-/** A protocol's folder, and the export of its `index.ts`, are named as its id. */
+/** A protocol's folder is named as its id, and its `index.ts` exports the definition. */
 export async function loadProtocol(id: string): Promise<Manifest> {
   const present = loaded.protocols[id];
   if (present !== undefined) return present;
-  const definition: Manifest | undefined = (await import(`../protocols/${id}/index.ts`))[id];
+  const exported: readonly (Manifest | undefined)[] = Object.values(
+    await import(`../protocols/${id}/index.ts`),
+  );
+  const definition = exported.find((one) => one?.id === id);
   invariant(definition !== undefined, `expected a protocol of the registry, found ${id}`);
   const manifest = withGenericBehaviours(definition);
   loaded.protocols = { [id]: manifest, ...loaded.protocols };

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { rolldown } from 'rolldown';
+import { viteDynamicImportVarsPlugin, viteImportGlobPlugin } from 'rolldown/experimental';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { PairedHost } from '../../../src/core/run/paired-host.ts';
 import type { ReplicaAnswer } from '../../../src/core/run/worker-calls.ts';
@@ -24,6 +25,8 @@ beforeAll(async () => {
     input: 'src/assembly/replica.worker.ts',
     platform: 'browser',
     logLevel: 'warn',
+    // The worker loads a protocol by the name of its folder.
+    plugins: [viteDynamicImportVarsPlugin(), viteImportGlobPlugin({ root: process.cwd() })],
   });
   const { output } = await build.generate({ format: 'es', codeSplitting: false });
   await build.close();
