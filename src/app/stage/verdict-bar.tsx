@@ -1,6 +1,6 @@
 /**
  * The place above the picture for warnings that stay: the cluster is too small for its faults, or a change of
- * members endangers it. The alarm about a broken promise replaces them, and loads when it is needed.
+ * members endangers it. The alarm about a broken promise loads when it is needed.
  */
 import { tooFewReplicas } from '../../core/text/faults.ts';
 import type { Frame } from '../../session/frames/frame.ts';
@@ -18,14 +18,16 @@ export function VerdictBar() {
   const frame = useUi((state) => state.landed);
   const info = useUi((state) => state.info);
   if (frame === null || info === null) return null;
-  if (frame.broken !== undefined) return <BrokenPromise broken={frame.broken} frame={frame} />;
-  return [tooFewReplicas(info), changeWarning(frame, info)].map(
-    (warning) =>
-      warning !== null && (
+  const warnings = [tooFewReplicas(info), changeWarning(frame, info)].filter((warning) => warning !== null);
+  return (
+    <>
+      {warnings.map((warning) => (
         <p key={warning} className="stage-warning" data-in-view="">
           {warning}
         </p>
-      ),
+      ))}
+      {frame.broken !== undefined && <BrokenPromise broken={frame.broken} frame={frame} />}
+    </>
   );
 }
 
