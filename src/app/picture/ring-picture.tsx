@@ -1,6 +1,6 @@
 /** The layout of a picture, with the ring in it. Home uses it alone, and so loads no board. */
 import type { ReactNode } from 'react';
-import { type Gestures, GesturesContext } from '../stage/gestures.ts';
+import { type Gestures, GesturesContext } from '../stage/gestures/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
 import './picture.css';
 

@@ -1,7 +1,7 @@
 /** The replicas and clients on the ring. They are buttons, and one at a time is a tab stop. */
 import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
-import { useGestures } from './gestures.ts';
+import { useGestures } from './gestures/gestures.ts';
 import { Clients } from './glyphs/client.tsx';
 import { describeReplica } from './glyphs/description.ts';
 import { ReplicaGlyphView } from './glyphs/replica.tsx';

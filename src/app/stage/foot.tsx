@@ -14,8 +14,8 @@ import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
 import { countedWords, shownRing, type Telling } from './glyphs/replica-lines.ts';
 import { leads, lies, shownBroken } from './glyphs/roles.ts';
+import { runningTimer } from './glyphs/timers.ts';
 import { groupWords } from './links/sides.ts';
-import { runningTimer } from './timers.ts';
 
 interface FootProps {
   readonly telling: Telling;

@@ -15,7 +15,7 @@ import { lazyPart } from '../widgets/lazy-part.tsx';
 import { useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Foot } from './foot.tsx';
-import { useGestures } from './gestures.ts';
+import { useGestures } from './gestures/gestures.ts';
 import type { Telling } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
 import { Links } from './links/links.tsx';

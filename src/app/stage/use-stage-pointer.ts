@@ -17,10 +17,10 @@ import type { Selection, UiActions, UiStore } from '../store/state/state.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { type Link, linkAt, linkKey } from '../widgets/geometry/link-words.ts';
-import { useGestures } from './gestures.ts';
+import { useGestures } from './gestures/gestures.ts';
+import { useReplicaClick } from './gestures/replica-click.ts';
 import { useStroke } from './links/use-stroke.ts';
 import type { MessageLayer, Target } from './messages/message-layer.ts';
-import { useReplicaClick } from './point-at.ts';
 
 const LONG_PRESS_MS = 500;
 

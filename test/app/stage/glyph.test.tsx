@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ReplicaGlyphView } from '../../../src/app/stage/glyphs/replica.tsx';
 import { countedWords, replicaLines, shownRing } from '../../../src/app/stage/glyphs/replica-lines.ts';
-import { drawTimers, runningTimer } from '../../../src/app/stage/timers.ts';
+import { drawTimers, runningTimer } from '../../../src/app/stage/glyphs/timers.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import type { ReplicaGlyph } from '../../../src/core/kernel/present.ts';

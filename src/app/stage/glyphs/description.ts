@@ -6,10 +6,10 @@ import { ringsOf } from '../../../session/frames/focus.ts';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { countWords, phaseWord, viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
-import { runningTimer } from '../timers.ts';
 import { letterOf, lockLine, type Telling } from './replica-lines.ts';
 import { isBlamed, lies, roleOf, troublesOf } from './roles.ts';
 import type { RootMark } from './root-mark.ts';
+import { runningTimer } from './timers.ts';
 
 export function describeReplica(replica: ReplicaFrame, telling: Telling, mark: RootMark | undefined): string {
   const { glyph, heard, onDisk, waiting } = replica;

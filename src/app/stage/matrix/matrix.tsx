@@ -15,9 +15,9 @@ import { printable } from '../../widgets/canvas/printable.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
 import { useSize } from '../../widgets/use-size.ts';
-import { useGestures } from '../gestures.ts';
+import { useGestures } from '../gestures/gestures.ts';
+import { useReplicaClick } from '../gestures/replica-click.ts';
 import { roleOf } from '../glyphs/roles.ts';
-import { useReplicaClick } from '../point-at.ts';
 import { cellAt, drawMatrix, linkNumber, MARGIN, type NewestByLink, newestByLink } from './draw-matrix.ts';
 
 interface MatrixProps {

@@ -10,7 +10,7 @@ import { type PrintScene, printable } from '../../widgets/canvas/printable.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { curveOf } from '../../widgets/geometry/link-curves.ts';
 import { type LinkWords, linkKey } from '../../widgets/geometry/link-words.ts';
-import { drawTimers } from '../timers.ts';
+import { drawTimers } from '../glyphs/timers.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { type Mark, markAt } from './mark.ts';

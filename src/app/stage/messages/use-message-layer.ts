@@ -11,7 +11,7 @@ import { usePalette, useReducedMotion } from '../../store/hooks/use-theme.ts';
 import type { UiState } from '../../store/state/state.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
-import { useGestures } from '../gestures.ts';
+import { useGestures } from '../gestures/gestures.ts';
 import { createMessageLayer, type LayerView, type MessageLayer, type Target } from './message-layer.ts';
 
 export interface StageScene {

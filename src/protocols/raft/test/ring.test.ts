@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { saidBeside } from '../../../../test/support/app/ring-words.ts';
 import { good, opened } from '../../../../test/support/pages.ts';
-import { runningTimer } from '../../../app/stage/timers.ts';
+import { runningTimer } from '../../../app/stage/glyphs/timers.ts';
 
 it('a split vote shows two candidates, their votes and their voters', async () => {
   const { engine } = await opened('raft-split-vote');

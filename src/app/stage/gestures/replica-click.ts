@@ -1,6 +1,6 @@
 /** Handles a click on a replica. */
-import type { ReplicaId } from '../../core/kernel/ids.ts';
-import { usePage } from '../store/hooks/use-store.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { usePage } from '../../store/hooks/use-store.ts';
 import { useGestures } from './gestures.ts';
 
 /** What a click or Enter on a replica does on this screen. */

@@ -3,7 +3,7 @@
  * replica.
  */
 import { createContext, useContext } from 'react';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 
 export interface Gestures {
   /** The sandbox: replicas and messages have menus, and a stroke cuts links. */

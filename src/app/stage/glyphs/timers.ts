@@ -2,10 +2,10 @@
  * A running timer is an arc around its replica that empties with the clock. The arcs are on the canvas, so an
  * animation frame renders no component.
  */
-import type { TimeUs } from '../../core/kernel/ids.ts';
-import type { Frame, ReplicaFrame, TimerFrame } from '../../session/frames/frame.ts';
-import type { Palette } from '../theme/tokens.ts';
-import type { Layout } from '../widgets/geometry/geometry.ts';
+import type { TimeUs } from '../../../core/kernel/ids.ts';
+import type { Frame, ReplicaFrame, TimerFrame } from '../../../session/frames/frame.ts';
+import type { Palette } from '../../theme/tokens.ts';
+import type { Layout } from '../../widgets/geometry/geometry.ts';
 
 /** The timer that is drawn: of those that the protocol shows, the one that ends first. */
 export function runningTimer({
