@@ -45,7 +45,9 @@ export async function assemble(
 ): Promise<Assembly> {
   const { id, options } = source.scenario.protocol;
   const authenticator = await createAuthenticator(options.authenticator, source.seed);
-  const planner = createPlanner(source, authenticator, loaded.ledgerModules, await loadProtocol(id));
+  const manifest = await loadProtocol(id);
+  const places = source.scenario.network.regions && (await import('../core/scenario/places/cities.ts'));
+  const planner = createPlanner(source, authenticator, loaded.ledgerModules, manifest, places?.cityNamed);
   const host = await partsOf(planner(source.commands), authenticator);
   const parts = { ...host, hashes, ...(await auditOf(host)) };
   const inline = new InlineHost(parts, { keepsVersions });

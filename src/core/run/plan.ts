@@ -12,7 +12,7 @@ import type { LedgerModule } from '../ledger/module.ts';
 import { modulesFor } from '../ledger/modules.ts';
 import { hiddenCommands } from '../scenario/hidden.ts';
 import { lastMs } from '../scenario/last-ms.ts';
-import { writtenOut } from '../scenario/network-links.ts';
+import { type CityNamed, type WrittenOut, writtenOut } from '../scenario/network-links.ts';
 import { type SingleCommand, singleCommands } from '../scenario/operators.ts';
 import { verdictName } from '../scenario/renamed-verdicts.ts';
 import {
@@ -49,6 +49,7 @@ export function createPlanner(
   authenticator: Authenticator,
   modules: readonly LedgerModule[],
   manifest: Manifest,
+  cityNamed?: CityNamed,
 ): Planner {
   const { scenario, rows, seed } = source;
   const { protocol, workload } = scenario;
@@ -56,6 +57,7 @@ export function createPlanner(
   const clients = shareOut(rows, workload, signer);
   const options = optionsOf(scenario, manifest);
   const members = firstMembers({ replicas: protocol.replicas, options });
+  const network = writtenOut(scenario.network, cityNamed);
   const fixed = {
     scenario: scenario.id,
     protocol: protocol.id,
@@ -66,9 +68,9 @@ export function createPlanner(
     bugs: protocol.bugs,
     applicationBugs: scenario.applicationBugs ?? [],
     authenticator: protocol.options.authenticator,
-    network: networkOf(scenario, seed),
+    network: networkOf(network, protocol.replicas, seed),
     clients,
-    preface: prefaceOf(source),
+    preface: prefaceOf(source, network),
   };
   const genesis = genesisOf(authenticator, rows, workload.opening, modules);
   const planted = fixed.applicationBugs.map(({ bug }) => bug);
@@ -147,11 +149,11 @@ function compileCommand(command: SingleCommand, signer: RowSigner): SimCommand {
   }
 }
 
-function networkOf({ network, protocol }: Scenario, seed: number): NetworkConfig {
-  const { delayMs, links, topology = { kind: 'mesh' }, ...rates } = writtenOut(network);
+function networkOf(network: WrittenOut, replicas: number, seed: number): NetworkConfig {
+  const { delayMs, links, topology = { kind: 'mesh' }, ...rates } = network;
   return {
     ...rates,
-    ...(topology.kind !== 'mesh' && { neighbours: neighboursOf(topology, protocol.replicas, seed) }),
+    ...(topology.kind !== 'mesh' && { neighbours: neighboursOf(topology, replicas, seed) }),
     ...(topology.kind === 'gossip' && { fanOut: topology.fanOut }),
     delay: delayOf(delayMs),
     links: links.map(({ delayMs: delay, ...link }) => ({
@@ -185,10 +187,9 @@ function untilOf(
  * The start of the trace hash: everything that shapes the run, without names and expectations. Commands are
  * hashed as events, so the hash does not depend on whether they come from the session or the scenario.
  */
-function prefaceOf({ scenario, rows, seed }: Omit<RunSource, 'commands'>): Digest {
+function prefaceOf({ scenario, rows, seed }: Omit<RunSource, 'commands'>, network: WrittenOut): Digest {
   const { id: _id, title: _title, story: _story, ...unnamed } = withoutCommentary(scenario);
   const { expect: _expect, commands: _commands, ...shape } = unnamed;
-  const network = writtenOut(scenario.network);
   const workload = namelessWorkload(scenario.workload, rows);
   const until = { ...scenario.until, ms: lastMs(scenario, rows) };
   const { operators: _operators, ...protocol } = scenario.protocol;

@@ -3,8 +3,9 @@
  * links, and the trace hash covers them.
  */
 
+import { invariant } from '../kernel/assert.ts';
 import type { Endpoint } from '../kernel/ids.ts';
-import { cityNamed } from './places/cities.ts';
+import type { City } from './places/cities.ts';
 import { delayMsBetween, usualStretch } from './places/distance.ts';
 import type { DelayMs, Region, Scenario, ScenarioLink } from './types.ts';
 
@@ -14,16 +15,21 @@ interface Ends {
 }
 type SingleLink = ScenarioLink & Ends;
 
-type WrittenOut = Omit<Scenario['network'], 'regions' | 'stretch' | 'links'> & {
+/** `cityNamed()`. Only regions need the table of cities, so the caller brings it. */
+export type CityNamed = (name: string) => City;
+
+export type WrittenOut = Omit<Scenario['network'], 'regions' | 'stretch' | 'links'> & {
   readonly links: readonly SingleLink[];
 };
 
 /** The network with each link once and without regions. `links` override the delays of regions. */
-export function writtenOut(network: Scenario['network']): WrittenOut {
+export function writtenOut(network: Scenario['network'], cityNamed?: CityNamed): WrittenOut {
   const { regions = [], stretch = usualStretch, links, ...common } = network;
   // These links keep their order, because the trace hash covers it.
   if (regions.length === 0 && links.every(isSingle)) return { ...common, links };
-  const near = regions.flatMap((one) => regions.flatMap((other) => linksBetween(one, other, stretch)));
+  const near = regions.flatMap((one) =>
+    regions.flatMap((other) => linksBetween(one, other, stretch, cityNamed)),
+  );
   const found = new Map<string, SingleLink>();
   for (const link of [...near, ...links]) {
     for (const ends of endsOf(link)) {
@@ -46,8 +52,13 @@ function isSingle(link: ScenarioLink): link is SingleLink {
 }
 
 /** The links from one region to another, or inside one region. Empty if no delay is given. */
-function linksBetween(one: Region, other: Region, stretch: number): readonly ScenarioLink[] {
-  const delayMs = delayBetween(one, other) ?? delayByDistance(one, other, stretch);
+function linksBetween(
+  one: Region,
+  other: Region,
+  stretch: number,
+  cityNamed?: CityNamed,
+): readonly ScenarioLink[] {
+  const delayMs = delayBetween(one, other) ?? delayByDistance(one, other, stretch, cityNamed);
   return delayMs === undefined ? [] : [{ from: membersOf(one), to: membersOf(other), delayMs }];
 }
 
@@ -57,8 +68,14 @@ function delayBetween(one: Region, other: Region): DelayMs | undefined {
   return Object.hasOwn(other.to, one.name) ? other.to[one.name] : undefined;
 }
 
-function delayByDistance(one: Region, other: Region, stretch: number): DelayMs | undefined {
+function delayByDistance(
+  one: Region,
+  other: Region,
+  stretch: number,
+  cityNamed?: CityNamed,
+): DelayMs | undefined {
   if (one.city === undefined || other.city === undefined) return undefined;
+  invariant(cityNamed !== undefined, 'expected the table of cities, found none');
   const ms = delayMsBetween(cityNamed(one.city), cityNamed(other.city), stretch);
   return { min: ms, max: ms };
 }

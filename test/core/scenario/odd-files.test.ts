@@ -1,4 +1,5 @@
 /** Changed files get a sentence of ours. No key is dropped, and no name is looked up on a prototype. */
+
 import { expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { runScenario } from '../../../src/assembly/run.ts';
@@ -6,6 +7,7 @@ import { workloadRows } from '../../../src/assembly/workload.ts';
 import { loadLink } from '../../../src/cli/load-link.ts';
 import { encodeLink } from '../../../src/core/scenario/links/encoding.ts';
 import { writtenOut } from '../../../src/core/scenario/network-links.ts';
+import { cityNamed } from '../../../src/core/scenario/places/cities.ts';
 import { isSession, validateScenario, validateSession } from '../../../src/core/scenario/validate.ts';
 import { challenges } from '../../../src/course/challenges/model/challenges.ts';
 import { checkHandIn } from '../../../src/course/challenges/model/hand-in.ts';
@@ -67,7 +69,7 @@ async function outcomeOf(file: object, text: string, name: string): Promise<stri
   if (!scenario.ok) return 'refused';
   const short = { ...scenario.value, until: { quiet: true, ms: 25 } };
   const rows = workloadRows({ ...short, workload: { ...short.workload, count: 1 } }, null);
-  const events = [JSON.stringify(writtenOut(short.network))];
+  const events = [JSON.stringify(writtenOut(short.network, cityNamed))];
   const onEvent = ({ kind, at }: { kind: string; at: number }) => void events.push(`${kind} ${at}`);
   await runScenario(short, rows.ok ? rows.value : [], { hashes: false, onEvent });
   return events.join();

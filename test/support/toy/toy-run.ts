@@ -14,6 +14,7 @@ import { drive } from '../../../src/core/run/drive.ts';
 import { InlineHost } from '../../../src/core/run/inline-host.ts';
 import { createPlanner } from '../../../src/core/run/plan.ts';
 import { type HostParts, ReplicaProcess } from '../../../src/core/run/replica-process.ts';
+import { cityNamed } from '../../../src/core/scenario/places/cities.ts';
 import { builtinTransfers } from '../../../src/core/scenario/rows/builtin-transfers.ts';
 import type { Known, Row, Scenario, ScenarioCommand } from '../../../src/core/scenario/types.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
@@ -67,7 +68,13 @@ export function rowsOf(scenario: Scenario): readonly Row[] {
 export function toyPlan(scenario: Scenario, commands: readonly ScenarioCommand[] = []): RunPlan {
   const authenticator = createSimulated(scenario.seed);
   const source = { scenario, rows: rowsOf(scenario), seed: scenario.seed, openEnded: false };
-  return createPlanner(source, authenticator, [], toyManifest)([...scenario.commands, ...commands]);
+  return createPlanner(
+    source,
+    authenticator,
+    [],
+    toyManifest,
+    cityNamed,
+  )([...scenario.commands, ...commands]);
 }
 
 export function toyParts(plan: RunPlan, manifest = toyManifest): HostParts {
