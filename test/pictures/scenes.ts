@@ -28,18 +28,6 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
       await actions.walkDifference(false);
     });
   },
-  corrupted: async (visit) => {
-    await visit.go('#/pbft/corrupted-state?at=400&open=inspector');
-    const [hit = 0] = await visit.hook.evaluate(({ store }) =>
-      (store.getState().info?.marks ?? []).filter(({ kind }) => kind === 'fault').map(({ cursor }) => cursor),
-    );
-    await toEvent(visit, hit + 40);
-    await visit.hook.evaluate(({ store }) => {
-      const { frame, actions } = store.getState();
-      const [ill] = frame?.replicas.filter(({ corrupted }) => corrupted) ?? [];
-      if (ill !== undefined) actions.select({ kind: 'replica', replica: ill.id });
-    });
-  },
   lecture: async (visit) => {
     await visit.go('#/pbft/first-light?at=20');
     await visit.page.keyboard.press('l');

@@ -22,7 +22,8 @@ export function around({ x, y }: Point, reach: number): Box {
 
 /** The distance from a point to a box; 0 inside. */
 export function gapTo({ left, top, right, bottom }: Box, { x, y }: Point): number {
-  return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+  // `Math.hypot` takes several times as long, and a layout asks this very often.
+  return Math.sqrt(Math.max(left - x, 0, x - right) ** 2 + Math.max(top - y, 0, y - bottom) ** 2);
 }
 
 /** The box of this size inside `room` whose middle is nearest to a point. */

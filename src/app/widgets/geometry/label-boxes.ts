@@ -24,13 +24,13 @@ const LINK_SAMPLES = 16;
 /** One box per replica; null if one of them has no room. */
 export function labelBoxes(seating: Seating, width: number, rows: number): Box[] | null {
   const { replicas, reach, taken, room } = seating;
-  const links = replicas.flatMap((from, id) => samples(from, replicas[(id + 1) % replicas.length] ?? from));
   const boxes: Box[] = [];
-  const isFree = (box: Box) =>
-    replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
-    links.every((at) => gapTo(box, at) >= FROM_LINK) &&
-    [...taken, ...boxes].every((other) => !meets(padded(box), other));
-  for (const place of replicas) {
+  for (const [id, place] of replicas.entries()) {
+    const neighbours = [replicas.at(id - 1), replicas[(id + 1) % replicas.length]];
+    const isFree = (box: Box) =>
+      replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
+      !taken.concat(boxes).some((other) => meets(padded(box), other)) &&
+      neighbours.every((to = place) => isClear(box, place, to));
     const found = middlesAround(place, seating, width, rows * LEADING)
       .map((middle) => within(room, middle, width, rows * LEADING))
       .find(isFree);
@@ -54,11 +54,13 @@ function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: numbe
   return [...beside(out), ...over(down), ...over(-down)];
 }
 
-function samples(from: Point, to: Point): Point[] {
-  return Array.from({ length: LINK_SAMPLES }, (_, index) => ({
-    x: from.x + ((to.x - from.x) * index) / LINK_SAMPLES,
-    y: from.y + ((to.y - from.y) * index) / LINK_SAMPLES,
-  }));
+/** True if a box keeps its distance from the link between two places. */
+function isClear(box: Box, from: Point, to: Point): boolean {
+  for (let share = 0; share < 1; share += 1 / LINK_SAMPLES) {
+    const at = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+    if (gapTo(box, at) < FROM_LINK) return false;
+  }
+  return true;
 }
 
 function padded({ left, top, right, bottom }: Box): Box {
