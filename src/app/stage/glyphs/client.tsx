@@ -87,7 +87,7 @@ function nameLine({ length }: Frame['clients']): Line {
   return { forms: [plural(length, 'client')], tone: 'muted' };
 }
 
-/** "client: 1 of 2 replies", "c1: paid" */
+/** "client: 1 of 2 replies", "c1: done" */
 function stateLine({ request }: ClientFrame, names: readonly string[]): Line {
   if (request === null) return { forms: names, tone: 'muted' };
   const { outcome, state, equal, threshold, asked } = request;
@@ -95,7 +95,7 @@ function stateLine({ request }: ClientFrame, names: readonly string[]): Line {
     forms: [...words.flatMap((word) => names.map((name) => `${name}: ${word}`)), ...words],
     tone: outcome === null ? 'plain' : 'strong',
   });
-  if (outcome !== null) return named([outcome.replace(/:.*/, ''), state === 'rejected' ? 'refused' : 'done']);
+  if (outcome !== null) return named(state === 'rejected' ? ['refused by the ledger', 'refused'] : ['done']);
   const [held, needed] = [weightOf(request, equal), threshold].map(
     (votes) => shareOfVotes(votes, request) ?? votes,
   );

@@ -52,9 +52,11 @@ const WIDTHS = [
   [/[A-LN-Zw_]/, 9.8],
 ] as const;
 
-/** A sentence as it is, and broken in two near its middle. */
+/** A sentence as it is, and broken in two near its middle. A number stays with the word after it. */
 export function wholeOrHalved(text: string): string[] {
-  const cuts = [...text.matchAll(/ (?!USD)/g)].map(({ index }) => index);
+  const cuts = text
+    .split('')
+    .flatMap((sign, at) => (sign === ' ' && !/\d/.test(text[at - 1] ?? '') ? at : []));
   const [cut] = cuts.sort((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2));
   return cut === undefined ? [text] : [text, `${text.slice(0, cut)}\n${text.slice(cut + 1)}`];
 }

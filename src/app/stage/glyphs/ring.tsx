@@ -37,5 +37,6 @@ function arc(from: number, to: number, radius: number): string {
   const gap = Math.min(GAP, (to - from) / 4) / 2;
   const at = (angle: number) =>
     `${(radius * Math.sin(angle)).toFixed(2)} ${(-radius * Math.cos(angle)).toFixed(2)}`;
-  return `M${at(from + gap)}A${radius} ${radius} 0 ${Number(to - from - 2 * gap > Math.PI)} 1 ${at(to - gap)}`;
+  const isLong = to - from - 2 * gap > Math.PI;
+  return `M${at(from + gap)}A${radius} ${radius} 0 ${Number(isLong)} 1 ${at(to - gap)}`;
 }
