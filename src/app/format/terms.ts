@@ -3,10 +3,11 @@ import type { Cluster } from './quorums.ts';
 
 /** Terms as they appear in texts, singular or plural. The last two depend on the cluster. */
 const MEANINGS: readonly (readonly [RegExp, string | ((cluster: Cluster) => string)])[] = [
-  [/^primary$/, 'The replica that leads: it gives each request its place in the order.'],
-  [/^backups?$/, 'A replica that does not lead now. It checks what the leader proposes, and votes.'],
   [/^views?$/, 'The time in which one replica leads. If that one fails, the next view has another leader.'],
   [/^slots?$/, 'A place in the one order that all replicas follow: slot 1 comes first, then slot 2.'],
+  [/^polka$/, 'A quorum of PREVOTEs for one value in one round.'],
+  [/^notarised$/, 'Said of a block for which a quorum has voted. It is not final yet.'],
+  [/^checkpoints?$/, 'A state that a quorum has signed. The log before it can be deleted.'],
   [/^quorums?$/, quorumMeaning],
   [/^f$/, faultsMeaning],
 ];

@@ -25,8 +25,8 @@ export const pbft = defineProtocol({
     'n replicas execute the same requests in the same order, even if up to f = ⌊(n − 1) / 3⌋ of ' +
       'them lie.',
     'Views are numbered, and replica v mod n leads view v: the paper’s primary. The leader gives each ' +
-      'request a slot and proposes it to the backups: PRE-PREPARE.',
-    'A backup that accepts the proposal votes for it: PREPARE. A replica is prepared when it ' +
+      'request a slot and proposes it to the followers: PRE-PREPARE.',
+    'A follower that accepts the proposal votes for it: PREPARE. A replica is prepared when it ' +
       'holds the PRE-PREPARE and q − 1 PREPAREs. Two quorums share an honest replica, so no other ' +
       'request can be prepared in the same slot and view.',
     'A prepared replica votes again: COMMIT. With q COMMITs the slot is committed. At least q − f ' +
@@ -38,7 +38,7 @@ export const pbft = defineProtocol({
       'VIEW-CHANGE.',
     'With q VIEW-CHANGEs, the leader of the new view proposes again: NEW-VIEW. Each slot gets ' +
       'the request whose certificate has the highest view, or a null request if there is no ' +
-      'certificate. Every backup computes these proposals itself from the same VIEW-CHANGEs.',
+      'certificate. Every follower computes these proposals itself from the same VIEW-CHANGEs.',
     'The timeout doubles with each view that fails. When f + 1 replicas want a later view, the ' +
       'others join them.',
     'A replica that missed something gets certificates for single slots, or a whole certified ' + 'state.',

@@ -41,7 +41,7 @@ const proposed = {
   shape: 'square',
   hue: 'proposal',
   says: 'The leader gives a request its slot in this view.',
-  why: 'The leader gives the request a slot, and tells each backup.',
+  why: 'The leader gives the request a slot, and tells each follower.',
   text: 'PRE-PREPARE view {view}, slot {slot}, {digest}',
   vote: true,
 } as const;
@@ -54,9 +54,9 @@ export const prePrepare = signed('PRE-PREPARE', { ...place, request: attached(op
 export const prepare = signed('PREPARE', place, {
   shape: 'triangle',
   hue: 'vote1',
-  says: 'A backup accepts this request, and no other, for this slot in this view.',
+  says: 'A follower accepts this request, and no other, for this slot in this view.',
   why:
-    'First round of votes: each backup tells all others which request it was given. Enough equal votes ' +
+    'First round of votes: each follower tells all others which request it was given. Enough equal votes ' +
     'are a quorum: then no other request can get this slot.',
   text: 'PREPARE view {view}, slot {slot}, {digest}',
   vote: true,

@@ -16,12 +16,12 @@ const words = (text: string) =>
   cutAtTerms(text, byzantine).flatMap((part) => (typeof part === 'string' ? [] : part.word));
 
 it('once each, and f only where it is a number of replicas', () => {
-  expect(words('In view 1 a backup of that view has slot 3, not slots 4 and 5.')).toEqual([
+  expect(words('In view 1 a checkpoint of that view has slot 3, not slots 4 and 5.')).toEqual([
     'view',
-    'backup',
+    'checkpoint',
     'slot',
   ]);
-  expect(words('f + 1 replies: if f fails, the primary of f = 1')).toEqual(['f', 'primary']);
+  expect(words('f + 1 replies: if f fails, the polka of f = 1')).toEqual(['f', 'polka']);
   expect(words('a preview of timeslots')).toEqual([]);
 });
 

@@ -27,7 +27,10 @@ export interface CaptionWords {
 type Of<K extends Said['kind']> = Extract<Said, { readonly kind: K }>;
 
 export function captionWords(said: Said, frame: Frame, info: RunInfo): CaptionWords {
-  const [headline = '', ...rest] = sentencesOf(said, frame, info).filter((sentence) => sentence !== '');
+  const [headline = '', ...rest] = sentencesOf(said, frame, info)
+    .filter((sentence) => sentence !== '')
+    // A number stays in one line with its unit.
+    .map((sentence) => sentence.replace(/(\d) (?=USD|BTC|ms\b|%)/g, '$1\u00a0'));
   return { headline, rest: rest.join(' ') };
 }
 

@@ -73,13 +73,9 @@ function faultOf(
     );
   }
   // Where no liar is tolerated, a liar's mere vote would raise the alarm, and hide what its lie does.
-  const liars =
-    members.faults ||
-    weightOf(
-      members,
-      voters.filter((voter) => !world.isCorrect(voter)),
-    );
-  const sent = surelyCorrect(members.quorum, liars);
+  const isTooSmall = members.faults === 0 && world.cluster.faultsOf(members.total) === 0;
+  const liars = voters.filter((voter) => isTooSmall && !world.isCorrect(voter));
+  const sent = surelyCorrect(members.quorum, members.faults) - weightOf(members, liars);
   if (weightOf(members, senders) >= sent) return null;
   const known =
     senders.length === 0 ? 'no honest replica' : `of the honest replicas only ${replicaNames(senders)}`;

@@ -39,7 +39,7 @@ export const slowPrimary: Behaviour<PbftState> = {
 
 /** The primary and q − 1 backups form a quorum. The others learn of the slot from COMMITs. */
 export const ppToSome: Behaviour<PbftState> = {
-  title: 'as leader proposes to q − 1 backups only',
+  title: 'as leader proposes to q − 1 followers only',
   parameters: {
     to: { kind: 'replicas', optional: true, says: 'Replicas that get proposals. Default: the first q − 1.' },
   },

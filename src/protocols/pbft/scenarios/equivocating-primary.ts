@@ -9,7 +9,7 @@ export const equivocatingPrimary: ScenarioSource = {
   story: [
     'R0 lies: it proposes one request to R1 and another to R2 and R3, in the same slot.',
     'The two requests cannot both get a quorum, because two quorums always share an honest replica.',
-    'The backups change the view, and each request is ordered once. The two signed proposals are evidence.',
+    'The followers change the view, and each request is ordered once. The two signed proposals are evidence.',
   ],
   protocol: { id: 'pbft', replicas: 4 },
   network: { delayMs: { min: 20, max: 20 } },

@@ -8,7 +8,7 @@ export const primaryCrash: ScenarioSource = {
   title: 'The leader crashes',
   story: [
     'R0 leads view 0 and crashes while requests wait.',
-    'The client asks all replicas. The backups’ timers run out, and each sends a ' +
+    'The client asks all replicas. The followers’ timers run out, and each sends a ' +
       'VIEW-CHANGE with its certificates.',
     'R1 collects three of them. Its NEW-VIEW proves that no decision of view 0 is lost.',
   ],

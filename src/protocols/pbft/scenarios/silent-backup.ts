@@ -5,7 +5,7 @@ import type { ScenarioSource } from '../../../core/scenario/schema.ts';
 export const silentBackup: ScenarioSource = {
   version: 1,
   id: 'silent-backup',
-  title: 'One backup says nothing',
+  title: 'One follower says nothing',
   story: [
     'R3 receives everything and sends nothing during the whole run.',
     'Three of four are a quorum, so each phase completes without it. But no other vote may be missing.',

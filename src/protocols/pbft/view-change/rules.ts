@@ -72,7 +72,7 @@ export const changeRules = {
       'VIEW-CHANGE duplicate': 'R{signer}’s VIEW-CHANGE for view {view} or a later one is here already',
       'checkpoint-unneeded': ['a checkpoint at slot 0 has no proof', valid],
       'prepared-too-small': ['P for slot {slot} needs {needed} PREPAREs, has {found}', valid],
-      'prepared-repeats-signer': ['P for slot {slot} counts a backup twice', valid],
+      'prepared-repeats-signer': ['P for slot {slot} counts a follower twice', valid],
       'prepared-by-primary': ['P for slot {slot} counts a PREPARE of its leader R{primary}', valid],
       'prepared-mixed': ['a PREPARE in P for slot {slot} does not match the PRE-PREPARE', valid],
       'prepared-forged': ['a vote in P for slot {slot} is not its signer’s', valid],
@@ -151,7 +151,7 @@ export const changeRules = {
     },
     bugs: {
       'new-view-unchecked': [
-        'PB4: backups do not compute O again',
+        'PB4: followers do not compute O again',
         'A lying leader can propose anything in slots that were decided before.',
       ],
     },

@@ -8,7 +8,7 @@ export const newViewUnchecked = plantedInPbft({
   violated: 'agreement',
   also: ['pbft/newview-preserves'],
   story: [
-    'A rule is missing: backups do not compute for themselves what a NEW-VIEW must propose again.',
+    'A rule is missing: followers do not compute for themselves what a NEW-VIEW must propose again.',
     'R0 and R2 have decided slot 1. The leader of view 1 lies and proposes another request there.',
     'R3 decides that request. With the rule in place, it refuses the NEW-VIEW and moves to view 2.',
   ],

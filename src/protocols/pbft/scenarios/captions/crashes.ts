@@ -21,7 +21,7 @@ export const crashes: Commentaries = {
         on: 'PREPARE',
         say:
           'Did the leader tell everybody the same? ' +
-          'Each backup tells all others which payment it was given for slot 1.',
+          'Each follower tells all others which payment it was given for slot 1.',
       },
       {
         on: 'pbft/prepared',
@@ -84,13 +84,13 @@ export const crashes: Commentaries = {
       {
         on: 'pbft/request',
         say:
-          'The client got no answer and has asked everybody. Now the backups know that a request waits. ' +
+          'The client got no answer and has asked everybody. Now the followers know that a request waits. ' +
           'Watch their timers run down.',
       },
       {
         on: 'pbft/request-timeout',
         say:
-          'The timers have run out. Each backup leaves view 0 and sends a VIEW-CHANGE, with proof of ' +
+          'The timers have run out. Each follower leaves view 0 and sends a VIEW-CHANGE, with proof of ' +
           'everything that it has prepared.',
       },
       {
@@ -104,11 +104,11 @@ export const crashes: Commentaries = {
         on: 'answered',
         say:
           'The client has its answer again. ' +
-          'The backups checked the new leader’s work against the same VIEW-CHANGEs before they voted.',
+          'The followers checked the new leader’s work against the same VIEW-CHANGEs before they voted.',
       },
     ],
     conclusion:
-      'A crashed leader costs time, and nothing else. ' +
+      'A leader that is down costs time, and nothing else. ' +
       'All twenty payments are made once, in one order, by the three replicas that are left.',
   },
   'two-primaries-crash': {

@@ -25,7 +25,7 @@ export const liars: Commentaries = {
         on: 'pbft/request-timeout',
         say:
           'Slot 1 is stuck, and it blocks slot 2. ' +
-          'The backups’ timers have run out, and they ask for a new leader.',
+          'The followers’ timers have run out, and they ask for a new leader.',
       },
       {
         on: 'pbft/send-new-view',
@@ -55,7 +55,7 @@ export const liars: Commentaries = {
       },
     ],
     conclusion:
-      'A silent backup costs nothing, not even time. ' +
+      'A silent follower costs nothing, not even time. ' +
       'That is why a quorum is three of four, and not all.',
   },
   'paid-twice': {

@@ -15,7 +15,7 @@ export const lies: Commentaries = {
         replica: 1,
         say:
           'The clients have asked everybody. ' +
-          'Now the backups know that requests wait, and their timers run.',
+          'Now the followers know that requests wait, and their timers run.',
       },
       {
         on: 'pbft/send-new-view',
@@ -38,7 +38,7 @@ export const lies: Commentaries = {
         replica: 1,
         say:
           'Client c1 has asked everybody. ' +
-          'The backups now know of a request that the leader has not ordered, and their timers run.',
+          'The followers now know of a request that the leader has not ordered, and their timers run.',
       },
       {
         on: 'pbft/send-new-view',
@@ -47,7 +47,7 @@ export const lies: Commentaries = {
       },
     ],
     conclusion:
-      'A leader cannot shut a client out for ever. ' + 'The backups watch every request that they know of.',
+      'A leader cannot shut a client out for ever. ' + 'The followers watch every request that they know of.',
   },
   'lie-equivocate-1-2': {
     captions: [
@@ -96,12 +96,12 @@ export const lies: Commentaries = {
         on: 'start',
         say:
           'The leader R0 will propose slots far ahead of the log. ' +
-          'If the backups kept them all, it could fill their memory.',
+          'If the followers kept them all, it could fill their memory.',
       },
       {
         on: 'refused',
         say:
-          'Every backup refuses slots 10 and 11. ' +
+          'Every follower refuses slots 10 and 11. ' +
           'They lie beyond the window that the last checkpoint allows.',
       },
       {
@@ -178,7 +178,7 @@ export const lies: Commentaries = {
     captions: [
       {
         on: 'start',
-        say: 'The leader will crash, and its successor R1 lies. Must the backups believe a new leader?',
+        say: 'The leader will crash, and its successor R1 lies. Must the followers believe a new leader?',
       },
       {
         on: 'pbft/send-new-view',
@@ -190,7 +190,7 @@ export const lies: Commentaries = {
       {
         on: 'refused',
         say:
-          'Every backup works out from those VIEW-CHANGEs what R1 had to propose. ' +
+          'Every follower works out from those VIEW-CHANGEs what R1 had to propose. ' +
           'It differs, so they ask for view 2 at once.',
       },
     ],
@@ -207,7 +207,7 @@ export const lies: Commentaries = {
         replica: 2,
         say:
           'R1 showed four VIEW-CHANGEs, and a quorum is five. ' +
-          'The missing one might name a decision, so every backup refuses.',
+          'The missing one might name a decision, so every follower refuses.',
       },
     ],
     conclusion:

@@ -118,7 +118,7 @@ export const otherBugs: Commentaries = {
       {
         on: 'pbft/request-timeout',
         say:
-          'The backups give up on an honest leader before any vote can arrive. ' +
+          'The followers give up on an honest leader before any vote can arrive. ' +
           'Every later view will end like this.',
       },
     ],

@@ -61,7 +61,9 @@ export const viewChangeBugs: Commentaries = {
     captions: [
       {
         on: 'start',
-        say: 'A rule is missing: backups believe a NEW-VIEW without checking it. The next leader, R1, lies.',
+        say:
+          'A rule is missing: followers believe a NEW-VIEW without checking it. ' +
+          'The next leader, R1, lies.',
       },
       { on: 'decided', slot: 1, say: 'R0 and R2 have decided slot 1. R3 has missed the COMMITs.' },
       {
@@ -74,7 +76,7 @@ export const viewChangeBugs: Commentaries = {
     ],
     conclusion:
       'One lying leader rewrote a decision. ' +
-      'Backups must work out for themselves what a new view has to propose.',
+      'Followers must work out for themselves what a new view has to propose.',
   },
   'bug-lowest-view-wins': {
     captions: [

@@ -4,7 +4,7 @@ import { lieScenario } from './lie-scenario.ts';
 
 export const ppToSome = lieScenario({
   id: 'lie-pp-to-some',
-  title: 'Lie: one backup hears no proposal',
+  title: 'Lie: one follower hears no proposal',
   story: [
     'R0 leads and sends its proposals to R1 and R2 only, which is enough for a quorum.',
     'The other replicas notice nothing: each request commits as fast as without the lie.',

@@ -7,7 +7,7 @@ export const smallV = lieScenario({
   story: [
     'R0 crashes, and R1 opens its view with one VIEW-CHANGE fewer than a quorum.',
     'So few reports may miss a decision, so no honest replica accepts them.',
-    'The backups refuse and move on to R2.',
+    'The followers refuse and move on to R2.',
   ],
   replicas: 7,
   commands: [

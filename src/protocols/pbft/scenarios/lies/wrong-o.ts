@@ -6,7 +6,7 @@ export const wrongO = lieScenario({
   title: 'Lie: the new leader invents proposals',
   story: [
     'R0 crashes, and R1, next in line, opens its view with a value that nobody prepared.',
-    'Each backup computes from the same VIEW-CHANGEs what must be proposed, and gets another result.',
+    'Each follower computes from the same VIEW-CHANGEs what must be proposed, and gets another result.',
     'They refuse the view at once and move on to R2, with a doubled timeout.',
   ],
   replicas: 7,

@@ -103,40 +103,38 @@ export const elections: Commentaries = {
       {
         on: 'crash',
         replica: 0,
-        say: 'R0, the leader of term 1, is down. Its payment of 40 USD in slot 2 has reached only R1.',
+        say: 'R0, the leader of term 1, is down. Its payment B in slot 2 has reached only R1.',
       },
       {
         on: 'crash',
         replica: 4,
-        say:
-          'R4 won term 2, wrote a payment of 10 USD into slot 2, and is down too. ' +
-          'Nobody else holds that entry.',
+        say: 'R4 won term 2, wrote payment C into slot 2, and is down too. Nobody else holds C.',
       },
       {
         on: 'raft/old-term',
         replica: 1,
         say:
-          'R1 leads, and the 40 USD are on four of five replicas. Still R1 does not commit them: ' +
-          'the entry is from an old term.',
+          'R1 leads, and B is on four of five replicas. Still R1 does not commit it: ' +
+          'B is from an old term, and C is newer.',
       },
       {
         on: 'leader',
         replica: 4,
         say:
           'R4 is back, and has won term 5. ' +
-          'Its last entry is from term 2, newer than everybody else’s, so they had to vote for it.',
+          'Its log ends with term 2 and all others with term 1, so they voted for it. Watch B.',
       },
       {
         on: 'decided',
         replica: 0,
         slot: 2,
         say:
-          'R4 has overwritten slot 2 everywhere. An entry that four of five had stored is gone. ' +
-          'Luckily, nobody had committed it.',
+          'C has replaced B everywhere. An entry that four of five had stored is gone. ' +
+          'That is why R1 did not commit it.',
       },
     ],
     conclusion:
       'A majority of copies is not enough. A leader may count copies only for entries of its own term. ' +
-      'The client asked again, and its 40 USD are in slot 4.',
+      'B’s client asked again, so B is paid in slot 4.',
   },
 };

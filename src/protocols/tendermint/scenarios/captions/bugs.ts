@@ -11,14 +11,12 @@ export const bugs: Commentaries = {
       {
         on: 'decided',
         slot: 1,
-        say:
-          'R0, R2 and R3 have locked the payment of 25 USD. ' +
-          'Only R3 got three PRECOMMITs, and has decided it.',
+        say: 'R0, R2 and R3 have locked payment A. Only R3 got three PRECOMMITs, and has decided it.',
       },
       {
         on: 'tendermint/timeout',
         replica: 0,
-        say: 'R1 proposes the payment of 40 USD in round 1. R0 and R2 prevote it, in spite of their locks.',
+        say: 'R1 proposes payment B in round 1. R0 and R2 prevote it, in spite of their locks.',
       },
     ],
     conclusion:
@@ -28,17 +26,11 @@ export const bugs: Commentaries = {
   'bug-polka-unchecked': {
     captions: [
       { on: 'start', say: 'A rule is missing: nobody checks the polka that a proposal names. R1 will lie.' },
-      {
-        on: 'decided',
-        slot: 1,
-        say: 'R0, R2 and R3 have locked the payment of 25 USD. Only R3 has decided it.',
-      },
+      { on: 'decided', slot: 1, say: 'R0, R2 and R3 have locked payment A. Only R3 has decided it.' },
       {
         on: 'tendermint/timeout',
         replica: 0,
-        say:
-          'R1 proposes the payment of 40 USD, and claims a polka for it. ' +
-          'R0 and R2 believe that, and prevote it.',
+        say: 'R1 proposes payment B, and claims a polka for it. R0 and R2 believe that, and prevote it.',
       },
     ],
     conclusion: 'A bare claim opened the locks. Only three signed PREVOTEs may do that.',
@@ -175,11 +167,7 @@ export const bugs: Commentaries = {
   'bug-lock-forgotten': {
     captions: [
       { on: 'start', say: 'A rule is missing: locks are not written to disk. Nobody lies.' },
-      {
-        on: 'decided',
-        slot: 1,
-        say: 'R0, R2 and R3 have locked the payment of 25 USD. Only R3 has decided it.',
-      },
+      { on: 'decided', slot: 1, say: 'R0, R2 and R3 have locked payment A. Only R3 has decided it.' },
       { on: 'recover', say: 'R0 and R2 have restarted, and their locks are gone.' },
     ],
     conclusion:

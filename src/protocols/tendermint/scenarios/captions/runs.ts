@@ -78,15 +78,13 @@ export const runs: Commentaries = {
       {
         on: 'tendermint/lock',
         say:
-          'Only R0 has seen three PREVOTEs. It locks the payment, and the others do not know that. ' +
+          'Only R0 has seen three PREVOTEs. It locks payment A, and the others do not know that. ' +
           'Now the liar falls silent.',
       },
       {
         on: 'tendermint/timeout',
         replica: 1,
-        say:
-          'R1 and R2 have run out of time. ' +
-          'Every quorum needs R0 now, and R0 will accept nothing but its locked payment.',
+        say: 'R1 and R2 have run out of time. Every quorum needs R0 now, and R0 will accept nothing but A.',
       },
       {
         on: 'tendermint/lock',
@@ -96,7 +94,7 @@ export const runs: Commentaries = {
       {
         on: 'tendermint/propose',
         replica: 1,
-        say: 'R1 leads round 1, and proposes the value of that polka. R0’s lock allows it.',
+        say: 'R1 leads round 1, and proposes A, the value of that polka. R0’s lock allows it.',
       },
     ],
     conclusion:
