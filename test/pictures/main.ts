@@ -53,8 +53,8 @@ async function photograph(browser: Browser, scheme: Scheme): Promise<void> {
     await one(name, await visit(browser, ground.address, { scheme }), scene);
   }
   const opening = (newcomer: Visit) => newcomer.go('');
-  await one('first-screen', await visit(browser, ground.address, { scheme, first: true }), opening);
-  await one('phone', await visit(browser, ground.address, { scheme, first: true, phone: true }), opening);
+  await one('first-screen', await visit(browser, ground.address, { scheme }), opening);
+  await one('phone', await visit(browser, ground.address, { scheme, phone: true }), opening);
 
   async function one(name: string, visitor: Visit, scene: (visit: Visit) => Promise<void>): Promise<void> {
     if (isAsked(name)) {

@@ -67,9 +67,9 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     await page.getByRole('combobox', { name: /its next/ }).selectOption('PRE-PREPARE');
     for (const id of [2, 3]) {
       const hears = page.getByRole('group', { name: `R${id} hears` });
-      await hears.getByRole('radio', { name: 'B' }).click();
+      await hears.getByRole('radio', { name: 'lie' }).click();
     }
-    await page.getByRole('combobox', { name: 'digest of version B' }).selectOption('request 1 of c0');
+    await page.getByRole('combobox', { name: 'digest of the lie' }).selectOption('request 1 of c0');
   },
   n16: async (visit) => {
     await visit.go('#/pbft/fault-free');

@@ -28,21 +28,16 @@ const PHONE: BrowserContextOptions = {
 };
 const LAPTOP: BrowserContextOptions = { viewport: { width: 1280, height: 800 } };
 
-/** @param first the very first visit: only stage, sentence and button */
 export async function visit(
   browser: Browser,
   address: string,
-  { scheme, phone = false, first = false }: { scheme: Scheme; phone?: boolean; first?: boolean },
+  { scheme, phone = false }: { scheme: Scheme; phone?: boolean },
 ): Promise<Visit> {
   const context = await browser.newContext({
     ...(phone ? PHONE : LAPTOP),
     colorScheme: scheme,
     serviceWorkers: 'block',
   });
-  if (!first)
-    await context.addInitScript(() =>
-      localStorage.setItem('quorumscope.preferences.1', JSON.stringify({ fewControls: false })),
-    );
   const page = await context.newPage();
   page.on('pageerror', (error) => process.stderr.write(`${error.message}\n`));
   let hook: JSHandle<Hook> | null = null;

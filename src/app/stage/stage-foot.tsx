@@ -2,6 +2,7 @@
  * The line below the picture: the legend of the messages in flight, the faults, links that the run has made
  * useful, and what the picture simplifies.
  */
+import { weightOf } from '../../core/kernel/members.ts';
 import { faultyCount, tooManyFaulty } from '../../core/text/faults.ts';
 import { shareOfVotes } from '../../core/text/member-changes.ts';
 import { pluralOf, wholeSentence } from '../../core/text/names.ts';
@@ -54,7 +55,8 @@ function PinnedSlot({ frame }: { readonly frame: Frame }) {
 /** Why the run stopped, or else how one acts. A broken promise is described above the picture instead. */
 function Remark({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }) {
   const stopped = useUi((state) => state.stopped);
-  if (frame.broken !== undefined) return null;
+  const isComposing = useUi((state) => state.composing !== null);
+  if (frame.broken !== undefined || isComposing) return null;
   if (stopped !== null) return <p>{wholeSentence(stopWords(stopped))}</p>;
   const isUntouched = info.interventions.length + frame.faulty.now.length === 0 && frame.viewer === undefined;
   return isUntouched && <p>Click a replica to make it fail or lie.</p>;
@@ -124,7 +126,7 @@ export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
         </span>
       ) : (
         <span>
-          faulty now: {faultyCount(frame.faulty)}
+          faulty now: {shareOfVotes(weightOf(frame.faulty, now), frame.faulty) ?? faultyCount(frame.faulty)}
           {work === undefined && (
             <>
               , <Told text={`f = ${shareOfVotes(limit, frame.faulty) ?? grouped(limit)}`} />

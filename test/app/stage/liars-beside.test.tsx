@@ -14,6 +14,7 @@ it('counts a liar against zero, not against the crashes that are tolerated', asy
   expect(await words({ protocol: 'Raft' })).toContain('f = 1');
   for (const kind of ['liar', 'lost-disk', 'damage'] as const)
     expect(await words({ protocol: 'Raft', beyond: [{ kind, replicas: [2] }] })).toMatch(/1.*0$/);
+  expect(await words({ weights: [5000, 4120, 880], limit: 3333 })).toMatch(/8\.8\s%.*33\.3\s%/);
   expect(await words({ protocol: 'Nakamoto', work: 30 })).toMatch(/^[^=]*30 %/);
 });
 

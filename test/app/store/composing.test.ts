@@ -38,7 +38,7 @@ const sheet: LieSheet = {
 };
 const forked: Composing = {
   ...newComposing(0),
-  hears: { 3: 'B' },
+  hears: { 3: 'lie' },
   edits: { digest: 'c0/1' },
   along: [0, 1],
 };
@@ -69,10 +69,10 @@ it('one command per liar: the lie, and the votes for it towards whoever hears it
   expect(lieCommands({ ...forked, along: [] }, sheet, null, 4)).toHaveLength(1);
 });
 
-it('offers no votes that cannot say it, none of those who hear B, and none before B says something', () => {
+it('offers no votes that cannot say it, none of those who hear the lie, and none before it says something', () => {
   const offered = (composing: Composing) => supportingVotes(composing, sheet).map(({ replica }) => replica);
   expect(offered(forked)).toEqual([0, 1]);
-  expect(offered({ ...forked, hears: { 1: 'B' } })).toEqual([0]);
+  expect(offered({ ...forked, hears: { 1: 'lie' } })).toEqual([0]);
   expect(offered({ ...forked, edits: {} })).toEqual([]);
 });
 

@@ -54,7 +54,7 @@ test(
       await expect(replica(page, 0)).toHaveAccessibleName(/^R0, down/);
 
       await moveByKey(page, 'v');
-      await expect(page.getByRole('button', { name: /^R[123], leader, view 1/ })).toHaveCount(1);
+      await expect(page.getByRole('button', { name: /^R[123], (next )?leader, view 1/ })).toHaveCount(1);
       await expectNoAxeViolations(areas(page, 'stage'));
 
       await moveByKey(page, 'x');

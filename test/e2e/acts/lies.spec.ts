@@ -17,15 +17,13 @@ test(
       await page.keyboard.press('f');
       await compose(page);
       const tell = panel(page).getByRole('button', { name: 'Let R0 tell it' });
-      await expect(panel(page)).toContainText('B or nothing');
+      await expect(panel(page)).toContainText('the lie or nothing');
       await expect(panel(page).getByText('it has no other')).toBeVisible();
       await replica(page, 2).click();
-      await hears(page, 3).getByRole('radio', { name: 'B' }).click();
-      await expect(hears(page, 2).getByRole('radio', { name: 'B' })).toBeChecked();
-      await expect(panel(page)).toContainText('B says the');
-      await panel(page)
-        .getByRole('combobox', { name: 'digest of version B' })
-        .selectOption('request 1 of c0');
+      await hears(page, 3).getByRole('radio', { name: 'lie' }).click();
+      await expect(hears(page, 2).getByRole('radio', { name: 'lie' })).toBeChecked();
+      await expect(panel(page)).toContainText('lie says the');
+      await panel(page).getByRole('combobox', { name: 'digest of the lie' }).selectOption('request 1 of c0');
       await expectNoAxeViolations(panel(page));
       await tell.click();
       await expect(panel(page)).toBeHidden();
@@ -36,9 +34,7 @@ test(
       await replica(page, 0).click({ button: 'right' });
       await compose(page);
       await replica(page, 3).click();
-      await panel(page)
-        .getByRole('combobox', { name: 'digest of version B' })
-        .selectOption('request 1 of c0');
+      await panel(page).getByRole('combobox', { name: 'digest of the lie' }).selectOption('request 1 of c0');
       await panel(page).getByRole('button', { name: 'R0: COMMIT' }).click();
       await panel(page).getByRole('button', { name: 'R1: PREPARE, COMMIT' }).click();
       await expectNoAxeViolations(panel(page));
@@ -63,9 +59,9 @@ test(
       await tabTo(page, type);
       await page.keyboard.type('PRE');
       await expect(panel(page)).toContainText(/Honestly: PRE-PREPARE.*slot 2/);
-      await tabTo(page, hears(page, 3).getByRole('radio', { name: 'A' }));
+      await tabTo(page, hears(page, 3).getByRole('radio', { name: 'truth' }));
       await page.keyboard.press('ArrowRight');
-      const digest = panel(page).getByRole('combobox', { name: 'digest of version B' });
+      const digest = panel(page).getByRole('combobox', { name: 'digest of the lie' });
       await tabTo(page, digest);
       await page.keyboard.type('request 1');
       await expect(digest.locator('option:checked')).toHaveText('request 1 of c0');
@@ -138,7 +134,7 @@ async function expectForkAndWayBack(page: Page): Promise<void> {
 }
 
 /**
- * R2 and R3 are prepared for version B, the first request, whose letter is A. Nobody is committed. View 1 has
+ * R2 and R3 are prepared for the lie, the first request, whose letter is A. Nobody is committed. View 1 has
  * to propose it again, and R0 is convicted.
  */
 async function expectViewChangeWithB(page: Page): Promise<void> {

@@ -67,7 +67,7 @@ test(
       await expect(page.getByRole('button', { name: 'Mailbox: 1 held back' })).toBeVisible();
       await row(0).getByRole('button', { name: 'R3' }).press('Enter');
       await row(0).getByRole('button', { name: 'Edit…' }).press('Enter');
-      await row(0).getByRole('combobox', { name: 'digest of version B' }).selectOption('the null request');
+      await row(0).getByRole('combobox', { name: 'digest of the lie' }).selectOption('the null request');
       await row(0).getByRole('button', { name: 'Say it so' }).press('Enter');
       await expect(held(page)).toContainText(/R0: PRE-PREPARE.*null/);
       await row(0).getByRole('button', { name: 'Drop' }).press('Enter');

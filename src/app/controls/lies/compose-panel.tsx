@@ -1,5 +1,5 @@
 /**
- * The form for a composed lie: a liar, one of its messages, and which replicas receive version A, version B
+ * The form for a composed lie: a liar, one of its messages, and which replicas receive the truth, the lie
  * or nothing. Recipients are chosen here or by a click on the stage.
  */
 import { useEffect } from 'react';
@@ -84,7 +84,7 @@ function Compose({ composing }: { readonly composing: Composing }) {
           <MessageChoice sheet={sheet} onType={(type) => change({ type, edits: {}, along: [] })} />
           <Recipients composing={composing} replicas={info.replicas} onHears={(hears) => change({ hears })} />
           <div className="lie-version">
-            <h3>Version B</h3>
+            <h3>The lie</h3>
             <FieldEditor
               fields={sheet.fields}
               edits={composing.edits}
@@ -143,14 +143,14 @@ interface AlongProps {
   readonly onAlong: (along: Composing['along']) => void;
 }
 
-/** Other liars that vote for version B. A false proposal achieves nothing without votes. */
+/** Other liars that vote for the lie. A false proposal achieves nothing without votes. */
 function Along({ composing, sheet, onAlong }: AlongProps) {
   const offered = supportingVotes(composing, sheet);
   if (offered.length === 0) return null;
   const { along } = composing;
   return (
     <fieldset className="lie-row lie-along">
-      <legend>Accomplices, who vote for B</legend>
+      <legend>Accomplices, who vote for the lie</legend>
       {offered.map(({ replica, votes }) => (
         <button
           key={replica}
@@ -174,7 +174,7 @@ interface RecipientsProps {
   readonly onHears: (hears: Composing['hears']) => void;
 }
 
-const VERSIONS: readonly Hears[] = ['A', 'B', 'nothing'];
+const VERSIONS: readonly Hears[] = ['truth', 'lie', 'nothing'];
 
 function Recipients({ composing, replicas, onHears }: RecipientsProps) {
   return (
@@ -186,9 +186,7 @@ function Recipients({ composing, replicas, onHears }: RecipientsProps) {
         onPut={(id, hears) => onHears({ ...composing.hears, [id]: hears })}
         verb="hears"
       />
-      <p className="hint">
-        A is the honest version. You can also click a replica on the stage: A, B, nothing.
-      </p>
+      <p className="hint">A click on a replica in the picture also changes what it hears.</p>
     </div>
   );
 }

@@ -47,7 +47,7 @@ interface EditorProps {
 
 function Editor({ field, value, onChange }: EditorProps) {
   const { edit } = field;
-  const label = `${field.field} of version B`;
+  const label = `${field.field} of the lie`;
   switch (edit?.kind) {
     case 'number':
       return <NumberChoice {...edit} label={label} isWhole value={value} onChange={onChange} />;

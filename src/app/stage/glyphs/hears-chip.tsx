@@ -15,7 +15,7 @@ export function HearsChip({ replica, y }: HearsChipProps) {
     return composing.liar === replica ? 'liar' : hearsOf(composing, replica);
   });
   if (word === null) return null;
-  const width = word === 'nothing' ? 56 : word === 'liar' ? 36 : 24;
+  const width = 8 + 7 * word.length;
   return (
     <g transform={`translate(0 ${y})`}>
       <rect className="hears-chip" x={-width / 2} y={-9} width={width} height={18} rx={2} />

@@ -1,6 +1,6 @@
 /**
  * The state of a lie while it is composed: which replica receives which version, the changed fields of
- * version B, and the replicas that vote for it.
+ * the lie, and the replicas that vote for it.
  */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ComposedLie, LieField } from '../../../core/kernel/lie.ts';
@@ -8,7 +8,8 @@ import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { LieSheet, LieVote } from '../../../session/lies/lie-sheet.ts';
 
 /** `A` is the honest version. */
-export type Hears = 'A' | 'B' | 'nothing';
+/** Words, because the letters belong to the values of the run. */
+export type Hears = 'truth' | 'lie' | 'nothing';
 
 export type Edits = Readonly<Record<string, unknown>>;
 
@@ -17,9 +18,9 @@ export interface Composing {
   /** The chosen message type; null for the liar's next message of any type. */
   readonly type: string | null;
   readonly hears: Readonly<Record<ReplicaId, Hears>>;
-  /** Changed fields of version B. */
+  /** Changed fields of the lie. */
   readonly edits: Edits;
-  /** Replicas that also vote for B, towards the receivers of B. The liar itself may be one of them. */
+  /** Replicas that also vote for the lie, towards its receivers. The liar itself may be one of them. */
   readonly along: readonly ReplicaId[];
 }
 
@@ -28,18 +29,18 @@ export function newComposing(liar: ReplicaId): Composing {
 }
 
 export function hearsOf({ hears }: Composing, replica: ReplicaId): Hears {
-  return hears[replica] ?? 'A';
+  return hears[replica] ?? 'truth';
 }
 
 /** The order in which clicks change a recipient's version. */
 export function nextHears(hears: Hears): Hears {
-  if (hears === 'A') return 'B';
-  return hears === 'B' ? 'nothing' : 'A';
+  if (hears === 'truth') return 'lie';
+  return hears === 'lie' ? 'nothing' : 'truth';
 }
 
 /** The lie as a command for exactly this message, identified by type, view and slot. */
 function lieOf(composing: Composing, sheet: LieSheet, replicas: number): ComposedLie {
-  const [b, nothing] = [hearers(composing, replicas, 'B'), hearers(composing, replicas, 'nothing')];
+  const [b, nothing] = [hearers(composing, replicas, 'lie'), hearers(composing, replicas, 'nothing')];
   return {
     ...messageOf(sheet),
     ...(b.length > 0 && { versions: [{ to: b, edits: composing.edits }] }),
@@ -47,24 +48,24 @@ function lieOf(composing: Composing, sheet: LieSheet, replicas: number): Compose
   };
 }
 
-/** A replica's votes that can carry version B. */
+/** A replica's votes that can carry the lie. */
 export interface SupportingVotes {
   readonly replica: ReplicaId;
   readonly votes: readonly LieVote[];
 }
 
-/** The votes that can carry version B. Honest receivers of B vote for it anyway, so they are left out. */
+/** The votes that can carry the lie. Its honest receivers vote for it anyway, so they are left out. */
 export function supportingVotes(
   composing: Composing,
   { votes }: Pick<LieSheet, 'votes'>,
 ): readonly SupportingVotes[] {
   const edits = Object.entries(composing.edits);
-  const isHeard = Object.values(composing.hears).includes('B');
+  const isHeard = Object.values(composing.hears).includes('lie');
   const able = votes.filter(
     ({ replica, fields }) =>
       isHeard &&
       edits.length > 0 &&
-      (replica === composing.liar || hearsOf(composing, replica) === 'A') &&
+      (replica === composing.liar || hearsOf(composing, replica) === 'truth') &&
       edits.every(([name, value]) => canSay(fields, name, value)),
   );
   const replicas = [...new Set(able.map(({ replica }) => replica))];
@@ -99,7 +100,7 @@ export function lieCommands(
 }
 
 function voteLie(composing: Composing, vote: LieVote, replicas: number): ComposedLie {
-  const to = hearers(composing, replicas, 'B').filter((id) => id !== vote.replica);
+  const to = hearers(composing, replicas, 'lie').filter((id) => id !== vote.replica);
   return { ...messageOf(vote), versions: [{ to, edits: composing.edits }] };
 }
 
@@ -116,9 +117,9 @@ function hearers(composing: Composing, replicas: number, wanted: Hears): Replica
 export function missingPart(composing: Composing, replicas: number): string | null {
   const hears = (wanted: Hears) => hearers(composing, replicas, wanted).length > 0;
   const edited = Object.keys(composing.edits).length > 0;
-  if (hears('B') && !edited) return 'Version B says the same as version A: change one of its fields.';
-  if (!hears('B') && !hears('nothing'))
-    return 'All replicas hear the honest version: choose who hears B or nothing.';
+  if (hears('lie') && !edited) return 'The lie says the same as the truth: change one of its fields.';
+  if (!hears('lie') && !hears('nothing'))
+    return 'All replicas hear the truth: choose who hears the lie or nothing.';
   return null;
 }
 

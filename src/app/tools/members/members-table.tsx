@@ -17,8 +17,9 @@ interface MembersTableProps {
 }
 
 /** The longest weight has 21 characters with its commas. */
-function roomFor(text = '') {
-  return { width: `calc(${Math.min(Math.max(text.length, 4), 21)}ch + 24px)` };
+function roomFor(votes: readonly string[]) {
+  const longest = Math.max(4, ...votes.map(({ length }) => length));
+  return { width: `calc(${Math.min(longest, 21)}ch + 24px)` };
 }
 
 export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersTableProps) {
@@ -26,7 +27,7 @@ export function MembersTable({ rules, votes, names, onVotes, onNames }: MembersT
   const weight = (id: number) => (
     <NumberInput
       aria-label={`Votes of ${endpointName(id)}`}
-      style={roomFor(votes[id])}
+      style={roomFor(votes)}
       value={votes[id] ?? ''}
       onChange={(text) => onVotes(votes.with(id, text))}
     />
