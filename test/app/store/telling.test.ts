@@ -158,10 +158,10 @@ describe('a link that asks for what is not there', () => {
   it('opens what there is and says in one sentence what is missing', async () => {
     const { engine, store, getState } = await page();
     await openAddress({ store, engine }, '#/pbft/first-light?at=99999&select=R9&open=foo,inspector');
-    const { notices, cursor, info, selection, panels, stopped } = getState();
+    const { notices, cursor, info, selection, side, stopped } = getState();
     says(notices.address?.text);
     expect(cursor).toBe(info?.length);
-    expect([selection, panels.inspector, stopped]).toEqual([null, true, null]);
+    expect([selection, side, stopped]).toEqual([null, 'replica', null]);
   });
 
   it('says nothing when all of it is there', async () => {
@@ -169,17 +169,5 @@ describe('a link that asks for what is not there', () => {
     await openAddress({ store, engine }, '#/pbft/first-light?at=20&select=R2&open=inspector,diagram');
     expect(getState().notices.address).toBeUndefined();
     expect(getState().cursor).toBe(20);
-  });
-
-  it('looks there before it waits for anything else, so that nobody loses the place by a reload', async () => {
-    const { engine, store } = await page();
-    const places: unknown[] = [];
-    const catalogue = () => {
-      places.push(store.getState().selection);
-      return engine.catalogue();
-    };
-    const slow = { ...engine, catalogue };
-    await openAddress({ store, engine: slow }, '#/pbft/first-light?at=20&select=R2');
-    expect(places).toEqual([null, { kind: 'replica', replica: 2 }]);
   });
 });

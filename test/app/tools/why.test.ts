@@ -149,9 +149,9 @@ describe('from a seat', () => {
     const { frame, info } = await inLocalView(40_000);
     const table = textOf(await markup(createElement(TableTwin), { frame, info, pinnedSlot: null }));
     expect(table.match(/not known/g)).toHaveLength(17);
-    expect(table).toMatch(/R2 up 0/);
+    expect(table).toMatch(/R2 follower 0/);
     expect(table).toMatch(/lately: 3/);
-    expect(table).not.toMatch(/in flight: |R[013] up/);
+    expect(table).not.toMatch(/in flight: |R[013] (leader|follower)/);
   });
 
   it('no era of the strip has a name: who leads which view elsewhere is not known', async () => {

@@ -6,6 +6,7 @@ import { createElement, type ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { type Page, PageContext } from '../../../src/app/store/hooks/use-store.ts';
 import type { UiState } from '../../../src/app/store/state/state.ts';
+import { INITIAL_TEACHING } from '../../../src/app/store/state/teaching.ts';
 import { INITIAL_TOOLS } from '../../../src/app/store/state/tools.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import { createFakeEngine } from './fake-engine.ts';
@@ -24,7 +25,8 @@ export async function markup(component: ReactElement, changes: Partial<UiState> 
   const state = {
     catalogue: [],
     frame,
-    lesson: null,
+    landed: frame,
+    ...INITIAL_TEACHING,
     info: changes.info ?? (await runInfo()),
     verdicts: [],
     cursor: frame.cursor,

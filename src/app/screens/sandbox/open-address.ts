@@ -53,7 +53,6 @@ async function openAsked(
     actions.notify('scenario', null);
     return refuse(store, { text: `The link could not be opened. ${why}` });
   }
-  // Must follow without waiting; otherwise the address would be written without the place.
   const absent = asked.place === undefined ? null : applyPlace(store, asked.place);
   const { seat = null } = asked.place ?? {};
   if (seat !== null && seat < (store.getState().info?.replicas ?? 0)) await actions.setLocalView(seat);
