@@ -196,8 +196,8 @@ describe('letters of contested values', () => {
 
   it('stand in the log, in the texture that the stage gives them', async () => {
     const html = await log([
-      { slot: 1, digest: 'a'.repeat(64), letter: 'A' },
-      { slot: 1, digest: 'b'.repeat(64), letter: 'B' },
+      { slot: 1, digest: 'a'.repeat(64), letter: 'A', rank: 0 },
+      { slot: 1, digest: 'b'.repeat(64), letter: 'B', rank: 1 },
     ]);
     expect(html).toMatch(/insp-letter is-stripes/);
     expect(html).toMatch(/insp-level is-full is-stripes has-letter/);
@@ -207,7 +207,7 @@ describe('letters of contested values', () => {
 
   it('are absent while a slot has had one value', async () => {
     expect(await log([])).not.toMatch(/insp-letter|has-letter/);
-    expect(await log([{ slot: 2, digest: 'b'.repeat(64), letter: 'B' }])).not.toMatch(/insp-letter/);
+    expect(await log([{ slot: 2, digest: 'b'.repeat(64), letter: 'B', rank: 1 }])).not.toMatch(/insp-letter/);
   });
 });
 

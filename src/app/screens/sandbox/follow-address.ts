@@ -39,7 +39,7 @@ export function followAddress(page: Page): () => void {
     if (state.info === null || opening > 0) return;
     const rests = state.mode !== 'playing' && state.mode !== 'moving' && !state.busy;
     if (state.info.scenario.id !== before.info?.scenario.id) {
-      history.pushState(null, '', location.hash);
+      setAddress('pushState', location.hash);
       writeIn(0);
     } else if (rests && isElsewhere(state, before)) writeIn(WRITE_AFTER_MS);
   });
@@ -75,8 +75,12 @@ async function write(store: UiStore, isWanted: () => boolean): Promise<void> {
   // after a reload.
   if (hash === null) tellOnce(store, SENTENCES.tooLarge);
   written.set(store, hash ?? SANDBOX);
+  setAddress('replaceState', hash ?? SANDBOX);
+}
+
+function setAddress(how: 'pushState' | 'replaceState', hash: string): void {
   try {
-    history.replaceState(null, '', hash ?? SANDBOX);
+    history[how](null, '', hash);
   } catch {
     // The browser refuses frequent changes, or changes inside a frame. The next change tries again.
   }
