@@ -35,7 +35,8 @@ export interface Used {
 export function cutAtTerms(text: string, cluster: Cluster | null): readonly (string | Used)[] {
   const said = new Set<string>();
   // The letter f counts as a term only in "f = 1" and "f + 1".
-  return text.split(/\b(primary|backups?|views?|slots?|quorums?|f(?= [=+]))\b/).map((word, index) => {
+  const terms = /\b(views?|slots?|polka|notarised|checkpoints?|quorums?|f(?= [=+]))\b/;
+  return text.split(terms).map((word, index) => {
     const meaning = index % 2 === 0 ? undefined : MEANINGS.find(([form]) => form.test(word))?.[1];
     const told = typeof meaning === 'function' ? cluster && meaning(cluster) : meaning;
     if (told == null || said.has(told)) return word;

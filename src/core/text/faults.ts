@@ -102,7 +102,8 @@ export function tooFewReplicas({ tooSmall }: { readonly tooSmall?: Shortfall | n
   const who = `${numberWord(votes)} ${plural(votes, isWeighted ? 'vote' : unit)}`;
   const few = `${lower(tolerated)} ${tolerated < 2 ? fault : fault === 'crash' ? 'crashes' : 'liars'}`;
   const takes = `${lower(wanted)} ${plural(wanted, 'needs', 'need')} ${lower(needed)}`;
-  return `${who} ${plural(votes, 'tolerates', 'tolerate')} ${few}: ${takes}. ${lossWords(tooSmall)}`.trimEnd();
+  const warning = `${who} ${plural(votes, 'tolerates', 'tolerate')} ${few}: ${takes}.`;
+  return `${warning} ${lossWords(tooSmall)}`.trimEnd();
 }
 
 /** What the faults that are too many can do. */

@@ -184,8 +184,7 @@ async function round(run: PageRun, cursor: number): Promise<Arrival> {
   if (watch.isClosed()) return { cursor: watch.last(), stopped: alarmAt(run, watch.last() - 1) };
   // When a run has ended, its last round contains whatever was left.
   if (run.ended !== null) return { ...missed, cursor: watch.last() };
-  const caughtUp = missed.stopped?.kind === 'done' ? lastExecution(run, cursor) : null;
-  return caughtUp === null ? missed : { cursor: caughtUp, stopped: null };
+  return (missed.stopped?.kind === 'done' && lastExecution(run, cursor)) || missed;
 }
 
 /** Routine messages arrive all the time, so the search for them does not end when all work is done. */

@@ -81,10 +81,13 @@ export function anyActivity({ recording, length, assembly }: PageRun, cursor: nu
  * The end of the last instant after a cursor in which a replica executes something; null for none. Followers
  * may learn the last decision from routine messages alone.
  */
-export function lastExecution({ recording }: PageRun, cursor: number): number | null {
+export function lastExecution(
+  { recording }: PageRun,
+  cursor: number,
+): { cursor: number; stopped: null } | null {
   const events = recording.slice(cursor, cursor + limits.activitySearch);
   const last = events.findLast((event) => event.kind === 'replica' && event.root !== null);
-  return last === undefined ? null : recording.log.index.cursorAt(last.at);
+  return last === undefined ? null : { cursor: recording.log.index.cursorAt(last.at), stopped: null };
 }
 
 /** Activity: a non-routine message is sent or received, or a command is given. */

@@ -62,7 +62,7 @@ async function movePlayhead(session: OpenSession, from: number, move: Move): Pro
   run.takeWorkers();
   const { cursor, stopped, unfinished } = await moveToCaption(session, from, move);
   if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
-  if (move.kind === 'event') await session.told?.settle();
+  await session.told?.settle();
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;
   const taken = takenBetween(run.recording, from, cursor, view?.replica ?? null);
@@ -72,13 +72,10 @@ async function movePlayhead(session: OpenSession, from: number, move: Move): Pro
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */
 async function moveToCaption({ run, told }: OpenSession, from: number, move: Move): Promise<Arrival> {
-  if (move.toCaption !== true || told === null) return moveFrom(run, from, move);
-  // After single steps, only the next event shows that the playhead is at the end of an instant.
-  const shown = told.cursors().includes(from) ? from : null;
   const arrival = await moveFrom(run, from, move);
+  if (move.toCaption !== true || told === null) return arrival;
   const to = arrival.cursor;
-  const points = told.cursors().filter((at) => at !== shown);
-  const cursor =
-    to < from ? points.findLast((at) => at > to && at < from) : points.find((at) => at >= from && at < to);
+  const passed = told.cursors().filter((at) => at > Math.min(from, to) && at < Math.max(from, to));
+  const cursor = passed.at(to < from ? -1 : 0);
   return cursor === undefined ? arrival : { cursor, stopped: null };
 }

@@ -72,10 +72,10 @@ describe('the captions of a file', () => {
     expect([await deliver(6), now().said.kind]).toEqual([[], 'done']);
   });
 
-  it('are not skipped by a Deliver after single steps', async () => {
-    const { actions, deliver } = await page(written('first-light', [{ on: 'pbft/propose', say: 'Now.' }]));
+  it('appear after a single step too', async () => {
+    const { actions, now } = await page(written('first-light', [{ on: 'pbft/propose', say: 'Now.' }]));
     await actions.move({ kind: 'step' });
-    expect(await deliver(1)).toEqual([['Now.', 20]]);
+    expect(now().said).toEqual({ kind: 'own', text: 'Now.' });
   });
 
   it('stop Back too, within a round of messages', async () => {

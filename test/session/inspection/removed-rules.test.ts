@@ -87,7 +87,7 @@ describe('a run without a rule', () => {
       {
         id: 'empty-prepared-set',
         title: 'PB3: VIEW-CHANGEs do not report what was prepared',
-        why: expect.stringMatching(/^The next primary learns of no decision/),
+        why: expect.stringMatching(/^The next leader learns of no decision/),
         rule: { title: 'view change', source: "OSDI'99 §4.4" },
       },
     ]);

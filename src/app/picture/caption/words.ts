@@ -27,10 +27,7 @@ export interface CaptionWords {
 type Of<K extends Said['kind']> = Extract<Said, { readonly kind: K }>;
 
 export function captionWords(said: Said, frame: Frame, info: RunInfo): CaptionWords {
-  const [headline = '', ...rest] = sentencesOf(said, frame, info)
-    .filter((sentence) => sentence !== '')
-    // A number stays in one line with its unit.
-    .map((sentence) => sentence.replace(/(\d) (?=USD|BTC|ms\b|%)/g, '$1\u00a0'));
+  const [headline = '', ...rest] = sentencesOf(said, frame, info).filter((sentence) => sentence !== '');
   return { headline, rest: rest.join(' ') };
 }
 
@@ -78,7 +75,8 @@ function startWords(frame: Frame, info: RunInfo): readonly string[] {
   const faults = Math.min(info.faults, cluster.tolerated);
   const keep = `${numberWord(replicas)} ${plural(replicas, 'replica keeps', 'replicas keep')} one ledger`;
   const few = faults === 0 ? 'none' : numberWord(faults).toLowerCase();
-  const may = `${plural(replicas, 'it tolerates', 'they tolerate')} ${few} that ${plural(Math.max(1, faults), ...FAILS[cluster.model])}`;
+  const fail = plural(Math.max(1, faults), ...FAILS[cluster.model]);
+  const may = `${plural(replicas, 'it tolerates', 'they tolerate')} ${few} that ${fail}`;
   const asked = client?.request?.operation?.short;
   const more = (load?.count ?? 0) > 1 ? `In all, ${counted(load?.count ?? 0, 'request')} will come.` : '';
   return [
