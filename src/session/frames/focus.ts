@@ -3,7 +3,7 @@
  * that a replica that is behind does not hold the stage back. If no slot is open, this is the last executed
  * one; during a lie, it is the slot that the lie is about.
  */
-import type { ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
+import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring, SlotGlyph } from '../../core/kernel/present.ts';
 import { brokenHere } from './broken-here.ts';
 import type { Frame } from './frame.ts';
@@ -66,11 +66,6 @@ function executedByMost(executed: readonly Slot[]): Slot {
 /** The protocol's word for a view. */
 export function viewWordOf({ replicas }: Frame): string {
   return replicas.find(({ glyph }) => glyph?.viewWord !== undefined)?.glyph?.viewWord ?? 'view';
-}
-
-/** The highest view of any replica. */
-export function commonView(frame: Frame): View {
-  return Math.max(0, ...frame.replicas.map((replica) => replica.glyph?.view ?? 0));
 }
 
 export function slotGlyph(glyph: ReplicaGlyph | null, slot: Slot): SlotGlyph | null {
