@@ -76,7 +76,7 @@ it.each<[string, Turn[]]>([
   ],
 ])('%s is not solved by %j, and says so at the end', async (id, turns) => {
   const { play } = await playing(id);
-  expect((await play(...turns, 'until judged', 'until judged')).outcome).toBe('answered');
+  expect((await play(...turns, 'until judged', 'until judged')).outcome).toBe('missed');
 });
 
 it('refuses more faults than the challenge allows, until one is undone', async () => {
@@ -98,6 +98,21 @@ it('keeps the tries at a new start, and counts neither a run without a lie nor a
   expect((await play('next try', 'deliver', [1, 'Lie to R2'], 'until judged')).outcome).toBe('again');
   expect(ticks()).toEqual([true, false, false]);
 });
+
+it.each([0, 1])(
+  'R%i can lie to all others, take each lie back, and have its links cut and mended',
+  async (liar) => {
+    const { play } = await playing('fork-with-two');
+    const others = [0, 1, 2, 3].filter((id) => id !== liar);
+    const labels = [
+      ...others.map((id) => `Lie to R${id}`),
+      ...others.map((id) => `Tell R${id} the truth`),
+      'Cut its links',
+      'Mend its links',
+    ];
+    expect(movesOf(await play([2, 'Lie to R3'], ...labels.map((label) => [liar, label] as const)))).toBe(9);
+  },
+);
 
 const seeds = Array.from({ length: 40 }, (_, seed) => seed);
 

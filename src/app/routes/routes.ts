@@ -32,7 +32,3 @@ export const routes = {
     v.strictObject({ id: name, seed: v.optional(seed, `${usualSeed}`) }, 'only "seed"'),
   ),
 };
-
-export function challengeHash({ id, seed }: { readonly id: string; readonly seed: number }): string {
-  return routes.challenge.hash({ id, seed: seed === usualSeed ? undefined : seed });
-}

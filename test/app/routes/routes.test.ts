@@ -1,7 +1,7 @@
 /** The table of routes. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { challengeHash, routes } from '../../../src/app/routes/routes.ts';
+import { routes } from '../../../src/app/routes/routes.ts';
 
 it.each([
   ['lesson', '#/lesson/one-decision', { lesson: 'one-decision', step: 1 }],
@@ -13,12 +13,8 @@ it.each([
   expect(routes[name].read(hash)).toEqual({ ok: true, value }),
 );
 
-it('writes only what is given, and no usual seed', () => {
+it('writes only what is given', () => {
   expect(routes.lesson.hash({ lesson: 'a', step: 2, n: undefined, seed: 0 })).toBe('#/lesson/a/2?seed=0');
-  expect([42, 7].map((seed) => challengeHash({ id: 'a', seed }))).toEqual([
-    '#/challenge/a',
-    '#/challenge/a?seed=7',
-  ]);
 });
 
 it.each(['', '#', '#/lesson', '#/lesson/', '#/lessons/a', '#lesson/a', '#/pbft/primary-crash'])(

@@ -46,7 +46,7 @@ export function Evidence({ game, replicas }: { readonly game: Game; readonly rep
       </table>
       <p>
         {values.map(([digest, payment]) => `${letterOf(digest)} pays ${payment}. `)}
-        {asked.length < replicas && 'Ask a replica to fill its column.'}
+        {asked.length < replicas && game.outcome !== 'solved' && 'Ask a replica to fill its column.'}
       </p>
     </section>
   );

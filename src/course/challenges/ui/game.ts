@@ -24,7 +24,7 @@ interface Turn {
 /**
  * `tried`: the run counts as one more try. `again`: it does not. `innocent`: the wrong replica was accused.
  */
-export type Outcome = 'solved' | 'answered' | 'tried' | 'again' | 'innocent';
+export type Outcome = 'solved' | 'missed' | 'tried' | 'again' | 'innocent';
 
 export interface Game extends Turn {
   readonly challenge: Challenge;
@@ -96,7 +96,7 @@ export async function deliver(page: Stage, game: Game, left?: AbortSignal): Prom
   const result = await judged(page, next, isOver);
   return 'problem' in result || result.outcome !== null || !isOver
     ? result
-    : { ...result, outcome: 'answered' };
+    : { ...result, outcome: 'missed' };
 }
 
 /** The moves of all runs that count, and of the open one. */

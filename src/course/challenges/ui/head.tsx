@@ -31,7 +31,7 @@ export function Head({ game, frame }: { readonly game: Game; readonly frame: Fra
 
 const words: Readonly<Record<Outcome, (game: Game) => readonly [string, string]>> = {
   solved: (game) => [`Solved in ${counted(movesOf(game), 'move')}.`, game.challenge.lesson],
-  answered: () => ['Not yet.', 'Every client has its answer, and the honest replicas agree.'],
+  missed: () => ['Not yet.', 'The run is over, and it has missed the goal. Undo a few turns, or try again.'],
   tried: ({ tries }) => [`Try ${tries.length}: the honest replicas still agree.`, 'Now try another lie.'],
   again: () => [
     'This run is no new try.',

@@ -31,14 +31,16 @@ const rounds: Readonly<Record<string, (count: number) => Guided>> = {
   PREPARE: (count) => ({
     caption: [
       'First round of votes: each tells all what it was given.',
-      `${count} PREPAREs are on their way. Enough equal votes are a quorum: then no other payment can get this slot.`,
+      `${count} PREPAREs are on their way. Enough equal votes are a quorum: then no other ` +
+        'payment can get this slot.',
     ],
     asks: 'Is one round of votes enough?',
   }),
   COMMIT: () => ({
     caption: [
       'Second round: each says that it saw a quorum.',
-      'Without these COMMITs, one replica could pay and then fail. The next leader would not know of that payment, and could choose another.',
+      'Without these COMMITs, one replica could pay and then fail. The next leader would not know of ' +
+        'that payment, and could choose another.',
     ],
     asks: 'What happens when the COMMITs arrive?',
   }),
@@ -133,8 +135,9 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
   }),
   'too-few-votes': ({ votes, needed }) => ({
     caption: [
-      `${votes.map(({ letter, count }) => `${letter} got ${count}`).join(' and ')} of the ${needed} votes that decide: nobody was fooled.`,
-      `Any two groups of ${needed} share an honest replica, and an honest one votes once. So two payments can never both win.`,
+      `${tally(votes, 'got')} of the ${needed} votes that decide: nobody was fooled.`,
+      `Any two groups of ${needed} share an honest replica, and an honest one votes once. ` +
+        'So two payments can never both win.',
     ],
   }),
   'lie-failed': () => ({
@@ -146,23 +149,29 @@ const sentences: { readonly [K in GuideSaid['kind']]: (said: Of<K>) => Guided } 
   'one-fewer': ({ replicas, silent, needed }) => ({
     caption: [
       `Why ${word(replicas + 1)} replicas, and not ${word(replicas)}?`,
-      `Of ${word(replicas)}, ${word(silent)} may be silent, so ${needed} votes would have to be enough. A liar would vote for both payments, and both would win.`,
+      `Of ${word(replicas)}, ${word(silent)} may be silent, so ${needed} votes would have to be enough. ` +
+        'A liar would vote for both payments, and both would win.',
     ],
   }),
   'liars-voted': ({ votes, needed }) => ({
     caption: [
       'The liars vote for both payments.',
-      `${votes.map(({ letter, count }) => `${letter} has ${count}`).join(' and ')} of the ${needed} votes that decide.`,
+      `${tally(votes, 'has')} of the ${needed} votes that decide.`,
     ],
   }),
   disagreement: ({ replicas, liars, faults, sides }) => ({
     caption: [
       'Honest replicas disagree, and they will for ever.',
       `${sides.map(({ letter, by }) => `${endpointNames(by)} decided ${letter}`).join(', ')}. ` +
-        `Their quorums share only liars. ${numberWord(replicas)} replicas tolerate ${counted(faults, 'liar')}, but not ${liars}.`,
+        'Their quorums share only liars. ' +
+        `${numberWord(replicas)} replicas tolerate ${counted(faults, 'liar')}, but not ${liars}.`,
     ],
   }),
 };
+
+function tally(votes: Of<'liars-voted'>['votes'], verb: string): string {
+  return votes.map(({ letter, count }) => `${letter} ${verb} ${count}`).join(' and ');
+}
 
 function word(count: number): string {
   return numberWord(count).toLowerCase();

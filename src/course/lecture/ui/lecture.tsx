@@ -96,7 +96,7 @@ function LectureBar({ lecture }: { readonly lecture: Lecture }) {
       <Cues notes={notes} from={cursor} onWalk={(back) => void walkCue(page, back)} />
       <span className="lecture-group">
         <Arrow
-          act="Back one Round"
+          act="Back one delivery"
           press="Shift ←"
           icon={ChevronsLeft}
           onPress={() => void move({ kind: 'round', back: true })}
@@ -104,10 +104,10 @@ function LectureBar({ lecture }: { readonly lecture: Lecture }) {
         <button
           type="button"
           className="button primary"
-          title="Round (Shift →)"
+          title="Deliver (Shift →)"
           onClick={() => void move({ kind: 'round' })}
         >
-          Round <ChevronsRight size={24} aria-hidden="true" />
+          Deliver <ChevronsRight size={24} aria-hidden="true" />
         </button>
       </span>
       <button

@@ -245,8 +245,8 @@ export const primaryDies: Lesson = {
       },
       explain: [
         'The followers’ timers took {backups} of {all} ms.',
-        'The client’s patience took {client} ms, the view change and decision {decision} ms. Shorter timers ' +
-          'would also replace a leader that is only slow.',
+        'The client’s patience took {client} ms, the view change and decision {decision} ms. ' +
+          'Shorter timers would also replace a leader that is only slow.',
       ],
     },
   ],

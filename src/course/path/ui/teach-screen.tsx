@@ -1,19 +1,21 @@
 /** The screen behind the link "Teach": what a teacher can do, each with an example. */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { NOWHERE } from '../../../app/routes/place.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
 import { hashOf } from '../../../app/routes/session-link.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import { NumberEntry } from '../../../app/widgets/fields/number-entry.tsx';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { challenges } from '../../challenges/model/challenges.ts';
+import { EXAMPLE } from '../model/example.ts';
 import { path } from '../model/path.ts';
 import '../../../app/widgets/shared.css';
+import '../../../app/widgets/controls.css';
 import './teach.css';
 
-const EXAMPLE = { protocol: 'pbft', scenario: 'primary-crash', at: 147 };
 const moment = `${scenarioHash(EXAMPLE.protocol, EXAMPLE.scenario)}&at=${EXAMPLE.at}`;
 
 export function TeachScreen() {
@@ -41,7 +43,7 @@ function InALecture() {
       </Way>
       <Way
         title="Present your own run"
-        says="In the sandbox, pin a note at each moment where you want to stop. Then press “Give a lecture”."
+        says="In the sandbox, pin a note wherever you want to stop. Then press “Give a lecture”."
       >
         <NotesLink />
       </Way>
@@ -102,16 +104,11 @@ function Way({
   );
 }
 
-const NOTES = [
-  { cursor: EXAMPLE.at, text: 'The leader has crashed. What happens to its last proposal?', cue: true },
-  { cursor: 180, text: 'The client asks the dead leader. Who will notice?', cue: true },
-];
-
 function NotesLink() {
   const { value: hash } = useAsk('notes', async (engine) => {
     const session = {
       version: 1,
-      session: { scenario: EXAMPLE.scenario, edition: EDITION, commands: [], notes: NOTES },
+      session: { scenario: EXAMPLE.scenario, edition: EDITION, commands: [], notes: EXAMPLE.notes },
     };
     const place = { ...NOWHERE, at: EXAMPLE.at, panels: ['feed'], tab: 'notes' } as const;
     return hashOf({ session, catalogue: await engine.catalogue(), place });
@@ -119,22 +116,19 @@ function NotesLink() {
   return hash !== null && <a href={hash}>Open a run with two notes</a>;
 }
 
+const SEEDS = { min: 0, max: 2 ** 32 - 1, whole: true };
+
 function ChallengeLinks() {
-  const [seed, setSeed] = useState('42');
+  const field = useId();
+  const [seed, setSeed] = useState<number | null>(42);
   return (
     <>
-      <label>
-        Seed of these links{' '}
-        <input
-          className="input"
-          inputMode="numeric"
-          size={10}
-          value={seed}
-          onChange={({ target }) => /^\d{0,9}$/.test(target.value) && setSeed(target.value)}
-        />
-      </label>
+      <div>
+        <label htmlFor={field}>Seed of these links</label>{' '}
+        <NumberEntry id={field} range={SEEDS} value={seed} size={10} onChange={setSeed} />
+      </div>
       {challenges.map(({ id, title }) => (
-        <a key={id} href={routes.challenge.hash({ id, seed: seed || undefined })}>
+        <a key={id} href={routes.challenge.hash({ id, seed: seed ?? undefined })}>
           {title}
         </a>
       ))}
