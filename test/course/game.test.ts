@@ -14,7 +14,7 @@ import {
   startAgain,
   undo,
 } from '../../src/course/challenges/ui/game.ts';
-import { challengeEntries } from '../../src/course/path/ui/entries.ts';
+import { challengeEntries } from '../../src/course/doors/ui/entries.ts';
 import { coursePage, good } from '../support/app/course.ts';
 import { SEED, solutions, type Turn } from './solutions.ts';
 

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { runOf } from '../../src/app/store/state/teaching.ts';
+import { leftOff, lessonEntries } from '../../src/course/doors/ui/entries.ts';
 import { nextCue, noteAt } from '../../src/course/lecture/ui/note-actions.ts';
-import { leftOff, lessonEntries } from '../../src/course/path/ui/entries.ts';
 import { noteOutcome, progressOf, readProgress } from '../../src/course/path/ui/lesson-progress.ts';
 
 describe('progress', () => {

@@ -10,7 +10,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.Home,
   ),
   learn: lazyPart(
-    () => import('../../course/path/ui/learn-screen.tsx'),
+    () => import('../../course/doors/ui/learn-screen.tsx'),
     (module) => module.LearnScreen,
   ),
   lesson: lazyPart(
@@ -26,7 +26,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.TermsScreen,
   ),
   challenges: lazyPart(
-    () => import('../../course/path/ui/challenges-screen.tsx'),
+    () => import('../../course/doors/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,
   ),
   challenge: lazyPart(
@@ -44,7 +44,7 @@ export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
     (module) => module.Sandbox,
   ),
   teach: lazyPart(
-    () => import('../../course/path/ui/teach-screen.tsx'),
+    () => import('../../course/doors/ui/teach-screen.tsx'),
     (module) => module.TeachScreen,
   ),
 };

@@ -5,7 +5,7 @@ import { abouts } from '../../../src/app/routes/protocols.ts';
 import { screenOf } from '../../../src/app/routes/screens.ts';
 import { GLOSSARY } from '../../../src/app/screens/terms/glossary.ts';
 import { placesAbout } from '../../../src/app/shell/search/places.ts';
-import { challengeEntries, lessonEntries } from '../../../src/course/path/ui/entries.ts';
+import { challengeEntries, lessonEntries } from '../../../src/course/doors/ui/entries.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 
 const catalogue = await createEngine().catalogue();

@@ -1,5 +1,5 @@
 /** What Home offers below its run: where the visitor left off, and lessons, labs and protocols as cards. */
-import { leftOff, lessonEntries } from '../../../course/path/ui/entries.ts';
+import { leftOff, lessonEntries } from '../../../course/doors/ui/entries.ts';
 import { Cards } from '../../parts/cards.tsx';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';

@@ -3,7 +3,7 @@
  * words.
  */
 import { useMemo, useState } from 'react';
-import { challengeEntries, lessonEntries } from '../../../course/path/ui/entries.ts';
+import { challengeEntries, lessonEntries } from '../../../course/doors/ui/entries.ts';
 import type { About } from '../../../protocols/about.ts';
 import { Choice } from '../../lab/choice.tsx';
 import { Cards } from '../../parts/cards.tsx';

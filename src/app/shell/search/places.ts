@@ -1,6 +1,6 @@
 /** Everything that the search finds: lessons, challenges, labs, protocols, terms and scenarios. */
 
-import { challengeEntries, lessonEntries } from '../../../course/path/ui/entries.ts';
+import { challengeEntries, lessonEntries } from '../../../course/doors/ui/entries.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { find } from '../../format/find.ts';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';

@@ -2,10 +2,10 @@
 import type { Entry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { challenges } from '../../challenges/model/challenges.ts';
-import { GUIDED, type LessonOutline, path } from '../model/path.ts';
-import { solvedChallenges } from './challenge-progress.ts';
+import { GUIDED, type LessonOutline, path } from '../../path/model/path.ts';
+import { solvedChallenges } from '../../path/ui/challenge-progress.ts';
+import { progressOf } from '../../path/ui/lesson-progress.ts';
 import { figures } from './figures.tsx';
-import { progressOf } from './lesson-progress.ts';
 
 export const FIRST_LESSON = { hash: routes.lesson.hash({ lesson: GUIDED.id }), minutes: GUIDED.minutes };
 
