@@ -1,6 +1,7 @@
 /** The acts that are allowed, beside the replica that they concern. */
 import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
+import { useMedia } from '../../../app/widgets/use-media.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Act } from './acts.ts';
 
@@ -18,6 +19,7 @@ interface MenuProps extends OpenMenu {
 
 export function ActMenu({ replica, anchor, acts, onAct }: MenuProps) {
   const virtualRef = useMemo(() => ({ current: anchor }), [anchor]);
+  const isNarrow = useMedia('(max-width: 760px)');
   const refusals = new Set(acts.flatMap(({ refused }) => refused ?? []));
   return (
     <Popover.Root open onOpenChange={(isOpen) => !isOpen && onAct(null)}>
@@ -26,7 +28,7 @@ export function ActMenu({ replica, anchor, acts, onAct }: MenuProps) {
         <Popover.Content
           className="act-menu"
           aria-label={`Acts on R${replica}`}
-          side={innerWidth > 760 ? 'right' : 'bottom'}
+          side={isNarrow ? 'bottom' : 'right'}
           align="start"
           sideOffset={12}
           collisionPadding={8}

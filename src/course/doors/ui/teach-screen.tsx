@@ -116,7 +116,7 @@ function NotesLink() {
   return hash !== null && <a href={hash}>Open a run with two notes</a>;
 }
 
-const SEEDS = { min: 0, max: 2 ** 32 - 1, whole: true };
+const SEEDS = { min: 0, max: 2 ** 32 - 1, decimals: 0 };
 
 function ChallengeLinks() {
   const field = useId();
