@@ -46,5 +46,7 @@ async function startOver(hash: string): Promise<void> {
   scrollTo(0, 0);
   // The page ignores the address that it wrote last. A closing & makes it another one.
   history.replaceState(null, '', /[?&](edition|at)=/.test(hash) ? `${hash}&` : hash || '#');
+  // The journey before may have ended on another screen.
+  dispatchEvent(new PopStateEvent('popstate'));
   dispatchEvent(new HashChangeEvent('hashchange'));
 }
