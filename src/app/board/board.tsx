@@ -93,6 +93,7 @@ function Sheet({ title, aside = '', foot, size, height, children, ...props }: Sh
   const placed = placeFoot(foot, width, small, Math.floor((whole + 2 - bottom) / (FOOT_LINE * small)));
   const hasTitle = textWidth(title, font, true) + font + textWidth(aside, small) <= width;
   return (
+    // biome-ignore lint/a11y/useSemanticElements: it is a drawing with controls inside, not a form.
     <svg width={size.width} height={whole} role="group" aria-label={title}>
       <g transform={`translate(${MARGIN} ${top})`}>
         {hasTitle && (

@@ -40,6 +40,7 @@ export function GridView({ board, fit, room }: GridViewProps) {
   const [replica, column] = [board.rows[focus.row]?.replicas[0], fit.columns[focus.column]];
   return (
     <>
+      <Heads board={board} fit={fit} y={top / 2} />
       <g
         role="grid"
         tabIndex={0}
@@ -47,7 +48,6 @@ export function GridView({ board, fit, room }: GridViewProps) {
         aria-activedescendant={column && active}
         onKeyDown={focus.onKeyDown}
       >
-        <Heads board={board} fit={fit} y={top / 2} />
         {board.rows.map((row, index) => (
           <Row
             key={row.replicas[0]}
@@ -72,7 +72,7 @@ export function GridView({ board, fit, room }: GridViewProps) {
 function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: number }) {
   const head = { y, fontSize: smaller(fit.font), className: 'board-muted' };
   return (
-    <g aria-hidden="true">
+    <g>
       {fit.columns.map(({ name, x, width }) => (
         <text key={name} {...head} x={x + width / 2} textAnchor="middle">
           {name}
