@@ -50,12 +50,11 @@ function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const board = withRowsFor(whole, room);
   const fit = fitOf(board, room);
   const height = (HEAD + BRACKETS) * room.font + board.rows.length * rowHeightOf(board, room);
-  const { key, note } = footOf(board, fit);
   return (
     <Sheet
       title={board.title}
       aside={fit.leftOut}
-      foot={{ key, note }}
+      foot={footOf(board, fit)}
       size={size}
       room={room}
       height={height}
@@ -76,7 +75,7 @@ interface SheetProps {
   readonly title: string;
   /** Stands at the end of the title's line. */
   readonly aside?: string;
-  readonly foot: Pick<BoardBase, 'key' | 'note'>;
+  readonly foot: Pick<BoardBase, 'key' | 'notes'>;
   readonly size: Size;
   readonly room: Room;
   /** Of the children. If they are higher than their room, the board scrolls. */

@@ -39,7 +39,7 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     lastSlot: kind === 'logs' ? lastSlot : 0,
     brackets: source.frame.viewer === undefined ? bracketsOf(source, lines, focus) : [],
     key: valuesOf(source, lines, slots),
-    note: '',
+    notes: [],
   };
 }
 

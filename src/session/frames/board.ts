@@ -18,8 +18,8 @@ export interface BoardBase {
   readonly account: string;
   /** What the letters on the board pay. */
   readonly key: readonly BoardValue[];
-  /** How to read the marks that are on the board now: "Black: committed." May be empty. */
-  readonly note: string;
+  /** How to read the marks, a sentence each. The page adds those of cells, as it knows which are in view. */
+  readonly notes: readonly string[];
 }
 
 /** One replica, or several that hold the same. */

@@ -84,7 +84,7 @@ describe('a long fork of 64 replicas', () => {
   });
   const end = { root: 'ab'.repeat(32), balance: null, behind: 0, differs: 'no' } as const;
   const board: TreeBoard = {
-    ...{ kind: 'tree', title: '', axis: 'view', account: '', key: [], note: '', omitted: 0, brackets: [] },
+    ...{ kind: 'tree', title: '', axis: 'view', account: '', key: [], notes: [], omitted: 0, brackets: [] },
     accounts: ['account 2', 'account 3'],
     blocks: [
       { id: 'start', parent: null, place: 0, form: 'final', state: 'final' },

@@ -25,7 +25,7 @@ export function CellText({ cell, box, font, isTall }: CellTextProps) {
         {cell.text}
       </text>
     );
-  const room = box.width - 2 * (cell.isRival ? hatchWidth(box) : 1) - 4;
+  const room = box.width - 2 * (cell.isRival ? hatchWidth(box) : 1) - font / 5;
   const lock = isLock ? LOCK * font : 0;
   const head = lock + (letter ? textWidth(letter, font, true) + SPACE * font : 0);
   const [[beside, below], size] = choicesOf(cell, isTall)

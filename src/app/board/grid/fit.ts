@@ -70,7 +70,7 @@ export function fitOf(board: GridBoard, room: Room): Fit {
   });
   const smallest = lookAt(Math.min(...SHRINKING));
   const gone: Column[] = [];
-  while (kept.length > 0 && spare([...kept, ...wished.slice(1)], smallest) < 0)
+  while (kept.length > 0 && spare([...kept, ...wished.slice(-1)], smallest) < 0)
     gone.push(...kept.splice(leastNeeded(kept), 1));
   const look = SHRINKING.map(lookAt).find((one) => spare([...kept, ...wished], one) >= 0) ?? smallest;
   const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
@@ -152,16 +152,17 @@ function leftOutOf({ lastSlot }: GridBoard, shown: readonly BoardColumn[], gone:
 }
 
 /** The key and the note for the columns that are shown. */
-export function footOf(board: GridBoard, { columns, isTall }: Fit): Pick<GridBoard, 'key' | 'note'> {
+export function footOf(board: GridBoard, { columns, isTall }: Fit): Pick<GridBoard, 'key' | 'notes'> {
   const cells = columns.flatMap(({ index }) => cellsIn(board, index));
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
     cells.some(({ isRival }) => isRival) && 'Hatched: a rival value.',
-    board.rows.some(({ status, end }) => status === 'down' && end) && 'Grey row: what its disk holds.',
+    board.rows.some(({ status, end }) => status === 'down' && end !== null) &&
+      'Grey row: what its disk holds.',
     !isTall && board.kind === 'logs' && cells.some(({ form }) => form === 'final') && 'Filled: committed.',
   ];
   return {
     key: board.key.filter(({ letter }) => letters.has(letter)),
-    note: notes.filter(Boolean).join(' '),
+    notes: notes.filter((note) => note !== false),
   };
 }

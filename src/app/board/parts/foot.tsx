@@ -17,15 +17,15 @@ export interface Placed extends Piece {
 /** The height of a line, in font sizes. */
 export const FOOT_LINE = 1.4;
 
-/** Fills at most `lines` lines. The note goes first when they are too few, and then the first values. */
+/** Fills at most `lines` lines. The notes go first when they are too few, and then the first values. */
 export function placeFoot(
-  { key, note }: Pick<BoardBase, 'key' | 'note'>,
+  { key, notes: sentences }: Pick<BoardBase, 'key' | 'notes'>,
   width: number,
   font: number,
   lines: number,
 ): readonly Placed[] {
   const values = key.map((value) => ({ letter: value.letter, text: valueWords(value) }));
-  const notes = note.split(/(?<=\.) /).flatMap((text): Piece[] => (text ? [{ text, isNote: true }] : []));
+  const notes = sentences.map((text): Piece => ({ text, isNote: true }));
   for (let gone = 0; gone < notes.length + values.length; gone++) {
     const left = Math.max(0, gone - notes.length);
     const more: readonly Piece[] = left > 0 ? [{ text: `and ${left} more` }] : [];

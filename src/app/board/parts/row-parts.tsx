@@ -53,7 +53,7 @@ export function RowName({ row, x, y, font, isTall }: RowProps) {
 /** The first line and the words below it, or after it in a low row. */
 function endLines(end: RowEnd, { isTall, isTight }: RowShape): readonly [string, string] {
   const [hash, words] = [shortDigest(end.root), endWords(end)];
-  const short = words.replace(/ slots?/, '');
+  const short = end.differs === 'no' && end.behind > 0 ? `${end.behind} behind` : words;
   if (!isTight) return [[hash, end.balance].filter(Boolean).join(' · '), isTall ? words : short];
   return [end.balance ?? hash, isTall ? short || (end.balance ? `state ${hash}` : '') : ''];
 }

@@ -28,6 +28,7 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
   const { replicas, faults, protocol } = info;
   const found = overlay(kept.certificate, now.certificate, replicas, faults, protocol.viewWord);
   const seats = Array.from({ length: info.replicas }, (_, id) => id);
+  const differ = votedValue(kept.certificate) !== votedValue(now.certificate);
   return (
     <>
       <div className="table-scroll">
@@ -43,8 +44,8 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
             </tr>
           </thead>
           <tbody>
-            <SeatRow row={kept} seats={seats} letter={letters[0]} />
-            <SeatRow row={now} seats={seats} letter={letters[1]} />
+            <SeatRow row={kept} seats={seats} letter={letters[0]} segment="heard" />
+            <SeatRow row={now} seats={seats} letter={letters[1]} segment={differ ? 'other' : 'heard'} />
             <tr>
               <th scope="row">in both</th>
               {seats.map((id) => (
@@ -68,15 +69,14 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
   );
 }
 
-/** The letters used on the stage, if the slot is contested; otherwise A and B if the two values differ. */
+/** The letters used on the stage; empty if the slot is not contested. */
 function useLetters(kept: KeptCertificate, now: KeptCertificate): readonly [string, string] {
   const contested = useUi((state) => state.frame?.contested ?? NONE);
   const letterOf = ({ certificate }: KeptCertificate): string | null => {
     const key = valueKey(certificate.slot, votedValue(certificate));
     return lettersOf({ contested }).get(key) ?? null;
   };
-  const differ = votedValue(kept.certificate) !== votedValue(now.certificate);
-  return [letterOf(kept) ?? (differ ? 'A' : ''), letterOf(now) ?? (differ ? 'B' : '')];
+  return [letterOf(kept) ?? '', letterOf(now) ?? ''];
 }
 
 const NONE: Frame['contested'] = [];
@@ -84,11 +84,13 @@ const NONE: Frame['contested'] = [];
 interface SeatRowProps {
   readonly row: KeptCertificate;
   readonly seats: readonly number[];
-  /** Letter of the certificate's value; empty if both values are equal. B is striped. */
+  /** Letter of the certificate's value; may be empty. */
   readonly letter: string;
+  /** A second value is striped. */
+  readonly segment: 'heard' | 'other';
 }
 
-function SeatRow({ row, seats, letter }: SeatRowProps) {
+function SeatRow({ row, seats, letter, segment }: SeatRowProps) {
   const signers = signersOf(row.certificate);
   const name = valueName(votedValue(row.certificate), usePayments());
   return (
@@ -99,10 +101,7 @@ function SeatRow({ row, seats, letter }: SeatRowProps) {
       {seats.map((id) => (
         <td key={id}>
           {signers.includes(id) ? (
-            <SeatBox
-              segment={letter === 'A' || letter === '' ? 'heard' : 'other'}
-              word={`signed ${letter}`}
-            />
+            <SeatBox segment={segment} word={`signed ${letter}`} />
           ) : (
             <SeatBox segment="none" word="not in it" />
           )}

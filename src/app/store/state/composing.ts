@@ -7,7 +7,6 @@ import type { ComposedLie, LieField } from '../../../core/kernel/lie.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { LieSheet, LieVote } from '../../../session/lies/lie-sheet.ts';
 
-/** `A` is the honest version. */
 /** Words, because the letters belong to the values of the run. */
 export type Hears = 'truth' | 'lie' | 'nothing';
 

@@ -50,7 +50,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
     account,
     ...withBalances(onForks(rows, trees, merged, source), account, payments.payees, source),
     key: [],
-    note: `▲ builds on this block.${final === undefined ? '' : ` Filled: ${final.state}.`}`,
+    notes: ['▲ builds on this block.', ...(final === undefined ? [] : [`Filled: ${final.state}.`])],
   };
 }
 
