@@ -8,7 +8,7 @@ import { expect, type Page } from '@playwright/test';
 import { differenceOf, inkOf, inspect, save } from '../support/figures.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { expectCursor, moveByKey, savedBy, textOf } from '../support/page.ts';
+import { expectCursor, moveByKey, savedBy, side, textOf } from '../support/page.ts';
 
 const MOMENT = '#/pbft/equivocating-primary?at=40&select=R1&open=inspector,timeline';
 
@@ -130,17 +130,17 @@ test(
       expect(await differenceOf(page, still, moving)).toBeLessThan(0.0001);
     },
     'plots and tables are saved as CSV': async (page) => {
-      await openPage(page, '#/pbft/primary-crash?at=300&tab=verdicts&open=inspector,table');
-      await page.getByRole('button', { name: 'Metrics' }).click();
+      await openPage(page, '#/pbft/primary-crash?at=300&open=table');
       const csvOf = async (name: string) => {
         const download = await savedBy(page.getByRole('button', { name: `Save as CSV: ${name}` }));
         return (await textOf(download)).split('\n');
       };
+      expect(await csvOf('Replicas')).toHaveLength(4 + 2);
+      await side(page, 'Verdicts', 'Metrics');
       expect((await csvOf('Latency of accepted requests')).slice(0, 2)).toEqual([
         'accepted_ms,latency_ms',
         '100,100',
       ]);
-      expect(await csvOf('Replicas')).toHaveLength(4 + 2);
     },
     'plots are figures, too': async (page) => {
       await expect(page.locator('[data-figure^="plot"]').first()).toBeVisible();

@@ -112,18 +112,6 @@ test(
       await menu.getByRole('button', { name: 'Delay it' }).press('Enter');
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },
-    'outside the sandbox a click on a replica opens nothing, and a stroke cuts nothing': async (page) => {
-      await openPage(page, '#/pbft');
-      await clickOn(page, 1);
-      await expect(replica(page, 1)).toHaveAttribute('aria-pressed', 'true');
-      await clickOn(page, 1, 'right');
-      const [r0, r1] = [await middleOf(page, 0), await middleOf(page, 1)];
-      await page.mouse.move(r0.x, r1.y);
-      await page.mouse.down();
-      await page.mouse.move(r1.x, r0.y, { steps: 4 });
-      await expect(page.locator('.stroke-label').or(page.getByRole('dialog'))).toHaveCount(0);
-      await page.mouse.up();
-    },
     'a message that a cut takes is in the table with its fate': async (page) => {
       await openPage(page);
       await replica(page, 0).press('Enter');
@@ -133,6 +121,19 @@ test(
       await expect
         .poll(() => twin(page))
         .toMatch(/PRE-PREPARE\s+1\s+\d+ USD to account \d+\s+[\d.]+ ms\s+dropped: cut/);
+    },
+    'outside the sandbox a click on a replica opens nothing, and a stroke cuts nothing': async (page) => {
+      await page.goto('./#/');
+      await expect(page.getByRole('region', { name: 'Transport' })).toBeHidden();
+      await clickOn(page, 1);
+      await expect(replica(page, 1)).toHaveAttribute('aria-pressed', 'true');
+      await clickOn(page, 1, 'right');
+      const [r0, r1] = [await middleOf(page, 0), await middleOf(page, 1)];
+      await page.mouse.move(r0.x, r1.y);
+      await page.mouse.down();
+      await page.mouse.move(r1.x, r0.y, { steps: 4 });
+      await expect(page.locator('.stroke-label').or(page.getByRole('dialog'))).toHaveCount(0);
+      await page.mouse.up();
     },
   }),
 );

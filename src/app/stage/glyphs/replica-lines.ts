@@ -154,12 +154,7 @@ function memberLine({ id, glyph, onDisk }: ReplicaFrame, { operators }: Telling)
   const [first] = parts;
   if (first === undefined) return null;
   return {
-    forms: [
-      parts.join(', '),
-      parts.join(', ').replace('weight ', ''),
-      first,
-      [...first].slice(0, MAX_NAME_LENGTH).join(''),
-    ],
+    forms: [parts.join(', '), parts.join('\n'), first, [...first].slice(0, MAX_NAME_LENGTH).join('')],
     tone: 'muted',
   };
 }

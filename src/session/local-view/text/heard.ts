@@ -5,13 +5,8 @@ import type { Heard } from '../../frames/frame.ts';
 
 /** "view 0, heard 42 ms ago", "silent since 184 ms", "never heard" */
 export function heardWords(heard: Heard | null): string {
-  return heardLines(heard).join(' ');
-}
-
-/** The same in short lines, because one is wider than the room beside a replica. */
-export function heardLines(heard: Heard | null): readonly string[] {
-  if (heard === null) return ['never heard'];
-  if (heard.silent) return ['silent since', inMs(heard.at)];
+  if (heard === null) return 'never heard';
+  if (heard.silent) return `silent since ${inMs(heard.at)}`;
   const view = heard.view === null ? '' : `${heard.viewWord ?? 'view'} ${heard.view}, `;
-  return [`${view}heard`, `${inMs(heard.ago)} ago`];
+  return `${view}heard ${inMs(heard.ago)} ago`;
 }
