@@ -113,6 +113,12 @@ export interface Bracket {
   readonly needed?: number;
 }
 
+/** The second of two pictures: another branch, or the open one as a replica knows it. */
+export interface BoardSide {
+  readonly branch: number;
+  readonly viewer?: ReplicaId | undefined;
+}
+
 /** Why a part of the board is as it is. */
 export interface BoardWhy {
   /** "R1, slot 2: B is prepared" */

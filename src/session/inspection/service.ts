@@ -1,11 +1,11 @@
 /** The calls that look into one thing at a moment: a replica, a message, an event, a view change. */
 
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import { sourceOf } from '../board/source.ts';
+import { type BoardSource, sourceOf } from '../board/source.ts';
 import { whyBlock } from '../board/tree/why-block.ts';
 import { whyCell } from '../board/why.ts';
-import type { BoardColumn, BoardWhy } from '../frames/board.ts';
-import { frameAt } from '../local-view/shown.ts';
+import type { BoardColumn, BoardSide, BoardWhy } from '../frames/board.ts';
+import { seenIn } from '../local-view/shown.ts';
 import { call, otherReplica, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { type ChangeWhatIf, changeStoryAt } from './change-story.ts';
@@ -24,8 +24,8 @@ export const inspectionService = (session: OpenSession) => ({
   }),
   /** Why a cell of the board is as it is. */
   whyCell: call({
-    full(cursor: number, replica: ReplicaId, column: BoardColumn): BoardWhy | Problem {
-      const source = sourceOf(session.run, frameAt(session, session.within(cursor)));
+    full(cursor: number, replica: ReplicaId, column: BoardColumn, side?: BoardSide): BoardWhy | Problem {
+      const source = boardSourceAt(session, cursor, side);
       const holder = source.holders.find(({ id }) => id === replica);
       return holder ? whyCell(source, holder, column) : { problem: `The board has no row for R${replica}.` };
     },
@@ -33,8 +33,8 @@ export const inspectionService = (session: OpenSession) => ({
   }),
   /** Why a block of the board is as it is. The board of a local view has only the viewer's blocks. */
   whyBlock: call({
-    full: (cursor: number, block: Digest) =>
-      whyBlock(sourceOf(session.run, frameAt(session, session.within(cursor))), block),
+    full: (cursor: number, block: Digest, side?: BoardSide) =>
+      whyBlock(boardSourceAt(session, cursor, side), block),
     local: 'same',
   }),
   certificate: call({
@@ -71,3 +71,13 @@ export const inspectionService = (session: OpenSession) => ({
   /** The open run's protocol, to read. */
   ruleBook: call({ full: () => ruleBook(session.run.assembly.manifest), local: 'same' }),
 });
+
+/** The page's own local view holds on both sides. */
+function boardSourceAt(session: OpenSession, cursor: number, side: BoardSide | undefined): BoardSource {
+  const other = side && side.viewer === undefined ? session.branches.find(side.branch)?.run : undefined;
+  const run = other ?? session.run;
+  const frame = run.frame(Number.isInteger(cursor) ? Math.min(Math.max(0, cursor), run.length) : 0);
+  const replica = session.view?.replica ?? side?.viewer;
+  const hidesLiar = session.hidesLiar(run);
+  return sourceOf(run, replica === undefined ? frame : seenIn({ run, replica, hidesLiar }, frame));
+}

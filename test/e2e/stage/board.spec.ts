@@ -4,7 +4,7 @@ import { expectNoAxeViolations } from '../support/axe.ts';
 import { save } from '../support/figures.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { cursor, moveByKey, round, textOf, twin } from '../support/page.ts';
+import { button, cursor, moved, round, textOf, twin } from '../support/page.ts';
 
 test(
   'board',
@@ -33,9 +33,10 @@ test(
       expect(await cursor(page)).toBe(at);
       await page.keyboard.press('Escape');
       await board.getByRole('grid').blur();
-      expect(await twin(page)).toContain('A, pre-prepared');
-      await moveByKey(page, 'Home');
+      await moved(page, () => button(page, 'Back').click());
       await expect(cell).toHaveAccessibleName('slot 1: empty');
+      await round(page);
+      expect(await twin(page)).toContain('A, pre-prepared');
     },
     'a saved figure has the board, and a local view has one row': async (page) => {
       await openPage(page, '#/pbft/fork-two-colluders?at=53');

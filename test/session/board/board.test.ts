@@ -127,6 +127,19 @@ describe.each(gridPacks)('$definition.id', ({ scenarios }) => {
     expect(board.key.map(({ letter }) => letter).join()).toMatch(/^[a-z](,[a-z])*$/);
   });
 
+  it('a board beside the open one gives the reasons of its own run, as far as its viewer knows', async () => {
+    const { engine, at } = await opened(scenarios[0].id, 60);
+    const { columns, rows } = gridIn(at.frame);
+    const asked = columns[rows[1].cells.findIndex(({ form }) => form === 'final')];
+    const why = await engine.whyCell(60, 1, asked);
+    const { info } = good(await engine.intervene(0, { do: 'crash', replica: 1 }));
+    const [{ id: branch }] = at.info.branches;
+    expect(info.branches).toHaveLength(2);
+    expect(await engine.whyCell(60, 1, asked)).not.toEqual(why);
+    expect(await engine.whyCell(60, 1, asked, { branch })).toEqual(why);
+    expect(await engine.whyCell(60, 1, asked, { branch, viewer: 0 })).toHaveProperty('problem');
+  });
+
   it('equal rows of 16 replicas become one', async () => {
     const scenario = scenarioFrom({ ...scenarios[0], protocol: { ...scenarios[0].protocol, replicas: 16 } });
     const run = await runTo(pageSession({ scenario, commands: [] }), 200);

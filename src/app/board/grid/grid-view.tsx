@@ -2,7 +2,7 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
-import { useId } from 'react';
+import { useContext, useId } from 'react';
 import type { BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
@@ -10,6 +10,7 @@ import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { CellBox, grown } from '../parts/cell-box.tsx';
 import { type Room, smaller } from '../parts/measure.ts';
 import { endHead, PATTERN, RowEndView, RowName } from '../parts/row-parts.tsx';
+import { BoardSideContext } from '../parts/side.ts';
 import { cellWords, rowWords } from '../parts/words.ts';
 import { Brackets } from './brackets.tsx';
 import { CellText } from './cell-text.tsx';
@@ -163,9 +164,10 @@ interface WhyProps {
 function Why({ cell, replica, column: { name, slot }, onClose }: WhyProps) {
   const cursor = useUi((state) => state.cursor);
   const viewer = useUi((state) => state.frame?.viewer);
+  const side = useContext(BoardSideContext);
   const column = { name, ...(slot !== undefined && { slot }) };
   const { value } = useAsk(`${cursor} ${viewer} ${replica} ${name}`, (engine) =>
-    engine.whyCell(cursor, replica, column),
+    engine.whyCell(cursor, replica, column, side),
   );
   const anchor = document.getElementById(cell);
   return value && anchor && <WhyPopover anchor={anchor} why={value} onClose={onClose} />;

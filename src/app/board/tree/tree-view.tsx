@@ -2,7 +2,7 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
-import { useId, useMemo, useState } from 'react';
+import { useContext, useId, useMemo, useState } from 'react';
 import type { TreeBoard } from '../../../session/frames/board.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
@@ -10,6 +10,7 @@ import { useAsked } from '../../store/hooks/veil.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import type { Room } from '../parts/measure.ts';
+import { BoardSideContext } from '../parts/side.ts';
 import { treeFitOf } from './fit.ts';
 import type { Item } from './items.ts';
 import type { TreeLayout } from './layout.ts';
@@ -110,7 +111,8 @@ function Why({ element, block, onClose }: { element: string; block: string; onCl
   const viewer = useUi((state) => state.frame?.viewer);
   // A block's sentence names the votes that it needs, which a lesson may be asking for.
   const isAsked = useAsked() !== '';
-  const { value } = useAsk(`${cursor} ${viewer} ${block}`, (engine) => engine.whyBlock(cursor, block));
+  const side = useContext(BoardSideContext);
+  const { value } = useAsk(`${cursor} ${viewer} ${block}`, (engine) => engine.whyBlock(cursor, block, side));
   const anchor = document.getElementById(element);
   return (
     value &&

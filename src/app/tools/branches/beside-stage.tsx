@@ -1,7 +1,8 @@
 /** The second stage: the same components, drawing the frame of the other branch once it has loaded. */
 import { type ReactNode, useMemo } from 'react';
+import { BoardSideContext } from '../../board/parts/side.ts';
 import { Picture } from '../../picture/picture.tsx';
-import { PageContext, usePage } from '../../store/hooks/use-store.ts';
+import { PageContext, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { useBesideFrame, useOtherStore } from './other-store.ts';
 
 export function BesideStage({ children }: { readonly children?: ReactNode }) {
@@ -9,10 +10,15 @@ export function BesideStage({ children }: { readonly children?: ReactNode }) {
   const frame = useBesideFrame();
   const store = useOtherStore(frame);
   const other = useMemo(() => ({ ...page, store }), [page, store]);
+  const branch = useUi((state) => state.beside?.branch ?? 0);
+  const viewer = useUi((state) => state.beside?.viewer);
+  const side = useMemo(() => ({ branch, viewer }), [branch, viewer]);
   if (frame === null) return null;
   return (
     <PageContext.Provider value={other}>
-      <Picture>{children}</Picture>
+      <BoardSideContext.Provider value={side}>
+        <Picture>{children}</Picture>
+      </BoardSideContext.Provider>
     </PageContext.Provider>
   );
 }
