@@ -34,8 +34,10 @@ export function workersInOneBuild() {
       },
     },
     // Vite tells the window of a file that did not load. In a worker, that would hide the real error.
-    renderChunk: (code) =>
-      code.includes('vite:preloadError') ? code.replace('window.dispatchEvent', 'self.dispatchEvent') : null,
+    renderChunk(code) {
+      if (!code.includes('vite:preloadError')) return null;
+      return { code: code.replace('window.dispatchEvent', 'self.dispatchEvent'), map: null };
+    },
   };
 }
 
