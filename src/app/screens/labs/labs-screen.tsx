@@ -1,10 +1,13 @@
 /** The screen behind the link "Labs". */
+import { useEffect } from 'react';
 import { Cards } from '../../parts/cards.tsx';
 import { IndexScreen } from '../../parts/index-screen.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';
+import { labPages } from '../../routes/labs.ts';
 import './labs.css';
 
 export function LabsScreen() {
+  useEffect(() => void loadLabs(), []);
   return (
     <IndexScreen
       door="labs"
@@ -15,4 +18,9 @@ export function LabsScreen() {
       </div>
     </IndexScreen>
   );
+}
+
+/** The labs load while the visitor chooses one. A lab that fails to load says so when it is opened. */
+async function loadLabs(): Promise<void> {
+  for (const load of labPages.values()) await load().catch(() => null);
 }
