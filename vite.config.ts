@@ -1,12 +1,12 @@
 /**
- * The page's build. `base: './'` makes it work from any folder of any static host. scripts/chunks.mjs
+ * The page's build. `base: './'` makes it work from any folder of any static host. scripts/page/chunks.mjs
  * cuts it into files.
  */
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { fewFiles, preloaded, workersInOneBuild } from './scripts/chunks.mjs';
-import { licences } from './scripts/licences.mjs';
 import { offline } from './scripts/offline.mjs';
+import { fewFiles, preloaded, workersInOneBuild } from './scripts/page/chunks.mjs';
+import { licences } from './scripts/page/licences.mjs';
 
 export default defineConfig({
   base: './',

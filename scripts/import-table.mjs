@@ -161,7 +161,11 @@ export const IMPORT_TABLE = [
     ],
     packages: ['birpc'],
   },
-  { files: 'app/screens', rooms: [...OF_APP, 'app', 'course/*/ui'], packages: PAGE_PACKAGES },
+  {
+    files: 'app/screens',
+    rooms: [...OF_APP, 'app', 'course/*/ui', 'course/path/model'],
+    packages: PAGE_PACKAGES,
+  },
   { files: 'app/shell', rooms: [...OF_APP, 'app', 'course/*/ui'], packages: PAGE_PACKAGES },
   {
     files: 'app',

@@ -7,7 +7,7 @@ import { copyFileSync, cpSync, writeFileSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import { ensure } from './ensure.mjs';
 import { readFlags } from './flags.mjs';
-import { licences } from './licences.mjs';
+import { licences } from './page/licences.mjs';
 import { fromRoot, ROOT, run } from './run.mjs';
 import { version } from './version.mjs';
 

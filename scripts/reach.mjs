@@ -31,7 +31,10 @@ const BROWSER_REACH = [
   [/^src\/labs\/[^/]+\//, ['$&']],
   [/^src\/protocols\/[^/]+\//, ['$&', 'test/e2e/engine/']],
   [/^src\/course\//, ['test/e2e/course/']],
-  [/^src\/(sw\/|cli\/own\/)|^scripts\/(chunks|offline|serve|static-server)\.mjs$/, ['test/e2e/hosting/']],
+  [
+    /^src\/(sw\/|cli\/own\/)|^scripts\/(page\/chunks|offline|serve|static-server)\.mjs$/,
+    ['test/e2e/hosting/'],
+  ],
   [/^src\/cli\//, []],
   // Tests in Node judge what the engine computes. The browser only has to compute the same.
   [/^src\/(core|protocols|assembly|explore)\//, ['test/e2e/engine/']],

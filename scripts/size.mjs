@@ -8,8 +8,8 @@ import { gzipSync } from 'node:zlib';
 import { readFlags, refuseFlags } from './flags.mjs';
 import { launchBrowser } from './launch-browser.mjs';
 import { isKept } from './offline.mjs';
+import { visit } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
-import { visit } from './visit.mjs';
 
 const LIMIT = { bytes: 310_000, files: 20 };
 

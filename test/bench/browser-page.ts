@@ -100,21 +100,21 @@ function scenarioOf({ replicas, requests, clients }: RunLoad, title: string) {
   };
 }
 
-/** Events simulated so far, as the page says it. */
-export async function eventsOf(page: Page): Promise<{ readonly at: number; readonly of: number }> {
-  const words = await page.locator('.area-transport').innerText();
-  const [, at = '0', of = '0'] = /event ([\d,]+) \/ ([\d,]+)/.exec(words) ?? [];
-  return { at: Number(at.replaceAll(',', '')), of: Number(of.replaceAll(',', '')) };
+/** The playhead, and the events simulated so far. */
+export function eventsOf(page: Page): Promise<{ readonly at: number; readonly of: number }> {
+  return page.evaluate(() => {
+    const { cursor, info } = quorumscope.store.getState();
+    return { at: cursor, of: info?.length ?? 0 };
+  });
 }
 
 /** Goes on by `until quiet` until so many events are done, or nothing is left to happen. */
 export async function runTo(page: Page, events: number): Promise<void> {
-  await page.getByLabel('Goal of until').selectOption('quiet');
   for (let before = -1, now = (await eventsOf(page)).of; now < events && now > before; ) {
     before = now;
     // A goal that was not reached leaves the playhead where it was; the next look begins at the end.
     await toEnd(page);
-    await page.getByRole('button', { name: 'On until quiet' }).click();
+    await page.evaluate(() => void quorumscope.store.getState().actions.move({ kind: 'quiet' }));
     do {
       await page.waitForTimeout(500);
       now = (await eventsOf(page)).of;

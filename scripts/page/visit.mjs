@@ -5,7 +5,7 @@
  */
 import { createServer, get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { serve } from './static-server.mjs';
+import { serve } from '../static-server.mjs';
 
 /** The browser is idle when all its threads answer, and it has then asked for nothing this long. */
 const QUIET_MS = 400;

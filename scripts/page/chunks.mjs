@@ -4,7 +4,7 @@
  */
 import { basename, dirname, resolve } from 'node:path';
 import { normalizePath } from 'vite';
-import { fromRoot } from './run.mjs';
+import { fromRoot } from '../run.mjs';
 
 /** How the source starts a worker. The development server understands it by itself. */
 const WORKER = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
