@@ -69,7 +69,7 @@ function AsHomework() {
       </Way>
       <Way
         title="Grade hand-ins"
-        says="Whoever solves a challenge can save a file. This command replays each file, and trusts no claim in it."
+        says="Whoever solves a challenge can save a file. This command replays it, and trusts no claim."
       >
         <code>npx quorumscope grade *.json</code>
         <a href="#/challenges">Solve a challenge to get a file</a>

@@ -30,7 +30,8 @@ export function NoteForm({ edited, cursor, onSave, onCancel }: NoteFormProps) {
   const onKeyDown = (press: KeyboardEvent<HTMLTextAreaElement>) => {
     if (press.key === 'Enter' && (press.ctrlKey || press.metaKey)) press.currentTarget.form?.requestSubmit();
     if (press.key !== 'Escape') return;
-    // Leaves the field, so that the page's keys work again. The text stays.
+    // Leaves the field, so that the page's keys work again. The panel and the text stay.
+    press.preventDefault();
     if (edited !== null) onCancel();
     else document.querySelector<SVGGElement>('[role=application] [tabindex="0"]')?.focus();
   };
