@@ -16,7 +16,6 @@ const FOR_LABS = [
   'src/app/lab/choice.tsx',
   'src/app/lab/fold.tsx',
   'src/app/lab/lab-page.tsx',
-  'src/app/lab/use-stop-at-end.ts',
   'src/app/routes/use-route.ts',
   'src/core/ledger/rfc6962.ts',
   'src/core/ledger/withdrawal.ts',

@@ -50,7 +50,7 @@ export const attackWords = {
   cancelled: (progress: SearchProgress) => `Cancelled after ${inSeconds(progress)}. No violation until then.`,
   noWorker: 'the browser did not start a worker',
   failed: (problem: string) => `The search stopped: ${problem}.`,
-  found: (progress: SearchProgress) => `Yes. It found an attack in ${inSeconds(progress)}.`,
+  found: (progress: SearchProgress) => `Yes, and it needed ${inSeconds(progress)}.`,
   acts: 'What the adversary does',
   noActs: 'Nothing. The protocol goes wrong by itself.',
   promise: (meaning: string) => `The promise: ${meaning}`,

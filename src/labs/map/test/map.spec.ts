@@ -44,7 +44,9 @@ test(
       await token('Deliver').click();
       await token('Play').click();
       await expect(standings.getByText('executed')).toHaveCount(4);
-      await expect(token('Play')).toBeVisible();
+      // It stops by itself, and Play starts it again.
+      await token('Play').click();
+      await expect(standings.getByText('executed')).toHaveCount(0);
       await page.getByLabel('Cut off').selectOption('Europe from Oceania');
       await expect(result).toContainText('no answer');
       await expect(page.locator('[aria-busy=true]')).toHaveCount(0);

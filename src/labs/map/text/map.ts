@@ -34,7 +34,7 @@ export const mapWords = {
     own: 'Your own',
   },
   map: 'Map',
-  drag: 'Drag it (C) or a replica elsewhere.',
+  drag: 'You can drag each of them.',
   token: (endpoint: Endpoint, city: string) => `${who(endpoint)} in ${city}. Arrow keys move it.`,
   zoomIn: 'Zoom to the replicas',
   zoomOut: 'Show the whole world',
