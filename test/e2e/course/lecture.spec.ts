@@ -23,7 +23,7 @@ test(
       await page.getByRole('button', { name: 'Pin it here' }).click();
       const strip = page.getByRole('complementary', { name: 'Note' });
       await expect(strip).toHaveText('And slot 5?');
-      await expectNoAxeViolations(areas(page, 'feed', 'stage'));
+      await expectNoAxeViolations(areas(page, 'side', 'stage'));
       await expect.poll(() => page.url()).toContain('#3.');
       await expect.poll(() => page.url()).toContain('at=147');
 
