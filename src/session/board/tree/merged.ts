@@ -21,10 +21,19 @@ export interface Merged {
   readonly sent: number | null;
 }
 
+/** By run and replica. From one frame to the next, most replicas keep their state. */
+const lastTrees = new WeakMap<object, { readonly state: unknown; readonly tree: TreeView | undefined }[]>();
+
 /** The trees of the honest replicas, then those of the liars. */
 export function treesOf({ run, frame, holders }: BoardSource): readonly HeldTree[] {
+  const last = lastTrees.get(run) ?? [];
+  lastTrees.set(run, last);
   const trees = holders.flatMap(({ id, held, ctx }): readonly HeldTree[] => {
-    const tree = held && run.assembly.manifest.describe(held.protocol, ctx).tree;
+    if (held === null) return [];
+    const { protocol: state } = held;
+    if (last[id]?.state !== state)
+      last[id] = { state, tree: run.assembly.manifest.describe(state, ctx).tree };
+    const tree = last[id]?.tree;
     return tree ? [{ replica: id, lies: frame.replicas[id]?.behaviour !== 'honest', tree }] : [];
   });
   return trees.sort((a, b) => Number(a.lies) - Number(b.lies));

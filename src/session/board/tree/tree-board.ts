@@ -24,13 +24,13 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   const { rows, account } = rowsOf(source);
   const stands = standingsOf(trees, rows);
   const broken = source.frame.broken === undefined ? [] : finalForksIn(merged);
-  const blocks = merged.map((one): BoardBlock => {
+  const blocks = merged.map((one, index): BoardBlock => {
     const { id } = one.node;
     const lockOf = trees.flatMap(({ tree, replica }) => (tree.lock === id ? [replica] : []));
     const tipOf = stands.get(id);
     return {
       ...blockOf(one),
-      ...(payments.of.get(id) ?? emptyRival(one, merged, source)),
+      ...(payments.of.get(id) ?? emptyRival(one, [merged[index - 1], merged[index + 1]], source)),
       ...(secrets.blocks.has(id) && { isSecret: true }),
       ...(fates.get(id)?.undoneBy && { isUndone: true }),
       ...(broken.includes(one) && { isBroken: true }),
@@ -71,11 +71,10 @@ function blockOf({ node, parent, isOfLiars }: Merged): BoardBlock {
 /** An empty block needs its letter only where votes for it and for another block must be told apart. */
 function emptyRival(
   { node }: Merged,
-  merged: readonly Merged[],
+  neighbours: readonly (Merged | undefined)[],
   source: BoardSource,
 ): Pick<BoardBlock, 'letter'> {
-  const isRival =
-    node.votes && node.requests && merged.some((one) => one.node !== node && one.node.place === node.place);
+  const isRival = node.votes && node.requests && neighbours.some((one) => one?.node.place === node.place);
   const letter = isRival ? letterOf(source, node.id) : null;
   return letter === null ? {} : { letter };
 }
