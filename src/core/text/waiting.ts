@@ -25,7 +25,7 @@ export function waitingShort(waiting: Waiting): string {
   return waitingLines(waiting).join(' ');
 }
 
-/** The same in short lines, for the narrow room beside a replica: "slot 3 needs", "3 COMMITs,", "has 2". */
+/** The same in its parts: "slot 3 needs", "3 COMMITs,", "has 2". */
 export function waitingLines(waiting: Waiting): readonly string[] {
   return [`${subjectWords(waiting.subject)} needs`, ...needsOf(waiting)];
 }

@@ -186,8 +186,8 @@ function Marks({
 /** The outer rim, clear of links and of the words beside the glyph. */
 function markPlace(layout: Layout, seat: Endpoint): Point {
   const { x, y } = placeOf(layout, seat);
-  // A client's count is below it, and its request above.
-  if (typeof seat !== 'number') return { x: x - layout.clientRadius - 4, y };
+  // A client stands at the left edge, below its words.
+  if (typeof seat !== 'number') return { x: x + layout.clientRadius + 10, y };
   const outward = (360 * seat) / layout.replicas.length;
   const turn = outward < 20 ? -45 : outward > 160 ? 45 - Math.max(0, outward - 180) : 55;
   const angle = ((outward + turn) * Math.PI) / 180;
