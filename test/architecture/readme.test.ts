@@ -38,7 +38,7 @@ describe('files', () => {
   const rows = examples('json').filter((json) => Array.isArray(JSON.parse(json)));
 
   test('there are some of each', () => {
-    expect(files.map((json) => isSession(JSON.parse(json)))).toEqual([false, true, false, false]);
+    expect(files.map((json) => isSession(JSON.parse(json)))).toEqual([false, false, true, false, false]);
     expect([rows.length, examples('csv').length]).toEqual([1, 1]);
   });
 
@@ -91,7 +91,7 @@ describe('the command line', () => {
   });
 });
 
-test('the first minute: five Rounds', async () => {
+test('the first minute: five presses of Deliver', async () => {
   const list =
     readDocument(README)
       .text.match(/^\d\. .*$/gm)

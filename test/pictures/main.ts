@@ -72,6 +72,7 @@ async function photograph(browser: Browser, scheme: Scheme): Promise<void> {
 async function exported(browser: Browser): Promise<void> {
   const { page, go } = await visit(browser, ground.address, { scheme: 'light' });
   await go('#/pbft/primary-crash?at=230&open=timeline');
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: /^Share/ }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /SVG/ }).first().click();

@@ -32,7 +32,7 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     await visit.go('#/pbft/first-light?at=20');
     await visit.page.keyboard.press('l');
   },
-  fork: (visit) => visit.go('#/pbft/fork-two-colluders?at=53&open=inspector&tab=verdicts'),
+  fork: (visit) => visit.go('#/pbft/fork-two-colluders?at=53'),
   'two-certificates': async (visit) => {
     await visit.go('#/pbft/fork-two-colluders?at=53&open=inspector');
     await visit.page.getByRole('button', { name: 'See the two certificates' }).click();

@@ -26,7 +26,7 @@ const PHONE: BrowserContextOptions = {
   hasTouch: true,
   deviceScaleFactor: 2,
 };
-const LAPTOP: BrowserContextOptions = { viewport: { width: 1280, height: 800 } };
+const LAPTOP: BrowserContextOptions = { viewport: { width: 1280, height: 720 } };
 
 export async function visit(
   browser: Browser,
@@ -43,7 +43,7 @@ export async function visit(
   let hook: JSHandle<Hook> | null = null;
   const go = async (hash: string): Promise<void> => {
     await page.goto(`${address}${ofToday(hash)}`);
-    await page.locator('.stage-foot').waitFor();
+    await page.locator('.stage-foot, .hero-run figcaption, .lab').first().waitFor();
     await page.waitForTimeout(1_200);
     hook = (await page.evaluateHandle('quorumscope')) as JSHandle<Hook>;
   };

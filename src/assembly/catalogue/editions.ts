@@ -169,6 +169,11 @@ const editions: readonly Edition[] = [
         concerns: (run) => run.commands.some(({ do: verb }) => verb !== 'submit') || hasBadLinks(run),
       },
       {
+        what: 'the verdicts where no liar is tolerated, or where f is too large',
+        concerns: ({ protocol: { id, faults, replicas } }) =>
+          faults !== undefined || (id === 'tendermint' && replicas < 4),
+      },
+      {
         what: 'changes of members while some are down',
         concerns: ({ commands }) => commands.some(does('members')),
       },

@@ -129,7 +129,9 @@ export interface Manifest<S = unknown> {
   /** The replica as the stage draws it. */
   glyph(state: S, config: PropertyConfig & { readonly self: ReplicaId }): ReplicaGlyph;
   readonly describe: Describe<S>;
-  /** What the board beside the ring shows. Absent: the tree of `describe`, or else a table of its variables. */
+  /**
+   * What the board beside the ring shows. Absent: the tree of `describe`, or else a table of its variables.
+   */
   readonly board?: BoardView<S>;
   /** The replicas against which this one holds contradicting statements; absent: it keeps none. */
   convicted?(state: S): readonly ReplicaId[];

@@ -1,3 +1,4 @@
+/** The list of keys, and the switch for single letters. */
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 
 /** Labels of the keys and what they do; keys.ts handles them. */
