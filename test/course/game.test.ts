@@ -96,6 +96,8 @@ it('keeps the tries at a new start, and counts neither a run without a lie nor a
   expect((await play([1, 'Lie to R2'], 'until judged')).outcome).toBe('tried');
   expect((await play('next try', 'until judged')).outcome).toBe('again');
   expect((await play('next try', 'deliver', [1, 'Lie to R2'], 'until judged')).outcome).toBe('again');
+  const takenBack = await play('next try', [0, 'Lie to R1'], [0, 'Tell R1 the truth'], 'until judged');
+  expect(takenBack.outcome).toBe('again');
   expect(ticks()).toEqual([true, false, false]);
 });
 
@@ -113,6 +115,14 @@ it.each([0, 1])(
     expect(movesOf(await play([2, 'Lie to R3'], ...labels.map((label) => [liar, label] as const)))).toBe(9);
   },
 );
+
+it('keeps the evidence in the order in which it was asked for, so that no value changes its letter', async () => {
+  const { play } = await playing('name-the-liar');
+  const first = await play('deliver', 'deliver', 'deliver', [3, 'Ask what it was told']);
+  const { statements } = await play([1, 'Ask what it was told']);
+  expect(statements.slice(0, first.statements.length)).toEqual(first.statements);
+  expect(statements.length).toBeGreaterThan(first.statements.length);
+});
 
 const seeds = Array.from({ length: 40 }, (_, seed) => seed);
 

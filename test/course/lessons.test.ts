@@ -100,7 +100,8 @@ it('bad input is refused in a sentence', async () => {
   });
   for (const number of [0, 8, 1.5, Number.NaN])
     expect(await engine.gradeLesson({ lesson: 'one-decision' }, number, 1)).toHaveProperty('problem');
-  expect(await engine.lessonStep({ lesson: 'one-decision', replicas: 999 }, 1)).toHaveProperty('problem');
+  for (const replicas of [3, 999])
+    expect(await engine.lessonStep({ lesson: 'one-decision', replicas }, 1)).toHaveProperty('problem');
   expect(await grade({ lesson: 'one-decision' }, 2, Number.NaN)).toMatchObject({ correct: false });
   expect(await grade({ lesson: 'one-decision' }, 1, null)).toMatchObject({ correct: null });
 });

@@ -288,7 +288,7 @@ describe('with workers', () => {
     const { engine, log } = pages();
     const at = good(await engine.open({ kind: 'catalogue', id: 'first-light' }, 'workers', 30));
     expect(log.started).toEqual([]);
-    good(await engine.move(at.frame.cursor, { kind: 'round' }));
+    good(await engine.move(at.frame.cursor, { kind: 'time', target: 500_000 }));
     expect(log.started).toEqual([0, 1, 2, 3]);
   });
 

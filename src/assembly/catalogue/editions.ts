@@ -170,8 +170,8 @@ const editions: readonly Edition[] = [
       },
       {
         what: 'the verdicts where no liar is tolerated, or where f is too large',
-        concerns: ({ protocol: { id, faults, replicas } }) =>
-          faults !== undefined || (id === 'tendermint' && replicas < 4),
+        concerns: ({ protocol: { id, faults, replicas }, commands }) =>
+          faults !== undefined || (id === 'tendermint' && (replicas < 4 || commands.some(does('members')))),
       },
       {
         what: 'changes of members while some are down',

@@ -1,10 +1,16 @@
 /** Watches the steps by which a replica may give up entries of its log. */
+
+import type { Assembly } from '../../assembly/assemble.ts';
 import type { ReplicaEvent } from '../../core/kernel/trace.ts';
-import type { PageRun } from '../run/page-run.ts';
+import type { Recording } from '../history/recording.ts';
 import { entriesOf } from './reading.ts';
 
 /** Call before the recording has the event. `after` is the protocol's state after it. */
-export function noteLosses({ assembly, recording }: PageRun, event: ReplicaEvent, after: unknown): void {
+export function noteLosses(
+  { assembly, recording }: { readonly assembly: Assembly; readonly recording: Recording },
+  event: ReplicaEvent,
+  after: unknown,
+): void {
   const { manifest, plan } = assembly;
   const rules = manifest.board?.dropsBy;
   if (!rules || !event.effects.some((effect) => effect.kind === 'cite' && rules.includes(effect.rule)))

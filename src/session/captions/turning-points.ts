@@ -56,10 +56,10 @@ export class TurningPoints {
     return this.found.map(({ from }) => from);
   }
 
-  /** If a caption waits for the end of the newest instant, simulates one more event to see that end. */
-  async settle(): Promise<void> {
+  /** If a caption may be due at this cursor, simulates one more event to see whether its instant is over. */
+  async settle(cursor: number): Promise<void> {
     this.readOn();
-    if (this.due !== null) await this.run.extend(() => this.run.length > this.read);
+    if (this.due !== null && cursor >= this.read) await this.run.extend(() => this.run.length > this.read);
   }
 
   private get expectsViolation(): boolean {

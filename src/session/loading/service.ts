@@ -81,7 +81,7 @@ async function startOver(
   const [run, at] = await begunAt(session, next, cursor);
   session.branches.startOver(run, past ?? (await actsInSession(run)));
   session.viewFrom(null);
-  await session.told?.settle();
+  await session.told?.settle(at);
   // A link's cursor beyond the end is not reported here but where links are read.
   return movedTo(session, at, at === run.length ? run.ended : null);
 }

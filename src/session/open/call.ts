@@ -57,8 +57,7 @@ export async function answer<Asked extends unknown[], Answer>(
 
 /** The refusal of everything that would reveal a hidden liar. */
 export const LIAR_HIDDEN: Problem = {
-  problem:
-    'One replica lies in this run. The page shows which one only after you have named it in the challenge',
+  problem: 'One replica lies in this run. Only the challenge shows which one, after you have named it there',
 };
 
 /** The refusal to look into another replica; null for the replica of the view. */

@@ -62,7 +62,7 @@ async function movePlayhead(session: OpenSession, from: number, move: Move): Pro
   run.takeWorkers();
   const { cursor, stopped, unfinished } = await moveToCaption(session, from, move);
   if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
-  await session.told?.settle();
+  await session.told?.settle(cursor);
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;
   const taken = takenBetween(run.recording, from, cursor, view?.replica ?? null);

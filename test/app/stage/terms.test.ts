@@ -41,11 +41,11 @@ it('with the numbers of the run', () => {
   expect(told(null)).toEqual([]);
 });
 
-it('below the stage, where view, slot and f stand on the first screen', async () => {
+it('below the stage, where f stands beside the faulty replicas', async () => {
   const html = await markup(createElement(StageFoot), {
     frame: scriptedFrame(5, [3]),
     info: await runInfo(),
   });
   const terms = [...html.matchAll(/class="term"[^>]*>([^<]+)</g)].map(([, word]) => word);
-  expect(terms).toEqual(['view', 'slot', 'f']);
+  expect(terms).toEqual(['f']);
 });

@@ -50,6 +50,11 @@ test(
       });
       await expect(replica(page, 3)).toHaveAccessibleName(/liar/);
     },
+    'a solution can still be handed in after another challenge': async (page) => {
+      await page.goto(`./${challengeAddress('fork-with-two')}`);
+      await expect(page.getByText(/par 2$/)).toBeVisible();
+      await expect(button(page, 'Save the hand-in')).toBeVisible();
+    },
     'one that does not exist is refused in a sentence': async (page) => {
       await page.goto('./#/challenge/win-the-lottery');
       await expect(page.getByRole('alert')).toContainText('"win-the-lottery"');

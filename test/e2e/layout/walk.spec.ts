@@ -10,7 +10,7 @@ import { ofToday } from '../../support/address.ts';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { challengeAddress, solveChallenge, walkLesson } from '../support/course.ts';
 import { resize } from '../support/geometry.ts';
-import { journey, test } from '../support/journey.ts';
+import { journeyOnNewPage, test } from '../support/journey.ts';
 import { layoutFaults } from '../support/layout-faults.ts';
 import { button } from '../support/page.ts';
 import { cardsOf, visit } from '../support/screens.ts';
@@ -44,7 +44,7 @@ async function lookAtAll(page: Page, hashes: readonly string[]): Promise<void> {
 
 test(
   'every screen can be read on a laptop, a projector and a phone',
-  journey({
+  journeyOnNewPage({
     'Home and what the bar leads to': (page) =>
       lookAtAll(page, ['#/', '#/learn', '#/challenges', '#/labs', '#/sandbox', '#/teach', '#/terms']),
 

@@ -33,6 +33,7 @@ export async function markup(component: ReactElement, changes: Partial<UiState> 
     selection: null,
     panels: { timeline: true, keys: false },
     side: null,
+    stopped: null,
     theme: 'light',
     letterKeys: true,
     notices: {},

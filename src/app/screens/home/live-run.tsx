@@ -6,8 +6,10 @@ import { HOME_SCENARIO } from '../../../course/path/model/home-run.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
 import { RingPicture } from '../../picture/ring-picture.tsx';
 import { useHasEnded } from '../../player/use-played.ts';
+import { screenOf } from '../../routes/screens.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
+import type { UiActions } from '../../store/state/state.ts';
 
 export const HOME_RUN: SessionSource = { kind: 'checked', scenario: HOME_SCENARIO };
 
@@ -21,10 +23,10 @@ export function LiveRun() {
   const repeats = !useReducedMotion() && hasEnded;
   useEffect(() => {
     if (!repeats) return;
-    const timer = setTimeout(() => void actions.open(HOME_RUN).then(actions.play), REST_MS);
+    const timer = setTimeout(() => void playAgain(actions), REST_MS);
     return () => clearTimeout(timer);
   }, [repeats, actions]);
-  const play = hasEnded ? () => void actions.open(HOME_RUN).then(actions.play) : actions.play;
+  const play = hasEnded ? () => void playAgain(actions) : actions.play;
   const Icon = playing ? Pause : Play;
   return (
     <>
@@ -37,4 +39,9 @@ export function LiveRun() {
       </figcaption>
     </>
   );
+}
+
+/** The visitor may have gone to a lesson meanwhile, whose run must not play. */
+async function playAgain(actions: UiActions): Promise<void> {
+  if ((await actions.open(HOME_RUN)) && screenOf(location.hash) === 'home') actions.play();
 }

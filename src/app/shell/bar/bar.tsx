@@ -57,7 +57,10 @@ function SearchButton() {
         aria-haspopup="dialog"
         onClick={() => setOpen(true)}
       >
-        <SearchIcon size={14} aria-hidden="true" /> Search <kbd aria-hidden="true">/</kbd>
+        <SearchIcon size={14} aria-hidden="true" /> Search{' '}
+        <span className="top-key" aria-hidden="true">
+          /
+        </span>
       </button>
       {isOpen && <Search onClose={() => setOpen(false)} />}
     </>

@@ -30,7 +30,7 @@ export function ChallengeScreen() {
 }
 
 function Played({ challenge, seed }: { readonly challenge: Challenge; readonly seed: number }) {
-  const play = usePlay<Game>(`${challenge.id} ${seed}`, (page) => begin(page, challenge, seed));
+  const play = usePlay<Game>(`${challenge.id} ${seed}`, (page) => begin(page, challenge, seed), challenge.id);
   const { state: game, problem, busy, change } = play;
   const [hint, setHint] = useState({ at: -1, turn: -1 });
   const frame = useUi((state) => state.landed);

@@ -4,10 +4,9 @@ import type { Game } from './game.ts';
 export function Evidence({ game, replicas }: { readonly game: Game; readonly replicas: number }) {
   const { statements, asked } = game;
   const ids = Array.from({ length: replicas }, (_, id) => id);
-  // The leader's proposal arrives first, so it is A here as on the ring.
+  // The ring has its own letters, in the order in which one replica has seen the values.
   const values = [...new Map(statements.map(({ digest, payment }) => [digest, payment]))];
-  const letterOf = (wanted: string) =>
-    String.fromCharCode(65 + values.findIndex(([digest]) => digest === wanted));
+  const letterOf = (wanted: string) => 'XYZUVW'[values.findIndex(([digest]) => digest === wanted)];
   const cell = (from: number, to: number) => {
     const said = statements.find((one) => one.from === from && one.to === to);
     if (said === undefined) return from === to ? '' : asked.includes(to) ? 'not yet' : '?';

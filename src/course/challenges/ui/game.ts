@@ -118,7 +118,12 @@ function nextTurn(page: Stage, game: Game): Game {
 }
 
 async function heard(page: Stage, game: Game): Promise<Game> {
-  return { ...game, statements: await page.engine.statementsTo(game.asked, runIn(page).frame.cursor) };
+  const all = await page.engine.statementsTo(game.asked, runIn(page).frame.cursor);
+  // What is known stays first, because the table names values in this order.
+  const news = all.filter(
+    ({ from, to }) => !game.statements.some((one) => one.from === from && one.to === to),
+  );
+  return { ...game, statements: [...game.statements, ...news] };
 }
 
 /** @param isOver nothing is left to deliver, so the run counts as played to its end */
@@ -128,8 +133,9 @@ async function judged(page: Stage, game: Game, isOver = false): Promise<Game | P
   const playedMs = Math.max(Math.floor(frame.at / 1000), isOver ? PLAYED_MS : 0);
   const tries = [...game.tries, { seed: game.seed, commands, playedMs, moves: game.moves }];
   const counts = game.challenge.goal.goal === 'cannot-violate';
-  // The same lie at another moment is no new try.
-  if (counts && game.tries.some((one) => sameLies(one.commands, commands)))
+  const hasVictim = [...liesIn(commands).values()].some((victims) => victims.length > 0);
+  // A lie to nobody is no try, and the same lie at another moment is no new one.
+  if (counts && (!hasVictim || game.tries.some((one) => sameLies(one.commands, commands))))
     return { ...game, outcome: 'again' };
   const judgement = await page.engine.gradeChallenge(handInOf({ ...game, tries }, ''));
   if ('problem' in judgement) return judgement;

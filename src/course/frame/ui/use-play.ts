@@ -22,11 +22,21 @@ export interface Play<State> {
 
 const NOT_LOADED = 'a part of the page could not be loaded, so reload it';
 
-let kept: { readonly key: string; readonly state: unknown; readonly moment: Moment } | null = null;
+type Kept = { readonly key: string; readonly state: unknown; readonly moment: Moment };
+
+/** The last state of each place. */
+const kept = new Map<string, Kept>();
 let running: Promise<void> = Promise.resolve();
 
-/** @param key stands for what `begin` opens; with another key, `begin` gets the state that is shown */
-export function usePlay<State extends object>(key: string, begin: Change<State | null, State>): Play<State> {
+/**
+ * @param key stands for what `begin` opens; with another key, `begin` gets the state that is shown
+ * @param place screens that share it keep only one state between them
+ */
+export function usePlay<State extends object>(
+  key: string,
+  begin: Change<State | null, State>,
+  place = 'lesson',
+): Play<State> {
   const page = usePage();
   const [shown, show] = useState<Omit<Play<State>, 'change'>>({ state: null, problem: null, busy: true });
   const visit = useRef(new AbortController());
@@ -38,7 +48,7 @@ export function usePlay<State extends object>(key: string, begin: Change<State |
       const next = await change(signal).catch(() => ({ problem: NOT_LOADED }));
       if (signal.aborted) return;
       if ('problem' in next) return show({ state: null, problem: next.problem, busy: false });
-      kept = { key, state: next, moment: momentNow(page) };
+      kept.set(place, { key, state: next, moment: momentNow(page) });
       show({ state: next, problem: null, busy: false });
     });
   };
@@ -47,8 +57,9 @@ export function usePlay<State extends object>(key: string, begin: Change<State |
   useEffect(() => {
     const now = new AbortController();
     visit.current = now;
+    const last = kept.get(place);
     // The cast holds because equal keys come from the same screen.
-    const back = shown.state === null && kept?.key === key ? { ...kept, state: kept.state as State } : null;
+    const back = shown.state === null && last?.key === key ? { ...last, state: last.state as State } : null;
     run(async (left) =>
       back ? ((await reopen(page, back.moment)) ?? back.state) : begin(page, shown.state, left),
     );

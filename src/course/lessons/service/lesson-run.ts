@@ -68,7 +68,12 @@ async function nextMoment({ lesson, run, opening, moments }: LessonRun): Promise
   return { start, end: ended?.cursor ?? start };
 }
 
+/** The texts of the lessons name R0 to R3, and count on one tolerated fault. */
+const FEWEST = 4;
+
 function sessionOf(lesson: Lesson, { replicas, seed }: LessonRef): PageSession | Problem {
+  if (replicas !== undefined && replicas < FEWEST)
+    return { problem: `expected at least ${FEWEST} replicas in a lesson, found ${replicas}` };
   const session = readSession({ kind: 'catalogue', id: lesson.scenario });
   if ('problem' in session || (replicas === undefined && seed === undefined)) return session;
   return restartSession(session, {
