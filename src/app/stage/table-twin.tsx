@@ -206,6 +206,7 @@ function SpeechChoice() {
     <label className="speech-choice">
       read aloud
       <select
+        className="input"
         value={level}
         onChange={({ target }) =>
           setSpeechLevel(SPEECH_LEVELS.find((name) => name === target.value) ?? level)

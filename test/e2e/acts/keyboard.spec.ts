@@ -74,7 +74,8 @@ test(
       expect(hash).toMatch(/[0-9a-f]{64}/);
       await expect.poll(() => page.url()).toMatch(new RegExp(`#\\d+\\..*[?&]at=${await cursor(page)}\\b`));
       await openPage(page, new URL(page.url()).hash);
-      expect(await traceHashAtQuiet(page)).toBe(hash);
+      // The link has the playhead and the open panel.
+      await expect(hashSection(page)).toHaveText(hash, { useInnerText: true });
     },
   }),
 );
@@ -109,11 +110,14 @@ async function traceHashAtQuiet(page: Page): Promise<string> {
   await button(page, 'More moves').press('Enter');
   await page.getByRole('combobox', { name: 'Goal of until' }).selectOption('quiet');
   await page.getByRole('button', { name: 'On until quiet' }).focus();
-  await page.keyboard.press('Enter');
-  await expect(page.getByText(/^event ([\d,]+) \/ \1$/)).toBeVisible();
+  await moveByKey(page, 'Enter');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: /^Verdicts/ }).press('Enter');
-  const section = page.locator('section', { has: page.getByRole('heading', { name: 'Trace hash' }) }).last();
+  const section = hashSection(page);
   await expect(section.getByText(/^[0-9a-f]{64}$/)).toBeVisible();
   return section.innerText();
+}
+
+function hashSection(page: Page) {
+  return page.locator('section', { has: page.getByRole('heading', { name: 'Trace hash' }) }).last();
 }

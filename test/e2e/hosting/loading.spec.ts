@@ -20,7 +20,7 @@ test(
       await expect
         .poll(() => page.evaluate(() => quorumscope.player.store.getState().cursor))
         .toBeGreaterThan(0);
-      expect(replicaWorkers(page)).toHaveLength(4);
+      await expect.poll(() => replicaWorkers(page)).toHaveLength(4);
       await page.getByRole('link', { name: /^Start/ }).click();
       await expect(page.getByRole('alert').filter({ hasText: /./ })).toBeVisible();
       await page.unrouteAll();
