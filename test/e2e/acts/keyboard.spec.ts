@@ -73,6 +73,7 @@ test(
       const hash = await traceHashAtQuiet(page);
       expect(hash).toMatch(/[0-9a-f]{64}/);
       await expect.poll(() => page.url()).toMatch(new RegExp(`#\\d+\\..*[?&]at=${await cursor(page)}\\b`));
+      await expect(page).toHaveURL(/tab=verdicts/);
       await openPage(page, new URL(page.url()).hash);
       // The link has the playhead and the open panel.
       await expect(hashSection(page)).toHaveText(hash, { useInnerText: true });
