@@ -11,8 +11,8 @@ export function BoardTable({ board }: { readonly board: Board }) {
   const { columns, rows } = boardTable(board);
   const brackets =
     board.kind === 'tree'
-      ? board.brackets.map(({ text }) => wholeSentence(text))
-      : board.brackets.map(({ column, text }) => `${column}: ${text}.`);
+      ? board.brackets.map(({ text, outlook }) => wholeSentence(outlook ?? text))
+      : [...board.brackets.map(({ column, text }) => `${column}: ${text}.`), board.outlook ?? []].flat();
   const said = [...brackets, ...board.key.map((value) => `${value.letter}: ${valueWords(value)}.`)];
   const lines = [
     ...(said.length > 0 ? [said.join(' ')] : []),

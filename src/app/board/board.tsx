@@ -1,11 +1,11 @@
 /** The board: what each replica holds at the playhead. It fills its box. */
 import { type ReactNode, useRef } from 'react';
-import type { BoardBase, Board as BoardData, GridBoard } from '../../session/frames/board.ts';
+import type { Board as BoardData, GridBoard } from '../../session/frames/board.ts';
 import { useShownFrame } from '../store/hooks/veil.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withRowsFor } from './grid/fit.ts';
 import { GridView } from './grid/grid-view.tsx';
-import { FOOT_LINE, Foot, placeFoot } from './parts/foot.tsx';
+import { FOOT_LINE, Foot, type FootWords, placeFoot } from './parts/foot.tsx';
 import { type Room, smaller, textWidth } from './parts/measure.ts';
 import { TreeView } from './tree/tree-view.tsx';
 import './board.css';
@@ -75,7 +75,7 @@ interface SheetProps {
   readonly title: string;
   /** Stands at the end of the title's line. */
   readonly aside?: string;
-  readonly foot: Pick<BoardBase, 'key' | 'notes'>;
+  readonly foot: FootWords;
   readonly size: Size;
   readonly room: Room;
   /** Of the children. If they are higher than their room, the board scrolls. */

@@ -14,24 +14,27 @@ import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
 import { countedWords, shownRing, type Telling } from './glyphs/replica-lines.ts';
 import { leads, lies, shownBroken } from './glyphs/roles.ts';
-import { runningTimer } from './glyphs/timers.ts';
+import { runningTimer, shareLeft } from './glyphs/timers.ts';
 import { groupWords } from './links/sides.ts';
+import { nextOf } from './messages/placement.ts';
 
 interface FootProps {
   readonly telling: Telling;
   readonly layout: Layout;
   /** The replica whose votes the bar shows; null: the one nearest to a quorum. */
   readonly chosen: number | null;
-  /** True if a caption names the broken promise. */
-  readonly captioned?: boolean;
+  /** True if the message that arrives next is drawn in a box. */
+  readonly boxesNext?: boolean;
 }
 
 const BETWEEN = 16;
+/** With a smaller share of its timer left, an arc cannot be seen. */
+const LEAST_ARC = 0.01;
 
-export function Foot({ telling, layout, chosen, captioned }: FootProps) {
+export function Foot({ telling, layout, chosen, boxesNext }: FootProps) {
   const { left, right, bottom } = layout.foot;
   let x = left;
-  const rows = footLines(telling.frame, layout.labels.length === 0, captioned).flatMap((line) =>
+  const rows = footLines(telling.frame, layout.labels.length === 0, boxesNext).flatMap((line) =>
     fitted([line], right - x, 1).map((row) => {
       x += row.width + BETWEEN;
       return { row, x: x - row.width - BETWEEN };
@@ -49,14 +52,15 @@ export function Foot({ telling, layout, chosen, captioned }: FootProps) {
 }
 
 /** @param namesRoles true if the replicas have no words beside them */
-export function footLines(frame: Frame, namesRoles: boolean, captioned = false): Line[] {
+export function footLines(frame: Frame, namesRoles: boolean, boxesNext = false): Line[] {
   const broken = shownBroken(frame);
   const isRing = frame.replicas.length < MATRIX_FROM;
-  const timers = new Set(frame.replicas.flatMap((replica) => runningTimer(replica)?.word ?? []));
+  const arcs = frame.replicas.flatMap((replica) => runningTimer(replica) ?? []);
+  const timers = new Set(arcs.filter((one) => shareLeft(one, frame.at) > LEAST_ARC).map(({ word }) => word));
   const lines: Line[] = [];
   if (broken !== null)
     lines.push({
-      forms: [captioned ? [] : (broken.headline ?? []), 'broken promise'].flat(),
+      forms: [broken.headline ?? [], 'broken promise'].flat(),
       tone: 'broken',
       sign: 'broken',
     });
@@ -66,6 +70,8 @@ export function footLines(frame: Frame, namesRoles: boolean, captioned = false):
     lines.push({ forms: [`${[...timers].join(' or ')} timer`, 'timer'], tone: 'muted', sign: 'timer' });
   if (isRing && frame.cuts.some((link) => link.every((end) => typeof end === 'number')))
     lines.push({ forms: ['cut'], tone: 'muted', sign: 'cut' });
+  if (isRing && nextOf({ frame, boxesNext }) !== null)
+    lines.push({ forms: ['boxed: arrives next'], tone: 'muted' });
   return lines;
 }
 

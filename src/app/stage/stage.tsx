@@ -68,8 +68,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
   const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
-  const captioned = useUi((state) => state.captioned);
-  const { yours } = useGestures();
+  const { yours, editable } = useGestures();
   const telling: Telling = {
     frame,
     slot: focusSlot(frame, pinned ?? shownBroken(frame)?.slot ?? null),
@@ -88,7 +87,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         aria-hidden="true"
       >
-        <Foot {...{ telling, layout, chosen, captioned }} />
+        <Foot {...{ telling, layout, chosen }} boxesNext={editable} />
       </svg>
     </>
   );

@@ -18,6 +18,8 @@ export interface BoardView<State> {
   entries?(state: State, ctx: DescribeContext): readonly BoardEntry[];
   /** The rules by which a replica gives up entries of its log. The board then says what a cell has lost. */
   readonly dropsBy?: readonly RuleId[];
+  /** A longer chain replaces even final blocks. A tree then says which payment a secret chain would undo. */
+  readonly longestWins?: boolean;
 }
 
 /** One variable of one replica. */

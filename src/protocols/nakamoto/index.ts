@@ -77,7 +77,7 @@ export const nakamoto = defineProtocol({
     view: ({ tip }) => tip.length,
     glyph: glyphOf,
     describe: describeReplica,
-    board: { kind: 'tree' },
+    board: { kind: 'tree', longestWins: true },
     waitingFor,
   },
   lies: { edits, behaviours: { 'double-spend': doubleSpend, selfish } },

@@ -41,9 +41,9 @@ function variableBrackets(source: BoardSource, lines: readonly Line[], of: strin
     const inside = asking ? camp.filter(({ id }) => glyphs[id]?.view === newest) : camp;
     const needed = asking && votes && !votes.weights && { needed: votes.needed };
     const replicas = inside.map(({ id }) => id);
-    return replicas.length === 0
-      ? []
-      : { column, replicas, text: `${words}: ${inside.length} ${of}`, ...needed };
+    // The ring counts up to the quorum. A second "of" with another number would contradict it.
+    const count = needed && lines.length === glyphs.length ? inside.length : `${inside.length} ${of}`;
+    return replicas.length === 0 ? [] : { column, replicas, text: `${words}: ${count}`, ...needed };
   });
 }
 

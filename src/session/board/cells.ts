@@ -65,12 +65,17 @@ export function slotCell(source: BoardSource, lines: readonly Line[], line: Line
     const theirs = entryAt(other, slot);
     return other.isHonest && theirs?.stage === 'final' && theirs.value !== value;
   };
+  const isDisputed = lines.some((other) => {
+    const theirs = entryAt(other, slot);
+    return theirs !== undefined && theirs.value !== value;
+  });
+  const isSettled = stage === 'final' && !isDisputed;
   return {
     form: stage,
     ...(name && { letter: name }),
     text: phase,
     ...(view !== undefined && { view: `${viewWord} ${view}` }),
-    ...(isRival(source, value ?? NO_OP, slot) && { isRival: true }),
+    ...(!isSettled && isRival(source, value ?? NO_OP, slot) && { isRival: true }),
     ...(stage === 'final' && line.isHonest && lines.some(decidedOther) && breaks(source)),
     ...lost,
   };

@@ -6,6 +6,7 @@ import { equalRowsJoined } from '../frames/equal-rows.ts';
 import { bracketsOf } from './brackets.ts';
 import { isHeld, type Line, lineOf, NO_OP, slotCell, variableCell } from './cells.ts';
 import { keyOf, letterOf } from './key.ts';
+import { outlookOf } from './outlook.ts';
 import { rowsOf } from './rows.ts';
 import type { BoardSource } from './source.ts';
 
@@ -29,6 +30,7 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     const cells = [...variables.map(({ name }) => variableCell(source, lines, line, name)), ...logged];
     return { ...(ends[index] as GridRow), cells };
   });
+  const outlook = outlookOf(source, lines, focus);
   return {
     kind,
     title: source.run.assembly.manifest.board?.title ?? 'What each replica holds',
@@ -38,6 +40,7 @@ export function gridBoardOf(source: BoardSource, kind: GridBoard['kind']): GridB
     focus,
     lastSlot: kind === 'logs' ? lastSlot : 0,
     brackets: source.frame.viewer === undefined ? bracketsOf(source, lines, focus) : [],
+    ...(outlook && { outlook }),
     key: valuesOf(source, lines, slots),
     notes: [],
   };

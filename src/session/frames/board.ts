@@ -66,6 +66,8 @@ export interface GridBoard extends BoardBase {
   /** The last slot that any replica holds. */
   readonly lastSlot: Slot;
   readonly brackets: readonly Bracket[];
+  /** What the rules make of a difference between the rows: "… its C would overwrite B." */
+  readonly outlook?: string;
 }
 
 export interface BoardColumn {
@@ -93,7 +95,7 @@ export interface BoardCell {
   readonly text: string;
   /** "term 2" */
   readonly view?: string;
-  /** Its value is not the first one of its slot. */
+  /** Its value is not the first one of its slot. In a log, the mark ends once it is final and undisputed. */
   readonly isRival?: true;
   readonly isLock?: true;
   /** Its final value contradicts that of another honest replica, or has replaced a final one. */
@@ -143,10 +145,16 @@ export interface TreeBoard extends BoardBase {
   /** The number of older blocks that are left out. */
   readonly omitted: number;
   /** Those over secret chains, then those of the honest replicas, of which the latest comes first. */
-  readonly brackets: readonly (TreeBracket & { readonly isSecret?: true })[];
+  readonly brackets: readonly BoardBracket[];
   /** The accounts that the story is about: "account 2". */
   readonly accounts: readonly string[];
   readonly rows: readonly TreeRow[];
+}
+
+export interface BoardBracket extends TreeBracket {
+  readonly isSecret?: true;
+  /** Its text, with the payment that its chain would undo. */
+  readonly outlook?: string;
 }
 
 export interface TreeRow extends BoardRow {

@@ -59,6 +59,20 @@ describe('below the ring', () => {
     expect(drawn(scriptedFrame(16))).not.toContain('quorum-bar');
   });
 
+  it('a timer that has run out has no arc, and is not named', async () => {
+    const frame = await crowd();
+    const hasTimer = (at: number) => footLines({ ...frame, at }, false).some(({ sign }) => sign === 'timer');
+    expect([frame.at, Number.MAX_SAFE_INTEGER].map(hasTimer)).toEqual([true, false]);
+  });
+
+  it('the box around the next message is named only where one is drawn', async () => {
+    const frame = await crowd();
+    const counts = [frame, { ...frame, inFlight: [] }].map(
+      (one) => footLines(one, false, true).length - footLines(one, false).length,
+    );
+    expect(counts).toEqual([1, 0]);
+  });
+
   it('a broken promise is named first, and stays', async () => {
     const { engine } = await opened('fork-two-colluders');
     const { frame } = good(await engine.move(0, { kind: 'quiet' }));

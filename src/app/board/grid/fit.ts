@@ -2,6 +2,7 @@
 import { counted } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
+import type { FootWords } from '../parts/foot.tsx';
 import { MIN_FONT, type Room, smaller, textWidth, widest } from '../parts/measure.ts';
 import { endHead, endWidth, nameWidth, PATTERN, type RowShape } from '../parts/row-parts.tsx';
 
@@ -152,17 +153,27 @@ function leftOutOf({ lastSlot }: GridBoard, shown: readonly BoardColumn[], gone:
 }
 
 /** The key and the note for the columns that are shown. */
-export function footOf(board: GridBoard, { columns, isTall }: Fit): Pick<GridBoard, 'key' | 'notes'> {
+export function footOf(board: GridBoard, { columns, isTall }: Fit): FootWords {
   const cells = columns.flatMap(({ index }) => cellsIn(board, index));
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
     cells.some(({ isRival }) => isRival) && 'Hatched: a rival value.',
+    hasRepeat(board, columns) && 'A repeat is paid once.',
     board.rows.some(({ status, end }) => status === 'down' && end !== null) &&
       'Grey row: what its disk holds.',
     !isTall && board.kind === 'logs' && cells.some(({ form }) => form === 'final') && 'Filled: committed.',
   ];
   return {
+    ...(board.outlook && { outlook: board.outlook }),
     key: board.key.filter(({ letter }) => letters.has(letter)),
     notes: notes.filter((note) => note !== false),
   };
+}
+
+/** True if a replica has committed one value in two of these slots. */
+function hasRepeat({ rows, key }: GridBoard, columns: readonly Column[]): boolean {
+  return rows.some(({ cells }) => {
+    const final = columns.map(({ index }) => cells[index]).filter((cell) => cell?.form === 'final');
+    return key.some(({ letter }) => final.filter((cell) => cell?.letter === letter).length > 1);
+  });
 }

@@ -1,12 +1,15 @@
-/** The lines below a board: what each letter pays, and how to read the marks. */
-import type { BoardBase } from '../../../session/frames/board.ts';
+/** The lines below a board: its outlook, what each letter pays, and how to read the marks. */
+import type { GridBoard } from '../../../session/frames/board.ts';
 import { textWidth } from './measure.ts';
 import { valueWords } from './words.ts';
+
+export type FootWords = Pick<GridBoard, 'key' | 'notes' | 'outlook'>;
 
 interface Piece {
   readonly letter?: string;
   readonly text: string;
   readonly isNote?: true;
+  readonly isOutlook?: true;
 }
 
 export interface Placed extends Piece {
@@ -19,21 +22,22 @@ export const FOOT_LINE = 1.4;
 
 /** Fills at most `lines` lines. The notes go first when they are too few, and then the first values. */
 export function placeFoot(
-  { key, notes: sentences }: Pick<BoardBase, 'key' | 'notes'>,
+  { key, notes: sentences, outlook }: FootWords,
   width: number,
   font: number,
   lines: number,
 ): readonly Placed[] {
   const values = key.map((value) => ({ letter: value.letter, text: valueWords(value) }));
   const notes = sentences.map((text): Piece => ({ text, isNote: true }));
+  const first: readonly Piece[] = outlook ? [{ text: outlook, isOutlook: true }] : [];
   for (let gone = 0; gone < notes.length + values.length; gone++) {
     const left = Math.max(0, gone - notes.length);
     const more: readonly Piece[] = left > 0 ? [{ text: `and ${left} more` }] : [];
     const pieces = [...values.slice(left), ...more, ...notes.slice(0, Math.max(0, notes.length - gone))];
-    const placed = flow(pieces, width, font);
+    const placed = flow([...first, ...pieces], width, font);
     if (linesOf(placed) <= lines) return placed;
   }
-  return [];
+  return outlook ? placeFoot({ key, notes: sentences }, width, font, lines) : [];
 }
 
 function linesOf(placed: readonly Placed[]): number {
@@ -45,8 +49,9 @@ function flow(pieces: readonly Piece[], width: number, font: number): readonly P
   let [x, line] = [0, 0];
   for (const piece of pieces.flatMap((one) => broken(one, width, font))) {
     const wide = widthOf(piece, font);
-    const startsNote = piece.isNote && !placed.at(-1)?.isNote;
-    if (x > 0 && (x + wide > width || startsNote)) [x, line] = [0, line + 1];
+    const last = placed.at(-1);
+    const startsLine = last?.isOutlook || (piece.isNote && !last?.isNote);
+    if (x > 0 && (x + wide > width || startsLine)) [x, line] = [0, line + 1];
     placed.push({ ...piece, x, line });
     x += wide + (piece.isNote ? 0.6 : 1.2) * font;
   }
@@ -64,18 +69,18 @@ function broken(piece: Piece, width: number, font: number): readonly Piece[] {
   return [head(), ...broken({ ...rest, text: words.slice(count).join(' ') }, width, font)];
 }
 
-function widthOf({ letter, text }: Piece, font: number): number {
-  return (letter ? textWidth(`${letter}: `, font, true) : 0) + textWidth(text, font);
+function widthOf({ letter, text, isOutlook }: Piece, font: number): number {
+  return (letter ? textWidth(`${letter}: `, font, true) : 0) + textWidth(text, font, isOutlook);
 }
 
 export function Foot({ placed, y, font }: { placed: readonly Placed[]; y: number; font: number }) {
-  return placed.map(({ letter, text, isNote, x, line }) => (
+  return placed.map(({ letter, text, isNote, isOutlook, x, line }) => (
     <text
       key={`${line} ${x}`}
       x={x}
       y={y + (line + 0.5) * FOOT_LINE * font}
       fontSize={font}
-      className={isNote ? 'board-muted' : undefined}
+      className={isNote ? 'board-muted' : isOutlook && 'board-accent'}
     >
       {letter && <tspan className="board-strong">{`${letter}: `}</tspan>}
       {text}

@@ -172,9 +172,10 @@ function linesIn(lane: number, items: readonly Item[], { width, gap, font, top }
 function bracketsOf(brackets: TreeBoard['brackets'], items: readonly Item[], width: number, font: number) {
   const itemOf = (id: string) => items.find(({ blocks }) => blocks.some((block) => block.id === id));
   const placed = new Map<number, PlacedBracket>();
-  for (const { from, to, text, isSecret = false } of brackets) {
+  for (const { from, to, text: plain, outlook, isSecret = false } of brackets) {
     const [first, last] = [itemOf(from), itemOf(to)];
     if (first === undefined || last === undefined || placed.has(last.lane)) continue;
+    const text = outlook && textWidth(outlook, font, true) <= width ? outlook : plain;
     const half = textWidth(text, font, true) / 2;
     const x = within((first.left + last.right) / 2, half, width - half);
     placed.set(last.lane, { text, isSecret, lane: last.lane, left: first.left, right: last.right, x });

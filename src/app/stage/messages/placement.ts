@@ -49,7 +49,7 @@ export interface Cast {
 }
 
 /** Id of the next message to be delivered; null in a local view, which cannot know it. */
-function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>): string | null {
+export function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>): string | null {
   const [first] = frame.inFlight;
   return boxesNext !== true || first === undefined || first.unsure === true ? null : first.id;
 }

@@ -4,7 +4,7 @@
  */
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import type { Waiting } from '../../../core/kernel/waiting.ts';
-import type { BoardWhy, TreeBoard } from '../../../session/frames/board.ts';
+import type { Board, BoardWhy } from '../../../session/frames/board.ts';
 import type { ClientFrame, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { useUi } from './use-store.ts';
 
@@ -33,7 +33,7 @@ export function veiled(frame: Frame, asked: string): Frame {
     ...frame,
     replicas: frame.replicas.map((replica) => veiledReplica(replica, types)),
     clients: types.has(REPLY) ? frame.clients.map(veiledClient) : frame.clients,
-    ...(frame.board?.kind === 'tree' && { board: veiledTree(frame.board, types) }),
+    ...(frame.board && { board: veiledBoard(frame.board, types) }),
   };
   kept.set(frame, { asked, shown });
   return shown;
@@ -63,11 +63,17 @@ export function veiledWhy(why: BoardWhy, asked: string): BoardWhy {
   };
 }
 
-function veiledTree(board: TreeBoard, types: ReadonlySet<string>): TreeBoard {
+/** An outlook could answer the question, so it waits too. */
+function veiledBoard(board: Board, types: ReadonlySet<string>): Board {
+  if (board.kind !== 'tree') return withoutOutlook(board);
   const blocks = board.blocks.map(({ count, ...block }) =>
     count ? { ...block, count: types.has(count.type) ? { ...count, needed: null } : count } : block,
   );
-  return { ...board, blocks };
+  return { ...board, blocks, brackets: board.brackets.map(withoutOutlook) };
+}
+
+function withoutOutlook<Part extends { readonly outlook?: string }>({ outlook: _, ...rest }: Part) {
+  return rest;
 }
 
 function ringsIn({ slots, change }: ReplicaGlyph): readonly Ring[] {

@@ -2,13 +2,15 @@
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { TreeBoard } from '../../frames/board.ts';
 import type { Merged } from './merged.ts';
+import type { Payments } from './payments.ts';
 
 export interface Secrets {
   readonly blocks: ReadonlySet<Digest>;
   readonly brackets: TreeBoard['brackets'];
 }
 
-export function secretsOf(merged: readonly Merged[]): Secrets {
+/** @param payments null if no chain replaces a final block */
+export function secretsOf(merged: readonly Merged[], payments: Payments['of'] | null): Secrets {
   const lengths = new Map<Digest | null, number>();
   /** By its last block. */
   const chains = new Map<Digest | null, readonly Merged[]>();
@@ -30,8 +32,25 @@ export function secretsOf(merged: readonly Merged[]): Secrets {
   const brackets = secret.map((chain) => {
     const [from = '', to = ''] = [chain[0]?.node.id, chain.at(-1)?.node.id];
     const name = chain.every(({ sent }) => sent !== null) ? 'secret chain on its way' : 'secret chain';
-    const text = (lengths.get(to) ?? 0) > longest ? `${name}: the longest` : name;
-    return { from, to, text, isSecret: true } as const;
+    const bracket = { from, to, text: name, isSecret: true } as const;
+    if ((lengths.get(to) ?? 0) <= longest) return bracket;
+    const letter = payments?.get(lackedBy(to, merged) ?? '')?.letter;
+    const outlook = letter && { outlook: `${name}: longest wins, would undo ${letter}` };
+    return { ...bracket, text: `${name}: the longest`, ...outlook };
   });
   return { blocks: new Set(secret.flat().map(({ node }) => node.id)), brackets };
+}
+
+/** The first block that is final at an honest replica, with a request that the chain of this tip lacks. */
+function lackedBy(tip: Digest, merged: readonly Merged[]): Digest | undefined {
+  const chain = new Set<Digest | null>([tip]);
+  for (const { node, parent } of merged.toReversed()) if (parent && chain.has(node.id)) chain.add(parent);
+  const keysOf = ({ node: { requests = [] } }: Merged) =>
+    requests.map(({ client, timestamp }) => `${client} ${timestamp}`);
+  const kept = new Set(merged.filter(({ node }) => chain.has(node.id)).flatMap(keysOf));
+  // A block that is not known to branch off the chain may be one of its old blocks.
+  const joined = new Set(chain);
+  for (const { node, parent } of merged) if (joined.has(parent)) joined.add(node.id);
+  const isFinal = ({ node, isOfLiars }: Merged) => node.level === 3 && !isOfLiars && joined.has(node.id);
+  return merged.find((one) => isFinal(one) && keysOf(one).some((key) => !kept.has(key)))?.node.id;
 }

@@ -20,7 +20,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   const merged = mergedOf(trees, source);
   const fates = fatesOf(trees, source);
   const payments = paymentsOf(merged, fates, source);
-  const secrets = secretsOf(merged);
+  const secrets = secretsOf(merged, source.run.assembly.manifest.board?.longestWins ? payments.of : null);
   const { rows, account } = rowsOf(source);
   const stands = standingsOf(trees, rows);
   const broken = source.frame.broken === undefined ? [] : finalForksIn(merged);

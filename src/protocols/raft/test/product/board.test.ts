@@ -1,6 +1,11 @@
 /** The board of Raft: an election, and an entry that is overwritten. */
 import { expect, it } from 'vitest';
-import { catalogueRun, column, gridAt, whyAt } from '../../../../../test/support/runs/grids.ts';
+import { catalogueRun, column, gridAt, gridIn, whyAt } from '../../../../../test/support/runs/grids.ts';
+import { fitOf, footOf } from '../../../../app/board/grid/fit.ts';
+import { placeFoot } from '../../../../app/board/parts/foot.tsx';
+import { veiled } from '../../../../app/store/hooks/veil.ts';
+import { withBoard } from '../../../../session/board/board-of.ts';
+import { seenIn } from '../../../../session/local-view/shown.ts';
 
 it('a split vote has two brackets, and none once a leader is elected', async () => {
   const run = await catalogueRun('raft-split-vote', 30);
@@ -11,6 +16,8 @@ it('a split vote has two brackets, and none once a leader is elected', async () 
     { column: 'vote', replicas: [2, 3], needed: 3 },
   ]);
   expect(gridAt(run, 30).brackets.map((one) => one.column)).toEqual(['slot 1']);
+  const totals = [brackets[0], gridAt(run, 30).brackets[0]].map((one) => one?.text.includes('of 4'));
+  expect(totals).toEqual([false, true]);
 });
 
 it('Figure 8: an entry is on a majority, and then seen to be lost', async () => {
@@ -27,4 +34,36 @@ it('Figure 8: an entry is on a majority, and then seen to be lost', async () => 
   expect([252, 253, 280].map(lost)).toEqual([[], ['B'], []]);
   expect(after.brackets).toMatchObject([{ column: 'slot 2', replicas: [0, 1, 2, 3] }]);
   expect(whyAt(run, 207, 2, 'slot 2').rule?.source).toContain('§5.3');
+});
+
+it('Figure 8: the board says that B would be overwritten only under a leader that holds C', async () => {
+  const run = await catalogueRun('raft-figure-8', 253);
+  const frame = withBoard(run, run.frame(207));
+  const board = gridIn(frame);
+  expect(board.outlook).toMatch(/\bC\b.*overwrite B\b/);
+  expect(placeFoot(board, 358, 10, 2)[0]).toMatchObject({ text: board.outlook, line: 0 });
+  expect(placeFoot(board, 358, 10, 1).filter(({ isOutlook }) => isOutlook)).toEqual([]);
+  const elected = Array.from({ length: 208 }, (_, cursor) => cursor).findLast(
+    (cursor) => run.frame(cursor).replicas[4]?.glyph?.role !== 'leader',
+  );
+  const local = seenIn({ run, replica: 4, hidesLiar: false }, run.frame(207));
+  const silent = [
+    gridAt(run, elected ?? 207),
+    gridAt(run, 253),
+    gridIn(local),
+    gridIn(veiled(frame, 'VOTE')),
+  ];
+  expect(silent.map(({ outlook }) => outlook)).toEqual(Array(4).fill(undefined));
+});
+
+it('Figure 8: once all agree, the hatching ends, and a note explains the second C', async () => {
+  const run = await catalogueRun('raft-figure-8', 253);
+  const notesAt = (cursor: number) => {
+    const board = gridAt(run, cursor);
+    return footOf(board, fitOf(board, { width: 612, height: 290, font: 15 })).notes;
+  };
+  expect([207, 253].map(notesAt)).toEqual([
+    [expect.stringContaining('rival')],
+    [expect.stringContaining('repeat')],
+  ]);
 });

@@ -12,3 +12,10 @@ it('a hidden lock is a padlock at one honest replica, with the PREVOTEs behind i
   expect(Object.values(withBoard(run, run.frame(33)).letters ?? {})).toEqual(['A']);
   expect(whyAt(run, 33, 0, 'locked').votes).toMatchObject({ type: 'PREVOTE', from: [0, 1, 3], needed: 3 });
 });
+
+it('a lock that only some hold may split the votes, unless the others are about to lock too', async () => {
+  const run = await catalogueRun('tendermint-hidden-lock', 135);
+  expect(gridAt(run, 33).outlook?.match(/R\d|\bA\b/g)).toEqual(['R0', 'A', 'R1', 'R2']);
+  // No lock, all locked, one a height ahead, and PREVOTEs on their way to the others.
+  expect([0, 103, 107, 135].map((cursor) => gridAt(run, cursor).outlook)).toEqual(Array(4).fill(undefined));
+});
