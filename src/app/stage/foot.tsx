@@ -24,7 +24,7 @@ interface FootProps {
   /** The replica whose votes the bar shows; null: the one nearest to a quorum. */
   readonly chosen: number | null;
   /** True if the message that arrives next is drawn in a box. */
-  readonly boxesNext?: boolean;
+  readonly boxesNext?: boolean | undefined;
 }
 
 const BETWEEN = 16;
