@@ -98,5 +98,23 @@ function valuesOf(source: BoardSource, lines: readonly Line[], slots: readonly S
     .flatMap(({ lost }) => lost.filter(inWindow))
     .filter(({ value }) => !isHeld(lines, value));
   const letters = new Set(gone.map(({ value }) => letterOf(source, value)));
-  return keyOf(source, shown).map((one) => (letters.has(one.letter) ? { ...one, isLost: true } : one));
+  const repeated = new Set(repeatsIn(source, lines, slots).map((value) => letterOf(source, value)));
+  return keyOf(source, shown).map((one) => ({
+    ...one,
+    ...(letters.has(one.letter) && { isLost: true }),
+    ...(repeated.has(one.letter) && { isRepeated: true }),
+  }));
+}
+
+/** The values that a replica has skipped in one of these slots, because an earlier one holds them too. */
+function repeatsIn({ run, frame }: BoardSource, lines: readonly Line[], slots: readonly Slot[]): Digest[] {
+  if (frame.viewer !== undefined) return [];
+  const { work } = run.recording.log;
+  const end = work.executionsUpTo(frame.cursor);
+  const count = Math.min(end, slots.length * lines.length);
+  return Array.from({ length: count }, (_, back) => work.executions.at(end - 1 - back)).flatMap((done) => {
+    if (!done?.digest || done.commands.length > 0 || !slots.includes(done.slot)) return [];
+    const entries = lines[done.replica]?.entries ?? [];
+    return entries.some(({ slot, value }) => slot < done.slot && value === done.digest) ? done.digest : [];
+  });
 }

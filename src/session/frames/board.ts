@@ -53,6 +53,8 @@ export interface BoardValue {
   readonly words: string;
   /** A replica has given it up, and none holds it any more. */
   readonly isLost?: true;
+  /** A replica has committed it in a second slot, and executed nothing there. */
+  readonly isRepeated?: true;
 }
 
 /** Logs and tables: a cell for each row and column. */

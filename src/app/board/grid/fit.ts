@@ -158,7 +158,6 @@ export function footOf(board: GridBoard, { columns, isTall }: Fit): FootWords {
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
     cells.some(({ isRival }) => isRival) && 'Hatched: a rival value.',
-    hasRepeat(board, columns) && 'A repeat is paid once.',
     board.rows.some(({ status, end }) => status === 'down' && end !== null) &&
       'Grey row: what its disk holds.',
     !isTall && board.kind === 'logs' && cells.some(({ form }) => form === 'final') && 'Filled: committed.',
@@ -168,12 +167,4 @@ export function footOf(board: GridBoard, { columns, isTall }: Fit): FootWords {
     key: board.key.filter(({ letter }) => letters.has(letter)),
     notes: notes.filter((note) => note !== false),
   };
-}
-
-/** True if a replica has committed one value in two of these slots. */
-function hasRepeat({ rows, key }: GridBoard, columns: readonly Column[]): boolean {
-  return rows.some(({ cells }) => {
-    const final = columns.map(({ index }) => cells[index]).filter((cell) => cell?.form === 'final');
-    return key.some(({ letter }) => final.filter((cell) => cell?.letter === letter).length > 1);
-  });
 }

@@ -33,7 +33,8 @@ export function cellWords({ form, letter, view, text, isLock, isRival, lost }: B
 }
 
 /** "25 USD to account 2, now lost" */
-export function valueWords({ words, isLost }: BoardValue): string {
+export function valueWords({ words, isLost, isRepeated }: BoardValue): string {
+  if (isRepeated) return `${words}, executed only once`;
   return isLost ? `${words}, now lost` : words;
 }
 

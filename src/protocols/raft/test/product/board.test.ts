@@ -56,14 +56,13 @@ it('Figure 8: the board says that B would be overwritten only under a leader tha
   expect(silent.map(({ outlook }) => outlook)).toEqual(Array(4).fill(undefined));
 });
 
-it('Figure 8: once all agree, the hatching ends, and a note explains the second C', async () => {
+it('Figure 8: once all agree, the hatching ends, and the key explains the second C', async () => {
   const run = await catalogueRun('raft-figure-8', 253);
   const notesAt = (cursor: number) => {
     const board = gridAt(run, cursor);
     return footOf(board, fitOf(board, { width: 612, height: 290, font: 15 })).notes;
   };
-  expect([207, 253].map(notesAt)).toEqual([
-    [expect.stringContaining('rival')],
-    [expect.stringContaining('repeat')],
-  ]);
+  expect([207, 253].map(notesAt)).toEqual([[expect.stringContaining('rival')], []]);
+  const repeated = (cursor: number) => gridAt(run, cursor).key.filter(({ isRepeated }) => isRepeated);
+  expect([207, 253].map(repeated)).toMatchObject([[], [{ letter: 'C' }]]);
 });
