@@ -57,7 +57,8 @@ export async function answer<Asked extends unknown[], Answer>(
 
 /** The refusal of everything that would reveal a hidden liar. */
 export const LIAR_HIDDEN: Problem = {
-  problem: 'One replica lies in this run. Only the challenge shows which one, after you have named it there',
+  problem:
+    'One replica lies in this run. The page shows which one only after you have named it in the challenge',
 };
 
 /** The refusal to look into another replica; null for the replica of the view. */

@@ -49,6 +49,9 @@ test(
         await expectNoAxeViolations(page);
       });
       await expect(replica(page, 3)).toHaveAccessibleName(/liar/);
+      await page.getByRole('link', { name: 'Open this moment in the sandbox' }).click();
+      await expect(page.locator('main.course')).toBeHidden();
+      await expect(replica(page, 3)).toHaveAccessibleName(/liar/);
     },
     'a solution can still be handed in after another challenge': async (page) => {
       await page.goto(`./${challengeAddress('fork-with-two')}`);

@@ -4,6 +4,7 @@
  */
 
 import { type CSSProperties, useEffect, useRef } from 'react';
+import { tellNamings } from '../../../course/path/ui/namings.ts';
 import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage, STAGE_ID } from '../../parts/skip-to-stage.tsx';
@@ -60,6 +61,8 @@ export function Sandbox() {
   const faultMenu = useUi((state) => state.faultMenu);
   const lecture = useUi((state) => state.lecture);
   usePreparedWorkers();
+  // Before the address opens, because the engine answers in order.
+  useEffect(() => tellNamings(page.engine), [page]);
   useEffect(() => followAddress(page), [page]);
   useEffect(() => listenForKeys(page.store), [page]);
   useEffect(() => tellOfProtocol(page.store), [page]);

@@ -2,12 +2,14 @@
  * A challenge while it is played: acts, deliveries, undo, and the judge's word after each of them. The page
  * only collects sessions; the judge replays them.
  */
+
 import { isAllDone } from '../../../app/store/playback/move-shown.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Problem } from '../../../session/open/call.ts';
 import { goTo, type Moment, momentNow, openRun, type Stage } from '../../frame/ui/moment.ts';
 import { noteSolved } from '../../path/ui/challenge-progress.ts';
+import { noteNaming } from '../../path/ui/namings.ts';
 import { PLAYED_MS } from '../model/judge.ts';
 import type { Statement } from '../model/statements.ts';
 import type { Attempt, Challenge, HandIn, Predictions } from '../model/types.ts';
@@ -79,6 +81,7 @@ export async function act(page: Stage, game: Game, { does }: Act): Promise<Game 
   if (does.kind === 'ask') return heard(page, { ...next, asked: [...game.asked, does.replica] });
   const named = await judged(page, { ...next, predictions: { ...game.predictions, liar: does.replica } });
   if ('problem' in named || named.outcome !== 'solved') return { ...named, outcome: 'innocent' };
+  noteNaming(handInOf(named, ''));
   await actions.setLocalView(null);
   return named;
 }

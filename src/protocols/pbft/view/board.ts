@@ -34,7 +34,7 @@ function variables(state: PbftState, ctx: DescribeContext): readonly BoardVariab
         ? 'It has left its view, and waits for the NEW-VIEW.'
         : 'The view that it works in.',
       ...(isChanging && {
-        counts: `asking for view ${view}`,
+        counts: `votes for view ${view}`,
         votes: votesOf('VIEW-CHANGE', changesFor(state, view), ctx),
       }),
     },
