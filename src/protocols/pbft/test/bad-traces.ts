@@ -9,8 +9,8 @@ import type { Envelope, ReplicaEvent, TraceEvent } from '../../../core/kernel/tr
 import type { World } from '../../../core/kernel/verdicts/property.ts';
 import { pbft } from '../index.ts';
 import { nullDigest, type PreparedCertificate, type Proposal } from '../messages.ts';
+import { defaultOptions } from './host.ts';
 import { certificate, checkpointProof, commit, newView, prepare, proposal, viewChange } from './messages.ts';
-import { defaultOptions } from './net.ts';
 
 export const [A, B] = ['A', 'B'].map(digestText) as [string, string];
 

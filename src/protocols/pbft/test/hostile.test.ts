@@ -8,6 +8,7 @@ import { canonicalText } from '../../../core/kernel/crypto/canonical.ts';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import { messages } from '../messages.ts';
 import { rules } from '../rules.ts';
+import { genesis, type Host, inspect, signedRequest } from './host.ts';
 import {
   certificate,
   checkpoint,
@@ -21,7 +22,6 @@ import {
   proposal,
   viewChange,
 } from './messages.ts';
-import { genesis, type Host, inspect, signedRequest } from './net.ts';
 
 const A = digestText('A');
 const request = signedRequest(0, 1);

@@ -22,7 +22,7 @@ import {
   viewChange as viewChangeType,
 } from '../messages.ts';
 import { makeCommit, makePrepare, makeProposal, withRequest } from '../ordering/votes.ts';
-import { contextOf, createHost, feed, type Host } from './net.ts';
+import { contextOf, createHost, feed, type Host } from './host.ts';
 
 export interface Cluster {
   readonly n: number;

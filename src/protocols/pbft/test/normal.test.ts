@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { countSent, createNet, repliesTo, signedRequest } from './net.ts';
+import { signedRequest } from './host.ts';
+import { countSent, createNet, repliesTo } from './net.ts';
 
 /**
  *  client  REQUEST                                 REPLY

@@ -19,8 +19,8 @@ import {
   took,
   worldOf,
 } from './bad-traces.ts';
+import { defaultOptions } from './host.ts';
 import { checkpointProof, commit, prepare, proposal } from './messages.ts';
-import { defaultOptions } from './net.ts';
 
 describe('bad traces', () => {
   it.each(bad)('%s: %s', (id, _, events, replicas, because) => {

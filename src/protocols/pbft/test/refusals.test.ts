@@ -7,6 +7,7 @@ import { maxWaiting } from '../../kit/clients/requests.ts';
 import { checkpointDigest } from '../checkpoint/transfer.ts';
 import { nullDigest } from '../messages.ts';
 import { rules } from '../rules.ts';
+import { authenticator, genesis, type Host, signedRequest } from './host.ts';
 import {
   certificate,
   checkpoint,
@@ -20,7 +21,6 @@ import {
   proposal,
   viewChange,
 } from './messages.ts';
-import { authenticator, genesis, type Host, signedRequest } from './net.ts';
 
 const A = digestText('A');
 const request = signedRequest(0, 1);

@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isActive } from '../state.ts';
-import { countSent, createNet, type Net, repliesTo, signedRequest } from './net.ts';
+import { signedRequest } from './host.ts';
+import { countSent, createNet, type Net, repliesTo } from './net.ts';
 
 const delta = 10_000;
 

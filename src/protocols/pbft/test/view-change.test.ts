@@ -5,6 +5,7 @@ import type { Effect } from '../../../core/kernel/effect.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { NewView } from '../messages.ts';
 import { isActive, slotOf } from '../state.ts';
+import { feed, signedRequest } from './host.ts';
 import {
   broadcasts,
   certificate,
@@ -17,7 +18,7 @@ import {
   refusals,
   viewChange,
 } from './messages.ts';
-import { createNet, feed, type Net, type Sent, signedRequest } from './net.ts';
+import { createNet, type Net, type Sent } from './net.ts';
 
 const ms = 1_000;
 const request = signedRequest(0, 1);
