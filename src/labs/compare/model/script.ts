@@ -149,11 +149,11 @@ function networkOf({ network, replicas }: Script, clients: number): NonNullable<
   if (network === 'even') return even;
   if (network === 'uneven') return { delayMs: { min: 10, max: deltaMs.uneven } };
   if (network === 'narrow') return { ...even, bandwidthMbps: 1 };
-  const ids = Array.from({ length: replicas }, (_, id) => id);
+  const idsOf = (length: number) => Array.from({ length }, (_, id) => id);
   const regions = cities.slice(0, replicas).map((city, place) => ({
     city,
-    replicas: ids.filter((id) => id % cities.length === place),
-    clients: place === 0 ? ids.slice(0, clients) : [],
+    replicas: idsOf(replicas).filter((id) => id % cities.length === place),
+    clients: place === 0 ? idsOf(clients) : [],
   }));
   return { ...even, regions };
 }

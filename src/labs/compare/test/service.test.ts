@@ -7,7 +7,16 @@ import { lackOf } from '../model/contenders.ts';
 import { stretchesOf } from '../model/film.ts';
 import { signaturesIn } from '../model/meter.ts';
 import { isRun, type Run } from '../model/result.ts';
-import { crowd, cutMs, deltaMs, faultNames, networkNames, type Script, timeoutMs } from '../model/script.ts';
+import {
+  crowd,
+  cutMs,
+  deltaMs,
+  faultNames,
+  fitted,
+  networkNames,
+  type Script,
+  timeoutMs,
+} from '../model/script.ts';
 import { compared, offer } from '../service.ts';
 import { overtakingWords } from '../text/compare.ts';
 
@@ -63,6 +72,11 @@ it('counts the bytes and signatures of the messages, and draws their phases', as
     '4 REPLY',
   ]);
   expect(film?.executed).toEqual([0, 1, 2, 3].map(() => [4 * delay]));
+});
+
+it('puts all clients into the first city, also if they are more than the replicas', () => {
+  const scripts = logPacks.map((pack) => fitted({ ...small, network: 'world', clients: 6 }, pack));
+  expect(scripts[0]?.scenario(0).network?.regions?.[0]?.clients).toEqual([0, 1, 2, 3, 4, 5]);
 });
 
 it('counts the signatures in a certificate, and not that of a client', () => {
