@@ -27,10 +27,7 @@ export function withReport(reports: Reports, [first, ...rest]: Path, order: numb
   return { ...reports, next: { ...reports.next, [first]: branch } };
 }
 
-export function isPlanted(
-  { bugs = new Set() }: Setting,
-  bug: Parameters<typeof rules.isPlanted>[1],
-): boolean {
+function isPlanted({ bugs = new Set() }: Setting, bug: Parameters<typeof rules.isPlanted>[1]): boolean {
   return rules.isPlanted({ bugs }, bug);
 }
 

@@ -4,7 +4,7 @@
  */
 import { byzantineCluster } from '../kit/index.ts';
 
-export const maxMessages = 20_000;
+const maxMessages = 20_000;
 
 /** (n − 1) + (n − 1)(n − 2) + …, with m + 1 terms. */
 export function messagesOf(replicas: number, m: number): number {

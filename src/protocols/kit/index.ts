@@ -170,7 +170,7 @@ export { membersText } from './members/view.ts';
 // Chains of blocks. They need a tree, and rules for missing parents, for catching up and for execution.
 
 export { answerFetch, answerStatus, type Report } from './chain/catch-up.ts';
-export type { Chain, ChainState } from './chain/chain.ts';
+export { type Chain, type ChainState, emptyChain, notInChain } from './chain/chain.ts';
 export { executeFinal, finalise, onApplied } from './chain/execution.ts';
 export { askAgain, connect, fetchBlock, keepOrphan, placedParent } from './chain/orphans.ts';
 export { chainRules } from './chain/rules.ts';

@@ -37,9 +37,8 @@ export function advance(turn: Turn): Done {
 
 /** What keeps a replica in its round. Without the waits, leaders could miss their votes for ever. */
 export function lackOf(state: MysticetiState, ctx: DescribeContext): 'quorum' | 'leader' | 'votes' | null {
-  const { graph } = state;
+  const { graph, round } = state;
   const { quorum } = committeeOf(ctx);
-  const { round } = state;
   const { size, byAuthor } = layerAt(graph, round);
   if (round === 0) return null;
   if (size < quorum) return 'quorum';

@@ -67,8 +67,7 @@ export function waitingFor(state: MysticetiState, ctx: DescribeContext, goal?: G
 }
 
 export const describeReplica: Describe<MysticetiState> = (state, ctx) => {
-  const { graph, parked, executed, last, waiting, evidence } = state;
-  const { round } = state;
+  const { round, graph, parked, executed, last, waiting, evidence } = state;
   return {
     chart: chartPath(state.mode.phase),
     variables: variables(

@@ -1,15 +1,5 @@
 /** What a replica signs in one height: steps 1 to 4 of Chan and Pass 2023, §2.1. */
-import {
-  atPlace,
-  blocksOf,
-  broadcast,
-  chainAbove,
-  type Done,
-  persist,
-  type Request,
-  recheck,
-  sign,
-} from '../kit/index.ts';
+import { blocksOf, broadcast, type Done, notInChain, persist, recheck, sign } from '../kit/index.ts';
 import { certify, certsOf, heightOf, lackOf } from './certificates.ts';
 import { onCertificate, watchRequests } from './log.ts';
 import { type Certificate, type Counted, FINALIZE, PROPOSE, type Propose, SKIP, VOTE } from './messages.ts';
@@ -31,7 +21,7 @@ export function propose(turn: Turn): Done {
   const { height, tip, tree, waiting } = state;
   if (leaderOf(height, ctx) !== ctx.self || blocksOf(tree, height).length > 0) return;
   if (waiting.length === 0 || state.lastExec < state.final.length) return;
-  const payload = notInChain(state).slice(0, batchOf(ctx));
+  const payload = notInChain(state, tip).slice(0, batchOf(ctx));
   if (payload.length === 0 && mayBecomeFinal(state)) return;
   cite(turn, 'propose', { self: ctx.self, height, parent: tip.view, requests: payload.length });
   say(turn, sign(ctx, PROPOSE, { height, parent: tip.digest, payload }));
@@ -43,13 +33,6 @@ export function propose(turn: Turn): Done {
 function mayBecomeFinal(state: SimplexState): boolean {
   const { tip, height } = state;
   return tip.view === height - 1 && countAt(state, tip.view, 'SKIP') === 0;
-}
-
-function notInChain({ tree, tip, lastExec, waiting }: SimplexState): readonly Request[] {
-  const nameOf = ({ client, timestamp }: Request): string => `${client} ${timestamp}`;
-  const chain = chainAbove(tree, atPlace(tree, tip), lastExec);
-  const held = new Set(chain.flatMap(({ proposal }) => proposal?.payload ?? []).map(nameOf));
-  return waiting.map(({ request }) => request).filter((request) => !held.has(nameOf(request)));
 }
 
 /** Step 2. The replica stays in its height. */

@@ -3,10 +3,9 @@ import type { StepContext } from '../../../core/kernel/context.ts';
 import type { ClientId, ReplicaId, View } from '../../../core/kernel/ids.ts';
 import type { EvidenceRules } from '../../../core/kernel/verdicts/evidence.ts';
 import type { Chart, ChartState } from '../../../core/replica/chart-runner.ts';
-import type { ChainState } from '../chain/chain.ts';
-import { type BlockTree, blockAt, type ChainBlock, emptyTree, type Place, placeOf } from '../chain/tree.ts';
+import { type ChainState, emptyChain } from '../chain/chain.ts';
+import { type BlockTree, blockAt, type ChainBlock, type Place, placeOf } from '../chain/tree.ts';
 import type { LastReply } from '../clients/requests.ts';
-import { emptyList } from '../collections/chunked.ts';
 import type { ProtocolVerdicts } from '../definition.ts';
 import type { Refusal } from '../messages/checks.ts';
 import type { RuleTable } from '../rules/define.ts';
@@ -112,14 +111,7 @@ export function initialState({ chart }: CertifiedParts): CertifiedState {
     votes: [],
     timeouts: [],
     inVain: 0,
-    tree: emptyTree(genesis),
-    orphans: [],
-    tip: placeOf(genesis),
-    final: placeOf(genesis),
-    chain: emptyList,
-    lastExec: 0,
-    replayTo: 0,
-    pending: null,
+    ...emptyChain(genesis),
     replies: {},
     waiting: [],
   };

@@ -2,9 +2,8 @@
  * One view (Yin et al. 2019, §5). Its leader proposes a block with the highest certificate that it holds.
  * The votes go to the next leader, who makes the next certificate of them.
  */
-import type { Request } from '../../../core/kernel/message.ts';
-import { blocksOf, chainAbove } from '../chain/tree.ts';
-import { requestName } from '../lies/lie-kit.ts';
+import { notInChain } from '../chain/chain.ts';
+import { blocksOf } from '../chain/tree.ts';
 import { sign } from '../messages/signing.ts';
 import { broadcast, type Done, recheck, refuseAs, send, takeKept } from '../steps/turn.ts';
 import { addProposal, storeBlock, takeQC } from './blocks.ts';
@@ -13,7 +12,6 @@ import { countTimeouts, pace } from './pacemaker.ts';
 import {
   type CertifiedBlock,
   type CertifiedParts,
-  type CertifiedState,
   highBlock,
   isPlaced,
   leaderOf,
@@ -54,23 +52,13 @@ function tryPropose(parts: CertifiedParts, turn: Turn): Done {
   if (leaderOf(view, ctx) !== ctx.self || Math.max(proposed, timedOut) >= view) return;
   const parent = highBlock(state);
   if (!isPlaced(parent) || (view === 1 && waiting.length === 0)) return;
-  const payload = payloadAfter(state, parent);
+  const payload = notInChain(state, parent).slice(0, maxPayload);
   const timeouts = parts.safety.showsTimeouts && parent.view + 1 < view ? tc : [];
   const proposal = sign(ctx, propose, { view, parent: parent.digest, payload, justify: highQC, timeouts });
   promise(turn, { proposed: view });
   parts.rules.cite(turn, 'propose', { self: ctx.self, view, high: parent.view, requests: payload.length });
   broadcast(turn, proposal);
   addProposal(parts, turn, proposal, ctx.self);
-}
-
-/** The waiting requests in order of arrival, without those that the chain holds already. */
-function payloadAfter(state: CertifiedState, parent: CertifiedBlock): readonly Request[] {
-  const open = chainAbove(state.tree, parent, state.lastExec);
-  const held = new Set(open.flatMap(({ proposal }) => proposal?.payload ?? []).map(requestName));
-  return state.waiting
-    .map(({ request }) => request)
-    .filter((request) => !held.has(requestName(request)))
-    .slice(0, maxPayload);
 }
 
 /** Judges a block once, when its view has begun and its ancestors are known. */

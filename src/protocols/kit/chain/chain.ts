@@ -5,11 +5,21 @@
 import type { Slot, View } from '../../../core/kernel/ids.ts';
 import type { Message, Request } from '../../../core/kernel/message.ts';
 import type { ClientRecords } from '../clients/requests.ts';
-import type { Chunked } from '../collections/chunked.ts';
+import { type Chunked, emptyList } from '../collections/chunked.ts';
+import { requestName } from '../lies/lie-kit.ts';
 import type { RuleTable } from '../rules/define.ts';
 import type { TurnOf } from '../steps/turn.ts';
 import type { ChainRefusal, ChainRule } from './rules.ts';
-import type { BlockTree, ChainBlock, Orphan, Place } from './tree.ts';
+import {
+  atPlace,
+  type BlockTree,
+  type ChainBlock,
+  chainAbove,
+  emptyTree,
+  type Orphan,
+  type Place,
+  placeOf,
+} from './tree.ts';
 
 /** The part of a replica's state that holds its blocks. */
 export interface ChainState<B extends ChainBlock> extends ClientRecords {
@@ -27,6 +37,31 @@ export interface ChainState<B extends ChainBlock> extends ClientRecords {
   readonly replayTo: Slot;
   /** The operation that the application has not answered yet; null between inputs. */
   readonly pending: { readonly slot: Slot; readonly execute: readonly Request[] } | null;
+}
+
+/** The chain of a replica that has only genesis. */
+export function emptyChain<B extends ChainBlock>(genesis: B): Omit<ChainState<B>, keyof ClientRecords> {
+  const start = placeOf(genesis);
+  return {
+    tree: emptyTree(genesis),
+    orphans: [],
+    tip: start,
+    final: start,
+    chain: emptyList,
+    lastExec: 0,
+    replayTo: 0,
+    pending: null,
+  };
+}
+
+/** The waiting requests in order of arrival, without those of the chain that ends in `top`. */
+export function notInChain(
+  { tree, lastExec, waiting }: ChainState<ChainBlock>,
+  top: Place,
+): readonly Request[] {
+  const open = chainAbove(tree, atPlace(tree, top), lastExec);
+  const held = new Set(open.flatMap(({ proposal }) => proposal?.payload ?? []).map(requestName));
+  return waiting.map(({ request }) => request).filter((request) => !held.has(requestName(request)));
 }
 
 /** What the functions of a chain need from the protocol. `S` is its state, `R` what its rules belong to. */
