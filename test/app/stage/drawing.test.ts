@@ -10,12 +10,12 @@ import type { MessageStyle } from '../../../src/core/kernel/present.ts';
 import { marksPicture } from '../../support/app/marks-picture.ts';
 
 const PAGE = fromRoot('docs/learn/drawing.md');
-const TABLE = /^\| shape \| kind of message.*?(?=\n\n)/ms;
+const TABLE = /^\| protocol \| square.*?(?=\n\n)/ms;
 const isRewriting = process.env['GOLDEN'] === 'rewrite';
 const titles = Object.values(protocols).map(({ title }) => title);
 
 if (isRewriting) writeTable();
-const [[, , ...columns], , ...rows] = readTable();
+const [[, ...shapes], , ...rows] = readTable();
 
 test('the picture shows what the stage draws', () => {
   const file = fromRoot('docs/pictures/marks.svg');
@@ -25,18 +25,17 @@ test('the picture shows what the stage draws', () => {
   // The picture may show a protocol that was deleted. Its places then differ, but not its words.
   const kept = readFileSync(file, 'utf8');
   expect(wordsIn(kept)).toEqual(expect.arrayContaining(wordsIn(drawn)));
-  if (columns.every((title) => titles.includes(title))) expect(kept).toBe(drawn);
+  if (rows.every(([title]) => titles.includes(title))) expect(kept).toBe(drawn);
 });
 
 test.each(Object.values(protocols))(
   'the table lists the messages of $id beside their shapes',
   ({ title, messages }) => {
-    const listed = rows.map(([shape, , ...cells]) => [
-      shape,
-      cells[columns.indexOf(title)]?.match(/[A-Z][A-Z-]+/g) ?? [],
-    ]);
-    expect(listed).toEqual(rows.map(([shape]) => [shape, typesOf(messages, shape)]));
-    expect(rows.map(([shape]) => shape)).toEqual(expect.arrayContaining(messages.map(shapeOf)));
+    const [, ...cells] = rows.find(([first]) => first === title) ?? [];
+    const listed = cells.map((cell) => cell.match(/[A-Z][A-Z-]+/g) ?? []);
+    expect(listed).toEqual(shapes.map((shape) => typesOf(messages, shape)));
+    expect(typesOf(messages, 'tag')).toEqual(['REQUEST', 'REPLY']);
+    expect(['tag', ...shapes]).toEqual(expect.arrayContaining(messages.map(shapeOf)));
   },
 );
 
@@ -45,15 +44,14 @@ function readTable(): string[][] {
   return table.split('\n').map((line) => line.slice(2, -2).split(' | '));
 }
 
-/** Keeps the shapes and their meanings, and writes a column for each protocol. */
+/** Keeps the shapes, and writes a row for each protocol. */
 function writeTable(): void {
-  const [[shape, kind], , ...before] = readTable();
+  const [head] = readTable();
   const lineOf = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  const lines = before.map(([shape, kind]) => {
-    const cells = Object.values(protocols).map(({ messages }) => typesOf(messages, shape).join(', ') || '–');
-    return lineOf([shape, kind, ...cells]);
-  });
-  const table = [lineOf([shape, kind, ...titles]), `|${'---|'.repeat(2 + titles.length)}`, ...lines];
+  const lines = Object.values(protocols).map(({ title, messages }) =>
+    lineOf([title, ...head.slice(1).map((shape) => typesOf(messages, shape).join(', ') || '–')]),
+  );
+  const table = [lineOf(head), `|${'---|'.repeat(head.length)}`, ...lines];
   writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(TABLE, table.join('\n')));
 }
 
