@@ -29,7 +29,7 @@ export const searchFlags: Command['flags'] = {
   '--crashes': { value: 'N', help: 'the most restarts in such a schedule; 1 without it' },
   '--method': {
     value: 'M',
-    help: 'exhaustive (all schedules, shortest first), guided (long ones, by chance), or both',
+    help: 'exhaustive (shortest first), walk (for forks) or guided (with time); without it, all three',
   },
   '--budget': {
     value: 'RUNS',
