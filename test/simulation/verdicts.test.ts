@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { plantedBugs } from '../../src/assembly/catalogue/catalogue.ts';
 import { packs } from '../../src/assembly/protocols.ts';
 import type { Verdict } from '../../src/core/kernel/verdicts/property.ts';
-import { bad as badPbftTraces, judged } from '../../src/protocols/pbft/test/bad-traces.ts';
+import { bad as badPbftTraces, judged } from '../../src/protocols/pbft/test/support/bad-traces.ts';
 import { badTraces } from '../support/bad-traces/all.ts';
 import { fixtures } from '../support/fixtures.ts';
 import { eager, generals } from '../support/problems/broadcasts.ts';

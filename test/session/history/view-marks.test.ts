@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Assembly } from '../../../src/assembly/assemble.ts';
 import type { Manifest } from '../../../src/core/kernel/protocol.ts';
 import type { ReplicaEvent } from '../../../src/core/kernel/trace.ts';
-import { defaultOptions } from '../../../src/protocols/pbft/test/host.ts';
+import { defaultOptions } from '../../../src/protocols/pbft/test/support/host.ts';
 import { RunLog } from '../../../src/session/history/run-log.ts';
 import { markOf } from '../../../src/session/run/marks.ts';
 import { toyManifest } from '../../support/toy/toy-run.ts';

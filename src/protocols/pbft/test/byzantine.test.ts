@@ -9,8 +9,8 @@ import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import { silent } from '../../../core/replica/behaviours/silent.ts';
 import { behaviours } from '../lies/behaviours.ts';
 import { nullDigest, type Proposal } from '../messages.ts';
-import { contextOf, inspect, signedRequest } from './host.ts';
-import { createNet, type Net } from './net.ts';
+import { contextOf, inspect, signedRequest } from './support/host.ts';
+import { createNet, type Net } from './support/net.ts';
 
 const ms = 1_000;
 const A = signedRequest(0, 1);

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import type { Checkpoint, Status } from '../messages.ts';
-import { feed, genesis, signedRequest } from './host.ts';
-import { give, host } from './messages.ts';
-import { countSent, createNet } from './net.ts';
-import { chains, cutOff, order } from './runs.ts';
+import { feed, genesis, signedRequest } from './support/host.ts';
+import { give, host } from './support/messages.ts';
+import { countSent, createNet } from './support/net.ts';
+import { chains, cutOff, order } from './support/runs.ts';
 
 const ms = 1_000;
 

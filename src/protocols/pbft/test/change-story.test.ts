@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import { changeTeller } from '../view/change-story.ts';
-import { feed } from './host.ts';
-import { certificate, host, newView, viewChange } from './messages.ts';
+import { feed } from './support/host.ts';
+import { certificate, host, newView, viewChange } from './support/messages.ts';
 
 const [a, b, c, z] = ['A', 'B', 'C', 'Z'].map(digestText) as [string, string, string, string];
 const told = [

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { NewView, PreparedCertificate, Proposal, ViewChange } from '../messages.ts';
-import { signedRequest } from './host.ts';
-import { createNet, type NetOptions } from './net.ts';
+import { signedRequest } from './support/host.ts';
+import { createNet, type NetOptions } from './support/net.ts';
 
 const ms = 1_000;
 type Disk = Map<string, unknown>;

@@ -5,8 +5,8 @@ import type { Message } from '../../../core/kernel/message.ts';
 import type { EvidenceRules } from '../../../core/kernel/verdicts/evidence.ts';
 import { pbft } from '../index.ts';
 import { nullDigest } from '../messages.ts';
-import { contextOf } from './host.ts';
-import { certificate, checkpoint, commit, newView, proposal, viewChange } from './messages.ts';
+import { contextOf } from './support/host.ts';
+import { certificate, checkpoint, commit, newView, proposal, viewChange } from './support/messages.ts';
 
 const evidence = pbft.evidence as EvidenceRules;
 const digest = digestText('A');

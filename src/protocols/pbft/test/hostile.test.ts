@@ -8,7 +8,7 @@ import { canonicalText } from '../../../core/kernel/crypto/canonical.ts';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import { messages } from '../messages.ts';
 import { rules } from '../rules.ts';
-import { genesis, type Host, inspect, signedRequest } from './host.ts';
+import { genesis, type Host, inspect, signedRequest } from './support/host.ts';
 import {
   certificate,
   checkpoint,
@@ -21,7 +21,7 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
+} from './support/messages.ts';
 
 const A = digestText('A');
 const request = signedRequest(0, 1);

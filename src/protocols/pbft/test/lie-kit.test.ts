@@ -6,8 +6,8 @@ import type { LieEdits } from '../../../core/kernel/lie.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import { edits as kit } from '../lies/edits.ts';
 import { type NewView, nullDigest, type PrePrepare, type ViewChange } from '../messages.ts';
-import { contextOf, inspect, signedRequest } from './host.ts';
-import { createNet, type Net } from './net.ts';
+import { contextOf, inspect, signedRequest } from './support/host.ts';
+import { createNet, type Net } from './support/net.ts';
 
 const ms = 1_000;
 const options = { checkpointInterval: 2, windowSlots: 4 };

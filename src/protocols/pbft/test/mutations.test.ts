@@ -8,8 +8,8 @@ import type { Message } from '../../../core/kernel/message.ts';
 import { drawAt, integerBetween, streamKey } from '../../../core/kernel/random.ts';
 import { sign } from '../../kit/messages/signing.ts';
 import { checkpoint, commit, newView, prePrepare, prepare, viewChange } from '../messages.ts';
-import { type Host, signedRequest } from './host.ts';
-import { createNet, type Net } from './net.ts';
+import { type Host, signedRequest } from './support/host.ts';
+import { createNet, type Net } from './support/net.ts';
 
 const ms = 1_000;
 const signable = [prePrepare, prepare, commit, checkpoint, viewChange, newView];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { signedRequest } from './host.ts';
-import { countSent, createNet, repliesTo } from './net.ts';
+import { signedRequest } from './support/host.ts';
+import { countSent, createNet, repliesTo } from './support/net.ts';
 
 /**
  *  client  REQUEST                                 REPLY

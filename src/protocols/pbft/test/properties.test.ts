@@ -18,9 +18,9 @@ import {
   stable,
   took,
   worldOf,
-} from './bad-traces.ts';
-import { defaultOptions } from './host.ts';
-import { checkpointProof, commit, prepare, proposal } from './messages.ts';
+} from './support/bad-traces.ts';
+import { defaultOptions } from './support/host.ts';
+import { checkpointProof, commit, prepare, proposal } from './support/messages.ts';
 
 describe('bad traces', () => {
   it.each(bad)('%s: %s', (id, _, events, replicas, because) => {

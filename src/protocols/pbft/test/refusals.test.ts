@@ -7,7 +7,7 @@ import { maxWaiting } from '../../kit/clients/requests.ts';
 import { checkpointDigest } from '../checkpoint/transfer.ts';
 import { nullDigest } from '../messages.ts';
 import { rules } from '../rules.ts';
-import { authenticator, genesis, type Host, signedRequest } from './host.ts';
+import { authenticator, genesis, type Host, signedRequest } from './support/host.ts';
 import {
   certificate,
   checkpoint,
@@ -20,7 +20,7 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
+} from './support/messages.ts';
 
 const A = digestText('A');
 const request = signedRequest(0, 1);

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import { checkpointDigest } from '../checkpoint/transfer.ts';
 import { isActive } from '../state.ts';
-import { feed, genesis, signedRequest } from './host.ts';
-import { checkpointProof, commit, give, host, prePrepare } from './messages.ts';
-import { createNet, type Net, type Sent } from './net.ts';
+import { feed, genesis, signedRequest } from './support/host.ts';
+import { checkpointProof, commit, give, host, prePrepare } from './support/messages.ts';
+import { createNet, type Net, type Sent } from './support/net.ts';
 
 const ms = 1_000;
 

@@ -1,10 +1,10 @@
 /** A replica that has crashed starts again from its disk. */
 import { describe, expect, it } from 'vitest';
 import { isActive, slotOf } from '../state.ts';
-import { feed, genesis, signedRequest } from './host.ts';
-import { broadcasts, give, host, prePrepare, prepare, viewChange } from './messages.ts';
-import { createNet } from './net.ts';
-import { chains, order } from './runs.ts';
+import { feed, genesis, signedRequest } from './support/host.ts';
+import { broadcasts, give, host, prePrepare, prepare, viewChange } from './support/messages.ts';
+import { createNet } from './support/net.ts';
+import { chains, order } from './support/runs.ts';
 
 const ms = 1_000;
 

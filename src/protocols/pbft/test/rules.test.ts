@@ -6,7 +6,7 @@ import type { Because } from '../../../core/kernel/effect.ts';
 import { silent } from '../../../core/replica/behaviours/silent.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { rules } from '../rules.ts';
-import { feed, type Host, signedRequest } from './host.ts';
+import { feed, type Host, signedRequest } from './support/host.ts';
 import {
   certificate,
   checkpointProof,
@@ -18,8 +18,8 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
-import { createNet, type Net } from './net.ts';
+} from './support/messages.ts';
+import { createNet, type Net } from './support/net.ts';
 
 const says = goldenWords();
 

@@ -8,8 +8,8 @@ import { told } from '../../../../test/support/replicas/lies.ts';
 import { drawAt, integerBetween, streamKey } from '../../../core/kernel/random.ts';
 import { silent } from '../../../core/replica/behaviours/silent.ts';
 import { behaviours } from '../lies/behaviours.ts';
-import { signedRequest } from './host.ts';
-import { createNet, type Net, type NetOptions } from './net.ts';
+import { signedRequest } from './support/host.ts';
+import { createNet, type Net, type NetOptions } from './support/net.ts';
 
 const ms = 1_000;
 const healsAt = 3_000 * ms;

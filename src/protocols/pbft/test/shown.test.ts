@@ -6,7 +6,7 @@ import { textOf } from '../../../core/text/fill.ts';
 import { pbft } from '../index.ts';
 import { messages, nullDigest } from '../messages.ts';
 import type { PbftState } from '../state.ts';
-import { feed, type Host, signedRequest } from './host.ts';
+import { feed, type Host, signedRequest } from './support/host.ts';
 import {
   certificate,
   checkpointProof,
@@ -18,7 +18,7 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
+} from './support/messages.ts';
 
 const says = goldenWords();
 

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isActive } from '../state.ts';
-import { signedRequest } from './host.ts';
-import { countSent, createNet, type Net, repliesTo } from './net.ts';
+import { signedRequest } from './support/host.ts';
+import { countSent, createNet, type Net, repliesTo } from './support/net.ts';
 
 const delta = 10_000;
 

@@ -5,7 +5,7 @@ import type { Effect } from '../../../core/kernel/effect.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { NewView } from '../messages.ts';
 import { isActive, slotOf } from '../state.ts';
-import { feed, signedRequest } from './host.ts';
+import { feed, signedRequest } from './support/host.ts';
 import {
   broadcasts,
   certificate,
@@ -17,8 +17,8 @@ import {
   prepare,
   refusals,
   viewChange,
-} from './messages.ts';
-import { createNet, type Net, type Sent } from './net.ts';
+} from './support/messages.ts';
+import { createNet, type Net, type Sent } from './support/net.ts';
 
 const ms = 1_000;
 const request = signedRequest(0, 1);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Goal } from '../../../core/kernel/protocol.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import { pbft } from '../index.ts';
-import { feed, type Host, signedRequest } from './host.ts';
+import { feed, type Host, signedRequest } from './support/host.ts';
 import {
   certificate,
   checkpointProof,
@@ -15,7 +15,7 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
+} from './support/messages.ts';
 
 const ms = 1_000;
 const request = signedRequest(0, 1);

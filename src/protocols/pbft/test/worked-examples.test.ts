@@ -7,8 +7,17 @@ import { quorum } from '../../../core/kernel/quorum.ts';
 import { pbftClient } from '../client.ts';
 import { isCommittedLocal, isPrepared } from '../ordering/predicates.ts';
 import { slotOf } from '../state.ts';
-import { authenticator, defaultOptions, type Host, signedRequest } from './host.ts';
-import { broadcasts, checkpoint, commit, give, host, prePrepare, prepare, refusals } from './messages.ts';
+import { authenticator, defaultOptions, type Host, signedRequest } from './support/host.ts';
+import {
+  broadcasts,
+  checkpoint,
+  commit,
+  give,
+  host,
+  prePrepare,
+  prepare,
+  refusals,
+} from './support/messages.ts';
 
 const Z = digestText('Z');
 

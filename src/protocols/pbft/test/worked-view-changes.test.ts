@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import { nullDigest } from '../messages.ts';
 import { newProposals } from '../view-change/new-proposals.ts';
-import { contextOf, inspect } from './host.ts';
+import { contextOf, inspect } from './support/host.ts';
 import {
   type ChangeParts,
   certificate,
@@ -14,7 +14,7 @@ import {
   prepare,
   proposal,
   viewChange,
-} from './messages.ts';
+} from './support/messages.ts';
 
 const [A, B, C, Z] = ['A', 'B', 'C', 'Z'].map(digestText) as [string, string, string, string];
 const ctx = contextOf(3);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { behave, lieRun, member, saidBy, violated } from '../../../../test/support/runs/lie-runs.ts';
 import type { LieEdits } from '../../../core/kernel/lie.ts';
 import type { Message } from '../../../core/kernel/message.ts';
-import { contextOf } from '../../pbft/test/host.ts';
+import { contextOf } from '../../pbft/test/support/host.ts';
 import { edits as streamletLies } from '../lies.ts';
 import { genesisDigest, type Propose, type Vote } from '../messages.ts';
 import { streamletProtocol } from './replica.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../../../assembly/protocols.ts';
 import type { Message } from '../../../../core/kernel/message.ts';
-import { prepare, proposal, viewChange } from '../messages.ts';
+import { prepare, proposal, viewChange } from '../support/messages.ts';
 
 const said = (type: string, more: object) => ({ type, ...more }) as Message;
 

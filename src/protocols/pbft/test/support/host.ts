@@ -1,20 +1,20 @@
 /** One replica for PBFT's own tests, with its keys, its disk and an application that chains digests. */
-import type { Snapshot } from '../../../core/kernel/application.ts';
-import { createSimulated } from '../../../core/kernel/crypto/authenticator.ts';
-import { digestText } from '../../../core/kernel/crypto/hash.ts';
-import { isRecord, requestDigest } from '../../../core/kernel/crypto/signed.ts';
-import type { Commit, Effect } from '../../../core/kernel/effect.ts';
-import type { ClientId, Digest, ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Applied, Input } from '../../../core/kernel/input.ts';
-import type { Request } from '../../../core/kernel/message.ts';
-import type { ProtocolOptions } from '../../../core/kernel/options.ts';
-import type { StepContext } from '../../../core/kernel/protocol.ts';
-import { maxFaults } from '../../../core/kernel/quorum.ts';
-import { inspectorOf } from '../../kit/steps/steps.ts';
-import { pbft } from '../index.ts';
-import { messages } from '../messages.ts';
-import type { PbftState } from '../state.ts';
-import { steps } from '../steps.ts';
+import type { Snapshot } from '../../../../core/kernel/application.ts';
+import { createSimulated } from '../../../../core/kernel/crypto/authenticator.ts';
+import { digestText } from '../../../../core/kernel/crypto/hash.ts';
+import { isRecord, requestDigest } from '../../../../core/kernel/crypto/signed.ts';
+import type { Commit, Effect } from '../../../../core/kernel/effect.ts';
+import type { ClientId, Digest, ReplicaId } from '../../../../core/kernel/ids.ts';
+import type { Applied, Input } from '../../../../core/kernel/input.ts';
+import type { Request } from '../../../../core/kernel/message.ts';
+import type { ProtocolOptions } from '../../../../core/kernel/options.ts';
+import type { StepContext } from '../../../../core/kernel/protocol.ts';
+import { maxFaults } from '../../../../core/kernel/quorum.ts';
+import { inspectorOf } from '../../../kit/steps/steps.ts';
+import { pbft } from '../../index.ts';
+import { messages } from '../../messages.ts';
+import type { PbftState } from '../../state.ts';
+import { steps } from '../../steps.ts';
 
 export const authenticator = createSimulated(7);
 

@@ -1,14 +1,14 @@
 /** Bad traces of PBFT, made by hand. The last event of each violates one of PBFT's verdicts, and no other. */
 
-import { fourMembers } from '../../../../test/support/replicas/four-members.ts';
-import { digestText } from '../../../core/kernel/crypto/hash.ts';
-import type { Effect } from '../../../core/kernel/effect.ts';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Message } from '../../../core/kernel/message.ts';
-import type { Envelope, ReplicaEvent, TraceEvent } from '../../../core/kernel/trace.ts';
-import type { World } from '../../../core/kernel/verdicts/property.ts';
-import { pbft } from '../index.ts';
-import { nullDigest, type PreparedCertificate, type Proposal } from '../messages.ts';
+import { fourMembers } from '../../../../../test/support/replicas/four-members.ts';
+import { digestText } from '../../../../core/kernel/crypto/hash.ts';
+import type { Effect } from '../../../../core/kernel/effect.ts';
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
+import type { Message } from '../../../../core/kernel/message.ts';
+import type { Envelope, ReplicaEvent, TraceEvent } from '../../../../core/kernel/trace.ts';
+import type { World } from '../../../../core/kernel/verdicts/property.ts';
+import { pbft } from '../../index.ts';
+import { nullDigest, type PreparedCertificate, type Proposal } from '../../messages.ts';
 import { defaultOptions } from './host.ts';
 import { certificate, checkpointProof, commit, newView, prepare, proposal, viewChange } from './messages.ts';
 

@@ -1,5 +1,5 @@
 /** Runs of the small network that several tests begin with. */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { signedRequest } from './host.ts';
 import type { Net, Sent } from './net.ts';
 

@@ -4,12 +4,12 @@
  * instant, each replica gets its deliveries by sender and then its timers. Unlike the engine, it has no
  * clients, and only the faults that a test sets by hand.
  */
-import type { Because, Effect } from '../../../core/kernel/effect.ts';
-import type { ClientId, Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Input, Stable } from '../../../core/kernel/input.ts';
-import type { Message, Reply, Request } from '../../../core/kernel/message.ts';
-import type { ProtocolOptions } from '../../../core/kernel/options.ts';
-import { pbft } from '../index.ts';
+import type { Because, Effect } from '../../../../core/kernel/effect.ts';
+import type { ClientId, Endpoint, ReplicaId } from '../../../../core/kernel/ids.ts';
+import type { Input, Stable } from '../../../../core/kernel/input.ts';
+import type { Message, Reply, Request } from '../../../../core/kernel/message.ts';
+import type { ProtocolOptions } from '../../../../core/kernel/options.ts';
+import { pbft } from '../../index.ts';
 import { contextOf, createHost, feed, genesis, type Host } from './host.ts';
 
 export interface Sent {

@@ -1,13 +1,13 @@
 /** Signed PBFT messages for tests. They are valid unless a test changes a part of them. */
 
-import { digestText } from '../../../core/kernel/crypto/hash.ts';
-import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
-import type { Effect } from '../../../core/kernel/effect.ts';
-import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Request } from '../../../core/kernel/message.ts';
-import type { ProtocolOptions } from '../../../core/kernel/options.ts';
-import { quorum } from '../../../core/kernel/quorum.ts';
-import { sign } from '../../kit/messages/signing.ts';
+import { digestText } from '../../../../core/kernel/crypto/hash.ts';
+import { requestDigest } from '../../../../core/kernel/crypto/signed.ts';
+import type { Effect } from '../../../../core/kernel/effect.ts';
+import type { Digest, ReplicaId } from '../../../../core/kernel/ids.ts';
+import type { Request } from '../../../../core/kernel/message.ts';
+import type { ProtocolOptions } from '../../../../core/kernel/options.ts';
+import { quorum } from '../../../../core/kernel/quorum.ts';
+import { sign } from '../../../kit/messages/signing.ts';
 import {
   type Checkpoint,
   type Commit,
@@ -20,8 +20,8 @@ import {
   type Proposal,
   type ViewChange,
   viewChange as viewChangeType,
-} from '../messages.ts';
-import { makeCommit, makePrepare, makeProposal, withRequest } from '../ordering/votes.ts';
+} from '../../messages.ts';
+import { makeCommit, makePrepare, makeProposal, withRequest } from '../../ordering/votes.ts';
 import { contextOf, createHost, feed, type Host } from './host.ts';
 
 export interface Cluster {
