@@ -6,7 +6,6 @@ import {
   atPlace,
   blocksOf,
   broadcast,
-  chainAbove,
   type Done,
   persist,
   type Request,
@@ -14,6 +13,7 @@ import {
 } from '../kit/index.ts';
 import { adds, carried, linkFor } from './casper.ts';
 import { adopt, chooseHead } from './chain.ts';
+import { find } from './lineage.ts';
 import { ATTEST, BLOCK, maxPayload } from './messages.ts';
 import { attestsIn, leaderOf, leftOfThird, slotAt } from './options.ts';
 import { applyVotes, fetchChain, takeBlock, takeVote } from './receive.ts';
@@ -67,11 +67,13 @@ function propose(turn: Turn): Done {
 }
 
 /** The waiting requests that the chain of the head lacks. */
-export function notInChain({ tree, tip, lastExec, waiting }: GasperState): readonly Request[] {
+export function notInChain({ lineage, tip, lastExec, waiting }: GasperState): readonly Request[] {
   if (waiting.length === 0) return [];
   const nameOf = ({ client, timestamp }: Request): string => `${client} ${timestamp}`;
-  const blocks = chainAbove(tree, atPlace(tree, tip), lastExec);
-  const held = new Set(blocks.flatMap(({ proposal }) => proposal?.payload ?? []).map(nameOf));
+  const held = new Set<string>();
+  let block = find(lineage, tip.digest);
+  for (; block && block.length > lastExec; block = find(lineage, block.paidBefore ?? ''))
+    for (const request of block.proposal?.payload ?? []) held.add(nameOf(request));
   return waiting.map(({ request }) => request).filter((request) => !held.has(nameOf(request)));
 }
 

@@ -4,7 +4,6 @@ import {
   blocksOf,
   type Digest,
   type Done,
-  findBlock,
   keepWaiting,
   parentOf,
   persist,
@@ -13,6 +12,7 @@ import {
   twoThirds,
 } from '../kit/index.ts';
 import { adopt } from './chain.ts';
+import { find } from './lineage.ts';
 import {
   type Attest,
   blockDigest,
@@ -80,9 +80,9 @@ export function fetchChain(turn: Turn, wanted: Digest, from: ReplicaId, after = 
 
 /** Sends the oldest blocks that the other one lacks, so that it can add each at once. */
 export function onFetch(turn: Turn, { wanted, known, after }: Fetch, from: ReplicaId): Done {
-  const { tree } = turn.state;
+  const { tree, lineage } = turn.state;
   const lacked: SignedBlock[] = [];
-  let block = findBlock(tree, wanted);
+  let block = find(lineage, wanted);
   for (; block?.proposal && block.digest !== known && block.view > after; block = parentOf(tree, block))
     lacked.push(block.proposal);
   const blocks = lacked.slice(-maxChain).reverse();

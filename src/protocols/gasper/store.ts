@@ -3,13 +3,10 @@
  * specification has it). These functions send nothing and read no clock, so published runs can drive them.
  */
 import {
-  blocksAfter,
   type ChainBlock,
   type ChainState,
   type Digest,
   emptyTree,
-  findBlock,
-  parentOf,
   type ReplicaId,
   withBlock,
 } from '../kit/index.ts';
@@ -23,21 +20,26 @@ import {
   type Setup,
   stakeOf,
 } from './casper.ts';
-import { type Edge, ghost, type Latest, weightsOf, withLatest } from './ghost.ts';
+import { ghost, type Latest, type Support, supportOf, withLatest } from './ghost.ts';
+import { after, find, type Kin, type Lineage, lastOf, withChild } from './lineage.ts';
 import type { SignedBlock, Vote } from './messages.ts';
 import { epochOf, slotsPerEpoch } from './options.ts';
 
 /** Its view is its slot. */
-export interface Block extends ChainBlock, Edge {
+export interface Block extends ChainBlock, Kin {
   /** Null for genesis. */
   readonly proposal: SignedBlock | null;
   readonly casper: Casper;
   /** What its chain has justified and finalised once its epoch is over. */
   readonly pulled: Finality;
+  /** The last block before it that holds a request. */
+  readonly paidBefore: Digest | null;
 }
 
 /** `justified` and `finalised` are the best checkpoints of all its chains. */
 export interface Store extends Finality, Pick<ChainState<Block>, 'tree'> {
+  /** The blocks of `tree` again, by digest. */
+  readonly lineage: Lineage<Block>;
   readonly slot: number;
   /** They count from the next epoch on. */
   readonly upcoming: Finality;
@@ -50,11 +52,13 @@ export interface Store extends Finality, Pick<ChainState<Block>, 'tree'> {
 export function firstStore(digest: Digest, stakes: readonly number[]): Store {
   const casper = firstCasper(digest, stakes);
   const pulled = { justified: casper.justified, finalised: casper.finalised };
-  const genesis = { digest, parent: '', view: 0, proposal: null, parentView: -1, length: 0, casper, pulled };
+  const place = { digest, parent: '', jump: digest, view: 0, parentView: -1, length: 0 };
+  const genesis = { ...place, proposal: null, casper, pulled, paidBefore: null };
   const latest = stakes.map(() => null);
   return {
     ...pulled,
     tree: emptyTree(genesis),
+    lineage: { index: genesis, leaves: [] },
     slot: 0,
     upcoming: pulled,
     latest,
@@ -78,14 +82,12 @@ export function atSlot<S extends Store>(store: S, slot: number): S {
 }
 
 /** The checkpoint of an epoch on the chain that ends in this block. */
-export function checkpointOf({ tree }: Store, last: Block, epoch: number): Block {
-  let block = last;
-  while (block.view > epoch * slotsPerEpoch) block = parentOf(tree, block) ?? tree.genesis;
-  return block;
+export function checkpointOf({ lineage, tree }: Store, last: Block, epoch: number): Block {
+  return epoch === 0 ? tree.genesis : lastOf(lineage, last, ({ view }) => view <= epoch * slotsPerEpoch);
 }
 
-export function blockOf({ tree }: Store, { digest }: Checkpoint): Block {
-  return findBlock(tree, digest) ?? tree.genesis;
+export function blockOf({ lineage, tree }: Store, { digest }: Checkpoint): Block {
+  return find(lineage, digest) ?? tree.genesis;
 }
 
 function extendsFinal(store: Store, block: Block): boolean {
@@ -102,7 +104,7 @@ export function onBlock<S extends Store>(
   setup: Setup,
 ): S | BlockFault {
   const { slot } = proposal;
-  const parent = findBlock(store.tree, proposal.parent);
+  const parent = find(store.lineage, proposal.parent);
   if (slot <= store.finalised.epoch * slotsPerEpoch) return 'beside-final';
   if (parent === null) return 'no-parent';
   if (slot > store.slot || slot <= parent.view) return 'wrong-slot';
@@ -110,17 +112,24 @@ export function onBlock<S extends Store>(
   const casper = afterBlock(parent.casper, proposal, digest, setup);
   if (casper === null) return 'unfit-vote';
   const pulled = closed(casper, setup);
-  const place = { view: slot, parentView: parent.view, length: parent.length + 1 };
-  const tree = withBlock(store.tree, { digest, parent: parent.digest, proposal, ...place, casper, pulled });
+  const place = { digest, view: slot, parentView: parent.view, ...after(store.lineage, parent) };
+  const paidBefore = parent.proposal?.payload.length ? parent.digest : parent.paidBefore;
+  const blocks = grown(store, { ...place, proposal, casper, pulled, paidBefore });
   const isPast = epochOf(slot) < epochOf(store.slot);
   const { justified, finalised } = raised(raised(store, casper), isPast ? pulled : casper);
   const boosted = store.boosted ?? (isTimely && slot === store.slot ? digest : null);
-  let next = { ...store, tree, justified, finalised, upcoming: raised(store.upcoming, pulled), boosted };
+  let next = { ...store, ...blocks, justified, finalised, upcoming: raised(store.upcoming, pulled), boosted };
   for (const vote of proposal.votes) {
-    const after = onVote(next, vote, true);
-    if (typeof after !== 'string') next = after;
+    const counted = onVote(next, vote, true);
+    if (typeof counted !== 'string') next = counted;
   }
   return next;
+}
+
+/** A leaf from before the final checkpoint's epoch can never be the head, so it is forgotten. */
+function grown({ tree, lineage, finalised }: Store, block: Block): Pick<Store, 'tree' | 'lineage'> {
+  const leaves = lineage.leaves.filter(({ view }) => view > finalised.epoch * slotsPerEpoch);
+  return { tree: withBlock(tree, block), lineage: withChild({ ...lineage, leaves }, block) };
 }
 
 /** A vote moves the head only when its slot is over. `early` and `no-head` may count later. */
@@ -132,7 +141,7 @@ export function onVote<S extends Store>(
   const latest = withLatest(store.latest, replica, target, head);
   if (latest === store.latest || (!isInBlock && target < epochOf(store.slot) - 1)) return 'useless';
   if (slot >= store.slot) return 'early';
-  const block = findBlock(store.tree, head);
+  const block = find(store.lineage, head);
   if (block === null) return 'no-head';
   if (block.view > slot || checkpointOf(store, block, target).digest !== targetBlock) return 'useless';
   return { ...store, latest };
@@ -149,18 +158,17 @@ export function boostOf(store: Store, { boost }: Setup): number {
   return Math.floor((committee * boost) / 100);
 }
 
-/** The weights of these blocks, by the stakes at the justified checkpoint. */
-export function weigh(store: Store, blocks: readonly Block[], setup: Setup): ReadonlyMap<Digest, number> {
+/** The latest votes and the boost, by the stakes at the justified checkpoint. */
+export function supportIn(store: Store, setup: Setup): Support {
   const { latest, slashed, boosted } = store;
   const { stakes } = blockOf(store, store.justified).casper;
   const left = slashed.length === 0 ? stakes : stakes.map((stake, id) => (slashed.includes(id) ? 0 : stake));
-  return weightsOf(blocks, latest, left, boosted === null ? undefined : [boosted, boostOf(store, setup)]);
+  return supportOf(latest, left, boosted === null ? undefined : [boosted, boostOf(store, setup)]);
 }
 
 export function headOf(store: Store, setup: Setup): Block {
   const start = blockOf(store, store.justified);
-  const blocks = blocksAfter(store.tree, start.view);
-  return ghost(blocks, start.digest, weigh(store, blocks, setup), (leaf) => isViable(store, leaf)) ?? start;
+  return ghost(store.lineage, start, supportIn(store, setup), (leaf) => isViable(store, leaf));
 }
 
 /** A vote for a chain that has justified too little could surround an earlier vote. */

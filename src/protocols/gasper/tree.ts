@@ -13,7 +13,7 @@ import { isSupermajority, type Setup, stakeOf } from './casper.ts';
 import { type Attest, voteText } from './messages.ts';
 import { slotsPerEpoch } from './options.ts';
 import { fullStake, type GasperState, setupOf } from './state.ts';
-import { type Block, boostOf, weigh } from './store.ts';
+import { type Block, boostOf, supportIn } from './store.ts';
 
 type Tree = NonNullable<ReplicaDetail['tree']>;
 type Epochs = NonNullable<Tree['epochs']>;
@@ -64,6 +64,17 @@ export function treeOf(state: GasperState, ctx: DescribeContext): Tree {
     slashed: state.slashed,
   };
   return { ...view, epochs, key: 'In a block: its weight. Arc: votes that link two checkpoints.' };
+}
+
+/**
+ * By block: the stake whose latest vote is for this block or for a descendant.
+ * @param blocks parents before their children
+ */
+function weigh(state: GasperState, blocks: readonly Block[], setup: Setup): ReadonlyMap<Digest, number> {
+  const weights = new Map(supportIn(state, setup));
+  for (const { digest, parent } of blocks.toReversed())
+    weights.set(parent, (weights.get(parent) ?? 0) + (weights.get(digest) ?? 0));
+  return weights;
 }
 
 function digestOf({ digest }: { readonly digest: Digest }): Digest {

@@ -9,11 +9,13 @@ import {
   nameResults,
 } from '../../../../test/support/published/published.ts';
 import { findBlock } from '../../kit/index.ts';
-import { type Edge, ghost, type Latest, weightsOf, withLatest } from '../ghost.ts';
+import { ghost, type Latest, supportOf, withLatest } from '../ghost.ts';
+import { find } from '../lineage.ts';
 import type { Attest, SignedBlock } from '../messages.ts';
 import { slotsPerEpoch } from '../options.ts';
 import { offenceOfVotes } from '../slashing.ts';
 import { atSlot, firstStore, headOf, onBlock, onVote, type Store, withSlashed } from '../store.ts';
+import { childOf, rootOf } from './lineages.ts';
 
 const setup = { boost: 40, leak: false, bugs: new Set<string>() };
 
@@ -138,17 +140,18 @@ type GhostStep =
 
 function replayGhost(steps: readonly GhostStep[]): readonly string[] {
   const nameOf = (block: number): string => String(block).padStart(16, '0');
-  const blocks: Edge[] = [];
+  let lineage = rootOf(nameOf(0));
   let latest: Latest = Array.from(
     { length: 1 + Math.max(0, ...steps.map((one) => ('by' in one ? one.by : 0))) },
     () => null,
   );
   for (const [index, step] of steps.entries()) {
-    if ('block' in step) blocks.push({ digest: nameOf(step.block), parent: nameOf(step.parent) });
+    if ('block' in step) lineage = childOf(lineage, nameOf(step.parent), nameOf(step.block));
     else if ('vote' in step) latest = withLatest(latest, step.by, step.epoch, nameOf(step.vote));
     else {
-      const head = ghost(blocks, nameOf(step.start), weightsOf(blocks, latest, step.stakes), () => true);
-      compare(`step ${index}`, step.head, Number(head?.digest ?? step.start));
+      const start = find(lineage, nameOf(step.start));
+      const head = start && ghost(lineage, start, supportOf(latest, step.stakes), () => true);
+      compare(`step ${index}`, step.head, Number(head?.digest));
     }
   }
   return [];

@@ -2,12 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { behave, refusalsAt, saidBy, violated } from '../../../../test/support/runs/lie-runs.ts';
 import { treeAt, treeRun } from '../../../../test/support/runs/trees.ts';
-import { withBlock } from '../../kit/index.ts';
 import { afterBlock, type Casper, carried, firstCasper } from '../casper.ts';
 import type { Vote } from '../messages.ts';
 import { gasperRuns } from '../scenarios/runs.ts';
 import { offenceOfVotes } from '../slashing.ts';
-import { type Block, firstStore, headOf } from '../store.ts';
+import { firstStore, headOf, onBlock, type Store } from '../store.ts';
 import { cited, run, timeline } from './runs.ts';
 
 it.each([
@@ -51,24 +50,16 @@ it('a validator that has missed more than one CHAIN catches up', async () => {
 });
 
 it('the head is above the justified checkpoint, though a branch beside it is heavier', () => {
-  const first = firstStore('g', [1, 1, 1]);
-  const grown = (digest: string, slot: number): Block => {
-    const proposal = {
-      type: 'BLOCK',
-      replica: 0,
-      slot,
-      parent: 'g',
-      votes: [],
-      payload: [],
-      sig: '',
-    } as const;
-    return { ...first.tree.genesis, digest, parent: 'g', parentView: 0, view: slot, proposal };
+  const setup = { boost: 0, leak: false, bugs: new Set<string>() };
+  const grown = (store: Store, digest: string, slot: number): Store => {
+    const content = { replica: 0, slot, parent: 'g', votes: [], payload: [] };
+    return onBlock(store, [digest, { type: 'BLOCK', signature: '', ...content }], false, setup) as Store;
   };
-  const tree = withBlock(withBlock(first.tree, grown('light', 4)), grown('heavy', 5));
+  const first = { ...firstStore('g', [1, 1, 1]), slot: 8 };
   const latest = ['light', 'heavy', 'heavy'].map((head) => ({ epoch: 1, head }));
-  const store = { ...first, tree, latest, slot: 8 };
+  const store = { ...grown(grown(first, 'light', 4), 'heavy', 5), latest };
   const heads = [first.justified, { epoch: 1, digest: 'light' }].map(
-    (justified) => headOf({ ...store, justified }, { boost: 0, leak: false, bugs: new Set() }).digest,
+    (justified) => headOf({ ...store, justified }, setup).digest,
   );
   expect(heads).toEqual(['heavy', 'light']);
 });
