@@ -9,7 +9,7 @@ import type { StepContext } from './context.ts';
 import type { Commit, Effect } from './effect.ts';
 import type { Grammar } from './grammar.ts';
 import type { Digest, RefusalCode, ReplicaId, RuleId, Slot, TimerName, TimeUs, View } from './ids.ts';
-import type { Input } from './input.ts';
+import type { Input, Stable } from './input.ts';
 import type { Behaviour, LieKit } from './lie.ts';
 import type { Members } from './members.ts';
 import type { Message, Reply, Request, Vote } from './message.ts';
@@ -128,6 +128,8 @@ export interface Manifest<S = unknown> {
    * judged by these votes until it has healed. Absent: all votes concern only the order.
    */
   readonly checkpoint?: { readonly phase: string };
+  /** What each disk holds before the run. Only a lost disk is then empty. Absent: nothing. */
+  readonly firstDisk?: Stable;
   /** When a replica that lost its disk counts as correct again. */
   readonly lostDisk: LostDiskRule;
   /** Computes the `digest` that a commit of these requests must have; absent: verdicts do not check it. */

@@ -60,7 +60,7 @@ export class ReplicaProcess {
   private state: ReplicaState | null;
   /** The state that was lost in the last crash. */
   private lost: ReplicaState;
-  private disk = new Map<string, unknown>();
+  private disk: Map<string, unknown>;
   private behaviour: Lie | null = null;
   private readonly hashes: boolean;
   /** True for a new process that has not yet read its disk. */
@@ -74,6 +74,7 @@ export class ReplicaProcess {
     this.self = self;
     this.application = application;
     this.hashes = hashes;
+    this.disk = new Map(Object.entries(manifest.firstDisk ?? {}));
     this.replica = createReplica({
       manifest,
       application,

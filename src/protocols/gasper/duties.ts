@@ -2,20 +2,12 @@
  * What a validator signs: a block when it leads a slot, and one vote in each epoch (Buterin et al. 2020,
  * §4.3).
  */
-import {
-  atPlace,
-  blocksOf,
-  broadcast,
-  type Done,
-  persist,
-  type Request,
-  sign,
-} from '../kit/index.ts';
+import { atPlace, blocksOf, broadcast, type Done, persist, type Request, sign } from '../kit/index.ts';
 import { adds, carried, linkFor } from './casper.ts';
 import { adopt, chooseHead } from './chain.ts';
 import { find } from './lineage.ts';
 import { ATTEST, BLOCK, maxPayload } from './messages.ts';
-import { attestsIn, leaderOf, leftOfThird, slotAt } from './options.ts';
+import { attestsIn, epochOf, leaderOf, leftOfThird, slotAt } from './options.ts';
 import { applyVotes, fetchChain, takeBlock, takeVote } from './receive.ts';
 import { cite, isPlanted } from './rules.ts';
 import { chart, type GasperState, type Signed, setupOf, type Turn } from './state.ts';
@@ -95,6 +87,18 @@ export function attest(turn: Turn): Done {
   cite(turn, 'attest', { self: ctx.self, view: head.view, ...link });
   broadcast(turn, vote);
   takeVote(turn, vote);
+}
+
+/**
+ * After a lost disk it assumes the worst: a block in this slot, and the latest link that it could have
+ * signed. A link with a later target and no earlier source contradicts none that it has forgotten.
+ */
+export function assumeSigned(turn: Turn): Done {
+  if (isPlanted(turn.ctx, 'lost-disk-votes')) return;
+  const { slot } = turn.state;
+  const link = { source: Math.max(0, epochOf(slot) - 1), target: epochOf(slot) };
+  remember(turn, { slot, ...link });
+  cite(turn, 'lost-disk', { self: turn.ctx.self, ...link });
 }
 
 function remember(turn: Turn, change: Partial<Signed>): Done {

@@ -13,6 +13,7 @@ import { behaviours, edits } from './lies.ts';
 import { maxChain, maxPayload, messages } from './messages.ts';
 import { ownOptions, slotLength, slotsPerEpoch } from './options.ts';
 import { rules } from './rules.ts';
+import { nothingSigned } from './state.ts';
 import { steps } from './steps.ts';
 import { evidence, gasperProperties, lostDisk } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
@@ -60,6 +61,7 @@ export const gasper = defineProtocol({
   rules,
   charts: { replica: validatorChart },
   steps,
+  firstDisk: { signed: nothingSigned },
   client: { ...askAll, acceptRule: () => 'gasper/accept' },
   view: {
     view: (state) => state.slot,

@@ -132,8 +132,20 @@ const surround: Behaviour<GasperState> = {
   }),
 };
 
+/** It skips the recovery, and only sets its clock going. */
+const amnesia: Behaviour<GasperState> = {
+  title: 'starts from genesis after a restart, as if it had signed nothing',
+  parameters: {},
+  hears: ({ kind }) => kind !== 'recover',
+  outbound({ input, effects, memory, again }) {
+    if (input.kind !== 'recover') return { effects, memory };
+    const started = again(null, { kind: 'start' }).effects;
+    return { effects: started.filter((one) => one.kind === 'arm' && one.timer === 'slot'), memory };
+  },
+};
+
 function linkOf({ slot, head, source, sourceBlock, target, targetBlock }: Attest) {
   return { slot, head, source, sourceBlock, target, targetBlock };
 }
 
-export const behaviours = { equivocate, hide, 'double-vote': doubleVote, surround };
+export const behaviours = { equivocate, hide, 'double-vote': doubleVote, surround, amnesia };

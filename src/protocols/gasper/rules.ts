@@ -42,12 +42,26 @@ export const rules = defineRules(
       title: 'no vote',
       source: `${spec}, “How to avoid slashing”`,
       sentence:
-        'R{self} signs no link from epoch {source} to {target}: with its last one, it could be slashed.',
+        'R{self} signs no link from epoch {source} to {target}: with an earlier one, it could be slashed.',
       code: ['slot', '    but not if that link and my last one, on disk, could get me slashed'],
       bugs: {
         'vote-not-saved': [
           'GA5: a validator does not save its last vote',
           'After a restart it can vote again in the same epoch. An honest validator is then slashed.',
+        ],
+      },
+    },
+    'lost-disk': {
+      title: 'lost disk',
+      source: 'our own rule, from the slashing conditions',
+      sentence:
+        'R{self} has lost its disk. It may have signed a link from epoch {source} to {target}, and takes ' +
+        'that as its last one.',
+      code: ['slot', '  if my disk is lost: assume that I have signed a block in s, and the link e − 1 → e'],
+      bugs: {
+        'lost-disk-votes': [
+          'GA6: a validator votes on after a lost disk',
+          'Its link from genesis can surround one that it has forgotten. An honest validator is then slashed.',
         ],
       },
     },

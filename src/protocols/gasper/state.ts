@@ -40,6 +40,8 @@ export interface Signed {
   readonly target: number;
 }
 
+export const nothingSigned: Signed = { slot: 0, source: 0, target: -1 };
+
 /** `head` applies the fork choice, and `execute` gives final blocks to the ledger. */
 export type Recheck = 'head' | 'execute';
 
@@ -52,7 +54,7 @@ export function initialState({ replicas }: StepContext): GasperState {
     ...store,
     mode: validatorChart.start({ slot: 1, third: 1 }).state,
     begun: 0,
-    signed: { slot: 0, source: 0, target: -1 },
+    signed: nothingSigned,
     votes: stakes.map(() => []),
     queued: [],
     evidence: [],

@@ -15,7 +15,7 @@ import {
   type Steps,
 } from '../kit/index.ts';
 import { chain, chooseHead } from './chain.ts';
-import { attest, beginSlot, readClock, watchBlock } from './duties.ts';
+import { assumeSigned, attest, beginSlot, readClock, watchBlock } from './duties.ts';
 import { type Attest, blockDigest, type GasperMessage, messages, type SignedBlock } from './messages.ts';
 import { attestsIn, epochOf, leaderOf, slotAt } from './options.ts';
 import { applyVotes, fetchChain, onChain, onFetch, takeBlock, takeVote } from './receive.ts';
@@ -93,6 +93,7 @@ function recover(turn: Turn, stable: Stable): Done {
   const signed = { ...reading.state.signed, ...(stable.signed as Partial<Signed> | undefined) };
   const replayTo = (stable.final as { readonly length: number } | undefined)?.length ?? 0;
   turn.state = { ...reading.state, signed, replayTo };
+  if (stable.signed === undefined) assumeSigned(turn);
   recheck(turn, 'execute');
   start(turn);
 }

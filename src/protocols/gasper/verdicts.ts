@@ -104,6 +104,7 @@ const voted = ['slot', 'head', 'source', 'sourceBlock', 'targetBlock'] as const;
  * Both slashing conditions (Buterin et al. 2020, §4.7). Two blocks for one slot convict by the shared rule.
  */
 export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
+  convictsOnlyLiars: true,
   alone: () => null,
   compared: { ATTEST: 'ATTEST' },
   together(first, second) {
@@ -116,11 +117,11 @@ export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
   place: ({ view }) => `in slot ${view}`,
 };
 
-/** Once a block from the time of its last vote is final here, its links begin after those that it forgot. */
+/** A validator that has lost its disk contradicts nothing. But it is as good as down until it votes again. */
 export const lostDisk: LostDiskRule = {
   viewOf(message, sender) {
-    const { type, replica, slot } = message as Pick<Attest, 'replica' | 'slot'> & Message;
-    return (type === 'ATTEST' || type === 'BLOCK') && replica === sender ? slot : 0;
+    const { type, replica, slot } = message as Attest;
+    return type === 'ATTEST' && replica === sender ? slot : 0;
   },
-  isOver: (forgotten, { decidedView }) => decidedView >= forgotten.view,
+  isOver: (_, { view }) => view > 0,
 };

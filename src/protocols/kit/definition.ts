@@ -2,6 +2,7 @@
 
 import type { ClusterRules } from '../../core/kernel/cluster.ts';
 import type { ReplicaId, TimerName, TimeUs } from '../../core/kernel/ids.ts';
+import type { Stable } from '../../core/kernel/input.ts';
 import type { Behaviour, LieKit } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { OwnOptions, ProtocolOptions } from '../../core/kernel/options.ts';
@@ -30,6 +31,8 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
   readonly rules: RuleTable;
   /** The algorithm. */
   readonly steps: Steps<M, State, Recheck>;
+  /** What each disk holds before the run, so that `recover` can tell a lost disk. Default: nothing. */
+  readonly firstDisk?: Stable;
   /** The problem, which chooses the verdicts: `'log'`, `'decision'` or `'broadcast'`. Default: `'log'`. */
   readonly solves?: ProblemName;
   /**

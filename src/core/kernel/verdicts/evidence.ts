@@ -44,6 +44,8 @@ export interface EvidenceRules {
     hasQuorum: HasQuorum,
     blockOf?: BlockOf,
   ): string | null;
+  /** True if neither a lost disk nor a damaged state may get a replica convicted. */
+  readonly convictsOnlyLiars?: true;
   /** The blocks in a message. Never throws. Absent when the protocol has no blocks. */
   blocks?(message: Message): readonly NamedBlock[];
   /** The position of a statement in the protocol's words: "in view 2 at slot 5". */

@@ -60,7 +60,8 @@ function ruleOf(config: EvidenceConfig): Rule<Memory> {
           file(memory.pool, statement, event.index, reader);
         }
       }
-      const unsound = memory.pool.accusations.slice(known).find(({ replica }) => !world.wasFaulty(replica));
+      const isExcused = config.rules.convictsOnlyLiars ? world.hasLied : world.wasFaulty;
+      const unsound = memory.pool.accusations.slice(known).find(({ replica }) => !isExcused(replica));
       return unsound === undefined ? incomplete(memory, event.replica, world) : wrongly(unsound);
     },
   };

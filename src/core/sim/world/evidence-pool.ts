@@ -81,8 +81,8 @@ function compare(pool: EvidencePool, statement: SignedStatement, event: number, 
   const number = phaseNumber(pool, phase);
   const before = lookUp(own, number);
   const sealed = (one: SignedStatement) => rules.seal(one).signature;
-  if (statement.digest === null && before?.statements.some((one) => sealed(one) === sealed(statement)))
-    return;
+  const isSame = (one: SignedStatement) => one.view === statement.view && sealed(one) === sealed(statement);
+  if (statement.digest === null && before?.statements.some(isSame)) return;
   const heightOf: HeightOf = (block) => pool.blocks.heightOf(block);
   const hasQuorum: HasQuorum = (vote) => mayHaveQuorum(pool, vote, reader.membersAt(vote.slot));
   for (const other of lookUp(own, phaseNumber(pool, comparedWith))?.statements ?? []) {

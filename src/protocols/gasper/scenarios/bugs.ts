@@ -75,4 +75,23 @@ export const gasperBugs: readonly ScenarioSource[] = [
       { atMs: msOf(2) + 40, do: 'recover', replica: 2 },
     ],
   }),
+  planted({
+    id: 'bug-lost-disk-votes',
+    title: 'Bug: votes after a lost disk',
+    bug: 'lost-disk-votes',
+    violated: 'evidence',
+    story: [
+      'A rule is missing: a validator that has lost its disk votes as if it had signed nothing.',
+      'R1 loses its disk, and hears nothing from the others. So it knows only genesis.',
+      'Its next link surrounds one that it has forgotten. R1 is honest, and is slashed.',
+    ],
+    protocol,
+    workload: oneTransfer,
+    commands: [
+      { atMs: msOf(15.5), do: 'lose-disk', replica: 1 },
+      ...[0, 2, 3].map((from) => ({ atMs: msOf(15.5), do: 'cut', from, to: 1 }) as const),
+      { atMs: msOf(15.5), do: 'recover', replica: 1 },
+      { atMs: msOf(18), do: 'heal' },
+    ],
+  }),
 ];

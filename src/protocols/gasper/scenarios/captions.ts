@@ -143,4 +143,12 @@ export const captions: Commentaries = {
     ],
     conclusion: 'R2 has voted twice in one epoch. It is honest, and will be slashed.',
   },
+  'bug-lost-disk-votes': {
+    captions: [
+      { on: 'start', say: 'A rule is missing: after a lost disk, a validator votes as if it were new.' },
+      { on: 'recover', say: 'R1 has lost its disk, and hears nothing. It knows only genesis.' },
+    ],
+    conclusion:
+      'Its link from genesis surrounds one that it has forgotten. R1 is honest, and will be slashed.',
+  },
 };

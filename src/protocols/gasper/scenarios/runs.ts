@@ -133,7 +133,7 @@ export const gasperRuns: readonly ScenarioSource[] = [
     ...apart([0, 2, 3], [1]),
     commands: [
       cut(1, [0, 2, 3], [1]),
-      ...liars.map((replica) => ({ atMs: 0, do: 'behave', replica, as: 'bribed' }) as const),
+      ...liars.map((replica) => ({ atMs: 0, do: 'behave', replica, as: 'amnesia' }) as const),
       cut(20.5, [0], [1, 2, 3]),
       ...liars.flatMap(
         (replica): Commands => [

@@ -1,6 +1,6 @@
 /** Slashing, refusals, restarts and catching up; the rule for finality on two chains; and the board. */
 import { describe, expect, it } from 'vitest';
-import { behave, refusalsAt, saidBy, violated } from '../../../../test/support/runs/lie-runs.ts';
+import { behave, type LieRun, refusalsAt, saidBy, violated } from '../../../../test/support/runs/lie-runs.ts';
 import { treeAt, treeRun } from '../../../../test/support/runs/trees.ts';
 import { afterBlock, type Casper, carried, firstCasper } from '../casper.ts';
 import type { Vote } from '../messages.ts';
@@ -38,6 +38,57 @@ it('a restart repeats neither a block nor a vote, and keeps what is final', asyn
   const again = await run(20, restarts);
   expect([saidBy(again, 0, 'BLOCK').length, saidBy(again, 1, 'ATTEST').length]).toEqual([15, 15]);
   expect([timeline(again, 0, [20]), saidBy(again, 0, 'REPLY').length]).toEqual([['b16 / b12'], 1]);
+});
+
+describe('a lost disk', () => {
+  const act = (name: string, at: number, replica = 1) => ({ at, do: name, replica });
+  const wiped = (at: number, replica = 1) => [act('lose-disk', at, replica), act('recover', at, replica)];
+  const linksOf = (played: LieRun, after: number) =>
+    cited(played, 1, 'attest').flatMap(({ source, target, now }) =>
+      Number(now) > after ? `${source}→${target}` : [],
+    );
+
+  it.each([
+    ['a vote', 17.5],
+    ['a block', 18.25],
+  ])('just after %s leads to no second one, and costs no later vote', async (_, at) => {
+    const played = await run(25, wiped(at));
+    const blocks = cited(played, 1, 'propose').map(({ view }) => view);
+    expect([linksOf(played, 16), blocks]).toEqual([
+      ['3→4', '4→5', '5→6'],
+      [2, 6, 10, 14, 18, 22],
+    ]);
+    expect(played.report.accused).toEqual([]);
+  });
+
+  it('keeps a validator from linking genesis, also after a further restart', async () => {
+    const deaf = [0, 2, 3].map((from) => ({ at: 15.5, do: 'cut', from, to: 1 }));
+    const restart = [act('crash', 20), act('recover', 20.5), { at: 26, do: 'heal' }];
+    const played = await run(33, [...deaf, ...wiped(15.5), ...restart]);
+    const refused = cited(played, 1, 'abstain').map(({ source, target }) => `${source}→${target}`);
+    expect([refused, linksOf(played, 15).length, played.report.accused]).toEqual([
+      ['0→4', '0→5', '0→6'],
+      2,
+      [],
+    ]);
+    expect(cited(played, 1, 'lost-disk')).toMatchObject([{ source: 2, target: 3 }]);
+  });
+
+  it('counts as a fault for as long as the validator cannot vote', async () => {
+    const stuck = await run(40, [act('crash', 21, 2), act('lose-disk', 21), act('recover', 33)]);
+    expect([linksOf(stuck, 32), stuck.report.tolerance?.beyond]).toEqual([
+      [],
+      [{ kind: 'count', replicas: [1, 2] }],
+    ]);
+  });
+
+  it('is not assumed by validators that were down from the start', async () => {
+    const late = await run(
+      36,
+      [1, 2].flatMap((id) => [act('crash', 1, id), act('recover', 20, id)]),
+    );
+    expect([cited(late, 1, 'lost-disk'), cited(late, 1, 'final').length > 0]).toEqual([[], true]);
+  });
 });
 
 it('a validator that has missed more than one CHAIN catches up', async () => {
