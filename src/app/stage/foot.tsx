@@ -69,7 +69,11 @@ export function footLines(frame: Frame, { namesRoles, boxesNext, isCaptioned }: 
   const lines: Line[] = [];
   if (broken !== null)
     lines.push({
-      forms: [isCaptioned ? [] : (broken.headline ?? []), 'broken promise'].flat(),
+      forms: [
+        isCaptioned ? [] : (broken.headline ?? []),
+        broken.property === 'agreement' ? 'broken promise: they disagree' : [],
+        'broken promise',
+      ].flat(),
       tone: 'broken',
       sign: 'broken',
     });

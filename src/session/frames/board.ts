@@ -6,7 +6,7 @@
 import type { BoardVotes } from '../../core/kernel/board.ts';
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { TreeBracket, TreeNode } from '../../core/kernel/present.ts';
-import type { TreeCheckpoint, TreeEpochs, TreeVote } from '../../core/kernel/shown/epochs.ts';
+import type { HeadReason, TreeCheckpoint, TreeEpochs, TreeVote } from '../../core/kernel/shown/epochs.ts';
 import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Graph, LogEntry } from './graph-board.ts';
 
@@ -249,7 +249,7 @@ export interface BoardBlock {
   /** The most that it weighs at an honest replica that is up. A secret block has the liars' number. */
   readonly weight?: NonNullable<TreeNode['weight']>;
   /** The replicas that would extend it. */
-  readonly tipOf?: readonly Standing[];
+  readonly tipOf?: readonly (Standing & { readonly why?: HeadReason })[];
   readonly lockOf?: readonly ReplicaId[];
 }
 

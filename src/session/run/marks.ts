@@ -138,7 +138,7 @@ function brokenBy(
   const meaning = solves === 'log' ? null : nameOfProperty(property, solves).meaning;
   const promise = own?.verdict().because ?? invariant?.promise ?? meaning;
   const place = slot ?? slotOf(event, manifest);
-  const headline = headlineOf(verdict, place, manifest.spec);
+  const headline = headlineOf(verdict, place, manifest.spec, manifest.viewWord);
   const { monitor } = engine.state;
   const { members, faults } = monitor.blame();
   const judged = faultyOf(manifest, members, faults);

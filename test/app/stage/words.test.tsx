@@ -96,7 +96,8 @@ describe('below the ring', () => {
     const { engine } = await opened('fork-two-colluders');
     const { frame } = good(await engine.move(0, { kind: 'quiet' }));
     const [first] = footLines({ ...frame, cursor: frame.cursor + 5 });
-    expect(first).toMatchObject({ tone: 'broken', forms: [frame.broken?.headline, expect.any(String)] });
+    expect(first?.tone).toBe('broken');
+    expect(first?.forms[0]).toBe(frame.broken?.headline);
     expect(footLines(frame, { isCaptioned: true })[0]?.forms).toEqual(first?.forms.slice(1));
   });
 });

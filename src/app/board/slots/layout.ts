@@ -149,12 +149,12 @@ function linesOf(
       ),
     );
     const isClear = (one: Line, others: readonly Span[]): boolean =>
-      one.width <= width / 1.8 &&
+      (one.look === 'tip' || one.width <= width / 1.8) &&
       others.every(
         ({ x, y = one.y, width: size }) => y !== one.y || Math.abs(x - one.x) > (size + one.width + font) / 2,
       );
-    const line =
-      tries.find((one) => isClear(one, [...lines, ...trunks])) ?? tries.find((one) => isClear(one, lines));
+    const avoided = wish.mayCross ? lines : [...lines, ...trunks];
+    const line = tries.find((one) => isClear(one, avoided)) ?? tries.find((one) => isClear(one, lines));
     if (line !== undefined) lines.push(line);
   }
   return lines;

@@ -1,12 +1,14 @@
 /** The words below the blocks of a board with epochs, and which blocks they name. */
 import type { BoardBlock, BoardEpochs } from '../../../session/frames/board.ts';
-import { type Note, standingWords, weightWords } from '../tree/notes.ts';
+import { type Note, reasonWords, standingWords, weightWords } from '../tree/notes.ts';
 
 export interface Wish {
   readonly block: BoardBlock;
   readonly look: Note['look'];
   /** The longest first. The first one that has room is drawn. */
   readonly texts: readonly string[];
+  /** It says why a head is here, which matters more than a clear line to the branch below. */
+  readonly mayCross?: boolean;
 }
 
 /** The blocks that lead to the head of a replica. */
@@ -25,22 +27,32 @@ export function wishesOf(blocks: readonly BoardBlock[], epochs: BoardEpochs): re
       .filter(({ status, lies }) => status === 'up' && !lies)
       .map((standing): Wish => {
         const who = standingWords(standing);
-        return { block, look: 'tip', texts: [`head of ${who}`, who] };
+        const reasons = standing.why ? reasonWords(standing.why) : [];
+        const told = [
+          ...reasons.slice(0, 2).map((why) => `head of ${who}: ${why}`),
+          ...reasons.slice(1).map((why) => `${who}: ${why}`),
+        ];
+        return { block, look: 'tip', texts: [...told, `head of ${who}`, who], mayCross: told.length > 0 };
       }),
   );
-  const weights = newest.flatMap((block): readonly Wish[] => {
+  // Across a cut, nobody compares the two branches.
+  const reasons = blocks.flatMap(({ tipOf = [] }) => tipOf.flatMap(({ why }) => why?.kind ?? []));
+  const isCompared = reasons.length === 0 || reasons.some((kind) => kind !== 'unseen');
+  const weights = (isCompared ? newest : []).flatMap((block): readonly Wish[] => {
     const { weight, parent, form } = block;
     const hasRival = blocks.some((one) => one !== block && one.parent === parent && one.form !== 'final');
     if (weight === undefined || form === 'final' || parent === null || !hasRival) return [];
     const texts = [`${block.isSecret ? 'secret, ' : ''}${weightWords(weight)}`, weightWords(weight)];
     return [{ block, look: 'signed', texts }];
   });
+  // The reasons of a fork need the room of the amounts.
+  const isBrief = reasons.length > 0 && blocks.filter(({ payment }) => payment !== undefined).length > 2;
   const payments = newest.flatMap((block): readonly Wish[] => {
     const { payment, letter } = block;
     if (payment === undefined) return [];
     const fate = fateOf(block, chosen.has(block.id));
     const named = letter === undefined ? [] : [`${letter}, ${payment}: ${fate}`];
-    const texts = [...named, `${payment}: ${fate}`, `${letter ?? 'payment'}: ${fate}`];
+    const texts = [...(isBrief ? [] : [...named, `${payment}: ${fate}`]), `${letter ?? 'payment'}: ${fate}`];
     return [{ block, look: fate === 'dropped' || fate === 'refused' ? 'state' : 'payment', texts }];
   });
   return [...weights.slice(0, 4), ...checkpointsOf(blocks, epochs), ...heads, ...payments.slice(0, 4)];
@@ -49,10 +61,12 @@ export function wishesOf(blocks: readonly BoardBlock[], epochs: BoardEpochs): re
 /** A final checkpoint is named until a later one on its chain is final. */
 function checkpointsOf(blocks: readonly BoardBlock[], { final, justified }: BoardEpochs): readonly Wish[] {
   const passed = new Set(blocks.flatMap(({ form, parent }) => (form === 'final' ? [parent] : [])));
+  // Between two final chains, what is justified decides nothing.
+  const isSplit = blocks.some(({ isBroken }) => isBroken);
   return blocks.flatMap((block): readonly Wish[] => {
     const isAmong = (all: BoardEpochs['final']): boolean => all.some(({ digest }) => digest === block.id);
     if (isAmong(final) && !passed.has(block.id)) return [{ block, look: 'checkpoint', texts: ['final'] }];
-    const isJustified = isAmong(justified) && block.form === 'backed';
+    const isJustified = !isSplit && isAmong(justified) && block.form === 'backed';
     return isJustified ? [{ block, look: 'checkpoint', texts: ['justified'] }] : [];
   });
 }

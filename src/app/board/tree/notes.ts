@@ -1,5 +1,6 @@
 /** The words on a block and below it. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { HeadReason } from '../../../core/kernel/shown/epochs.ts';
 import { counted, shortDigest } from '../../../core/text/names.ts';
 import type { BoardBlock, BoardEpochs, Offence, Standing, TreeBoard } from '../../../session/frames/board.ts';
 import { textWidth } from '../parts/measure.ts';
@@ -84,6 +85,21 @@ export function weightWords({ votes, boost }: NonNullable<BoardBlock['weight']>)
   return `weight ${votes}${boost > 0 ? ` + boost ${boost}` : ''}`;
 }
 
+const REASONS = {
+  unseen: ['other branch never seen', 'other unseen'],
+  final: ['never leaves its final chain', 'keeps its final chain', 'by finality'],
+  justified: ['the justified checkpoint is on this branch', 'justified branch'],
+  tie: ['equal weights, higher hash', 'tie, higher hash', 'tie'],
+  'not-viable': ['the other branch has justified too little', 'more is justified'],
+} as const;
+
+/** Why a head is on its branch: the longest wording first. */
+export function reasonWords(why: HeadReason): readonly string[] {
+  if (why.kind !== 'heavier') return REASONS[why.kind];
+  const [own, other] = why.weights;
+  return [`heavier at the fork, ${own} against ${other}`, `heavier, ${own} > ${other}`, 'heavier'];
+}
+
 /** All that the picture says of a block, for those who do not see it. */
 export function blockWords(block: BoardBlock, axis: string): string {
   const { state, form, isSecret, isBroken, isUndone, payment } = block;
@@ -92,6 +108,7 @@ export function blockWords(block: BoardBlock, axis: string): string {
   );
   const marks = [
     block.weight && weightWords(block.weight),
+    ...(block.tipOf ?? []).map(({ replicas, why }) => why && `${namesOf(replicas)}: ${reasonWords(why)[0]}`),
     isSecret && 'secret',
     isBroken && 'beside another final block',
     isUndone && !payment && 'undone',

@@ -44,3 +44,11 @@ export interface TreeLink extends EpochSpan {
   /** It suffices to justify the later checkpoint. */
   readonly isEnough: boolean;
 }
+
+/**
+ * Why a head is not on the other branch of a fork. The replica has not seen that branch, or its own holds its
+ * final or justified checkpoint, is heavier, or wins a tie. Or the other one has justified too little.
+ */
+export type HeadReason =
+  | { readonly kind: 'unseen' | 'final' | 'justified' | 'tie' | 'not-viable' }
+  | { readonly kind: 'heavier'; readonly weights: readonly [own: number, other: number] };

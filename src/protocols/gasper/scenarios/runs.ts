@@ -26,7 +26,7 @@ const usual = {
   version: 1,
   protocol: protocolWith(),
   network: { delayMs },
-  workload: oneTransfer,
+  workload: { ...oneTransfer, clients: 1 },
   until: { quiet: true, ms: 10_000 },
   expect: { verdicts: { ...holding, 'gasper/slashed': 'holds' } },
 } as const;

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { behave, type LieRun, refusalsAt, saidBy, violated } from '../../../../test/support/runs/lie-runs.ts';
 import { treeAt, treeRun } from '../../../../test/support/runs/trees.ts';
+import { factsWords } from '../../../session/frames/text/verdicts.ts';
 import { afterBlock, type Casper, carried, firstCasper } from '../casper.ts';
 import type { Vote } from '../messages.ts';
 import { gasperRuns } from '../scenarios/runs.ts';
@@ -170,6 +171,30 @@ describe('the board', () => {
       { votes: 0, boost: 1.1 },
     ]);
     expect(at(430).blocks.find(({ place }) => place === 6)?.weight?.votes).toBeGreaterThanOrEqual(3);
+  });
+
+  it.each([
+    ['gasper-first', 500, []],
+    ['gasper-cut', 760, ['1,3 unseen', '0,2 unseen']],
+    ['gasper-cut', 1_000, ['0,1,2,3 heavier 2.4,2']],
+    ['gasper-reorg', 330, ['0,1,2,3,4,6,7,8,9,10 heavier 1.1,1']],
+    ['gasper-double-vote', undefined, ['0 final', '1 final']],
+  ])('says why each head of %s is on its branch at %s ms', async (id, ms, reasons) => {
+    const heads = (await boardsOf(id, 350))(ms).blocks.flatMap(({ tipOf = [] }) => tipOf);
+    const told = heads.flatMap(({ replicas, why }) =>
+      why ? [replicas, ...Object.values(why)].join(' ') : [],
+    );
+    expect(told.sort()).toEqual(reasons.sort());
+  });
+
+  it('leaves the word “slot” to the clock when two chains are final', async () => {
+    const played = await treeRun(gasperRuns.filter(({ id }) => id === 'gasper-double-vote')[0], 300);
+    const { broken } = played.frame(played.length);
+    const facts = broken && factsWords(broken, [], broken.slot, treeAt(played, played.length));
+    expect([broken?.headline?.match(/slot \d+/g), facts?.match(/slot \d+/g)]).toEqual([
+      null,
+      ['slot 1', 'slot 2'],
+    ]);
   });
 
   it('has an arc for each link, and the checkpoints', async () => {

@@ -9,6 +9,7 @@ import { rowsOf } from '../rows.ts';
 import type { BoardSource } from '../source.ts';
 import { epochsOf, weightsOf } from './epochs.ts';
 import { fatesOf } from './fates.ts';
+import { headReasonsOf } from './head-reasons.ts';
 import { type HeldTree, type Merged, mergedOf, treesOf } from './merged.ts';
 import { paymentsOf } from './payments.ts';
 import { secretsOf } from './secrets.ts';
@@ -24,7 +25,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   const payments = paymentsOf(merged, fates, source);
   const secrets = secretsOf(merged, source.run.assembly.manifest.board?.longestWins ? payments.of : null);
   const { rows, account } = rowsOf(source);
-  const stands = standingsOf(trees, rows);
+  const stands = standingsOf(trees, rows, merged);
   const broken = source.frame.broken === undefined ? [] : finalForksIn(merged);
   const signatures = signaturesOf(trees, broken[0] ?? merged.findLast(({ node }) => node.level === 3));
   const epochs = epochsOf(trees);
@@ -66,7 +67,9 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
 function notesOf(trees: readonly HeldTree[], blocks: readonly BoardBlock[]): readonly string[] {
   const keys = trees.flatMap(({ tree }) => tree.key ?? []).sort((a, b) => b.length - a.length);
   const final = blocks.find(({ form, place }) => form === 'final' && place > 0);
-  return [...keys.slice(0, 1), '▲ builds on this block.', ...(final ? [`Filled: ${final.state}.`] : [])];
+  // With epochs, each pointer says that it is a head.
+  const pointer = trees[0]?.tree.epochs ? [] : ['▲ builds on this block.'];
+  return [...keys.slice(0, 1), ...pointer, ...(final ? [`Filled: ${final.state}.`] : [])];
 }
 
 function blockOf({ node, parent, isOfLiars }: Merged): BoardBlock {
@@ -104,11 +107,21 @@ function finalForksIn(merged: readonly Merged[]): readonly Merged[] {
 }
 
 /** By the block that they would extend. */
-function standingsOf(trees: readonly HeldTree[], rows: readonly BoardRow[]): ReadonlyMap<Digest, Standing[]> {
+function standingsOf(
+  trees: readonly HeldTree[],
+  rows: readonly BoardRow[],
+  merged: readonly Merged[],
+): ReadonlyMap<Digest, Standing[]> {
+  const statusOf = (replica: number) => rows.find(({ replicas }) => replicas[0] === replica)?.status ?? 'up';
+  const choosing = trees.filter(
+    ({ replica, tree, lies }) => tree.epochs && !lies && statusOf(replica) === 'up',
+  );
+  const reasons = choosing.length > 0 ? headReasonsOf(choosing, merged) : undefined;
   const each = trees.map(({ replica, tree, lies }) => ({
     replicas: [replica],
     lies,
-    status: rows.find(({ replicas }) => replicas[0] === replica)?.status ?? 'up',
+    status: statusOf(replica),
+    ...(reasons?.has(replica) && { why: reasons.get(replica) }),
     tip: tree.nodes.findLast(({ best }) => best)?.id,
   }));
   const stands = new Map<Digest, Standing[]>();

@@ -59,7 +59,10 @@ export function factsWords(
   const values = places
     .map((place) => valuesAt(place.slot))
     .find((known) => digests.every((digest) => known.some((value) => value.digest === digest)));
-  return fill(template.sentence, template.because, (digest) => {
+  // Where blocks belong to the slots of a clock, a place in the log needs another word.
+  const hasSlots = board?.kind === 'tree' && board.axis === 'slot';
+  const sentence = template.sentence.replace('at slot {slot}', hasSlots ? 'as final block {slot}' : '$&');
+  return fill(sentence, template.because, (digest) => {
     const value = values?.find((known) => known.digest === digest);
     return value ? valueWords(value) : (blockWords(digest, board) ?? `${shortDigest(digest)}…`);
   });

@@ -71,8 +71,11 @@ export function headlineOf(
   { property }: Pick<Verdict, 'property'>,
   slot: number | null,
   spec: Spec = plainSpec,
+  viewWord = 'view',
 ): string | null {
-  const at = slot === null ? '' : ` about slot ${slot}`;
+  // Where the clock has slots, a place in the log needs another word.
+  const place = viewWord === 'slot' ? `final block ${slot}` : `slot ${slot}`;
+  const at = slot === null ? '' : ` about ${place}`;
   const own = OF_PROBLEM[spec.solves][property];
   if (own !== undefined) return verbOf(spec) === 'decide' ? own.replace(/deliver(e(?=d))?/, 'decide') : own;
   return HEADLINES[property.slice(property.lastIndexOf('/') + 1)]?.(at) ?? null;
