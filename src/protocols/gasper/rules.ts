@@ -61,7 +61,7 @@ export const rules = defineRules(
       bugs: {
         'lost-disk-votes': [
           'GA6: a validator votes on after a lost disk',
-          'Its link from genesis can surround one that it has forgotten. An honest validator is then slashed.',
+          'Its link from genesis can surround one that it has forgotten. It is then slashed, though honest.',
         ],
       },
     },
