@@ -40,10 +40,8 @@ export const zip: Command = {
 
 async function materialOf(cli: Cli, file: string): Promise<Checked<Material>> {
   const root = cli.root ?? '.';
-  const builtIn = builtInMaterial(
-    pathOf(courseFiles(root, 'lesson')),
-    inOrder(courseFiles(root, 'challenge')),
-  );
+  const path = pathOf(courseFiles(root, 'lesson'));
+  const builtIn = builtInMaterial(path, inOrder(courseFiles(root, 'challenge'), path));
   const text = cli.readText(file, LINK_LIMITS.bytes);
   if (text.ok)
     return played(text.value, builtIn).then(accept, (error) =>

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
-import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
+import { inOrder, readChallenge } from '../../src/course/challenges/model/challenge.ts';
 import { beginGame } from '../../src/course/challenges/service/begin.ts';
 import { rehearsed } from '../../src/course/challenges/service/rehearse.ts';
 import { beatPar } from '../../src/course/challenges/service/search.ts';
@@ -121,6 +121,19 @@ it('an adversary strikes once, ends a Wait, and costs the player nothing', async
     score: { liars: 0 },
   });
   expect((await play({ more }, 'Wait', 'Wait')).ms).toBe(1_080);
+});
+
+it('an adversary waits for the clock, and an act happens at its time', async () => {
+  const more = '## Adversary\n- It strikes.\n  if: 2500 ms pass\n  do: crash R3';
+  const goal = '- Item\n  now: R3 is down and time >= 2500';
+  expect(await play({ more, goal }, 'Wait', 'Wait')).toMatchObject({ ms: 2_000, says: null });
+  expect(await play({ more, goal }, 'Wait', 'Wait', 'Wait')).toMatchObject({ ms: 3_000, outcome: 'solved' });
+});
+
+it('challenges are ordered by level, and then by their lessons', () => {
+  const heads = { a: 'hard\nlesson: first', b: 'easy\nlesson: second', c: 'easy\nlesson: first' };
+  const files = Object.entries(heads).map(([id, head]) => ({ id, text: file({ head: `level: ${head}` }) }));
+  expect(inOrder(files, [{ id: 'first' }, { id: 'second' }]).map(({ id }) => id)).toEqual(['c', 'b', 'a']);
 });
 
 it('the search finds a score below the par', async () => {

@@ -9,14 +9,19 @@ import type { PageRun } from '../run/page-run.ts';
 /** A user's intervention, worded like a scenario's command. The engine adds time and place. */
 export type Intervention = { readonly do: string } & Readonly<Record<string, unknown>>;
 
-/** Places the command after the events of its instant that are done. The schema checks the rest. */
+/**
+ * Places the command after the events of its instant that are done. The schema checks the rest.
+ * @param now a time before the next event, if the clock has gone on since the last one
+ */
 export function placed(
   { log: { index } }: Recording,
   cursor: number,
   intervention: Intervention,
+  now = 0,
 ): ScenarioCommand {
-  const at = index.timeOf(cursor - 1);
-  const after = cursor - index.cursorAt(at - 1);
+  const last = index.timeOf(cursor - 1);
+  const at = Math.max(last, now);
+  const after = at > last ? 0 : cursor - index.cursorAt(at - 1);
   // The cast is unchecked: `intervention` can be any object until the schema has checked it.
   return { ...intervention, atMs: at / 1000, ...(after > 0 && { after }) } as ScenarioCommand;
 }

@@ -88,13 +88,18 @@ export function readChallenge(file: CourseFile): Challenge {
   };
 }
 
-/** From easy to hard. */
-export function inOrder(files: readonly CourseFile[]): readonly Challenge[] {
+/** From easy to hard, and within a level in the order of their lessons. */
+export function inOrder(
+  files: readonly CourseFile[],
+  lessons: readonly { readonly id: string }[] = [],
+): readonly Challenge[] {
+  const placeOf = ({ lesson }: Challenge): number => lessons.findIndex(({ id }) => id === lesson);
   return files
     .map(readChallenge)
     .sort(
       (a, b) =>
         LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) ||
+        placeOf(a) - placeOf(b) ||
         a.par.moves - b.par.moves ||
         compareScores(a.par, b.par) ||
         (a.id < b.id ? -1 : 1),

@@ -46,7 +46,9 @@ async function afterAct(before: Game, { act, bind, turn }: Variant): Promise<Gam
   let game: Game = { ...before, moves: [...before.moves, turn], used: [...before.used, act] };
   for (const line of act.steps.map(bind)) {
     if (game.outcome !== null) break;
-    const holds = ({ scene }: Game) => holdsIn({ ...scene, since: before.scene.cursor }, line);
+    // As in a lesson, `until: 50 ms pass` stops before the first event that is later.
+    const since = before.scene.cursor;
+    const holds = ({ scene }: Game) => holdsIn({ ...scene, since, now: undefined }, line);
     game = line.key === 'do' ? await afterLine(game, line, true) : await deliverUntil(game, Infinity, holds);
   }
   if (game.liars.length > game.challenge.budget.liars)
@@ -79,7 +81,7 @@ async function afterDelivery(before: Game, latest: number): Promise<Game> {
   const begun = start.run.recording.log.index.timeOf(start.cursor - 1);
   const until = begun + Math.min(latest, challenge.endMs * 1000);
   const { cursor, now } = await delivered(scene.run, scene.cursor, until, start.cursor + MAX_EVENTS);
-  const game = { ...before, scene: { ...scene, cursor }, elapsed: now - begun };
+  const game = { ...before, scene: { ...scene, cursor, now }, elapsed: now - begun };
   if (cursor - start.cursor >= MAX_EVENTS || scene.run.ended?.kind === 'failed')
     return { ...game, outcome: 'failed', says: 'This run cannot be simulated any further.' };
   const seen = await judged(game);

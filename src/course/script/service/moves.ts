@@ -1,4 +1,5 @@
 /** Moves a run for a file: an act at a cursor, and waiting until a claim holds. */
+import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { type Intervention, placed } from '../../../session/branches/intervention.ts';
 import { cursorAt, moveFrom } from '../../../session/playback/moves.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
@@ -12,12 +13,14 @@ import { msAt } from './reading.ts';
 export interface Place {
   readonly run: PageRun;
   readonly cursor: number;
+  /** The clock of a challenge, which goes on between events. Acts happen at this time. */
+  readonly now?: TimeUs | undefined;
 }
 
 /** A new run with the commands at the cursor, at the end of that instant. The old run stays as it is. */
 export async function afterCommands(place: Place, commands: readonly Intervention[]): Promise<Place> {
   const { session, recording } = place.run;
-  const added = commands.map((command) => placed(recording, place.cursor, command));
+  const added = commands.map((command) => placed(recording, place.cursor, command, place.now));
   const changed = withInterventions(session, [...session.interventions, ...added]);
   if ('problem' in changed)
     throw new Mistake(changed.problem.replace(/, at \/commands\/\d+(\/|$)/, ', at /'));

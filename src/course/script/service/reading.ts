@@ -1,5 +1,5 @@
 /** What phrases read of a run: a stretch of its events, and the picture at the end of that stretch. */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { withBoard } from '../../../session/board/board-of.ts';
 import type { Board, BoardCell, BoardColumn } from '../../../session/frames/board.ts';
@@ -11,6 +11,8 @@ export interface Stretch {
   readonly run: PageRun;
   readonly from: number;
   readonly to: number;
+  /** The clock of a challenge, which goes on between events. */
+  readonly now?: TimeUs | undefined;
 }
 
 /** One claim may ask for the same frame once for each replica. */

@@ -64,8 +64,8 @@ export async function playLines(lines: readonly Line[], before: Scene | null, va
   return scene;
 }
 
-export function stretchOf({ run, since, cursor }: Scene): Stretch {
-  return { run, from: since, to: cursor };
+export function stretchOf({ run, since, cursor, now }: Scene): Stretch {
+  return { run, from: since, to: cursor, now };
 }
 
 /** Whether the claim of a line holds. */

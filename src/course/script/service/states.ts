@@ -150,8 +150,11 @@ export const states: readonly StatePhrase[] = [
     form: '<number> ms pass',
     example: '300 ms pass',
     means: 'all events of so much simulated time have happened',
-    holds: ({ number }, { run, from, to }) =>
-      to === run.length ? run.ended !== null : msAt(run, to + 1) > msAt(run, from) + number,
+    holds: ({ number }, { run, from, to, now }) => {
+      const due = msAt(run, from) + number;
+      if (now !== undefined) return now >= Math.round(due * 1000);
+      return to === run.length ? run.ended !== null : msAt(run, to + 1) > due;
+    },
   },
   {
     form: 'all is done',
