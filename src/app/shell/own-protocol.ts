@@ -1,5 +1,6 @@
 /** Under `quorumscope try`, the page reloads when the protocol file changes, and says how the attack went. */
 import type { OwnNews } from '../../explore/own/text/news.ts';
+import { useOwnNews } from '../store/hooks/use-own-news.ts';
 import type { UiStore } from '../store/state/state.ts';
 
 const ASK_EVERY_MS = 400;
@@ -21,7 +22,9 @@ export async function followOwnProtocol(store: UiStore, version: string): Promis
       if (store.getState().notices.address?.tone === 'problem') history.replaceState(null, '', news.home);
       return location.reload();
     }
-    if (news.text !== shown) store.getState().actions.notify('own', news);
+    if (news.text === shown) continue;
+    store.getState().actions.notify('own', news);
+    useOwnNews.setState({ news: news === gone ? null : news });
     shown = news.text;
   }
 }
