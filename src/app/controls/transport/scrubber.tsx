@@ -12,7 +12,6 @@ import { stripEnd } from './strip-length.ts';
 
 /** Of each frequent kind of mark, no more than these are drawn: more would touch, and cost frames. */
 const MARKS_SHOWN = 100;
-const FOUND_SHOWN = 400;
 const FREQUENT: readonly TimelineMark['kind'][] = ['commit', 'accepted', 'view'];
 
 export function Scrubber() {
@@ -105,7 +104,7 @@ function NoteFlags({ x, length }: ToolMarksProps) {
 function ToolMarks({ x, length }: ToolMarksProps) {
   const fork = useUi((state) => state.info?.branches.find(({ current }) => current)?.forkedCursor ?? 0);
   const found = useUi((state) => state.search?.found);
-  const shown = useMemo(() => evenly(found ?? [], FOUND_SHOWN), [found]);
+  const shown = useMemo(() => evenly(found ?? []), [found]);
   return (
     <>
       <NoteFlags x={x} length={length} />
@@ -123,9 +122,9 @@ function ToolMarks({ x, length }: ToolMarksProps) {
   );
 }
 
-/** An even selection of at most `max` entries. */
-function evenly<T>(entries: readonly T[], max: number): readonly T[] {
-  const keep = Math.ceil(entries.length / max);
+/** An even selection of at most `MARKS_SHOWN` entries. */
+function evenly<T>(entries: readonly T[]): readonly T[] {
+  const keep = Math.ceil(entries.length / MARKS_SHOWN);
   return entries.filter((_, index) => index % keep === 0);
 }
 
@@ -162,6 +161,6 @@ export function bandsOf(marks: readonly TimelineMark[], start: number, end: numb
 /** Keeps all rare marks and an even selection of the frequent ones. */
 export function thinned(marks: readonly TimelineMark[]): TimelineMark[] {
   const ofKind = (kind: string) => marks.filter((mark) => mark.kind === kind);
-  const kept = new Set(FREQUENT.flatMap((kind) => evenly(ofKind(kind), MARKS_SHOWN)));
+  const kept = new Set(FREQUENT.flatMap((kind) => evenly(ofKind(kind))));
   return marks.filter((mark) => kept.has(mark) || !FREQUENT.includes(mark.kind));
 }
