@@ -14,10 +14,19 @@ interface ToldProps {
 export function Told({ text, most = Number.POSITIVE_INFINITY }: ToldProps) {
   const parts = cutAtTerms(text, useCluster());
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
-  return parts.map((part) => {
-    if (typeof part === 'string') return part;
+  // A line may break after a button, so a term keeps the punctuation that follows it.
+  const stopAfter = (at: number): string => {
+    const next = parts[at + 1];
+    const isOpened = opened.some((part) => part === parts[at]);
+    return isOpened && typeof next === 'string' ? (/^[.,:;?!]+/.exec(next)?.[0] ?? '') : '';
+  };
+  return parts.map((part, at) => {
+    if (typeof part === 'string') return part.slice(stopAfter(at - 1).length);
     return opened.includes(part) ? (
-      <Term key={part.word} word={part.word} meaning={part.meaning} />
+      <span key={part.word} className="term-and-stop">
+        <Term word={part.word} meaning={part.meaning} />
+        {stopAfter(at)}
+      </span>
     ) : (
       part.word
     );

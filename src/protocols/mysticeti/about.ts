@@ -4,7 +4,7 @@ import type { About } from '../about.ts';
 export const about: About = {
   title: 'Mysticeti',
   order: 9.1,
-  says: 'Everybody proposes, and nobody sends a vote. The graph decides.',
+  says: 'Everybody proposes, and nobody sends a vote. The graph, a DAG, decides.',
   figure: 'graph',
   facts: {
     faults: 'liars, fewer than a third',

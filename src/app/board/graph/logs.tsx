@@ -1,4 +1,5 @@
 /** The graph unrolled: the end of a log as one line of blocks. Equal places stand below each other. */
+import { counted } from '../../../core/text/names.ts';
 import type { GraphBoard, GraphRow } from '../../../session/frames/board.ts';
 import { endHead, endWidth, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
@@ -24,7 +25,8 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
   const end = width - endWidth(rows, small, shape);
   return rows.map((row, index) => {
     const y = logsTop + index * LOG * font + 0.75 * font;
-    const more = hidden > 0 && index === rows.length - 1 && !shape.isNarrow ? ` (${hidden} not shown)` : '';
+    const isLast = index === rows.length - 1;
+    const more = hidden > 0 && isLast && !shape.isNarrow ? ` (${counted(hidden, 'replica')} not shown)` : '';
     return (
       <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
         <text y={y} fontSize={small}>
