@@ -152,7 +152,8 @@ export function judgeVerdict(
     return {
       ...isWhole,
       'they are behind': replicas.every((id) => (witnesses[id]?.executed ?? 0) < slot),
-      'another one has executed the slot': decided.some((slots) => slots.has(slot)),
+      // A liar's snapshot can bring a replica to a slot that nobody has executed.
+      'another one has reached the slot': witnesses.some(({ executed }) => executed >= slot),
     };
   }
   if (property !== 'progress') return isWhole;

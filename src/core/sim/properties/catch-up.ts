@@ -154,7 +154,7 @@ function verdict(memory: Memory, explain: Explain): Verdict {
   const late = [...new Set(watches.flatMap(behind))].sort((a, b) => a - b);
   const verb = late.length === 1 ? 'has' : 'have';
   const reason = lostLeader(watches, late) ?? explanation(late, 'catch-up', explain)?.clause;
-  const because = `${replicaNames(late)} ${verb} not reached slot ${top}, which others have executed`;
+  const because = `${replicaNames(late)} ${verb} not reached slot ${top}, which others have reached`;
   return {
     property: id,
     kind: 'eventually',
