@@ -66,33 +66,34 @@ describe.each(Object.entries(protocols))('%s', async (id, manifest) => {
   const samples = runs.flatMap(samplesOf);
 
   it('cites rules that have a sentence, and fills its blanks', () => {
-    for (const effect of effects) {
-      if (effect.kind !== 'cite') continue;
-      expect(fill(manifest.rules[effect.rule]?.sentence ?? '{none}', effect.because)).not.toMatch(blank);
-    }
+    const told = effects
+      .filter((effect) => effect.kind === 'cite')
+      .map(({ rule, because }) => fill(manifest.rules[rule]?.sentence ?? `${rule}: {none}`, because));
+    expect(told.filter((sentence) => blank.test(sentence))).toEqual([]);
   });
 
   it('refuses with codes that have a sentence, and fills its blanks', () => {
-    for (const effect of effects) if (effect.kind === 'refuse') expectTold(manifest, effect);
+    expect(untold(manifest, effects)).toEqual([]);
   });
 
   it('has a style for every type of message, and a summary that names it', () => {
     const types = manifest.messages.map(({ type }) => type);
     expect(new Set(types).size).toBe(types.length);
-    for (const { message } of samples) {
-      expect(types).toContain(message.type);
-      expect(textOf(manifest.summary(message).text)).toContain(message.type);
-    }
+    const isNamed = (message: Message) =>
+      types.includes(message.type) && textOf(manifest.summary(message).text).includes(message.type);
+    expect(samples.map(({ message }) => message).filter((message) => !isNamed(message))).toEqual([]);
   });
 
   it('signs what can convict it, with the key of whom it names', () => {
-    for (const { message, run } of samples) {
-      for (const statement of manifest.evidence?.statements(message) ?? []) {
-        const { digest, signature } = manifest.evidence?.seal(statement) ?? { digest: '', signature: '' };
+    const { evidence } = manifest;
+    const unsigned = samples.flatMap(({ message, run }) =>
+      (evidence?.statements(message) ?? []).filter((statement) => {
+        const { digest, signature } = evidence?.seal(statement) ?? { digest: '', signature: '' };
         const by = (signer: number) => run.assembly.authenticator.verify(signer, digest, signature as string);
-        expect([by(statement.signer), by(statement.signer + 1)]).toEqual([true, false]);
-      }
-    }
+        return !by(statement.signer) || by(statement.signer + 1);
+      }),
+    );
+    expect(unsigned).toEqual([]);
   });
 
   it('refuses a field that holds something of another kind, and nothing else comes of it', () => {
@@ -185,12 +186,16 @@ function hear(manifest: Manifest, { from, run }: Sample, message: unknown): read
     expect(Array.isArray(manifest.lies?.fields(said, protocol, { ...plan, self: from }) ?? [])).toBe(true);
   }
   const { effects = [] } = result?.outcomes[0] ?? {};
-  for (const effect of effects) if (effect.kind === 'refuse') expectTold(manifest, effect);
+  expect(untold(manifest, effects)).toEqual([]);
   return effects;
 }
 
-function expectTold(manifest: Manifest, { why, because }: Effect & { kind: 'refuse' }): void {
-  expect(fill(manifest.refusals[why] ?? '{none}', because), why).not.toMatch(blank);
+/** The sentences of the refusals that keep a blank. One `expect` for each effect would take seconds. */
+function untold(manifest: Manifest, effects: readonly Effect[]): readonly string[] {
+  return effects
+    .filter((effect) => effect.kind === 'refuse')
+    .map(({ why, because }) => fill(manifest.refusals[why] ?? `${why}: {none}`, because))
+    .filter((sentence) => blank.test(sentence));
 }
 
 function kindOf(value: unknown): string {
