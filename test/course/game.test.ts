@@ -74,6 +74,12 @@ it('charges each hint once, also after a new start, and keeps the best score', a
   expect([keptOf('fork-with-two').best.moves, solvedChallenges()]).toEqual([2, ['fork-with-two']]);
 });
 
+it('begins a game once, though its first turn names the seed that it got', async () => {
+  const { play } = await playing('stop-progress');
+  const { words } = (await play()).standing;
+  expect((await play('R1: Crash')).standing.words).toBe(words);
+});
+
 it('begins anew for another seed, and if the saved turns no longer fit the file', async () => {
   await (await playing('stop-progress', 7)).play('R1: Crash');
   expect(await (await playing('stop-progress')).play()).toMatchObject({ seed: 7, turns: ['R1: Crash'] });

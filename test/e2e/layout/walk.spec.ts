@@ -108,15 +108,15 @@ test(
     },
 
     'every challenge, at its start and solved': async (page) => {
-      const games = [];
       for (const one of challenges) {
-        await visit(page, `#/challenge/${one.id}`);
-        await look(page, one.id);
-        games.push({ id: one.id, game: { ...(await solutionOf(one)), hints: 0 } });
-      }
-      await page.evaluate((text) => localStorage.setItem('quorumscope.games.1', text), JSON.stringify(games));
-      for (const { id } of challenges) {
+        const { id } = one;
         await visit(page, `#/challenge/${id}`);
+        await look(page, id);
+        const game = { ...(await solutionOf(one)), hints: 0 };
+        const games = JSON.stringify([{ id, game }]);
+        await page.evaluate((text) => localStorage.setItem('quorumscope.games.1', text), games);
+        // The same address would show the game that the page has left.
+        await visit(page, `#/challenge/${id}?seed=${game.seed}`);
         await expect(judgement(page), id).toHaveAttribute('data-outcome', 'solved');
         await look(page, `${id}, solved`);
       }

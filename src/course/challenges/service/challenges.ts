@@ -12,12 +12,23 @@ import { standingOf } from './standing.ts';
 import type { Game } from './state.ts';
 import { afterTurn } from './turns.ts';
 
+interface Kept {
+  readonly text: string;
+  /** The page begins a game without a seed, and goes on with the one that the game got. */
+  readonly seeds: readonly (number | undefined)[];
+  readonly games: [Game, ...Game[]];
+}
+
+async function begun(text: string, seed: number | undefined): Promise<Kept> {
+  const game = await beginGame(readChallenge({ id: '', text }), seed);
+  return { text, seeds: [seed, game.scene.run.session.seed], games: [game] };
+}
+
 export function challengeService(session: OpenSession) {
   /** The last game, at its start and after each of its turns. */
-  let kept: { readonly key: string; readonly games: [Game, ...Game[]] } | null = null;
+  let kept: Kept | null = null;
   async function play(text: string, seed: number | undefined, turns: readonly Turn[]): Promise<Standing> {
-    const key = `${seed} ${text}`;
-    if (kept?.key !== key) kept = { key, games: [await beginGame(readChallenge({ id: '', text }), seed)] };
+    if (kept?.text !== text || !kept.seeds.includes(seed)) kept = await begun(text, seed);
     const { games } = kept;
     let [game] = games;
     for (const [at, turn] of turns.entries()) {
