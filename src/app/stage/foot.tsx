@@ -71,7 +71,7 @@ export function footLines(frame: Frame, { namesRoles, boxesNext, isCaptioned }: 
     lines.push({
       forms: [
         isCaptioned ? [] : (broken.headline ?? []),
-        broken.property === 'agreement' ? 'broken promise: they disagree' : [],
+        broken.property === 'agreement' ? 'broken promise: honest replicas disagree' : [],
         'broken promise',
       ].flat(),
       tone: 'broken',

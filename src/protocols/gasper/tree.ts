@@ -63,7 +63,7 @@ export function treeOf(state: GasperState, ctx: DescribeContext): Tree {
     votes: votesOf(state),
     slashed: state.slashed,
   };
-  return { ...view, epochs, key: 'In a block: its weight. Arc: votes that link two checkpoints.' };
+  return { ...view, epochs };
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { EpochSpan } from '../../../core/kernel/shown/epochs.ts';
 import type { BoardEpochs, Offence } from '../../../session/frames/board.ts';
 import { textWidth } from '../parts/measure.ts';
-import { namesOf, offenceWords } from '../tree/notes.ts';
+import { namesOf } from '../tree/notes.ts';
 import { slotsOf } from './columns.ts';
 import { LINE, type SlotsLayout } from './layout.ts';
 
@@ -50,22 +50,26 @@ export function EpochBands({ epochs: { slotsEach, slot: now }, layout }: EpochsP
   );
 }
 
+interface ArcsProps extends EpochsProps {
+  /** Two chains are final. */
+  readonly isSplit: boolean;
+}
+
 /** An offence takes the place of the links while it is in view. */
-export function Arcs({ epochs, layout }: EpochsProps) {
+export function Arcs({ epochs, layout, isSplit }: ArcsProps) {
   const { offence, links, slotsEach, slashed } = epochs;
   const { columns, base, small } = layout;
   const xOf = (epoch: number): number => columns.middleOf(epoch * slotsEach);
   const isInView = ({ to }: EpochSpan): boolean => to * slotsEach > columns.first;
   if (offence && isInView(offence.inner))
-    return <OffenceArcs offence={offence} slashed={slashed} xOf={xOf} layout={layout} />;
+    return <OffenceArcs offence={offence} slashed={slashed} isSplit={isSplit} xOf={xOf} layout={layout} />;
   const room = slashed.length > 0 ? base - LINE * small : base;
   return (
     <g fontSize={small} textAnchor="middle">
       {links.filter(isInView).map(({ from, to, stake, total, isEnough }) => {
         const gap = xOf(to) - xOf(to - 1);
         const counts = [`${stake} of ${total}`, `${stake}/${total}`];
-        const named = to - from > 1 ? counts.map((count) => `${from}→${to}: ${count}`) : [];
-        const text = [...named, ...counts].find((one) => textWidth(one, small, isEnough) + small < gap);
+        const text = counts.find((one) => textWidth(one, small, isEnough) + small < gap);
         const rise = Math.min(room - 2, 1.9 * small + (room - 1.9 * small) * (1 - 1 / (to - from)));
         return (
           <g key={to} className={isEnough ? 'arc is-enough' : 'arc'}>
@@ -85,21 +89,31 @@ export function Arcs({ epochs, layout }: EpochsProps) {
   );
 }
 
-interface OffenceProps {
+interface OffenceProps extends Pick<ArcsProps, 'isSplit'> {
   readonly offence: Offence;
   readonly slashed: BoardEpochs['slashed'];
   readonly xOf: (epoch: number) => number;
   readonly layout: SlotsLayout;
 }
 
-function OffenceArcs({ offence, slashed, xOf, layout }: OffenceProps) {
+/** The longest first. Each begins with those who are to blame. */
+function offenceTexts({ signers, outer, inner }: Offence, slashed: BoardEpochs['slashed']) {
+  const fate = signers.every((id) => slashed.includes(id)) ? 'slashed' : 'broke a rule';
+  const who = `${namesOf(signers)} ${fate}`;
+  const [kind, votes] =
+    outer.to === inner.to
+      ? ['double vote', ` for epoch ${outer.to}`]
+      : ['surround vote', `, ${outer.from}→${outer.to} around ${inner.from}→${inner.to}`];
+  return [`${who}: ${kind}${votes}`, `${who}: ${kind}`, kind];
+}
+
+function OffenceArcs({ offence, slashed, isSplit, xOf, layout }: OffenceProps) {
   const { outer, inner } = offence;
   const { base, small, columns, marks } = layout;
-  const kind = outer.to === inner.to ? 'double vote' : 'surround vote';
-  const fate = offence.signers.every((id) => slashed.includes(id)) ? ', slashed' : '';
-  const text = `${kind}${fate}: ${offenceWords(offence)}`;
+  const width = columns.leftOf(columns.last + 1);
+  const text = offenceTexts(offence, slashed).find((one) => textWidth(one, small, true) <= width) ?? '';
   const half = textWidth(text, small, true) / 2;
-  const middle = Math.min((xOf(outer.from) + xOf(outer.to)) / 2, columns.leftOf(columns.last + 1) - half);
+  const middle = Math.min((xOf(outer.from) + xOf(outer.to)) / 2, width - half);
   const rise = base - 1.3 * small;
   // Each arc is tied to its checkpoint, which shows the chain that the vote is for.
   const ties = [outer, inner].map(({ to, block }) => {
@@ -107,7 +121,7 @@ function OffenceArcs({ offence, slashed, xOf, layout }: OffenceProps) {
     return mark ? `M${xOf(to) - 2} ${base}V${mark.y - 0.3 * small}H${mark.x + mark.width / 2}V${mark.y}` : '';
   });
   return (
-    <g className="arc is-offence">
+    <g className={isSplit ? 'arc is-offence is-broken' : 'arc is-offence'}>
       <path d={ties.join('')} className="arc-tie" />
       <Arc left={xOf(outer.from)} right={xOf(outer.to)} rise={rise} layout={layout} />
       <Arc left={xOf(inner.from)} right={xOf(inner.to)} rise={rise / 2} layout={layout} />

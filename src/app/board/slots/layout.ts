@@ -175,7 +175,8 @@ function placesOf({ block, look }: Wish, words: string, columns: Columns, { widt
   }
   const line = sized(words);
   const half = line.width / 2;
-  const middles =
-    look === 'checkpoint' ? [middle] : [middle, columns.leftOf(block.place) + 0.6 * font + half];
+  const begun = columns.leftOf(block.place) + 0.6 * font + half;
+  // A secret block may have no letter, so only its place ties a note to it.
+  const middles = look === 'checkpoint' ? [middle] : block.isSecret ? [begun, middle] : [middle, begun];
   return middles.map((x) => ({ ...line, x: Math.max(half, Math.min(x, width - half)) }));
 }

@@ -28,10 +28,7 @@ export function wishesOf(blocks: readonly BoardBlock[], epochs: BoardEpochs): re
       .map((standing): Wish => {
         const who = standingWords(standing);
         const reasons = standing.why ? reasonWords(standing.why) : [];
-        const told = [
-          ...reasons.slice(0, 2).map((why) => `head of ${who}: ${why}`),
-          ...reasons.slice(1).map((why) => `${who}: ${why}`),
-        ];
+        const told = reasons.map((why) => `head of ${who}: ${why}`);
         return { block, look: 'tip', texts: [...told, `head of ${who}`, who], mayCross: told.length > 0 };
       }),
   );

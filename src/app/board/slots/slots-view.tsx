@@ -32,7 +32,7 @@ export function SlotsView({ board, epochs, room: { width, height, font } }: Slot
   return (
     <>
       <EpochBands epochs={epochs} layout={layout} />
-      <Arcs epochs={epochs} layout={layout} />
+      <Arcs epochs={epochs} layout={layout} isSplit={board.blocks.some(({ isBroken }) => isBroken)} />
       <path className="block-arrow" d={marks.map((mark) => edgeOf(mark, layout)).join('')} />
       <BlockCells cells={cells} />
       {lines.map((line) => (

@@ -72,7 +72,7 @@ function epochWords({ links, offence, slashed }: BoardEpochs): readonly string[]
 }
 
 /** "R2 R3 signed 0 → 5 around 1 → 3" */
-export function offenceWords({ signers, outer, inner }: Offence): string {
+function offenceWords({ signers, outer, inner }: Offence): string {
   const what =
     outer.to === inner.to
       ? `two votes for epoch ${outer.to}`
@@ -87,7 +87,7 @@ export function weightWords({ votes, boost }: NonNullable<BoardBlock['weight']>)
 
 const REASONS = {
   unseen: ['other branch never seen', 'other unseen'],
-  final: ['never leaves its final chain', 'keeps its final chain', 'by finality'],
+  final: ['never leaves its final chain', 'keeps its final chain', 'own final chain'],
   justified: ['the justified checkpoint is on this branch', 'justified branch'],
   tie: ['equal weights, higher hash', 'tie, higher hash', 'tie'],
   'not-viable': ['the other branch has justified too little', 'more is justified'],

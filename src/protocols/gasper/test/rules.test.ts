@@ -173,6 +173,18 @@ describe('the board', () => {
     expect(at(430).blocks.find(({ place }) => place === 6)?.weight?.votes).toBeGreaterThanOrEqual(3);
   });
 
+  it('keeps a late block secret until it arrives, and explains a boost only at a fork', async () => {
+    const at = await boardsOf('gasper-reorg', 350);
+    const seen = [200, 270, 305, 330].map((ms) => at(ms));
+    expect(seen.map(({ blocks }) => blocks.some(({ isSecret }) => isSecret))).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ]);
+    expect([seen[0], seen[3]].map(({ notes }) => /boost/i.test(notes[0]))).toEqual([false, true]);
+  });
+
   it.each([
     ['gasper-first', 500, []],
     ['gasper-cut', 760, ['1,3 unseen', '0,2 unseen']],

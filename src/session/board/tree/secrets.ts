@@ -9,8 +9,11 @@ export interface Secrets {
   readonly brackets: TreeBoard['brackets'];
 }
 
-/** @param payments null if no chain replaces a final block */
-export function secretsOf(merged: readonly Merged[], payments: Payments['of'] | null): Secrets {
+/**
+ * @param payments null if no chain replaces a final block
+ * @param slot that of the clock, if blocks belong to slots
+ */
+export function secretsOf(merged: readonly Merged[], payments: Payments['of'] | null, slot = 0): Secrets {
   const lengths = new Map<Digest | null, number>();
   /** By its last block. */
   const chains = new Map<Digest | null, readonly Merged[]>();
@@ -25,9 +28,10 @@ export function secretsOf(merged: readonly Merged[], payments: Payments['of'] | 
       chains.delete(parent);
     }
   }
-  // A single block that is on its way was never held back. Nor is anything secret if no replica is honest.
+  // A single block that is on its way in time was never held back. Nothing is secret if no replica is honest.
+  const isHeld = ({ sent, node }: Merged): boolean => sent === null || node.place < slot;
   const secret = [...chains.values()].filter(
-    ([first, second]) => longest > 0 && (second !== undefined || first?.sent === null),
+    ([first, second]) => longest > 0 && (second !== undefined || (first && isHeld(first))),
   );
   const brackets = secret.map((chain) => {
     const [from = '', to = ''] = [chain[0]?.node.id, chain.at(-1)?.node.id];

@@ -8,6 +8,7 @@ import { letterOf } from '../key.ts';
 import { rowsOf } from '../rows.ts';
 import type { BoardSource } from '../source.ts';
 import { epochsOf, weightsOf } from './epochs.ts';
+import { epochsKey } from './epochs-key.ts';
 import { fatesOf } from './fates.ts';
 import { headReasonsOf } from './head-reasons.ts';
 import { type HeldTree, type Merged, mergedOf, treesOf } from './merged.ts';
@@ -23,12 +24,13 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
   const merged = mergedOf(trees, source);
   const fates = fatesOf(trees, source);
   const payments = paymentsOf(merged, fates, source);
-  const secrets = secretsOf(merged, source.run.assembly.manifest.board?.longestWins ? payments.of : null);
+  const epochs = epochsOf(trees);
+  const { longestWins } = source.run.assembly.manifest.board ?? {};
+  const secrets = secretsOf(merged, longestWins ? payments.of : null, epochs?.slot);
   const { rows, account } = rowsOf(source);
   const stands = standingsOf(trees, rows, merged);
   const broken = source.frame.broken === undefined ? [] : finalForksIn(merged);
   const signatures = signaturesOf(trees, broken[0] ?? merged.findLast(({ node }) => node.level === 3));
-  const epochs = epochsOf(trees);
   const weights = epochs && weightsOf(trees, rows);
   const blocks = merged.map((one, index): BoardBlock => {
     const { id } = one.node;
@@ -59,7 +61,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
     account,
     ...withBalances(onForks(rows, trees, merged, source), account, payments.payees, source),
     key: [],
-    notes: notesOf(trees, blocks),
+    notes: epochs ? epochsKey(blocks, epochs) : notesOf(trees, blocks),
     ...(epochs && { epochs }),
   };
 }
@@ -67,9 +69,7 @@ export function treeBoardOf(source: BoardSource): TreeBoard {
 function notesOf(trees: readonly HeldTree[], blocks: readonly BoardBlock[]): readonly string[] {
   const keys = trees.flatMap(({ tree }) => tree.key ?? []).sort((a, b) => b.length - a.length);
   const final = blocks.find(({ form, place }) => form === 'final' && place > 0);
-  // With epochs, each pointer says that it is a head.
-  const pointer = trees[0]?.tree.epochs ? [] : ['▲ builds on this block.'];
-  return [...keys.slice(0, 1), ...pointer, ...(final ? [`Filled: ${final.state}.`] : [])];
+  return [...keys.slice(0, 1), '▲ builds on this block.', ...(final ? [`Filled: ${final.state}.`] : [])];
 }
 
 function blockOf({ node, parent, isOfLiars }: Merged): BoardBlock {
