@@ -3,7 +3,7 @@
  */
 import type { BoardBlock, BoardEpochs } from '../../frames/board.ts';
 
-export function epochsKey(blocks: readonly BoardBlock[], { offence }: BoardEpochs): readonly string[] {
+export function epochsKey(blocks: readonly BoardBlock[], { offence, links }: BoardEpochs): readonly string[] {
   const reasons = blocks.flatMap(({ tipOf = [] }) => tipOf.flatMap(({ why }) => why?.kind ?? []));
   const has = (is: (block: BoardBlock) => unknown): boolean => blocks.some(is);
   const hasRival = ({ id, parent }: BoardBlock): boolean =>
@@ -16,7 +16,7 @@ export function epochsKey(blocks: readonly BoardBlock[], { offence }: BoardEpoch
     has(({ isSecret }) => isSecret) && 'Dashed box: only liars have it.',
     'Number: weight.',
     // The arcs of an offence take the place of the links.
-    !offence && 'Solid arc: enough votes. Dashed: too few.',
+    !offence && links.length > 0 && 'Solid arc: enough votes. Dashed: too few.',
     !isSplit && has(({ form }) => form === 'backed') && 'Justified: halfway to final.',
     'Filled: final.',
   ].filter((note) => note !== false);
