@@ -72,10 +72,10 @@ describe.each(challenges)('$id', (challenge) => {
       expect((await rehearsed(await afterTurn(begun, turn))).outcome, turn).not.toBe('solved');
   }, 600_000);
 
-  if (TRIES > 0)
-    it('is not solved below par by a search among its own acts', async () => {
-      expect((await beatPar(begun, TRIES))?.turns).toBeUndefined();
-    }, 600_000);
+  // The first tries leave out one move of the solution each.
+  it('is not solved below par by a search among its own acts', async () => {
+    expect((await beatPar(begun, TRIES || challenge.par.moves))?.turns).toBeUndefined();
+  }, 600_000);
 
   // The search for attacks has other moves than the menus, so only its number of liars can be compared.
   if (isAboutFork(challenge))
