@@ -1,4 +1,5 @@
 /** Adds the board to a frame that goes to the page. Searches read frames without one. */
+import type { Digest } from '../../core/kernel/ids.ts';
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -13,9 +14,11 @@ export function withBoard(run: PageRun, frame: Frame): Frame {
   const board = boardOf(source);
   const locked = source.holders.flatMap(({ held }) => held?.glyph.lock?.digest ?? []);
   const inputs = frame.task === undefined ? [] : frame.contested.map(({ digest }) => digest);
-  const letters = Object.fromEntries(
-    [...locked, ...inputs].map((digest) => [digest, letterOf(source, digest) ?? '']),
-  );
+  // On a tree, a block that takes up an older payment has that payment's letter.
+  const blocks = board.kind === 'tree' ? board.blocks : [];
+  const letterFor = (digest: Digest): string =>
+    blocks.find(({ id }) => id === digest)?.letter ?? letterOf(source, digest) ?? '';
+  const letters = Object.fromEntries([...locked, ...inputs].map((digest) => [digest, letterFor(digest)]));
   return { ...frame, board, letters };
 }
 
