@@ -184,6 +184,17 @@ describe('playing', () => {
     expect(stood).toBeGreaterThan(20_000);
   });
 
+  it('ends at a move, which does not wait for the end of the run', async () => {
+    const { store, actions, pass } = pageOnFake({ reducedMotion: false });
+    await actions.open(FIRST_LIGHT, 2);
+    actions.play();
+    await settled();
+    await pass(100);
+    void actions.move({ kind: 'event', target: 1 });
+    await pass(100);
+    expect(store.getState()).toMatchObject({ mode: 'paused', cursor: 1 });
+  });
+
   it('holds when something is selected', async () => {
     const { store, actions, pass } = pageOnFake();
     await actions.open(FIRST_LIGHT);

@@ -59,8 +59,9 @@ export class Travel {
     return this.store.getState().playing;
   }
 
-  /** Animated move to a goal. Resolves to false if the playhead did not arrive. */
+  /** Animated move to a goal, which ends playing. Resolves to false if the playhead did not arrive. */
   move(goal: Move): Promise<boolean> {
+    if (this.isPlaying) this.send('pause');
     this.playback.finish();
     return this.questions.enqueue(async () => {
       const begun = performance.now();
