@@ -130,6 +130,11 @@ it('an adversary waits for the clock, and an act happens at its time', async () 
   expect(await play({ more, goal }, 'Wait', 'Wait', 'Wait')).toMatchObject({ ms: 3_000, outcome: 'solved' });
 });
 
+it('the time of an act counts from the clock, and not from the last event', async () => {
+  const acts = '- Pay\n  do: pay 25 USD from account 1 to account 2\n  until: 50 ms pass';
+  expect((await play({ head: 'wait: 990 ms', acts }, 'Wait', 'Pay')).ms).toBe(1_030);
+});
+
 it('challenges are ordered by level, and then by their lessons', () => {
   const heads = { a: 'hard\nlesson: first', b: 'easy\nlesson: second', c: 'easy\nlesson: first' };
   const files = Object.entries(heads).map(([id, head]) => ({ id, text: file({ head: `level: ${head}` }) }));

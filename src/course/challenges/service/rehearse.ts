@@ -2,7 +2,7 @@
 import type { Line } from '../../script/model/lines.ts';
 import { atLine } from '../../script/service/at-line.ts';
 import { filled } from '../../script/service/blanks.ts';
-import { holdsIn, stretchOf } from '../../script/service/scene.ts';
+import { holdsIn, seenSince, stretchOf } from '../../script/service/scene.ts';
 import { DELIVER, NEXT_TRY, WAIT } from '../model/standing.ts';
 import type { Game } from './state.ts';
 import { afterTurn } from './turns.ts';
@@ -23,7 +23,7 @@ export async function* rehearse(begun: Game, { lines }: Pick<Line, 'lines'>): As
     const [, count, unit] = /^(\d+) (deliver(?:y|ies)|waits?)$/.exec(line.text) ?? [];
     const isDone = async () =>
       count === undefined
-        ? holdsIn({ ...game.scene, since: from.scene.cursor }, line)
+        ? holdsIn(seenSince(game.scene, from.scene), line)
         : game.turns.length - from.turns.length >= Number(count);
     while (game.outcome === null && !(await isDone())) yield press(unit?.startsWith('wait') ? WAIT : DELIVER);
   }

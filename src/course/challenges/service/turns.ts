@@ -4,7 +4,7 @@ import { type Line, single } from '../../script/model/lines.ts';
 import { NotNow, unlessNotNow } from '../../script/model/mistake.ts';
 import { atLine } from '../../script/service/at-line.ts';
 import { afterCommands } from '../../script/service/moves.ts';
-import { holdsIn, wordsIn } from '../../script/service/scene.ts';
+import { holdsIn, seenSince, wordsIn } from '../../script/service/scene.ts';
 import { DELIVER, MAX_TURNS, NEXT_TRY, type Turn, WAIT } from '../model/standing.ts';
 import { effectOf } from './effects.ts';
 import { judged } from './goal.ts';
@@ -47,8 +47,7 @@ async function afterAct(before: Game, { act, bind, turn }: Variant): Promise<Gam
   for (const line of act.steps.map(bind)) {
     if (game.outcome !== null) break;
     // As in a lesson, `until: 50 ms pass` stops before the first event that is later.
-    const since = before.scene.cursor;
-    const holds = ({ scene }: Game) => holdsIn({ ...scene, since, now: undefined }, line);
+    const holds = ({ scene }: Game) => holdsIn({ ...seenSince(scene, before.scene), now: undefined }, line);
     game = line.key === 'do' ? await afterLine(game, line, true) : await deliverUntil(game, Infinity, holds);
   }
   if (game.liars.length > game.challenge.budget.liars)

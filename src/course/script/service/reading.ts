@@ -13,6 +13,8 @@ export interface Stretch {
   readonly to: number;
   /** The clock of a challenge, which goes on between events. */
   readonly now?: TimeUs | undefined;
+  /** That clock at `from`. */
+  readonly began?: TimeUs | undefined;
 }
 
 /** One claim may ask for the same frame once for each replica. */

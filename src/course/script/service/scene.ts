@@ -20,6 +20,8 @@ import { sessionOf, type Variation } from './scenario.ts';
 export interface Scene extends Place, Context {
   /** Where claims about events begin to look. */
   readonly since: number;
+  /** The clock of a challenge at `since`. */
+  readonly began?: Place['now'];
   /** The cursor at which the run opened, if these lines started it. Null if they went on with a run. */
   readonly opened: number | null;
   readonly viewer: ReplicaId | null;
@@ -64,8 +66,13 @@ export async function playLines(lines: readonly Line[], before: Scene | null, va
   return scene;
 }
 
-export function stretchOf({ run, since, cursor, now }: Scene): Stretch {
-  return { run, from: since, to: cursor, now };
+export function stretchOf({ run, since, cursor, now, began }: Scene): Stretch {
+  return { run, from: since, to: cursor, now, began };
+}
+
+/** The scene with claims that begin to look at an earlier place. */
+export function seenSince(scene: Scene, { cursor, now }: Place): Scene {
+  return { ...scene, since: cursor, began: now };
 }
 
 /** Whether the claim of a line holds. */

@@ -150,8 +150,8 @@ export const states: readonly StatePhrase[] = [
     form: '<number> ms pass',
     example: '300 ms pass',
     means: 'all events of so much simulated time have happened',
-    holds: ({ number }, { run, from, to, now }) => {
-      const due = msAt(run, from) + number;
+    holds: ({ number }, { run, from, to, now, began }) => {
+      const due = (began === undefined ? msAt(run, from) : began / 1000) + number;
       if (now !== undefined) return now >= Math.round(due * 1000);
       return to === run.length ? run.ended !== null : msAt(run, to + 1) > due;
     },
