@@ -41,11 +41,15 @@ function drawn(seed: number): Scenario {
   };
 }
 
-/** In seed 47, a liar answers a read truly. */
-const seeds = new Set([...Array.from({ length: runsOf('explanations') }, (_, seed) => seed), 47]);
+/** In seed 47, a liar answers a read truly. In 2200, the members change while a read is answered. */
+const seeds = new Set([...Array.from({ length: runsOf('explanations') }, (_, seed) => seed), 47, 2200]);
 
-it.each([...seeds])('seed %i violates nothing, answers all, and is explained truly', async (seed) => {
+it.each([...seeds])('seed %i keeps what Raft promises, and is explained truly', async (seed) => {
   const report = await run(drawn(seed));
-  expect([verdictsOf(report), report.endedBecause]).toEqual([{}, 'quiet']);
+  const { progress, ...others } = verdictsOf(report);
+  expect(progress).toBeUndefined();
+  // Raft promises nothing else after a lie, a lost disk or a damaged state.
+  if (report.tolerance?.tolerated !== false || seed === 47)
+    expect([others, report.endedBecause]).toEqual([{}, 'quiet']);
   if (seed % 5 < 2) expect([...(await checkExplanations(drawn(seed))).falsehoods]).toEqual([]);
 });
