@@ -3,6 +3,7 @@
  * followed by the other branch's remaining acts, encoded like a session. For another protocol: its name. For
  * one replica's knowledge: the replica's name. Older versions of the page ignore it with a message.
  */
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { Engine } from '../../engine/engine.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { UiState, UiStore } from '../store/state/state.ts';
@@ -66,7 +67,7 @@ function actsOf({ session }: Pick<RunInfo, 'session'>): readonly unknown[] {
 }
 
 function difference(mine: readonly unknown[], theirs: readonly unknown[]): Folded {
-  const first = theirs.findIndex((act, index) => JSON.stringify(act) !== JSON.stringify(mine[index]));
+  const first = theirs.findIndex((act, index) => !isSameData(act, mine[index]));
   const shared = first < 0 ? theirs.length : first;
   return [shared, ...theirs.slice(shared)];
 }

@@ -4,6 +4,7 @@
  * belong to one act.
  */
 
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { microseconds, type ScenarioCommand } from '../../core/scenario/types.ts';
 import { limits } from '../limits.ts';
 import type { Visit } from '../open/branches.ts';
@@ -47,7 +48,7 @@ function doneBetween(run: PageRun, from: number, to: number): Done {
 /** The first cursor at which this run and one with other acts differ, as far as this run is simulated. */
 export async function firstDifference(run: PageRun, acts: readonly ScenarioCommand[]): Promise<number> {
   const mine = run.session.interventions;
-  const same = (index: number) => JSON.stringify(mine[index]) === JSON.stringify(acts[index]);
+  const same = (index: number) => isSameData(mine[index], acts[index]);
   let first = 0;
   while (first < acts.length && first < mine.length && same(first)) first += 1;
   const divergent = [mine[first], acts[first]].filter((act) => act !== undefined);

@@ -1,4 +1,5 @@
 /** The page's state for teaching: what a lesson hides, and the lecture. */
+import { canonicalText } from '../../../core/kernel/crypto/canonical.ts';
 
 /** A session that was left, and the playhead in it. */
 export interface Left {
@@ -27,10 +28,10 @@ export const INITIAL_TEACHING: TeachingState = {
   lecture: null,
 };
 
-/** Identifies a session's run. Notes do not change it. */
+/** Identifies a session's run. Neither notes nor the order of keys change it. */
 export function runOf(session: unknown): string {
   const file = session as { readonly session?: object } | null | undefined;
-  return JSON.stringify({ ...file?.session, notes: undefined });
+  return canonicalText({ ...file?.session, notes: undefined });
 }
 
 /** Number of events to show. A lecture hides those after the playhead until they are revealed. */

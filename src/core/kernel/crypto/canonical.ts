@@ -10,6 +10,11 @@ export function canonicalText(value: unknown): string {
   return write(value, 0);
 }
 
+/** Compares two values as data. The order of their keys does not count. */
+export function isSameData(a: unknown, b: unknown): boolean {
+  return canonicalText(a) === canonicalText(b);
+}
+
 /** The length of {@link canonicalText}. It needs neither the text nor the order of the keys. */
 export function canonicalLength(value: unknown, depth = 0): number {
   if (typeof value === 'string' && plain.test(value)) return value.length + 2;

@@ -3,6 +3,7 @@
  * commands of the scenario and of the session. The result becomes a session file again.
  */
 
+import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import { builtinTransfers } from '../../../core/scenario/rows/builtin-transfers.ts';
@@ -65,11 +66,11 @@ function inOrder({ scenario, commands }: Case): Case {
 }
 
 function isSame(scenario: Scenario, known: Scenario): boolean {
-  return JSON.stringify(scenario) === JSON.stringify({ ...known, seed: scenario.seed, commands: [] });
+  return isSameData(scenario, { ...known, seed: scenario.seed, commands: [] });
 }
 
 function beginsWith(list: readonly unknown[], head: readonly unknown[]): boolean {
-  return JSON.stringify(list.slice(0, head.length)) === JSON.stringify(head);
+  return isSameData(list.slice(0, head.length), head);
 }
 
 const ENDING = ', minimised';
