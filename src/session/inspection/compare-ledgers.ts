@@ -5,6 +5,7 @@ import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import { applicationAt } from '../../core/run/replica-process.ts';
 import type { Problem } from '../open/call.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { absentWords } from './text/absent.ts';
 
 export interface LedgerComparison {
   /** The last executed slot on each side. */
@@ -32,7 +33,7 @@ export function compareLedgers(
   const left = sideOf(run, cursor, a);
   const right = sideOf(run, cursor, b);
   if (left === null || right === null) {
-    return { problem: `expected two replicas that are up, found R${left === null ? a : b} without a state` };
+    return { problem: absentWords.ledger(left === null ? a : b) };
   }
   const differences = left.tables.flatMap((table, kind) =>
     differencesOf(table, right.tables[kind]?.records ?? []),

@@ -10,6 +10,7 @@ import type { Problem } from '../open/call.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { contextOf } from './inspect-replica.ts';
+import { absentWords } from './text/absent.ts';
 
 /** The evidence for one cell of a log table. */
 export interface CertificateInspection {
@@ -55,7 +56,7 @@ export function inspectCertificate(
   const row = detail?.log.rows.find((candidate) => candidate.slot === slot);
   const cell = row?.cells[column];
   if (detail === null || row === undefined || cell === undefined) {
-    return { problem: `expected a cell of R${replica}'s log, found slot ${slot}, column ${column}` };
+    return { problem: absentWords.certificate(replica, slot) };
   }
   const votes = cell.certificate.flatMap((message) => manifest.votes(message as Message));
   const { history } = membersAtCursor(run, cursor);

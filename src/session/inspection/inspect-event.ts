@@ -10,6 +10,7 @@ import { limits } from '../limits.ts';
 import type { Problem } from '../open/call.ts';
 import type { LocalView } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { absentWords } from './text/absent.ts';
 import { effectWords } from './text/inspected.ts';
 import { type RuleInspection, whyRule } from './why-rule.ts';
 
@@ -29,9 +30,7 @@ export interface EventInspection {
 
 export function inspectEvent(run: PageRun, index: number): EventInspection | Problem {
   const event = run.recording.event(index);
-  if (event === undefined) {
-    return { problem: `expected an event from 0 to ${run.length - 1}, found ${index}` };
-  }
+  if (event === undefined) return { problem: absentWords.event(index) };
   const effects = event.kind === 'replica' ? event.effects : [];
   const rules = event.kind === 'client' ? acceptedBy(event, run) : firedIn(effects, run);
   const refusal = refusalOf(effects, run);

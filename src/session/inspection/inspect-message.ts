@@ -15,6 +15,7 @@ import type { LocalView } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { type EvidenceVote, evidenceVote } from './inspect-certificate.ts';
 import { causesOf, consequencesOf } from './inspect-event.ts';
+import { absentWords } from './text/absent.ts';
 
 export interface MessageInspection {
   readonly id: string;
@@ -42,8 +43,7 @@ export interface MessageInspection {
 
 export function inspectMessage(run: PageRun, cursor: number, id: string): MessageInspection | Problem {
   const found = findEnvelope(run.recording, cursor, id);
-  if (found === null)
-    return { problem: `expected a message sent before this moment, found ${id.slice(0, 40)}` };
+  if (found === null) return notSent(run, id);
   const { end } = found;
   // A command may have delayed or changed the message since it was sent.
   const flying = run.recording.pictureAt(cursor).flights.get(id);
@@ -74,6 +74,11 @@ export function inspectMessage(run: PageRun, cursor: number, id: string): Messag
     causes: causesOf(run, envelope.cause),
     consequences: end === null ? [] : [explain(end, run.wording), ...consequencesOf(run, end)],
   };
+}
+
+/** The answer for a message that was not sent before the playhead. */
+export function notSent(run: PageRun, id: string): Problem {
+  return { problem: absentWords.message(findEnvelope(run.recording, run.length, id) !== null) };
 }
 
 function dueAt({ lost, held, dueAt: due }: Envelope, arrives: boolean): TimeUs | null {

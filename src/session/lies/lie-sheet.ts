@@ -11,6 +11,7 @@ import type { ReplicaEvent } from '../../core/kernel/trace.ts';
 import { valueFieldOf } from '../../core/kernel/verdicts/values.ts';
 import { textOf } from '../../core/text/fill.ts';
 import { findEnvelope } from '../history/find-envelope.ts';
+import { notSent } from '../inspection/inspect-message.ts';
 import { limits } from '../limits.ts';
 import { noSuchReplica, type Problem } from '../open/call.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -65,7 +66,7 @@ export async function lieSheet(
 /** For a message in flight: what its sender could have sent instead. */
 export function alterSheet(run: PageRun, cursor: number, id: string): LieSheet | Problem {
   const found = findEnvelope(run.recording, cursor, id);
-  if (found === null) return { problem: `expected a message on its way, found ${id.slice(0, 40)}` };
+  if (found === null) return notSent(run, id);
   const { from, to, message } = found.envelope;
   if (typeof from !== 'number') return { problem: `${from} is a client: clients do not lie here` };
   return sheetOf(run, from, message, [to], cursor, [message.type]);

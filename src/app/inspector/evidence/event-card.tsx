@@ -16,7 +16,7 @@ import './event-card.css';
 export function EventCard({ event }: { readonly event: number }) {
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
   const { value, problem } = useAsk(`${event}|${run}`, (engine) => engine.event(event));
-  if (problem !== null) return <p className="problem insp-section">{problem}</p>;
+  if (problem !== null) return <p className="hint insp-section">{problem}</p>;
   if (value === null || value.line.event !== event)
     return <p className="hint insp-section">Reading event {event + 1} …</p>;
   return <EventInFull inspection={value} />;

@@ -54,7 +54,7 @@ function MessageAt({ id }: { readonly id: string }) {
   const cursor = useUi((state) => state.cursor);
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
   const asked = useAsk(`${id}@${cursor}|${run}`, (engine) => engine.message(cursor, id));
-  if (asked.problem !== null) return <p className="problem insp-section">{asked.problem}</p>;
+  if (asked.problem !== null) return <p className="hint insp-section">{asked.problem}</p>;
   if (asked.value === null || asked.value.id !== id)
     return <p className="hint insp-section">Reading {id} …</p>;
   return <MessageCard message={asked.value} />;
@@ -78,7 +78,7 @@ function CertificateAt({ place, kept, onKeep, onClose }: CertificateAtProps) {
   const holder = `held by ${endpointName(replica)}`;
   return (
     <>
-      {asked.problem !== null && <p className="problem insp-section">{asked.problem}</p>}
+      {asked.problem !== null && <p className="hint insp-section">{asked.problem}</p>}
       {asked.value !== null && (
         <CertificateCard certificate={asked.value} holder={holder} kept={kept} onKeep={onKeep} />
       )}

@@ -22,7 +22,7 @@ export function LedgerBeside({ mine, other }: LedgerBesideProps) {
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
   const pair = [mine.replica, other.replica] as const;
   const asked = useAsk(`${pair.join()}@${cursor}|${run}`, (engine) => engine.compareLedgers(cursor, ...pair));
-  if (asked.problem !== null) return <p className="problem">{asked.problem}</p>;
+  if (asked.problem !== null) return <p className="hint">{asked.problem}</p>;
   if (asked.value === null) return <p className="hint">Comparing …</p>;
   return <LedgerTable mine={mine} other={other} comparison={asked.value} />;
 }
