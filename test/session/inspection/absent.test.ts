@@ -1,9 +1,9 @@
 /** A selection can lie in the future or in another branch. The page then says so, and reports no mistake. */
 
-import { good } from '';
 import { expect, it } from 'vitest';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { absentWords } from '../../../src/session/inspection/text/absent.ts';
+import { good } from '../../support/pages.ts';
 
 it('says why each kind of selection cannot be shown', async () => {
   const engine = createEngine();
