@@ -1,11 +1,12 @@
 /**
- * The letter of a contested value on its texture, as on the stage. Renders nothing while the slot has only
+ * The letter of a contested value on its colour, as on the stage. Renders nothing while the slot has only
  * one value.
  */
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { lettersOf, rankOf, valueKey } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { type Texture, textureOf } from '../widgets/canvas/texture.ts';
+import { ValueChip } from './value-chip.tsx';
 
 interface ValueLetterProps {
   readonly slot: Slot | null;
@@ -14,12 +15,11 @@ interface ValueLetterProps {
 
 export function ValueLetter({ slot, digest }: ValueLetterProps) {
   const letter = useLetter(slot, digest);
-  const texture = useTexture(slot, digest);
   if (letter === null) return null;
   return (
-    <span className={`insp-letter is-${texture}`}>
+    <span>
       <span className="visually-hidden">value </span>
-      <span className="insp-letter-name">{letter}</span>
+      <ValueChip name={letter} />
     </span>
   );
 }

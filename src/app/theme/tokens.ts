@@ -6,6 +6,14 @@ import type { Hue } from '../../core/kernel/present.ts';
 
 export type ThemeName = 'light' | 'dark';
 
+/**
+ * The colours of values, in their order. Dark and light ones alternate, so that neighbours differ in grey.
+ */
+export const VALUE_COLOURS = ['valueA', 'valueB', 'valueC', 'valueD'] as const;
+
+/** `neutral` stands for no value. */
+export type ValueColour = (typeof VALUE_COLOURS)[number] | 'neutral';
+
 export type TokenName =
   | 'paper'
   | 'surface'
@@ -17,6 +25,7 @@ export type TokenName =
   | 'onAccent'
   | 'onHue'
   | 'contra'
+  | ValueColour
   | Hue;
 
 export type Palette = Readonly<Record<TokenName, string>>;
@@ -39,6 +48,10 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     change: '#BD4EDC',
     contra: '#B20429',
     neutral: '#5F6672',
+    valueA: '#1747B8',
+    valueB: '#D16E0F',
+    valueC: '#004A08',
+    valueD: '#C05BDE',
   },
   dark: {
     paper: '#15171B',
@@ -57,12 +70,22 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     change: '#FAC0FD',
     contra: '#EE6167',
     neutral: '#9AA3AF',
+    valueA: '#3B6FDB',
+    valueB: '#FFB23E',
+    valueC: '#08860C',
+    valueD: '#F0BDFB',
   },
 };
 
 /** The colours of rounds of votes, in their order. */
 export const ROUNDS = ['vote1', 'vote2', 'vote3'] as const satisfies readonly Hue[];
 export const HUES: readonly Hue[] = ['neutral', 'proposal', ...ROUNDS, 'change'];
+
+/** The colour of a letter on a value's colour. */
+export function textOn(colour: ValueColour): TokenName {
+  if (colour === 'neutral') return 'paper';
+  return colour === 'valueA' || colour === 'valueC' ? 'onAccent' : 'onHue';
+}
 
 /** The CSS variable of a token: `onAccent` is `--on-accent`. */
 export function cssName(token: TokenName): string {

@@ -137,6 +137,10 @@ const FORCED: Palette = {
   vote2: 'CanvasText',
   vote3: 'CanvasText',
   change: 'LinkText',
+  valueA: 'CanvasText',
+  valueB: 'LinkText',
+  valueC: 'CanvasText',
+  valueD: 'LinkText',
 };
 
 function lastStep(live: ArrowStore): number {

@@ -199,15 +199,15 @@ describe('letters of contested values', () => {
       { slot: 1, digest: 'a'.repeat(64), letter: 'A', rank: 0 },
       { slot: 1, digest: 'b'.repeat(64), letter: 'B', rank: 1 },
     ]);
-    expect(html).toMatch(/insp-letter is-stripes/);
+    expect(html).toMatch(/class="value-chip" data-colour="valueB"/);
     expect(html).toMatch(/insp-level is-full is-stripes has-letter/);
     expect(textOf(html)).toMatch(/value B/);
     expect(html.match(/has-letter/g)).toHaveLength(1);
   });
 
   it('are absent while a slot has had one value', async () => {
-    expect(await log([])).not.toMatch(/insp-letter|has-letter/);
-    expect(await log([{ slot: 2, digest: 'b'.repeat(64), letter: 'B', rank: 1 }])).not.toMatch(/insp-letter/);
+    expect(await log([])).not.toMatch(/value-chip|has-letter/);
+    expect(await log([{ slot: 2, digest: 'b'.repeat(64), letter: 'B', rank: 1 }])).not.toMatch(/value-chip/);
   });
 });
 

@@ -12,6 +12,8 @@ import {
   type Palette,
   type ThemeName,
   type TokenName,
+  textOn,
+  VALUE_COLOURS,
 } from '../../../src/app/theme/tokens.ts';
 
 const THEMES: readonly ThemeName[] = ['light', 'dark'];
@@ -26,6 +28,7 @@ const SHAPES: readonly TokenName[] = [
   'change',
   'contra',
   'neutral',
+  ...VALUE_COLOURS,
 ];
 
 /** What an eye sees of linear red, green and blue (Machado, Oliveira and Fernandes 2009). */
@@ -67,6 +70,26 @@ describe.each(THEMES)('%s palette', (theme) => {
       hues.slice(0, at).filter(({ seen }) => distance(one.seen, seen) < 17),
     );
     expect(alike).toEqual([]);
+  });
+
+  it.each([...VALUE_COLOURS, 'neutral'] as const)('lets the letter of a value be read on %s', (colour) => {
+    expect(contrast(palette, textOn(colour), colour)).toBeGreaterThanOrEqual(4.5);
+  });
+
+  it.each(Object.keys(EYES) as (keyof typeof EYES)[])('keeps values, grey and red apart, %s', (eye) => {
+    const apart = (a: TokenName, b: TokenName): number =>
+      distance(seenAs(palette[a], eye), seenAs(palette[b], eye));
+    const colours = [...VALUE_COLOURS, 'neutral', 'contra'] as const;
+    const alike = colours.flatMap((a, at) =>
+      colours.slice(0, at).flatMap((b) => (apart(a, b) < 15 ? [[a, b, apart(a, b)]] : [])),
+    );
+    expect(alike).toEqual([]);
+    expect(apart('valueA', 'valueB')).toBeGreaterThanOrEqual(75);
+  });
+
+  it('keeps each value apart from the next one in grey-scale print', () => {
+    for (const [at, colour] of VALUE_COLOURS.entries())
+      expect(contrast(palette, colour, VALUE_COLOURS[at + 1] ?? 'valueA')).toBeGreaterThanOrEqual(2);
   });
 
   it('says a violation in words as well as in colour', () => {

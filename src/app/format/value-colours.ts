@@ -1,0 +1,45 @@
+/**
+ * The colour of a value. It follows from the value's name and from the frame on display, so it reveals
+ * nothing that the frame leaves out. In CSS, `data-colour={colour}` sets `--value`, `--value-tint` and
+ * `--on-value`. A canvas uses `palette[colour]`.
+ */
+import { numberOfLetter } from '../../core/text/letters.ts';
+import type { Frame } from '../../session/frames/frame.ts';
+import { VALUE_COLOURS, type ValueColour } from '../theme/tokens.ts';
+
+export type NamedValues = Pick<Frame, 'contested' | 'task'>;
+
+/**
+ * The letters take the colours in turn, and inputs take them by the alphabet. Everything else is neutral,
+ * also the small letters of a local view.
+ * @param name a letter, or the name of an input: "B", "retreat"
+ */
+export function valueColour({ contested, task }: NamedValues, name: string | null | undefined): ValueColour {
+  if (name == null) return 'neutral';
+  const number = task
+    ? contested.find(({ asks, letter }) => asks === name || (letter === name && !task.values.includes(name)))
+        ?.rank
+    : (rivalColours(contested).get(name) ?? numberOfLetter(name));
+  return number == null ? 'neutral' : (VALUE_COLOURS[number % VALUE_COLOURS.length] ?? 'neutral');
+}
+
+const cache = new WeakMap<Frame['contested'], ReadonlyMap<string, number>>();
+
+/** By letter. A value whose colour an earlier value of its slot has takes the next free one. */
+function rivalColours(contested: Frame['contested']): ReadonlyMap<string, number> {
+  const cached = cache.get(contested);
+  if (cached !== undefined) return cached;
+  const colours = new Map<string, number>();
+  const takenBySlot = new Map<number, readonly number[]>();
+  for (const { slot, letter } of contested) {
+    const own = numberOfLetter(letter);
+    if (own === null) continue;
+    const taken = takenBySlot.get(slot) ?? [];
+    const choices = VALUE_COLOURS.map((_, step) => (own + step) % VALUE_COLOURS.length);
+    const colour = colours.get(letter) ?? choices.find((choice) => !taken.includes(choice)) ?? own;
+    colours.set(letter, colour);
+    takenBySlot.set(slot, [...taken, colour]);
+  }
+  cache.set(contested, colours);
+  return colours;
+}

@@ -1,0 +1,19 @@
+/** A value's letter on its colour, for text and cards. */
+import { valueColour } from '../format/value-colours.ts';
+import { useUi } from '../store/hooks/use-store.ts';
+import type { ValueColour } from '../theme/tokens.ts';
+import './value-chip.css';
+
+/** @param name a letter, or the name of an input: "B", "retreat" */
+export function ValueChip({ name }: { readonly name: string }) {
+  return (
+    <span className="value-chip" data-colour={useValueColour(name)}>
+      {name}
+    </span>
+  );
+}
+
+/** The colour of a value in the frame on display. */
+export function useValueColour(name: string | null | undefined): ValueColour {
+  return useUi(({ frame }) => (frame === null ? 'neutral' : valueColour(frame, name)));
+}
