@@ -1,0 +1,40 @@
+/**
+ * The lesson and challenge files of the third release still play, as a teacher's copies of them must. Their
+ * right answers stay right, their menus keep their labels, and their hand-ins stay solved.
+ */
+import { describe, expect, it } from 'vitest';
+import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
+import { handInsInLinks } from '../../src/course/challenges/model/hand-in-link.ts';
+import { beginGame } from '../../src/course/challenges/service/begin.ts';
+import { judge } from '../../src/course/challenges/service/judge.ts';
+import { offersOf } from '../../src/course/challenges/service/offers.ts';
+import { challenges as builtIn } from '../support/challenges.ts';
+import { played } from '../support/course.ts';
+import challenges from './released/challenges.json' with { type: 'json' };
+import lessons from './released/lessons.json' with { type: 'json' };
+
+it.each(lessons)('the lesson $id plays, with the same right answers', async ({ text, right }) => {
+  const steps = await played(text);
+  expect(steps.map(({ answers }) => answers.flatMap(({ isRight }, at) => (isRight ? at + 1 : [])))).toEqual(
+    right,
+  );
+});
+
+describe.each(challenges)('the challenge $id', ({ id, text, title, offers, handIn, handInLink, score }) => {
+  const today = builtIn.filter((challenge) => challenge.id === id && challenge.text !== text);
+  const versions = [readChallenge({ id, text }), ...today];
+
+  it('keeps its title and the labels of its menus', async () => {
+    for (const challenge of versions) {
+      expect(challenge.title).toBe(title);
+      const game = await beginGame(challenge, challenge.seed === 'fixed' ? undefined : handIn.handIn.seed);
+      expect((await offersOf(game)).map(({ turn }) => turn)).toEqual(expect.arrayContaining(offers));
+    }
+  });
+
+  it('is solved by its hand-in, as a file and as a link', async () => {
+    expect(handInsInLinks(handInLink)).toMatchObject([{ ok: true, value: handIn }]);
+    for (const challenge of versions)
+      expect(await judge(handIn, challenge)).toMatchObject({ ok: true, value: { solved: true, score } });
+  });
+});

@@ -1,0 +1,55 @@
+/**
+ * What teachers and students hold from the third release still counts: links, stored progress and the data of
+ * course sites. That release wrote the files in released/, so they are never rewritten. The slow test beside
+ * this one plays the lessons and challenges.
+ */
+import { describe, expect, it } from 'vitest';
+import { keptOf, solvedChallenges } from '../../src/course/challenges/ui/challenge-progress.ts';
+import { lessonEntries } from '../../src/course/doors/ui/course.ts';
+import { readCourse } from '../../src/course/path/model/course.ts';
+import { textInLink } from '../../src/course/path/model/file-link.ts';
+import { forStudents, ownId } from '../../src/course/path/model/own-file.ts';
+import { readProgressFile } from '../../src/course/path/model/progress.ts';
+import { lessonProgress } from '../../src/course/path/ui/lesson-progress.ts';
+import { readItem } from '../../src/course/path/ui/linked.ts';
+import { asksOf, resultOf, workIn } from '../../src/course/sites/model/work.ts';
+import { newStorage } from '../support/app/storage.ts';
+import challenges from './released/challenges.json' with { type: 'json' };
+import courses from './released/courses.json' with { type: 'json' };
+import lessons from './released/lessons.json' with { type: 'json' };
+import progress from './released/progress.json' with { type: 'json' };
+
+it.each([...lessons, ...challenges, ...courses])('$id opens from its link, with its id', (file) => {
+  expect(textInLink(file.link)).toEqual({ ok: true, value: forStudents(file.text) });
+  expect(ownId(file.text)).toBe(file.ownId);
+});
+
+describe('stored progress', () => {
+  const exported = JSON.parse(progress.file);
+
+  it('keeps every lesson finished, and every challenge solved with its game and score', () => {
+    const stored = newStorage();
+    for (const [key, text] of Object.entries(progress.localStorage)) stored.set(key, text);
+    const done = lessonEntries().flatMap(({ outline, done }) => (done ? outline.id : []));
+    expect(done).toEqual(expect.arrayContaining(Object.keys(exported.lessons)));
+    expect(lessonProgress()).toMatchObject(exported.lessons);
+    expect(solvedChallenges()).toEqual(exported.challenges.solved);
+    for (const game of exported.challenges.games) expect(keptOf(game.id)).toMatchObject(game);
+  });
+
+  it('is read from its exported file', () => {
+    expect(readProgressFile(progress.file)).toMatchObject({ ok: true, value: exported });
+  });
+});
+
+it.each(courses)('$id has its items, and a course site’s data keep their score', (course) => {
+  const { items } = readCourse(course.text);
+  expect(items.map(({ id }) => id)).toEqual(course.items);
+  const parts = items.map((item) => ({
+    id: item.id,
+    asks: readItem(item, (file) => (item.kind === 'lesson' ? asksOf(file) : null)),
+  }));
+  const work = workIn(course.suspendData, parts, 'Ada');
+  expect(resultOf(parts, work)).toEqual(course.result);
+  expect(work.handIns).toHaveLength(course.handIns);
+});
