@@ -21,6 +21,7 @@ it('the syllabus has each lesson and challenge once, and no two ids are equal', 
   const set = lectures.flatMap(({ text }) => readCourse(text).items);
   expect(ids(set)).toEqual(ids(all.filter(({ kind }) => kind !== 'course')));
   expect(new Set(ids(all)).size).toBe(all.length);
+  expect(ids(readCourse(all.find(({ id }) => id === 'all').text).items)).toEqual(ids(set));
 });
 
 describe('the commands', () => {

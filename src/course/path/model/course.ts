@@ -25,7 +25,8 @@ export interface Course {
   readonly items: readonly CourseItem[];
 }
 
-const MAX_ITEMS = 60;
+/** The whole built-in course fits, with as many of a teacher's own files again. */
+const MAX_ITEMS = 200;
 
 /** Throws a `Mistake`. The items' own files are not read yet. */
 export function readCourse(text: string): Course {
