@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/find-browser.mjs';
 import { BROWSER_FLAGS } from './scripts/launch-browser.mjs';
+import { WORKERS } from './scripts/run.mjs';
 
 const BASE = '/some/where/';
 // The configuration is read again by every worker process; the first reading settles these for all.
@@ -24,14 +25,23 @@ const THRIFTY_V8 =
 const FEW_PIXELS = '--force-gpu-mem-available-mb=1';
 /** These need browsers of their own. Playwright would take them last, and the course is the longest test. */
 const OFFLINE = ['test/e2e/course/whole-course.spec.ts', 'test/e2e/hosting/offline.spec.ts'];
+/** The journeys of `npm test`. All others are slow. */
+const QUICK = ['course/home', 'course/lessons', 'acts/violation', 'stage/board'].map(
+  (name) => `test/e2e/${name}.spec.ts`,
+);
 
 export default defineConfig({
   projects: [
-    { testMatch: OFFLINE },
-    { testMatch: ['test/e2e/**/*.spec.ts', 'src/**/test/**/*.spec.ts'], testIgnore: OFFLINE },
+    { name: 'slow-offline', testMatch: OFFLINE },
+    { name: 'quick', testMatch: QUICK },
+    {
+      name: 'slow',
+      testMatch: ['test/e2e/**/*.spec.ts', 'src/**/test/**/*.spec.ts'],
+      testIgnore: [...OFFLINE, ...QUICK],
+    },
   ],
   outputDir: 'node_modules/.cache/e2e',
-  workers: 2,
+  workers: WORKERS,
   // A test that would pass at a second try has found a race, in the page or in itself.
   retries: 0,
   fullyParallel: true,

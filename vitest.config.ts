@@ -1,9 +1,10 @@
 /**
- * Tests in Node: the files `*.test.ts`. The files `*.spec.ts` belong to Playwright.
+ * Tests in Node: the files `*.test.ts`. Those named `*.slow.test.ts` are the project `slow`, and all others
+ * the project `quick`. The files `*.spec.ts` belong to Playwright.
  */
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { THRIFTY_NODE } from './scripts/run.mjs';
+import { THRIFTY_NODE, WORKERS } from './scripts/run.mjs';
 
 const ROOT = import.meta.dirname.replaceAll('\\', '/').replace(/\W/g, '\\$&');
 
@@ -13,22 +14,26 @@ const ROOT = import.meta.dirname.replaceAll('\\', '/').replace(/\W/g, '\\$&');
  */
 const ENGINE = new RegExp(`^${ROOT}/(src|test/support)/(?!app/|setup/|.*/ui/|.*\\.test\\.ts$).*\\.ts$`);
 
+const SLOW = '{src,test}/**/*.slow.test.{ts,tsx}';
+
 /** Without the times of an earlier run Vitest begins with the largest files, but the slowest are small. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const isSlow = ({ moduleId }: TestSpecification) =>
-      /\/test\/(golden|simulation|cli|core\/run)\//.test(moduleId);
+      /\/test\/(golden\/|simulation\/|cli\/|core\/run\/|seeds\.)/.test(moduleId);
     return (await super.sort(files)).sort((a, b) => Number(isSlow(b)) - Number(isSlow(a)));
   }
 }
 
 export default defineConfig({
   test: {
-    include: ['{src,test}/**/*.test.{ts,tsx}'],
+    projects: [
+      { extends: true, test: { name: 'quick', include: ['{src,test}/**/*.test.{ts,tsx}'], exclude: [SLOW] } },
+      { extends: true, test: { name: 'slow', include: [SLOW] } },
+    ],
     setupFiles: ['test/support/setup/setup.ts'],
     server: { deps: { external: [ENGINE] } },
-    // Two processes at most: simulations fill a core each, and small machines have no more.
-    maxWorkers: 2,
+    maxWorkers: WORKERS,
     sequence: { sequencer: SlowestFirst },
     execArgv: THRIFTY_NODE,
     passWithNoTests: true,

@@ -4,6 +4,7 @@
  * because it must work before anything is installed.
  */
 import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -23,6 +24,9 @@ export const THRIFTY_NODE = [
   // Only code that stays hot is optimised. Later versions of Node refuse this flag.
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=300000'] : []),
 ];
+
+/** How many processes each runner of tests starts. Vitest and Playwright run at once, and share the cores. */
+export const WORKERS = Math.min(8, Math.max(2, Math.floor(availableParallelism() / 2)));
 
 /** The arguments with which Node runs each tool. */
 const TOOLS = {

@@ -1,9 +1,9 @@
 /**
- * `npm test`: runs all checks with one command, also in a fresh clone. The static checks, the build and the
- * browser run beside Vitest, and every step runs even if an earlier one failed. The summary ends with what
- * failed, and why. The last line is `N passed, N failed`: it counts the tests of Vitest and Playwright, and
- * one failure for each other step that fails. Imports only Node's own modules until the dependencies are
- * installed.
+ * `npm test` and its siblings: each runs a suite with one command, also in a fresh clone. The static checks,
+ * the build and the browser run beside Vitest, and every step runs even if an earlier one failed. The summary
+ * ends with what failed, and why. The last line is `N passed, N failed`: it counts the tests of Vitest and
+ * Playwright, and one failure for each other step that fails. Imports only Node's own modules until the
+ * dependencies are installed.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -18,28 +18,52 @@ import { explained, playwrightCounts, slowest, vitestCounts } from './test-repor
 
 /**
  * The arguments of each step; null leaves the step out.
- * @typedef {Record<'types' | 'lint' | 'rules' | 'vitest' | 'playwright', readonly string[] | null>} Plan
+ * @typedef {Record<'types' | 'lint' | 'rules' | 'size' | 'vitest' | 'playwright', readonly string[] | null>}
+ * Plan
  */
 
 const VITEST_REPORT = fromRoot('node_modules/.cache/test/vitest.json');
 const PLAYWRIGHT_REPORT = fromRoot('node_modules/.cache/test/playwright.json');
 
-const HELP = `npm test, or npm run test:changed -- [COMMIT]
-    Checks everything: types, lint, import rules, tests in Node, the build, its size, tests in a browser.
+/** @type {Record<string, Plan>} */
+const SUITES = {
+  quick: {
+    types: [],
+    lint: [],
+    rules: [],
+    size: null,
+    vitest: ['--project=quick'],
+    playwright: ['--project=quick'],
+  },
+  slow: {
+    types: null,
+    lint: null,
+    rules: null,
+    size: [],
+    vitest: ['--project=slow'],
+    playwright: ['--project=slow*'],
+  },
+  full: { types: [], lint: [], rules: [], size: [], vitest: [], playwright: [] },
+};
+
+const HELP = `npm test, npm run test:slow, npm run test:full, or npm run test:changed -- [COMMIT]
+    npm test checks types, lint and import rules, and runs the quick tests in Node and in a browser.
+    test:slow checks the rest: the size of the page, the files *.slow.test.ts, and the other browser tests.
+    test:full checks both.
     test:changed checks only what a change reaches: the files that are not committed, or all since COMMIT.
     It runs the tests in Node that import them, those of test/architecture, and the browser tests that
     scripts/reach.mjs names for their folders. It misses a test that computes the path of a file.`;
 
 const { values, positionals } = readFlags(HELP, {
-  options: { changed: { type: 'boolean', default: false } },
+  options: { changed: { type: 'boolean', default: false }, suite: { type: 'string', default: 'quick' } },
   allowPositionals: true,
 });
 if (positionals.length > (values.changed ? 1 : 0))
   refuseFlags(HELP, `Unexpected argument '${positionals.at(-1)}'`);
-/** @type {Plan} */
 const plan = values.changed
   ? planFor(changes(positionals[0] ?? 'HEAD'))
-  : { types: [], lint: [], rules: [], vitest: [], playwright: [] };
+  : (SUITES[values.suite] ??
+    refuseFlags(HELP, `Expected quick, slow or full, found '${values.suite}' at --suite`));
 
 let passed = 0;
 let failed = 0;
@@ -60,7 +84,8 @@ process.on('exit', () => {
 
 await ensure();
 const browser = plan.playwright && (await findBrowser({ install: true }));
-await ensureQueueServer();
+// The tests of the queue are slow ones.
+if (plan.vitest && plan !== SUITES.quick) await ensureQueueServer();
 
 await Promise.all([staticChecksAndBuild().then(browserTests), nodeTests()]);
 process.stdout.write(heldBack);
@@ -98,6 +123,7 @@ function planFor(changed) {
     types: isSource ? [] : null,
     lint: present.length > 0 ? ['--no-errors-on-unmatched', '--files-ignore-unknown=true', ...present] : null,
     rules: isSource ? [] : null,
+    size: specs.length > 0 ? [] : null,
     vitest: inNode.length > 0 ? inNode : null,
     playwright: specs.length > 0 ? specs : null,
   };
@@ -110,7 +136,8 @@ async function staticChecksAndBuild() {
   if (plan.rules) await step('import rules', 'rules', plan.rules);
   if (!plan.playwright) return false;
   const isDone = await step('build', 'vite', ['build', '--logLevel', 'error']);
-  if (isDone && browser !== null) await step('size', 'size', []);
+  if (!plan.size) return isDone;
+  if (isDone && browser !== null) await step('size', 'size', plan.size);
   else skip('size', isDone ? 'no browser' : 'the build failed');
   return isDone;
 }

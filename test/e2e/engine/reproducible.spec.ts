@@ -1,6 +1,6 @@
 /**
  * One session, one trace hash: in Node inline, in Chromium with a worker per replica, in Chromium inline.
- * Over a third of the catalogue and some drawn scenarios of every protocol; test/core/run/hosts.test.ts
+ * Over a third of the catalogue and some drawn scenarios of every protocol; test/core/run/hosts.slow.test.ts
  * compares the whole catalogue in Node.
  */
 

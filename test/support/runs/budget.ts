@@ -1,6 +1,6 @@
 /**
- * How many random runs each test suite makes, for all protocols together. The protocols share them, so
- * another protocol does not make the tests longer. The limits are numbers of runs, not times, so every
+ * How many random runs each test suite makes, for all protocols together. The protocols share them,
+ * except for the pinned seeds. The limits are numbers of runs, not times, so every
  * machine makes the same runs. `RUNS=200` before a command sets the number for every suite that it runs.
  */
 import { protocols } from '../../../src/assembly/protocols.ts';

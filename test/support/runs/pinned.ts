@@ -1,0 +1,70 @@
+/**
+ * Runs whose trace hashes are pinned in test/golden/trace-hashes.json. A change that only moves or renames
+ * code leaves that file the same to the byte. A seed that fails belongs in the regressions of its pack's
+ * fixtures.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { known } from '../../../src/assembly/known.ts';
+import { runScenario } from '../../../src/assembly/run.ts';
+import { workloadRows } from '../../../src/assembly/workload.ts';
+import type { RunReport } from '../../../src/core/scenario/expect.ts';
+import type { KnownProtocol, Row, Scenario } from '../../../src/core/scenario/types.ts';
+import { validateScenario } from '../../../src/core/scenario/validate.ts';
+import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
+import { runsOf } from './budget.ts';
+import { fault } from './swarm.ts';
+
+const FILE = new URL('../../golden/trace-hashes.json', import.meta.url);
+const PINNED_SEEDS = 50;
+/** The quick suite runs one seed without liars and one with them. */
+const QUICK_SEEDS = 2;
+const pinned = readPinned();
+
+function readPinned(): Record<string, string> {
+  return JSON.parse(readFileSync(FILE, 'utf8'));
+}
+
+export function rowsOf(scenario: Scenario): readonly Row[] {
+  const rows = workloadRows(scenario, null);
+  if (!rows.ok) throw new Error(rows.problem);
+  return rows.value;
+}
+
+export function run(scenario: Scenario): Promise<RunReport> {
+  return runScenario(scenario, rowsOf(scenario));
+}
+
+export function expectPinned(name: string, { traceHash }: RunReport): void {
+  if (process.env.GOLDEN !== 'rewrite') expect.soft(traceHash, 'the trace hash').toBe(pinned[name]);
+  else if (traceHash !== pinned[name]) pin(name, traceHash);
+}
+
+/** The file is read again, because the process of another test file may have written it. */
+function pin(name: string, traceHash: string): void {
+  const all = Object.entries({ ...readPinned(), [name]: traceHash });
+  all.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
+  writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(all), null, 2)}\n`);
+}
+
+/** One test for each drawn seed of the protocol that belongs to this suite. */
+export function itRunsSeeds(protocol: string, suite: 'quick' | 'slow'): void {
+  const all = Array.from({ length: runsOf('swarm') }, (_, seed) => seed);
+  const seeds = suite === 'quick' ? all.slice(0, QUICK_SEEDS) : all.slice(QUICK_SEEDS);
+  it.each(seeds)(
+    `${protocol} seed %i has its hash, is safe, and makes progress when the network is good`,
+    async (seed) => {
+      const rules = known.protocols[protocol] as KnownProtocol;
+      const liars = seed % 2 === 1;
+      const checked = validateScenario(drawScenario(seed, { protocol, liars }, rules), known);
+      if (!checked.ok) throw new Error(checked.problem);
+      const report = await run(checked.value);
+      if (seed < PINNED_SEEDS) expectPinned(`${protocol} seed ${seed}`, report);
+
+      // A protocol for crashes promises nothing when somebody lies.
+      if (liars && rules.cluster.model !== 'byzantine') return;
+      const flags = `--protocol ${protocol} --seeds ${seed}..${seed}${liars ? ' --liars' : ''} --save .`;
+      expect(fault(report, liars), `to see it again: npm run --silent sim -- swarm ${flags}`).toBeNull();
+    },
+  );
+}
