@@ -103,6 +103,7 @@ export function assembleAgain(
 
 function createEngine(parts: Judged, host: InlineHost, onEvent?: (event: TraceEvent) => void): Engine {
   const { plan, manifest, application, authenticator, hashes, records, invariants } = parts;
+  const { replicas, faults, options } = plan;
   return new Engine({
     plan,
     clientRule: manifest.client,
@@ -110,6 +111,10 @@ function createEngine(parts: Judged, host: InlineHost, onEvent?: (event: TraceEv
     authenticator,
     idleTypes: new Set(manifest.idleTypes),
     idleTimers: new Set(manifest.idleTimers),
+    glyphOf(self) {
+      const state = host.memory(self);
+      return state && manifest.glyph(state.protocol, { replicas, faults, options, self });
+    },
     bugs: new Set(plan.bugs),
     monitor: createMonitor({
       plan,

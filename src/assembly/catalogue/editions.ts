@@ -207,6 +207,17 @@ const editions: readonly Edition[] = [
       },
     ],
   },
+  {
+    before: {},
+    added: () => false,
+    changed: ['raft-removed-server'],
+    corrected: [
+      {
+        what: 'that a run goes on until a lost leader is replaced',
+        concerns: (run) => ['raft', 'paxos'].includes(run.protocol.id) && canLoseLeader(run),
+      },
+    ],
+  },
 ];
 
 /** Turns a scenario of the current catalogue into that of an earlier edition. */
@@ -232,6 +243,12 @@ export function correctedSince(edition: number, run: Scenario, isCatalogued = fa
 /** Whether there can be more than one request. */
 function hasQueue({ workload: { source, commands } }: Scenario): boolean {
   return source !== 'inline' || commands.length > 1;
+}
+
+function canLoseLeader(run: Scenario): boolean {
+  return (
+    run.commands.some(({ do: verb }) => verb !== 'submit') || run.hidden !== undefined || hasBadLinks(run)
+  );
 }
 
 function hasBadLinks({ network: { lossRate, links, topology }, commands }: Scenario): boolean {

@@ -138,7 +138,7 @@ const propertyId = matching(
 
 const until = object(
   {
-    quiet: v.optional(flag('End when nothing is in flight and no request waits.'), true),
+    quiet: v.optional(flag('End when nothing is in flight, no request waits and no election is due.'), true),
     commits: v.exactOptional(integer(1, limits.rows, 'End after so many commits; null slots do not count.')),
     ms: v.exactOptional(
       milliseconds(

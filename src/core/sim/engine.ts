@@ -9,6 +9,7 @@ import type { Digest, Hex, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { Envelope, SimCommand, TraceEvent } from '../kernel/trace.ts';
 import { runClient } from './client-turns.ts';
 import { applyCommand } from './commands.ts';
+import { awaitsElection } from './elections.ts';
 import { controlOf, refuseChange, refuseCommand, warnOfChange } from './faults.ts';
 import type { Control, ControlResult, Outcome, StepRequest, StepResult } from './host.ts';
 import { bare, Instant, isEnvelope, type Pending, toInput } from './instant.ts';
@@ -170,9 +171,9 @@ export class Engine implements Core {
     return until.quiet && !busy && this.isQuiet ? 'quiet' : null;
   }
 
-  /** True if all requested work is done and no replica is still catching up. */
+  /** True if all requested work is done, no replica is still catching up, and no election is to come. */
   get isQuiet(): boolean {
-    return isIdle(this) && !isCatchingUp(this.state);
+    return isIdle(this) && !isCatchingUp(this.state) && !awaitsElection(this);
   }
 
   /** Runs the next part of the instant. Returns a turn if it needs a host, or null to be called again. */

@@ -5,7 +5,8 @@
 import type { ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
 import { weightOf } from '../kernel/members.ts';
 import { isBusy } from './clients.ts';
-import { conditionsOf } from './properties/patience.ts';
+import type { Monitor } from './monitor.ts';
+import { conditionsOf, type Patience } from './properties/patience.ts';
 import type { Core, EngineState, ReplicaWorld } from './state.ts';
 import { everyone, type Group } from './world/connected.ts';
 import { membersNow } from './world/membership.ts';
@@ -23,15 +24,20 @@ function isResting({ status, behaviour, timers }: ReplicaWorld, idleTimers: Read
   return [...timers.keys()].every((name) => idleTimers.has(name));
 }
 
+/** The honest replicas that are up. */
+export function ableReplicas({ replicas }: EngineState): Group {
+  return replicas.flatMap(({ status, behaviour }, id) =>
+    status === 'up' && behaviour === 'honest' ? id : [],
+  );
+}
+
 /** True while an honest replica that is up may still execute what another one has executed. */
 export function isCatchingUp(state: EngineState): boolean {
-  const { replicas, monitor, network } = state;
+  const { monitor, network } = state;
   const { world } = monitor;
   // The verdicts of one decision and of a broadcast know who still owes something.
   if (world.spec.solves !== 'log') return monitor.isWaiting();
-  const able = everyone(world).filter(
-    (id) => replicas[id]?.status === 'up' && replicas[id].behaviour === 'honest',
-  );
+  const able = ableReplicas(state);
   const learnsFrom = (id: ReplicaId, other: ReplicaId): boolean =>
     (world.executedSlot(other) > world.executedSlot(id) || isTied(world, id, other)) &&
     network.joins(id, other);
@@ -56,7 +62,7 @@ function isTied({ cluster, executedSlot, lastValue }: TraceWorld, id: ReplicaId,
  * it, over a link that works in one direction or from a replica that has crashed since.
  */
 function timeToLearn({ monitor, network }: EngineState, id: ReplicaId, able: Group): TimeUs {
-  const { world, patience } = monitor;
+  const { world } = monitor;
   const members = membersNow(world.membership);
   const group = able.filter((other) => other === id || network.joins(id, other));
   const hears = everyone(world).some(
@@ -65,7 +71,10 @@ function timeToLearn({ monitor, network }: EngineState, id: ReplicaId, able: Gro
   const wait = { ...conditionsOf(world, [group]), ahead: 0, missed: 1 };
   const routine = hears ? wait.longestTimer + wait.longestDelay : -1;
   if (world.cluster.work !== undefined || weightOf(members, group) < members.quorum) return routine;
-  // On a network that is too slow for a bound, the bound of a fast one limits the wait.
-  const bounds = [wait, { ...wait, longestDelay: 0 }].map(patience.bound);
-  return bounds.find(Number.isFinite) ?? routine;
+  return boundOf(monitor, wait) ?? routine;
+}
+
+/** The protocol's limit of a wait. On a network that is too slow for one, that of a fast network. */
+export function boundOf({ patience }: Monitor, wait: Parameters<Patience['bound']>[0]): TimeUs | undefined {
+  return [wait, { ...wait, longestDelay: 0 }].map(patience.bound).find(Number.isFinite);
 }

@@ -5,7 +5,8 @@
 
 import type { Application } from '../kernel/application.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
-import type { Hex, TimerName, TimeUs } from '../kernel/ids.ts';
+import type { Hex, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
+import type { ReplicaGlyph } from '../kernel/present.ts';
 import type { ClientRule } from '../kernel/protocol.ts';
 import type { Spec } from '../kernel/spec.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
@@ -30,6 +31,8 @@ export interface EngineSetup {
   readonly authenticator: Authenticator;
   readonly idleTypes: ReadonlySet<string>;
   readonly idleTimers: ReadonlySet<TimerName>;
+  /** How a replica would be drawn now; null while it is down. Absent: the run waits for no election. */
+  readonly glyphOf?: ((replica: ReplicaId) => ReplicaGlyph | null) | undefined;
   readonly monitor: Monitor;
   readonly bugs: ReadonlySet<string>;
   readonly readReceipt: Application['readReceipt'];

@@ -97,7 +97,8 @@ export class Harness {
   private constructor(scenario: Scenario, assembly: Assembly, events: TraceEvent[]) {
     this.scenario = scenario;
     this.parts = assembly;
-    this.engine = assembly.engine;
+    // The adversary fires election timers itself, so a search need not wait for them.
+    this.engine = new Engine({ ...assembly.engine.setup, glyphOf: undefined }, assembly.engine.state);
     this.events = events;
     this.beginning = this.save();
   }

@@ -62,7 +62,10 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
   readonly options?: OwnOptions;
   /** How many faults the replicas tolerate, and their quorum. Default: `byzantineCluster`. */
   readonly cluster?: ClusterRules;
-  /** Heartbeats and their timers. A run that has only these left is quiet. Default: none. */
+  /**
+   * Heartbeats and their timers. A run that has only these left is quiet. If the glyph lists one of the
+   * timers as `armed`, the run first waits until a lost leader is replaced. Default: none.
+   */
   readonly idle?: { readonly types: readonly M['type'][]; readonly timers: readonly TimerName[] };
   /**
    * The statecharts that the page shows. The default view finds the state of the `replica` chart in

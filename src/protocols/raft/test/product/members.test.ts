@@ -54,7 +54,7 @@ it('preVote keeps a removed server from deposing the leader', async () => {
     await run(scenario),
     await run({ ...scenario, protocol: { ...scenario?.protocol, options } }),
   ];
-  expect(reports.map(({ replicas }) => replicas[0]?.view)).toEqual([4, 1]);
+  expect(reports.map(({ replicas }) => replicas[0]?.view)).toEqual([5, 1]);
 });
 
 it.each([
