@@ -38,6 +38,8 @@ export function readArguments(args: readonly string[], { positional, flags }: Sy
   const positionals: string[] = [];
   const given = new Map<string, string>();
   let choiceAt = -1;
+  // A word after a flag with choices may be the FILE. If there is a FILE besides, it is a wrong choice.
+  let wrongChoice: string | null = null;
   for (const token of tokens) {
     if (token.kind === 'positional' && token.index !== choiceAt) positionals.push(token.value);
     if (token.kind !== 'option') continue;
@@ -49,14 +51,17 @@ export function readArguments(args: readonly string[], { positional, flags }: Sy
     if (problem !== null) return refuse(`${problem}, at argument ${token.index + 1}`);
     const { value, choices } = flags[name] ?? {};
     const choice = choices?.find((one) => token.value === undefined && one === args[token.index + 1]);
+    const next = tokens.find(({ index }) => index === token.index + 1);
     if (choice !== undefined) choiceAt = token.index + 1;
+    else if (choices && token.value === undefined && next?.kind === 'positional')
+      wrongChoice = `${flagProblem(name, next.value, flags)}, at argument ${next.index + 1}`;
     const text = token.value ?? choice ?? choices?.[0];
     if (value !== undefined && text === undefined)
       return refuse(`expected a value, found nothing, at ${name}`);
     given.set(name, text ?? '');
   }
   const problem = countProblem(positionals, positional);
-  if (problem !== null) return refuse(problem);
+  if (problem !== null) return refuse(wrongChoice ?? problem);
   return accept({ all: args, positionals, has: (f) => given.has(f), value: (f) => given.get(f) ?? null });
 }
 

@@ -31,6 +31,8 @@ it.each([
   ['f --json --json', /once.*at argument 3$/],
   ['f --json=1', /without a value.*at argument 2$/],
   ['f --csv=c', /found "c", at argument 2$/],
+  ['f --csv c', /one of a, b after --csv, found "c", at argument 3$/],
+  ['--csv c f', /one of a, b after --csv, found "c", at argument 2$/],
   ['f --seed', /found nothing, at --seed$/],
   ['f g', /found "g"/],
   ['', /expected FILE/],

@@ -1,5 +1,7 @@
 /** A run's report for people: why the ledger refused requests, and how often for each reason. */
 import { describe, expect, it } from 'vitest';
+import { findSource } from '../../src/assembly/catalogue/catalogue.ts';
+import { known } from '../../src/assembly/known.ts';
 import { reportAsJson, reportAsText } from '../../src/cli/run/format.ts';
 import { runSource } from '../support/runs/lie-runs.ts';
 
@@ -58,4 +60,34 @@ it('the JSON report has its verdicts under the names of the first release, too',
   const under = (name: string) => verdicts.find(({ property }) => property === name);
   expect(under('pbft/client-sound')).toEqual({ ...under('client-sound'), property: 'pbft/client-sound' });
   expect(verdicts).toHaveLength(report.verdicts.length + 1);
+});
+
+describe('a run with more liars than f', () => {
+  it.each(['fork-two-colluders', 'tendermint-fork', 'gasper-surround'])(
+    '%s has one row for each value of a slot',
+    async (id) => {
+      const { report } = await runSource(findSource(id, known) as object);
+      const [first, second] = report.commits.filter(({ slot }, _, all) =>
+        all.some((other, at) => other.slot === slot && all[at + 1]?.slot === slot),
+      );
+      expect(second?.slot).toBe(first?.slot ?? 'a forked slot');
+      expect(second?.digest).not.toBe(first?.digest);
+      expect(first?.replicas.filter((replica) => second?.replicas.includes(replica))).toEqual([]);
+      for (const commit of [first, second])
+        expect(reportAsText(report, 1)).toContain(commit?.digest?.slice(0, 16));
+    },
+  );
+
+  it.each([
+    [1, false, false],
+    [2, true, false],
+    [4, true, true],
+  ])('with %i liars and no violation, names them: %s', async (count, isNamed, isNobodyLeft) => {
+    const lie = { atMs: 0, do: 'behave', as: 'delay', byMs: 1 };
+    const commands = Array.from({ length: count }, (_, replica) => ({ ...lie, replica }));
+    const { report } = await runSource({ ...source, commands });
+    expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    const text = reportAsText(report, 1);
+    expect([text.includes(`${count} faulty`), text.includes('No replica')]).toEqual([isNamed, isNobodyLeft]);
+  });
 });

@@ -158,10 +158,15 @@ function verdictRows({ verdicts, notPromised = {}, protocol }: RunReport): reado
   ];
 }
 
-/** If a verdict is violated: the faulty replicas, and whether the protocol tolerates them. */
-function faultyLines({ verdicts, tolerance }: RunReport): readonly string[] {
-  return tolerance && verdicts.some(({ verdict }) => verdict === 'violated') ? [tolerance.because] : [];
+/** The faulty replicas, if they explain a violation or are more than the protocol tolerates. */
+function faultyLines({ verdicts, tolerance, faulty, n }: RunReport): readonly string[] {
+  const isViolated = verdicts.some(({ verdict }) => verdict === 'violated');
+  if (tolerance === undefined || (tolerance.tolerated && !isViolated)) return [];
+  const isNobodyJudged = faulty.length === n && !isViolated;
+  return [tolerance.because, ...(isNobodyJudged ? [NOBODY_JUDGED] : [])];
 }
+
+const NOBODY_JUDGED = 'No replica is left to judge: all are faulty, and verdicts speak only of correct ones.';
 
 /** The first proof against each convicted replica. */
 function accusedLines({ accused }: RunReport): readonly string[] {

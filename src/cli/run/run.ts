@@ -66,8 +66,8 @@ export const run: Command = {
       value: '[TABLE]',
       choices: Object.keys(tables),
       help:
-        'prints a table instead of the report, for a spreadsheet, pandas or R: a row for each of requests ' +
-        '(without TABLE), decisions, messages, or changes of replicas',
+        'prints a table instead of the report, for a spreadsheet, pandas or R; TABLE is requests (the ' +
+        'default), decisions, messages or replicas',
     },
     '--out': { value: 'FILE', help: 'writes the table to a file and prints the report too' },
   },

@@ -53,7 +53,10 @@ function differences(expect: Expectation, report: RunReport): readonly Differenc
     found.push({ sentence: `expected ${property} ${wanted}, found ${instead}`, isBroken });
   }
   const { commits, view } = expect;
-  const decided = report.commits.filter(({ digest }) => digest !== null).length;
+  // A forked slot has several entries, and counts by its first.
+  const decided = report.commits.filter(
+    ({ slot, digest }, at, all) => digest !== null && all[at - 1]?.slot !== slot,
+  ).length;
   if (commits !== undefined && decided !== commits)
     found.push({ sentence: `expected ${commits} commits, found ${decided}`, isBroken: false });
   const reached = view === undefined ? null : commonView(report);

@@ -42,13 +42,13 @@ export class Counts {
   accepted = 0;
 
   /** By slot, and by number of the accepted result. Copies share what neither of them changes. */
-  private slots: Table<CommitCount> | undefined;
+  private slots: Table<readonly CommitCount[]> | undefined;
   private accepts: Table<AcceptedRequest> | undefined;
   private owner: Owner = {};
 
-  /** All decided slots, in order. */
+  /** All decided slots, in order. After a fork, a slot has one entry for each value. */
   get commits(): readonly CommitCount[] {
-    return valuesOf(this.slots);
+    return valuesOf(this.slots).flat();
   }
 
   /** In the order of acceptance. */
@@ -120,18 +120,14 @@ export class Counts {
   }
 
   private observeCommit(slot: Slot, digest: Digest | null, replica: ReplicaId, at: TimeUs): void {
-    const known = lookUp(this.slots, slot);
-    if (known === undefined) {
-      if (digest !== null) this.decided++;
-      this.note({ slot, digest, replicas: [replica], firstAt: at, lastAt: at });
-    } else if (!known.replicas.includes(replica)) {
-      const replicas = [...known.replicas, replica];
-      this.note({ slot, digest: known.digest, replicas, firstAt: known.firstAt, lastAt: at });
-    }
-  }
-
-  private note(commit: CommitCount): void {
-    this.slots = store(this.slots, commit.slot, commit, this.owner);
+    const values = lookUp(this.slots, slot) ?? [];
+    if (values.length === 0 && digest !== null) this.decided++;
+    const known = values.find((commit) => commit.digest === digest);
+    if (known?.replicas.includes(replica)) return;
+    const replicas = [...(known?.replicas ?? []), replica];
+    const commit = { slot, digest, replicas, firstAt: known?.firstAt ?? at, lastAt: at };
+    const next = known === undefined ? [...values, commit] : values.with(values.indexOf(known), commit);
+    this.slots = store(this.slots, slot, next, this.owner);
   }
 
   private observeClient(event: TraceEvent & { kind: 'client' }): void {

@@ -30,7 +30,7 @@ export interface RunReport {
   readonly simulatedMs: number;
   /** Point-to-point messages, requests and replies included. A broadcast counts once for each receiver. */
   readonly messages: MessageCounts;
-  /** The slots that at least one correct replica executed. */
+  /** The slots that at least one correct replica executed. A forked slot has an entry for each value. */
   readonly commits: readonly CommitEntry[];
   /** Each replica at the end. */
   readonly replicas: readonly ReplicaEntry[];
