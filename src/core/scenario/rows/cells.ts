@@ -1,4 +1,6 @@
 /** Reads the cells of a record as values of fields, and undoes what spreadsheets do to their form. */
+
+import { canonicalText } from '../../kernel/crypto/canonical.ts';
 import type { Asset, Field } from '../../kernel/operation.ts';
 import {
   type DecimalMark,
@@ -50,6 +52,11 @@ export function isBlank(cell: TableCell): boolean {
 export function isTotal(cell: TableCell): boolean {
   const total = /^(grand |sub-?)?(totals?|sum)( (debits?|credits?|amount|(voting )?power|stake))?:?$/i;
   return total.test(wordOf(cell));
+}
+
+/** True for a JSON list of several items. As text, [1, 250] would read as the number 1,250. */
+export function isList(cell: TableCell): boolean {
+  return Array.isArray(cell) && cell.length > 1;
 }
 
 export function writtenOf(cell: TableCell): Written {
@@ -129,8 +136,10 @@ export function unitsOfAll(assets: readonly Asset[]): readonly string[] {
 }
 
 export function nameOf(cell: TableCell): string | WrongValue {
-  const name = String(cell).normalize('NFC').trim();
+  const name = (isList(cell) ? canonicalText(cell) : String(cell)).normalize('NFC').trim();
   // Different ids would become the same one, and the ledger would take only the first.
+  if (/^[[{]/.test(name) && /[[:,]-?\d[\d.]{15}/.test(name))
+    return { problem: `expected numbers of at most 15 digits, or ones in quotes, found ${show(name)}` };
   if (!/^\d[.,]\d{1,5}E\+\d\d$/.test(name)) return name;
   return { problem: `expected all digits, found ${show(name)}, which a spreadsheet has cut short` };
 }

@@ -1,4 +1,6 @@
 /** Reads a JSON list of objects as a table. Each key becomes a column. */
+
+import { canonicalText } from '../../kernel/crypto/canonical.ts';
 import type { Declaration } from '../../kernel/operation.ts';
 import { readJson } from '../formats/json.ts';
 import { limits } from '../limits.ts';
@@ -52,8 +54,9 @@ function cellOf(value: unknown): TableCell {
   return Array.isArray(value) ? value.map(itemOf) : itemOf(value);
 }
 
+/** A nested value becomes its JSON text, so that two different values stay different. */
 function itemOf(value: unknown): string | number {
-  return typeof value === 'number' || typeof value === 'string' ? value : show(value);
+  return typeof value === 'number' || typeof value === 'string' ? value : canonicalText(value);
 }
 
 /** Whether the number may have lost digits when JSON was parsed. */

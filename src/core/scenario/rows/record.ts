@@ -6,6 +6,7 @@ import {
   accountsOf,
   amountOf,
   isBlank,
+  isList,
   isWrong,
   itemsOf,
   type MarkOf,
@@ -150,6 +151,8 @@ function valueReader(
   const { assets } = application;
   const names = new Map(fieldsOf(application).map(({ name }) => [name, namesFor(name, application)]));
   return (field, cell, given) => {
+    if (isList(cell) && !['amounts', 'accounts', 'name'].includes(field.kind))
+      return { problem: `expected one value, found ${show(cell)}` };
     switch (field.kind) {
       case 'amount':
         return amountOf(writtenOf(cell), measureOf(field, given, assets), assets, markOf);

@@ -141,3 +141,35 @@ describe('an id', () => {
     expect(read('id', [head, 'transfer,1,2,USD,5,7'])).toEqual([undefined]);
   });
 });
+
+describe('nested values in JSON', () => {
+  const deposit = { kind: 'deposit', account: 3, asset: 'USD', amount: 10 };
+  const file = (...rows: readonly object[]): readonly string[] => [
+    `[${rows.map((row) => JSON.stringify({ ...deposit, ...row })).join(',\n')}]`,
+  ];
+
+  it.each([
+    [{ bank: 'x', ref: 17 }, { bank: 'x', ref: 18 }, 2],
+    [['a,b', 'c'], ['a', 'b,c'], 2],
+    [[{ ref: 1 }], [{ ref: 2 }], 2],
+    [[[1], 2], [[3], 2], 2],
+    [{ a: 1, b: 2 }, { b: 2, a: 1 }, 1],
+  ])('the ids %j and %j are %i', (first, second, count) => {
+    expect(new Set(read('id', file({ id: first }, { id: second })) as string[]).size).toBe(count);
+  });
+
+  it.each([
+    { id: { ref: 2 ** 63 } },
+    { id: { ref: 'x'.repeat(64) } },
+    { amount: [12, 50] },
+    { amount: { value: 5 } },
+    { account: [1, 250] },
+    { account: { number: 1 } },
+  ])('%j is refused with its line', (row) => {
+    expect(read('id', file({}, row))).toBe('line 2');
+  });
+
+  it('may stand in columns that are not read', () => {
+    expect(read('amount', file({ extra: { rate: 0.1 + 0.2, tags: [1, 2] } }))).toEqual(['10']);
+  });
+});

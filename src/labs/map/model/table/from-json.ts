@@ -30,7 +30,6 @@ const fieldRoles = ['unit', 'from', 'to', 'metric', 'place'] as const;
 
 export function sourceOfJson(root: unknown, find: FindPlace): Checked<Source> {
   if (Array.isArray(root) && root.every(Array.isArray)) {
-    const textOf = (cell: unknown) => (typeof cell === 'number' ? clearText(cell) : String(cell ?? ''));
     return sourceOfTables([root.map((row, at) => ({ line: at + 1, cells: row.map(textOf) }))], find);
   }
   const found: (Entry & Pick<Way, 'part' | 'heading'>)[] = [];
@@ -61,6 +60,12 @@ export function sourceOfJson(root: unknown, find: FindPlace): Checked<Source> {
   if (parts.length > 0) return accept({ series: joined(parts), unread });
   const example = '{"Paris": {"Tokyo": 225}}';
   return refuse(`expected delays between cities or cloud regions, as in ${example}, found none, at /`);
+}
+
+/** A nested value stays JSON. As plain text, [1, 25] would read as the number 1,25. */
+function textOf(cell: unknown): string {
+  if (typeof cell === 'number') return clearText(cell);
+  return typeof cell === 'object' && cell !== null ? JSON.stringify(cell) : String(cell ?? '');
 }
 
 function walker(find: FindPlace, visit: Visit): Visit {
