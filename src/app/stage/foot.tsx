@@ -11,7 +11,7 @@ import type { Layout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
-import { countedWords, shownRing, type Telling } from './glyphs/replica-lines.ts';
+import { countedWords, otherView, shownRing, type Telling } from './glyphs/replica-lines.ts';
 import { leads, lies, linkedWith, shownBroken } from './glyphs/roles.ts';
 import { runningTimer, shareLeft } from './glyphs/timers.ts';
 import { groupWords } from './links/sides.ts';
@@ -123,7 +123,11 @@ function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
   if (ring === undefined) return null;
   const [count, counted] = countedWords(ring);
   const middle = (foot.left + foot.right) / 2;
-  const forms = [`R${id} has ${count} ${counted}`, `R${id}: ${count} ${counted}`, `R${id}: ${count}`];
+  const glyph = replicas[id ?? -1]?.glyph;
+  const when = glyph && otherView(ring, glyph);
+  const forms = [`R${id} has ${count} ${counted}`, `R${id}: ${count} ${counted}`, `R${id}: ${count}`].map(
+    (text) => (when ? `${text} in ${when}` : text),
+  );
   const [row] = fitted([{ forms, tone: 'plain' }], foot.right - middle, 1);
   const width = Math.min(200, middle - foot.left - 8);
   const at = (votes: number) => (width * votes) / weightOf(ring, [...replicas.keys()]);

@@ -87,6 +87,8 @@ export interface Ring extends Weighed {
   readonly proposer: ReplicaId | null;
   readonly count: number;
   readonly threshold: number;
+  /** The view in which the votes were cast. The stage names it if the replica is in another one. */
+  readonly view?: View;
 }
 
 /** What the stage draws of a replica. */

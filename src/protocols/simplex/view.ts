@@ -68,7 +68,7 @@ function slotGlyph(state: SimplexState, block: Block, ctx: DescribeContext): Slo
   const rings: readonly Ring[] = [
     ringOf(votes, digest, { label: 'VOTE', hue: 'vote1', threshold }, ctx),
     ringFrom(signersOf(state, height, 'FINALIZE'), { label: 'FINALIZE', hue: 'vote2', threshold }, ctx),
-  ];
+  ].map((ring) => ({ ...ring, view: height }));
   if (slot <= state.lastExec) return { slot, digest, rings, phase: 'final', level: 4 };
   const { state: phase, level } = phaseOf(block);
   return { slot, digest, rings, phase, level };

@@ -88,7 +88,7 @@ function voteRing({ view, voters, count }: BlockState, state: StreamletState, co
     config,
     (replica) => hasReplica(voters, replica) && (!isDouble(state, view, replica) || 'double'),
   );
-  return { label: 'VOTE', hue: 'vote1', segments, proposer: null, count, threshold: quorumOf(config) };
+  return { label: 'VOTE', hue: 'vote1', segments, proposer: null, count, threshold: quorumOf(config), view };
 }
 
 /** True if this replica holds evidence that the other replica voted twice in this epoch. */

@@ -218,3 +218,12 @@ it('of two leaders, the one of the lower view is called old, unless it has execu
   expect(isOld(two)).toEqual([true, false, false, false]);
   expect(isOld(changed(0, {}, { executedSlot: 9 }, two))).not.toContain(true);
 });
+
+it('names the view of votes that are not of the view that the replica is in', () => {
+  const slots = VOTING.replicas[1]?.glyph?.slots ?? [];
+  const votesIn = (view: number): string | undefined => {
+    const cast = slots.map((slot) => ({ ...slot, rings: slot.rings.map((ring) => ({ ...ring, view })) }));
+    return saidBeside(changed(1, {}, { view: 10, slots: cast }))[1]?.at(-1);
+  };
+  expect(votesIn(3)).toBe(`${votesIn(10)} in view 3`);
+});

@@ -278,6 +278,18 @@ describe('words of a link', () => {
       '3>2',
     ]);
   });
+
+  it('are none for links that are cut', () => {
+    const stage = stageLayout(4, 1, 1200, 530);
+    const linksWith = (cuts: Frame['cuts']) =>
+      wordsOnLinks({ ...scriptedFrame(2), cuts }, stage, 0, { min: 20, max: 20 }).map(({ link }) => link[1]);
+    const around = (other: number): Frame['cuts'] => [
+      [0, other],
+      [other, 0],
+    ];
+    expect(linksWith([1, 2, 3].flatMap(around))).toEqual([]);
+    expect(linksWith(around(2))).toEqual([1, 3]);
+  });
 });
 
 /** A pen that tells what words it was asked for. */

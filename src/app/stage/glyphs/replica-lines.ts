@@ -151,6 +151,15 @@ function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {
   const letter = letterOf(glyph, telling);
   const [count, counted] = countedWords(ring);
   const value = letter === null ? '' : ` for ${letter}`;
+  const when = otherView(ring, glyph);
+  // Without their view, old votes would read as those of the view that stands above them.
+  if (when !== null) {
+    const votes = [`${count} ${counted}${value}`, `${count}${value}`];
+    return {
+      forms: [`${votes[0]} in ${when}`, ...votes.map((text) => `${text}\nin ${when}`)],
+      tone: 'plain',
+    };
+  }
   const long = [
     `${count} ${counted}${value}`,
     `${count}\n${counted}${value}`,
@@ -158,6 +167,11 @@ function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {
   ];
   const short = [`${count} votes${value}`, `${count}${value}`, `${shortCount(ring)}${value}`];
   return { forms: [...long.slice(0, letter === null ? 2 : 3), ...short], tone: 'plain' };
+}
+
+/** "epoch 3", if the votes are not of the view that the replica is in. */
+export function otherView({ view }: Ring, glyph: ReplicaGlyph): string | null {
+  return view === undefined || view === glyph.view ? null : viewName({ ...glyph, view });
 }
 
 /** "2 of 3" and "PREPAREs". Of more votes than needed, only their number is left. */

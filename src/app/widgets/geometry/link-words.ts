@@ -58,7 +58,7 @@ const WORDS_FROM_WIDTH = 400;
 /**
  * Texts for links that differ from the others, and for the links of a selected replica or client. If most
  * links differ, as between regions, only the selected ones have texts. A replica's seat has none, because it
- * does not know the network's settings.
+ * does not know the network's settings. A cut link has none: a fence hides it, or scissors mark it.
  */
 export function wordsOnLinks(
   frame: Frame,
@@ -73,8 +73,9 @@ export function wordsOnLinks(
   const fewDiffer = 2 * frame.links.length <= replicas.length * (replicas.length - 1);
   const differ = layout.level.crowd || !fewDiffer ? [] : frame.links.map(({ from, to }): Link => [from, to]);
   const links = new Map([...differ, ...asked].map((link) => [linkKey(link), link]));
+  const cut = new Set(frame.cuts.map(linkKey));
   return [...links.values()]
-    .filter((link) => exists(layout, link))
+    .filter((link) => exists(layout, link) && !cut.has(linkKey(link)))
     .map((link) => ({ link, text: delayWords(frame, link, delayMs) }));
 }
 

@@ -63,7 +63,9 @@ function slotOf(state: CertifiedState, block: CertifiedBlock, ctx: DescribeConte
   if (qc !== null) return { slot, digest, phase: 'certified', level: 2, rings: [] };
   const looks = { label: 'VOTE', hue: 'vote1', threshold: quorumOf(ctx) } as const;
   const collects = leaderOf(block.view + 1, ctx) === ctx.self;
-  const rings = collects ? [ringFrom(signersOf(votersOf(state, block)), looks, ctx)] : [];
+  const rings = collects
+    ? [{ ...ringFrom(signersOf(votersOf(state, block)), looks, ctx), view: block.view }]
+    : [];
   return { slot, digest, phase: 'proposed', level: 1, rings };
 }
 

@@ -7,6 +7,7 @@ import { contradicting } from '../../../../app/inspector/certificates/contradict
 import { overlay, voteText } from '../../../../app/inspector/certificates/quorums.ts';
 import type { Engine } from '../../../../engine/engine.ts';
 import { createEngine } from '../../../../engine/engine.ts';
+import { focusSlot, ringsOf } from '../../../../session/frames/focus.ts';
 
 it('votes and replies are counted in words that fit one, and more than are needed', async () => {
   const { engine, at } = await opened('streamlet-first');
@@ -68,4 +69,15 @@ it.each([
   expect(good(await createEngine().open({ kind: 'json', value }, 'inline')).corrected?.join()).toContain(
     words,
   );
+});
+
+it('the votes of an old block name their epoch', async () => {
+  const { engine, at } = await opened('streamlet-first');
+  const { frame } = good(await engine.move(at.frame.cursor, { kind: 'time', target: 100_000 }));
+  const crashed = good(await engine.intervene(frame.cursor, { do: 'crash', replica: 1 }));
+  const both = good(await engine.intervene(crashed.frame.cursor, { do: 'crash', replica: 2 }));
+  const late = good(await engine.move(both.frame.cursor, { kind: 'time', target: 380_000 })).frame;
+  const glyph = late.replicas[0]?.glyph ?? null;
+  const [ring] = ringsOf(glyph, focusSlot(late, null));
+  expect(ring?.view).toBeLessThan(glyph?.view ?? 0);
 });
