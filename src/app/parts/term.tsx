@@ -1,8 +1,9 @@
 /** Explains technical terms in a text, by pointer, focus or touch. */
-import { useEffect, useId, useRef, useState } from 'react';
+import { useId, useRef, useState } from 'react';
 import { cutAtTerms, type Used } from '../format/terms.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
+import { useDismiss } from '../widgets/use-dismiss.ts';
 
 interface ToldProps {
   readonly text: string;
@@ -38,18 +39,7 @@ export function Term({ word, meaning }: Used) {
   const [open, setOpen] = useState(false);
   const id = useId();
   const whole = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
-    if (!open) return;
-    const close = (event: Event) => {
-      const isElsewhere = !whole.current?.contains(event.target as Node);
-      if (event instanceof KeyboardEvent ? event.key === 'Escape' : isElsewhere) setOpen(false);
-    };
-    const types = ['keydown', 'pointerdown', 'focusin'];
-    for (const type of types) document.addEventListener(type, close);
-    return () => {
-      for (const type of types) document.removeEventListener(type, close);
-    };
-  }, [open]);
+  useDismiss(whole, open, setOpen);
   return (
     <span
       ref={whole}
@@ -79,8 +69,12 @@ export function Term({ word, meaning }: Used) {
 function placeBelow(box: HTMLElement | null): void {
   const word = box?.previousElementSibling?.getBoundingClientRect();
   if (box === null || word === undefined) return;
-  box.showPopover();
-  const isLow = word.bottom + box.offsetHeight > window.innerHeight;
-  box.style.top = `${isLow ? word.top - box.offsetHeight : word.bottom}px`;
-  box.style.left = `${Math.max(8, Math.min(word.left, window.innerWidth - box.offsetWidth - 8))}px`;
+  // Safari has popovers since version 17. Without them, the box is placed relative to a container around it.
+  box.showPopover?.();
+  box.style.inset = '0 auto auto 0';
+  const origin = box.getBoundingClientRect();
+  const isLow = word.bottom + origin.height > window.innerHeight;
+  const left = Math.max(8, Math.min(word.left, window.innerWidth - origin.width - 8));
+  box.style.top = `${(isLow ? word.top - origin.height : word.bottom) - origin.top}px`;
+  box.style.left = `${left - origin.left}px`;
 }

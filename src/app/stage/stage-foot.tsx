@@ -2,6 +2,7 @@
  * The line below the picture: the legend of the messages in flight, the faults, links that the run has made
  * useful, and what the picture simplifies.
  */
+import { useRef, useState } from 'react';
 import { weightOf } from '../../core/kernel/members.ts';
 import { faultyCount, tooManyFaulty } from '../../core/text/faults.ts';
 import { shareOfVotes } from '../../core/text/member-changes.ts';
@@ -14,6 +15,7 @@ import { grouped } from '../format/names.ts';
 import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { MessageMark } from '../widgets/marks.tsx';
+import { useDismiss } from '../widgets/use-dismiss.ts';
 import { BranchChip } from './branch-chip.tsx';
 import { groupWords } from './links/sides.ts';
 import { LocalViewSwitch } from './local-view-switch.tsx';
@@ -168,8 +170,16 @@ function Simplified({ info }: { readonly info: RunInfo }) {
     crowdNote(info.replicas),
     ...info.protocol.simplified,
   ].filter((note) => note !== null);
+  const whole = useRef<HTMLDetailsElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  useDismiss(whole, isOpen, setOpen);
   return (
-    <details className="simplified">
+    <details
+      ref={whole}
+      className="simplified"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary className="link">What is simplified</summary>
       <ul>
         {[...new Set(notes)].map((note) => (

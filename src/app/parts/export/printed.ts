@@ -66,7 +66,9 @@ function printed(part: SVGElement, around: Styles, hidden: boolean): string {
   if (isHidden && !hidden && tag !== 'defs') return '';
   const names = Object.keys(TEXTS.has(tag) ? { ...LINES, ...LETTERS } : LINES);
   const own = Object.fromEntries(names.map((name) => [name, plain(computed.getPropertyValue(name))]));
-  const changed = Object.entries(own).filter(([name, value]) => value !== around[name]);
+  // In WebKit a tspan does not inherit its baseline.
+  const isInherited = (name: string): boolean => tag !== 'tspan' || name !== 'dominant-baseline';
+  const changed = Object.entries(own).filter(([name, value]) => value !== around[name] || !isInherited(name));
   const attributes: Attributes = {
     ...ownAttributes(part),
     ...Object.fromEntries(changed),

@@ -20,10 +20,19 @@ function folderOf(script: Element | null): URL | undefined {
 /** Null if `src` is no link to a page. */
 function addressOf(src: string, folder: URL | undefined): string | null {
   const base = src.startsWith('#') ? folder?.href : document.baseURI;
-  if (src === '' || !URL.canParse(src, base)) return null;
-  const url = new URL(src, base);
+  const url = src === '' ? null : parseUrl(src, base);
+  if (url === null) return null;
   if (url.protocol === 'file:' && url.pathname.endsWith('/')) url.pathname += 'index.html';
   return /^(https?|file):$/.test(url.protocol) ? embedLink(url.href) : null;
+}
+
+/** `URL.parse()` is newer than the oldest browsers that the page runs in. */
+function parseUrl(text: string, base: string | undefined): URL | null {
+  try {
+    return new URL(text, base);
+  } catch {
+    return null;
+  }
 }
 
 function elementFor(folder: URL | undefined): CustomElementConstructor {
