@@ -3,6 +3,7 @@
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Refusal } from '../sim/report-types.ts';
 import { describeCommand } from '../text/commands.ts';
+import { type LieTitles } from '../text/lies.ts';
 import { sentenceCase } from '../text/names.ts';
 import { limits } from './limits.ts';
 import type { HostParts } from './replica-process.ts';
@@ -22,10 +23,10 @@ export class Refusals {
   }
 
   /** The last line counts the omitted ones. */
-  described({ application }: Pick<HostParts, 'application'>): readonly Refusal[] {
+  described({ application, manifest }: Pick<HostParts, 'application' | 'manifest'>): readonly Refusal[] {
     const operation = (one: string): string => application.describeOperation(one);
     const described = this.events.flatMap((event) =>
-      sentencesOf(event, operation).map((text) => ({
+      sentencesOf(event, operation, manifest.behaviours).map((text) => ({
         event: event.index,
         atMs: event.at / 1000,
         text,
@@ -46,9 +47,13 @@ function isUntold(effect: { readonly kind: string; readonly rule?: string }): bo
   return effect.kind === 'cite' && effect.rule === 'lie/untold';
 }
 
-function sentencesOf(event: TraceEvent, operation: (one: string) => string): readonly string[] {
+function sentencesOf(
+  event: TraceEvent,
+  operation: (one: string) => string,
+  lies: LieTitles,
+): readonly string[] {
   if (event.kind === 'command')
-    return [`${sentenceCase(describeCommand(event.command, operation))}: ${event.refused}`];
+    return [`${sentenceCase(describeCommand(event.command, operation, null, lies))}: ${event.refused}`];
   if (event.kind !== 'replica') return [];
   return event.effects.flatMap((effect) => {
     if (effect.kind !== 'cite' || effect.rule !== 'lie/untold') return [];

@@ -4,17 +4,19 @@ import { accountIn } from '../kernel/reads.ts';
 import { inMs } from '../kernel/time-text.ts';
 import type { SimCommand } from '../kernel/trace.ts';
 import { sayWords } from './content.ts';
-import { editWords, lieWords } from './lies.ts';
-import { endpointName, endpointNames } from './names.ts';
+import { editWords, type LieTitles, lieClause } from './lies.ts';
+import { endpointName, endpointNames, timerName } from './names.ts';
 
 /**
  * A command in words: "R2 crashes".
  * @param about the message that it refers to, in words; null: its id
+ * @param lies the protocol's lies; without them, a lie is called by its name in files
  */
 export function describeCommand(
   command: SimCommand,
   describeOperation: (operation: string) => string,
   about: string | null = null,
+  lies: LieTitles = {},
 ): string {
   const message = about ?? ('message' in command ? `message ${command.message}` : '');
   switch (command.do) {
@@ -29,7 +31,7 @@ export function describeCommand(
     case 'resume':
       return `R${command.replica} goes on`;
     case 'expire':
-      return `R${command.replica}’s ${command.timer} timer runs out early`;
+      return `R${command.replica}’s ${timerName(command.timer)} runs out early`;
     case 'retry':
       return `c${command.client} sends its request again`;
     case 'partition':
@@ -48,7 +50,7 @@ export function describeCommand(
       if (command.as === 'bribed') return `R${command.replica} is bribed: it signs what it is told to`;
       return command.as === 'honest'
         ? `R${command.replica} tells the truth again`
-        : `R${command.replica} lies: ${lieWords(command)}`;
+        : `R${command.replica} ${lieClause(command, lies)}`;
     case 'drop':
       return `${message} is dropped`;
     case 'deliver':

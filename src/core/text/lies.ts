@@ -13,26 +13,58 @@ export function editWords(edits: LieEdits): string {
   return words.length === 0 ? 'nothing else' : shortened(words.join(', '));
 }
 
-/** "delay (byMs 100, types COMMIT)", "equivocate (A to R1, B to R2, R3)" */
-export function lieWords(command: { readonly as: string } & Readonly<Record<string, unknown>>): string {
-  const { as, at: _at, after: _after, do: _do, replica: _replica, ...parameters } = command;
-  if (as === 'tell' && Array.isArray(parameters.lies)) {
-    return shortened(parameters.lies.filter(isRecord).map(composedWords).join('; '));
-  }
-  const words = Object.entries(parameters).map(parameterWords);
-  return words.length === 0 ? as : shortened(`${as} (${words.join(', ')})`);
+/** The lies of a protocol by name. Their titles are the entries of a replica's menu. */
+export type LieTitles = Readonly<Record<string, { readonly title: string }>>;
+
+type Lie = { readonly as: string } & Readonly<Record<string, unknown>>;
+
+/** "lies: it waits before it sends (for 100 ms; only COMMIT)". A lie without a title keeps its name. */
+export function lieClause(lie: Lie, titles: LieTitles): string {
+  if (lie.as !== 'collude') return `lies: ${lieWords(lie, titles)}`;
+  const { with: fellows, ...rest } = lie;
+  const who =
+    Array.isArray(fellows) && fellows.length > 0 ? `together with ${replicaWords(fellows)}` : 'alone';
+  return shortened(`lies ${who}: two halves hear different things${parametersWords(rest)}`);
 }
 
-/** The two sides of a lie are named by the letters that their values get. */
-function parameterWords([name, value]: readonly [string, unknown]): string {
-  if (!REPLICAS.has(name) || !Array.isArray(value) || value.length === 0)
-    return `${name} ${valueWords(value)}`;
-  const who = replicaWords(value);
-  return name === 'a' || name === 'b' ? `${name.toUpperCase()} to ${who}` : `${name} ${who}`;
+/** "it tells one group A and another group B (A to R1; B to R2, R3)" */
+export function lieWords(lie: Lie, titles: LieTitles = {}): string {
+  if (lie.as === 'tell' && Array.isArray(lie.lies))
+    return shortened(lie.lies.filter(isRecord).map(composedWords).join('; '));
+  const title = titles[lie.as]?.title;
+  return shortened(`${title === undefined ? lie.as : titleClause(title)}${parametersWords(lie)}`);
 }
 
-/** The parameters of all lies that hold replicas. */
-const REPLICAS: ReadonlySet<string> = new Set(['a', 'b', 'to', 'with', 'shown', 'told']);
+/** "it votes for every candidate", "as leader, it proposes to few" */
+export function titleClause(title: string): string {
+  return title.replace(/^(?:(as leader),? )?/, (_, role?: string) => (role ? `${role}, it ` : 'it '));
+}
+
+function parametersWords(lie: Lie): string {
+  const { as: _as, at: _at, after: _after, do: _do, replica: _replica, ...parameters } = lie;
+  const words = Object.entries(parameters).map(([name, value]) => {
+    const text = Array.isArray(value) ? replicaWords(value) || 'none' : valueWords(value);
+    return PARAMETERS.get(name)?.replace('…', () => text) ?? `${name} ${text}`;
+  });
+  return words.length === 0 ? '' : ` (${words.join('; ')})`;
+}
+
+/** The parameters whose names are no plain words. Two sides are named by the letters of their values. */
+const PARAMETERS: ReadonlyMap<string, string> = new Map([
+  ['a', 'A to …'],
+  ['b', 'B to …'],
+  ['shown', 'blocks to …'],
+  ['told', 'votes to …'],
+  ['types', 'only …'],
+  ['byMs', 'for … ms'],
+  ['perInput', '… at a time'],
+  ['share', '… %'],
+  ['percent', '… % of the work'],
+  ['upTo', 'up to slot …'],
+  ['epochs', 'epochs: …'],
+  ['leader', 'R…'],
+  ['how', 'mistake: …'],
+]);
 
 /** "its next PRE-PREPARE: digest other to R1, nothing to R2" */
 function composedWords(lie: Readonly<Record<string, unknown>>): string {

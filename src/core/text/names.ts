@@ -84,3 +84,12 @@ export function wholeSentence(text: string): string {
 export function withFullStop(text: string): string {
   return text === '' || /[.!?]$/.test(text) ? text : `${text}.`;
 }
+
+/** "election timer", "second copy’s election timer". A name such as the paper's "timeoutPropose" stays. */
+export function timerName(timer: string): string {
+  const name = timer
+    .replace(/^twin\//, 'second copy’s ')
+    .replace('idle-', '')
+    .replace(/\bagain$/, 'resend');
+  return name.includes('timeout') ? name : `${name} timer`;
+}

@@ -183,7 +183,11 @@ export async function described(best: Case, property: string) {
     if (event.kind === 'command') {
       const { command, at } = event;
       const about = envelopeWords(assembly, named.get('message' in command && command.message) ?? null);
-      acts.push({ at, text: describeCommand(command, assembly.application.describeOperation, about) });
+      const { application, manifest } = assembly;
+      acts.push({
+        at,
+        text: describeCommand(command, application.describeOperation, about, manifest.behaviours),
+      });
     }
     for (const sent of event.sent) if (named.has(envelopeId(sent))) named.set(envelopeId(sent), sent);
   });

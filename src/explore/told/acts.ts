@@ -4,6 +4,7 @@ import { isDigest, isRecord } from '../../core/kernel/form.ts';
 import { plainSpec } from '../../core/kernel/spec.ts';
 import type { CommandEvent, ReplicaEvent } from '../../core/kernel/trace.ts';
 import { inputAt } from '../../core/kernel/verdicts/values.ts';
+import { titleClause } from '../../core/text/lies.ts';
 import { endpointNames, inList } from '../../core/text/names.ts';
 import { commandWords } from '../../session/run/command-words.ts';
 import type { PageRun } from '../../session/run/page-run.ts';
@@ -26,7 +27,7 @@ export function actWords(run: PageRun, namer: Namer, act: CommandEvent, isBare: 
   if (command.do !== 'behave' || command.as === 'honest') return namer.inLetters(commandWords(run, act));
   const isDirected = command.as === 'bribed' || acts.some((one) => one.command.do === 'say');
   const lie = isDirected ? undefined : run.assembly.manifest.behaviours[command.as];
-  return `R${command.replica} is a liar${lie === undefined ? '' : `: it ${lie.title}`}`;
+  return `R${command.replica} is a liar${lie === undefined ? '' : `: ${titleClause(lie.title)}`}`;
 }
 
 /** "The input is 1 at R0, and 0 at R1 and R2.". Null for a protocol that gets requests. */

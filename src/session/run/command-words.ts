@@ -15,9 +15,12 @@ interface RecordedRun {
 
 /** "R3's COMMIT v0 n1 to R0 is dropped" */
 export function commandWords(run: RecordedRun, event: CommandEvent): string {
-  const { application } = run.assembly;
-  const about = messageWords(run, event);
-  return describeCommand(event.command, (operation) => application.describeOperation(operation), about);
+  return describe(run.assembly, event.command, messageWords(run, event));
+}
+
+function describe({ application, manifest }: Assembly, command: SimCommand, about: string | null): string {
+  const operationWords = (operation: string): string => application.describeOperation(operation);
+  return describeCommand(command, operationWords, about, manifest.behaviours);
 }
 
 /** The message that a command refers to; null when there is none or it was not in flight. */
@@ -54,9 +57,8 @@ export function messageOf(recording: Recording, { index, command }: CommandEvent
 
 /** Describes a command that is about to happen at a cursor. */
 export function planWords(run: RecordedRun, cursor: number, command: SimCommand): string {
-  const { application } = run.assembly;
   const about = envelopeWords(run.assembly, flyingAt(run.recording, cursor, command));
-  return describeCommand(command, (operation) => application.describeOperation(operation), about);
+  return describe(run.assembly, command, about);
 }
 
 function flyingAt(recording: Recording, cursor: number, command: SimCommand): Envelope | null {

@@ -47,6 +47,7 @@ export function markOf(
         event.command,
         (operation) => assembly.application.describeOperation(operation),
         saidIn(assembly, event),
+        assembly.manifest.behaviours,
       );
       const down = assembly.engine.state.replicas.filter(({ status }) => status === 'crashed').length;
       const warning = event.command.do === 'submit' ? event.note : null;

@@ -142,7 +142,7 @@ describe('replica and network', () => {
     const shown = { ...replica, waiting, behaviour: 'silent', timers };
     const text = textOf(await markup(<ReplicaHead frame={base} replica={shown} />));
     expect(text).toContain('Slot 1 needs 3 COMMITs');
-    expect(text).toContain('It lies (silent).');
+    expect(text).toContain('It lies');
     expect(text).toContain('396 ms');
   });
 

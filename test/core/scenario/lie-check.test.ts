@@ -88,7 +88,7 @@ describe('lies in words', () => {
     [{ do: 'behave', replica: 0, as: 'silent' }, 'R0 lies: silent'],
     [
       { do: 'behave', replica: 0, as: 'delay', byMs: 5, types: ['A', 'B'] },
-      'R0 lies: delay (byMs 5, types A+B)',
+      'R0 lies: delay (for 5 ms; only A, B)',
     ],
     [
       { do: 'behave', replica: 0, ...tell({ ...splits, slot: 2 }) },

@@ -36,7 +36,7 @@ const inTheRun: readonly (readonly [string, readonly object[], RegExp])[] = [
   [
     'a behaviour of a replica that is down',
     [crash, { atMs: 10, do: 'behave', replica: 3, as: 'silent' }],
-    /R3 lies: silent.* R3 is down: it sends nothing, so it cannot lie/,
+    /R3 lies: it says nothing.* R3 is down: it sends nothing, so it cannot lie/,
   ],
   [
     'a message that has arrived',

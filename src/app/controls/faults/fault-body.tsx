@@ -138,6 +138,7 @@ function FaultFoot({ replica, more, onMore }: FaultFootProps) {
 
 /** The replica's name and its condition. */
 function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaId }) {
+  const info = useUi((state) => state.info);
   const seat = frame.replicas[replica];
   if (seat === undefined) return null;
   return (
@@ -149,7 +150,7 @@ function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica
           <X size={16} aria-hidden="true" />
         </Popover.Close>
       </div>
-      {conditionsOf(frame, seat).map(({ kind, text }) => (
+      {conditionsOf(frame, seat, info).map(({ kind, text }) => (
         <p key={kind} className="ctl-condition">
           {text}
         </p>

@@ -1,7 +1,9 @@
 /** Describes what is wrong with a replica. */
 
+import { titleClause } from '../../../core/text/lies.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 import { reachText } from './links.ts';
 
 export interface Condition {
@@ -10,14 +12,22 @@ export interface Condition {
 }
 
 /** All abnormal conditions; empty for a replica that is up, honest, undamaged and connected. */
-export function conditionsOf(frame: Frame, replica: ReplicaFrame): readonly Condition[] {
+export function conditionsOf(
+  frame: Frame,
+  replica: ReplicaFrame,
+  info?: RunInfo | null,
+): readonly Condition[] {
   const found: Condition[] = [];
   if (replica.status === 'crashed')
     found.push({ kind: 'crashed', text: 'Down: it receives nothing and sends nothing.' });
   if (replica.status === 'paused')
     found.push({ kind: 'paused', text: 'Paused: deliveries and timers wait until it resumes.' });
   if (replica.behaviour !== 'honest') {
-    found.push({ kind: 'liar', text: `It lies (${replica.behaviour}). The others do not know.` });
+    const lie = info?.protocol.behaviours.find(({ id }) => id === replica.behaviour);
+    found.push({
+      kind: 'liar',
+      text: `It lies${lie ? `: ${titleClause(lie.title)}` : ''}. The others do not know.`,
+    });
   }
   if (replica.corrupted) {
     found.push({

@@ -1,10 +1,11 @@
 /** A replica's role, view, condition and timers, what it waits for, and the button for its faults. */
 import { CircleX, Crown, GitFork, Pause, Scissors, Zap } from 'lucide-react';
+import { timerName } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { type Condition, conditionsOf, roleOf } from '../../controls/faults/status.ts';
 import { endpointName, inMs, sentenceCase } from '../../format/names.ts';
-import { useActions } from '../../store/hooks/use-store.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
 
 const icons: Readonly<Record<Condition['kind'], typeof Zap>> = {
   crashed: CircleX,
@@ -16,6 +17,7 @@ const icons: Readonly<Record<Condition['kind'], typeof Zap>> = {
 
 export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaFrame }) {
   const { openFaultMenu } = useActions();
+  const info = useUi((state) => state.info);
   const leads = replica.glyph?.leaders.includes(replica.id) === true;
   return (
     <section className="insp-section">
@@ -43,7 +45,7 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
         <p className="insp-waiting">{sentenceCase(waitingWords(replica.waiting))}</p>
       )}
       <ul className="insp-conditions">
-        {conditionsOf(frame, replica).map(({ kind, text }) => {
+        {conditionsOf(frame, replica, info).map(({ kind, text }) => {
           const Icon = icons[kind];
           return (
             <li key={kind}>
@@ -62,8 +64,7 @@ function Timers({ frame, replica }: { readonly frame: Frame; readonly replica: R
     <ul className="hint">
       {replica.timers.map((timer) => (
         <li key={timer.name}>
-          Timer <span className="mono">{timer.name}</span> fires in{' '}
-          {inMs(Math.max(0, timer.dueAt - frame.at))}
+          Its {timerName(timer.name)} fires in {inMs(Math.max(0, timer.dueAt - frame.at))}
           {timer.idle && ' (idle)'}
         </li>
       ))}

@@ -11,6 +11,7 @@ import {
   numberWord,
   plural,
   pluralOf,
+  timerName,
   wholeSentence,
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
@@ -146,7 +147,7 @@ function needWords(waiting: Waiting): string {
 
 function timerWords({ who, name }: WhyTimer): string {
   if (typeof who !== 'number') return 'the client asks again';
-  return `R${who}’s ${name}${name.startsWith('timeout') ? '' : ' timer'} runs out`;
+  return `R${who}’s ${timerName(name)} runs out`;
 }
 
 /** With more replicas than this, a sentence gives only their number. */

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
-import { wholeSentence } from '../../../core/text/names.ts';
+import { timerName, wholeSentence } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { type Wait, type WhyTimer, whyAt } from '../../../session/frames/why.ts';
 import { missingWords, waitWords, whyWords } from '../../../session/playback/text/why.ts';
@@ -78,8 +78,7 @@ function Timers({ timers, isCalm, frame }: TimersProps) {
         {shown.map(({ who, name, dueAt, left, idle, next }) => (
           <li key={`${who} ${name}`} className={idle ? 'why-timer is-idle' : 'why-timer'}>
             <span>
-              {endpointName(who)}{' '}
-              {typeof who === 'number' ? <span className="mono">{name}</span> : 'sends its request again'}
+              {endpointName(who)} {typeof who === 'number' ? timerName(name) : 'sends its request again'}
               {idle && isCalm && ' (routine)'}
               {next && <span className="why-next">next</span>}
             </span>

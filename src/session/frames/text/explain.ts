@@ -26,6 +26,7 @@ import {
   grouped,
   repliesWords,
   sentenceCase,
+  timerName,
   withFullStop,
 } from '../../../core/text/names.ts';
 import type { FeedLine } from '../frame.ts';
@@ -51,7 +52,7 @@ export function explain(event: TraceEvent, wording: Wording): FeedLine {
     case 'command': {
       const { command, refused, note } = event;
       const about = wording.messageOf?.(event) ?? null;
-      const words = describeCommand(command, wording.describeOperation, about);
+      const words = describeCommand(command, wording.describeOperation, about, wording.manifest.behaviours);
       const noted = withSeparators(note ?? '');
       const more = note === null ? '' : command.do === 'submit' ? `. Warning: ${noted}` : ` (${noted})`;
       const sentence = refused === null ? `${sentenceCase(words)}${more}.` : `Refused: ${words}; ${refused}.`;
@@ -133,7 +134,7 @@ function plainSentence(event: ReplicaEvent, wording: Wording): string {
       return `R${replica} starts again from what its disk holds.`;
     case 'timer': {
       const sends = sendsWords(event, wording) ?? ', and nothing is sent';
-      return `R${replica}’s ${input.timer} timer fires${sends}.`;
+      return `R${replica}’s ${timerName(input.timer)} fires${sends}.`;
     }
     case 'message': {
       const sends = sendsWords(event, wording) ?? '; no rule fires';
@@ -166,7 +167,7 @@ function what({ input }: ReplicaEvent, wording: Wording): string {
     case 'message':
       return sentWords(input.envelope.from, wording.manifest.summary(input.envelope.message).text);
     case 'timer':
-      return `its ${input.timer} timer`;
+      return `its ${timerName(input.timer)}`;
     default:
       return `to ${input.kind}`;
   }

@@ -42,6 +42,8 @@ interface OnLane {
 
 /** "R2 prepared, slot 3, 40 ms", "c0 asks, 0 ms", "R1 crashes, 120 ms" */
 export function laneMarkWords({ kind, lane, name, number, at, command }: OnLane): string {
+  // The diagram does not know the titles of the lies. A click on the mark tells which one it is.
+  if (command?.do === 'behave' && command.as !== 'honest') return `R${command.replica} lies, ${inMs(at)}`;
   if (command !== undefined) return `${describeCommand(command, () => 'one more request')}, ${inMs(at)}`;
   const what =
     kind === 'submitted'

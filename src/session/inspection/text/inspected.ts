@@ -7,7 +7,7 @@ import type { Manifest } from '../../../core/kernel/protocol.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { nameOfValue } from '../../../core/kernel/verdicts/values.ts';
 import { textOf } from '../../../core/text/fill.ts';
-import { endpointName } from '../../../core/text/names.ts';
+import { endpointName, timerName } from '../../../core/text/names.ts';
 import type { MessageFate } from '../../frames/message-fate.ts';
 import { taskOf } from '../../frames/task.ts';
 
@@ -23,9 +23,9 @@ export function effectWords(effect: Effect, manifest: Manifest): string | null {
     case 'reply':
       return `answers ${effect.to}${effect.message.tentative ? ', tentatively' : ''}`;
     case 'arm':
-      return `arms the ${effect.timer} timer for ${inMs(effect.after)}`;
+      return `arms the ${timerName(effect.timer)} for ${inMs(effect.after)}`;
     case 'disarm':
-      return `stops the ${effect.timer} timer`;
+      return `stops the ${timerName(effect.timer)}`;
     case 'persist':
       return effect.value === null
         ? `deletes ${effect.key} from its disk`

@@ -3,7 +3,7 @@
 import { weightOf } from '../../../core/kernel/members.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { faultyCount, tooManyFaulty } from '../../../core/text/faults.ts';
-import { endpointName, endpointNames, repliesWords } from '../../../core/text/names.ts';
+import { endpointName, endpointNames, repliesWords, timerName } from '../../../core/text/names.ts';
 import { subjectWords, waitingWords } from '../../../core/text/waiting.ts';
 import type { Missing, Next, Wait, Why, WhyTimer } from '../../frames/why.ts';
 import { listed } from './speech.ts';
@@ -61,9 +61,9 @@ function timerWords({ who, name, left, idle }: WhyTimer, waits: boolean, hasIdle
   if (typeof who !== 'number') {
     return `Next that matters: ${who} sends its request again, to every replica, in ${inMs(left)}.`;
   }
-  if (!idle) return `Next that matters: R${who}’s ${name} timer fires in ${inMs(left)}.`;
+  if (!idle) return `Next that matters: R${who}’s ${timerName(name)} fires in ${inMs(left)}.`;
   const next = hasIdle ? 'Besides routine messages, next' : 'Next';
-  return `${next}: R${who}’s ${name} timer${waits ? '' : ', which is routine,'} in ${inMs(left)}.`;
+  return `${next}: R${who}’s ${timerName(name)}${waits ? '' : ', which is routine,'} in ${inMs(left)}.`;
 }
 
 /** "slot 1 needs 3 COMMITs, has 2: from R1 and R3", "is crashed", "needs 2 equal replies, has none" */
@@ -89,7 +89,7 @@ export function missingWords({ from, why, what, place = {} }: Missing): string {
     case 'cut-off':
       return `${who} is cut off from it`;
     case 'lies':
-      return `${who} lies (${what})`;
+      return `${who} lies`;
     case 'behind':
       return `${who} is still in ${subjectWords(place)}`;
   }
