@@ -3,7 +3,7 @@
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Refusal } from '../sim/report-types.ts';
 import { describeCommand } from '../text/commands.ts';
-import { type LieTitles } from '../text/lies.ts';
+import type { LieTitles } from '../text/lies.ts';
 import { sentenceCase } from '../text/names.ts';
 import { limits } from './limits.ts';
 import type { HostParts } from './replica-process.ts';

@@ -44,10 +44,7 @@ test(
       await expect(button(page, 'Open the minimal run')).toBeFocused();
       await expect(violated(page)).toContainText(/2 of 26.*2 of 20/);
       await expect(violated(page)).toContainText('No single command');
-      await expect(violated(page).getByRole('listitem')).toHaveText([
-        /R0 lies.*equivocate/,
-        /R1 lies.*equivocate/,
-      ]);
+      await expect(violated(page).getByRole('listitem')).toHaveText([/R0 lies.*A to R2/, /R1 lies.*A to R2/]);
       await expectNoAxeViolations(violated(page));
       await page.keyboard.press('Enter');
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
