@@ -93,7 +93,7 @@ function filesOf(graph) {
   const engine = atOnce('src/engine/engine.worker.ts');
   const protocols = atOnce(...[...inWorkers].filter((id) => /\/src\/protocols\/[^/]+\/index\.ts$/.test(id)));
   const ledgerModules = atOnce('src/assembly/ledger-modules.ts');
-  const catalogue = atOnce('src/assembly/known.ts', 'src/assembly/catalogue/catalogue.ts');
+  const checks = atOnce('src/session/loading/load-session.ts');
   const isPart = (/** @type {string} */ id) =>
     [...atOnce(id)].every((used) => home.has(used) || (PARTS.test(used) && !inWorkers.has(used)));
   return (id) => {
@@ -108,7 +108,7 @@ function filesOf(graph) {
     if (onPage.has(id)) return PARTS.test(id) && isPart(id) ? 'parts' : null;
     if (protocols.has(id)) return null;
     if (ledgerModules.has(id)) return 'ledger-modules';
-    return catalogue.has(id) ? 'catalogue' : null;
+    return checks.has(id) ? 'checks' : null;
   };
 }
 

@@ -1,14 +1,25 @@
 /**
- * The protocols and ledger modules that this thread has loaded. A program that imports `known.ts` has all of
- * them from its start. A worker of the page starts with none, and loads what its runs need.
+ * What this thread has loaded. A program that imports `known.ts` has all of it from its start. A worker of
+ * the page starts with nothing, and loads what its runs need (ADR 10).
  */
 import type { Manifest } from '../core/kernel/protocol.ts';
 import type { LedgerModule } from '../core/ledger/module.ts';
 import { declarationOf } from '../core/ledger/modules.ts';
+import type { ParseRows } from '../core/scenario/rows/workload.ts';
+import type { Known } from '../core/scenario/types.ts';
+import type { Pack } from '../protocols/pack.ts';
 
 export const loaded = {
+  /** True once `known.ts` has been imported. */
+  isComplete: false,
   protocols: {} as Readonly<Record<string, Manifest>>,
+  packs: [] as readonly Pack[],
+  /** The ids of the protocols from a user's files, and a first scenario for each. */
+  ownIds: [] as readonly string[],
+  ownScenarios: [] as NonNullable<Known['scenarios']>,
   ledgerModules: [] as readonly LedgerModule[],
   /** What files and the page know of the ledger with these modules. */
   declaration: declarationOf([]),
+  cities: undefined as Known['cities'],
+  parseRows: undefined as ParseRows | undefined,
 };

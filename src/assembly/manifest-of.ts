@@ -3,10 +3,10 @@
  */
 import { invariant } from '../core/kernel/assert.ts';
 import type { Manifest } from '../core/kernel/protocol.ts';
-import { protocols } from './protocols.ts';
+import { loaded } from './loaded.ts';
 
 export function manifestOf(protocol: string): Manifest {
-  const manifest = protocols[protocol];
+  const manifest = loaded.protocols[protocol];
   invariant(manifest !== undefined, `expected a protocol of the registry, found ${protocol}`);
   return manifest;
 }

@@ -11,17 +11,14 @@ export const builtIn = byId(packs.map(({ definition }) => definition));
 
 export let protocols = builtIn;
 loaded.protocols = protocols;
+loaded.packs = packs;
 
 /** Protocols from a user's files come first, in place of any earlier ones and of those with their names. */
 export function register(own: readonly Manifest[]): void {
   const added = byId(own);
   protocols = { ...added, ...builtIn, ...added };
   loaded.protocols = protocols;
-}
-
-/** Whether a user's file has the name of this built-in protocol, whose scenarios then do not apply. */
-export function isReplaced(id: string): boolean {
-  return protocols[id] !== builtIn[id];
+  loaded.ownIds = Object.keys(added);
 }
 
 /** Adds the lies that every protocol has. */

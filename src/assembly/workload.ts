@@ -1,12 +1,29 @@
 /** The rows of a scenario's workload, with the built-in workloads of all ledger modules. */
-import type { Checked } from '../core/scenario/problem.ts';
+import { invariant } from '../core/kernel/assert.ts';
+import { accept, type Checked } from '../core/scenario/problem.ts';
 import { type RowsFile, readWorkload } from '../core/scenario/rows/workload.ts';
 import type { Row, Scenario } from '../core/scenario/types.ts';
 import { ledgerModules } from './ledger-modules.ts';
+import { loaded } from './loaded.ts';
 
 const builtins = Object.fromEntries(ledgerModules.flatMap(({ workloads = {} }) => Object.entries(workloads)));
 
 /** @param file the command file, if the workload names one */
 export function workloadRows(scenario: Scenario, file: RowsFile | null): Checked<readonly Row[]> {
-  return readWorkload(scenario, file, builtins);
+  return readWorkload(scenario, file && (() => rowsIn(file)), builtins);
+}
+
+/** Copies the rows of the command file into the scenario, so that a saved session opens without the file. */
+export function withFileRows(scenario: Scenario, file: RowsFile): Checked<Scenario> {
+  const rows = workloadRows(scenario, file);
+  if (!rows.ok) return rows;
+  return accept({
+    ...scenario,
+    workload: { ...scenario.workload, source: 'inline', commands: rows.value },
+  });
+}
+
+export function rowsIn({ text, application, columns }: RowsFile): Checked<readonly Row[]> {
+  invariant(loaded.parseRows !== undefined, 'expected the parser of rows to be loaded');
+  return loaded.parseRows(text, application, columns);
 }

@@ -3,36 +3,23 @@
  * and its history, so the page keeps nothing large (ADR 1). A new call needs only the file of its service.
  */
 
+import '../assembly/known.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
 import { challengeService } from '../course/challenges/service/challenges.ts';
 import { editorService } from '../course/editor/service/editor.ts';
 import { gradingService } from '../course/grading/service/grading.ts';
 import { lessonService } from '../course/lessons/service/lessons.ts';
-import { accountabilityService } from '../session/accountability/service.ts';
-import { actsService } from '../session/branches/acts-service.ts';
-import { comparisonService } from '../session/branches/comparison-service.ts';
-import { branchService } from '../session/branches/service.ts';
-import { inspectionService } from '../session/inspection/service.ts';
-import { lieService } from '../session/lies/service.ts';
 import { type Keeping, limits } from '../session/limits.ts';
-import { localViewService } from '../session/local-view/service.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
-import { timelineService } from '../session/timeline/service.ts';
 import { callsOf, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
 import { labCaller } from './labs.ts';
+import { sessionServices } from './session-calls.ts';
 
 const services = [
   ...firstServices,
-  actsService,
-  branchService,
-  comparisonService,
-  timelineService,
-  inspectionService,
-  accountabilityService,
-  lieService,
-  localViewService,
+  ...sessionServices,
   lessonService,
   challengeService,
   gradingService,

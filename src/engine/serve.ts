@@ -3,6 +3,8 @@
 import { createBirpc } from 'birpc';
 import { invariant } from '../core/kernel/assert.ts';
 import type { StartWorker } from '../core/run/worker-host.ts';
+import type { Service } from '../session/open/call.ts';
+import type { OpenSession } from '../session/open/open-session.ts';
 import type { Port, RpcMessage } from '../session/threads/connect.ts';
 import { callsOf, createSession, firstServices } from './first-calls.ts';
 import { shortensMarks } from './marks-once.ts';
@@ -18,7 +20,10 @@ export function serveEngine(port: Port, startWorker: StartWorker | null = null):
   const session = createSession(startWorker);
   const calls = callsOf(session, firstServices);
   const answer = async (name: string, asked: unknown[]): Promise<unknown> => {
-    if (!Object.hasOwn(calls, name)) Object.assign(calls, (await import('./engine.ts')).engineOf(session));
+    for (const load of loadersFor(name)) {
+      // A service that is there already keeps its state.
+      if (!Object.hasOwn(calls, name)) Object.assign(calls, { ...(await load(session)), ...calls });
+    }
     const call = calls[name];
     invariant(call !== undefined, `expected a call of the engine, found ${name}`);
     return call(...asked);
@@ -33,6 +38,22 @@ export function serveEngine(port: Port, startWorker: StartWorker | null = null):
     // The page then gets the error of an answer that cannot be sent, and does not wait for ever.
     onGeneralError: () => true,
   });
+}
+
+type LoadCalls = (session: OpenSession) => Promise<object>;
+
+/** Where a call is looked for, from the smallest download to the whole engine with all protocols (ADR 10). */
+function loadersFor(name: string): readonly LoadCalls[] {
+  const likely = async (): Promise<readonly Service[]> => {
+    if (/lesson/i.test(name)) return [(await import('../course/lessons/service/lessons.ts')).lessonService];
+    if (/challenge/i.test(name))
+      return [(await import('../course/challenges/service/challenges.ts')).challengeService];
+    return (await import('./session-calls.ts')).sessionServices;
+  };
+  return [
+    async (session) => callsOf(session, await likely()),
+    async (session) => (await import('./engine.ts')).engineOf(session),
+  ];
 }
 
 /** The columns of an answer. They are transferred to the page, not copied. */

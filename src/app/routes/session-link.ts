@@ -68,6 +68,18 @@ export async function readHash(
   return { source: { kind: 'json', value }, protocol: null, ...readPlace(query) };
 }
 
+/** The scenario or the protocol whose entries {@link readHash} needs. Null if the link needs none. */
+export async function scenarioIn(hash: string): Promise<{ id: string; protocol: string | undefined } | null> {
+  const link = readLink(hash);
+  if (link === null || 'problem' in link) return null;
+  const { body } = link;
+  if (body.kind === 'catalogue') return { id: body.id, protocol: body.protocol ?? undefined };
+  const { decodeLink, baseIdOf } = await loadEncoding();
+  const read = decodeLink(body.number, body.data);
+  const id = 'problem' in read ? null : baseIdOf(read.session);
+  return id === null ? null : { id, protocol: undefined };
+}
+
 function among(catalogue: readonly CatalogueEntry[]): FindBase {
   return (id) => catalogue.find((entry) => entry.id === id);
 }

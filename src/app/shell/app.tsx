@@ -8,7 +8,6 @@ import { type Screen, screenOf } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { PageContext, type Pages, usePage } from '../store/hooks/use-store.ts';
 import { useApplyTheme } from '../store/hooks/use-theme.ts';
-import { SENTENCES, tellOnce } from '../store/state/circumstances.ts';
 import { Bar } from './bar/bar.tsx';
 import { SCREENS } from './screens.ts';
 export function App({ start, ...pages }: Pages & { readonly start?: ReactNode }) {
@@ -36,18 +35,10 @@ interface ShownProps {
 }
 
 export function Shown({ screen, instead }: ShownProps) {
-  const { store, engine } = usePage();
+  const { store } = usePage();
   const Content = instead ?? SCREENS[screen];
   useApplyTheme();
-  useEffect(() => {
-    // The catalogue brings all protocols, and Home needs one.
-    if (screen !== 'home' && store.getState().catalogue.length === 0)
-      engine.catalogue().then(
-        (catalogue) => store.setState({ catalogue }),
-        () => tellOnce(store, SENTENCES.notLoaded),
-      );
-    return () => store.getState().actions.pause();
-  }, [store, engine, screen]);
+  useEffect(() => () => store.getState().actions.pause(), [store]);
   return (
     <div className="screen" data-screen={screen}>
       <Content />

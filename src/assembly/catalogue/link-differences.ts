@@ -43,6 +43,16 @@ export function withTexts(session: unknown, find: FindBase): unknown {
   });
 }
 
+/** The id for which {@link withTexts} asks the catalogue. Null if it does not ask. */
+export function baseIdOf(session: unknown): string | null {
+  let asked: unknown = null;
+  withTexts(session, (id) => {
+    asked = id;
+    return undefined;
+  });
+  return typeof asked === 'string' ? asked : null;
+}
+
 /** The scenario to which the differences in a link refer. Undefined if the catalogue lacks it. */
 function baseOf(known: LinkBase | undefined, edition: unknown): unknown {
   if (known?.scenario === undefined) return undefined;

@@ -4,7 +4,7 @@
 
 import type { Scenario } from '../../core/scenario/types.ts';
 import { labs } from '../../labs/labs.ts';
-import { packs } from '../protocols.ts';
+import { loaded } from '../loaded.ts';
 
 export type ScenarioKind = 'normal' | 'faults' | 'lies' | 'members' | 'bugs';
 
@@ -17,7 +17,7 @@ export interface Shelved {
 
 export function shelved(scenario: Scenario): Shelved {
   const lab = labs.find(({ scenarios }) => scenarios?.some(({ id }) => id === scenario.id));
-  const featured = [...packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
+  const featured = [...loaded.packs, ...labs].some((owner) => owner.featured?.includes(scenario.id));
   return { kind: kindOf(scenario), featured, ...(lab && { lab: lab.id }) };
 }
 

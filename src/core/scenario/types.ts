@@ -247,6 +247,8 @@ export interface Known {
   readonly protocols: Readonly<Record<string, KnownProtocol>>;
   /** Scenarios besides those of the catalogue, as written. */
   readonly scenarios?: readonly { readonly id: string }[];
+  /** The functions of places/cities.ts. Without them, every city is refused. */
+  readonly cities?: Pick<typeof import('./places/cities.ts'), 'findCity' | 'expectedCity'> | undefined;
 }
 
 export interface KnownProtocol {

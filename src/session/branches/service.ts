@@ -1,5 +1,7 @@
 /** The calls that add a branch to the open session, or switch to one. */
 
+import { loadPack, withEverythingOnRefusal } from '../../assembly/on-demand/load.ts';
+import { loadSession } from '../loading/load-session.ts';
 import { movedTo, shownAt } from '../local-view/shown.ts';
 import type { KeptBranch } from '../open/branches.ts';
 import { call, type Problem } from '../open/call.ts';
@@ -8,7 +10,7 @@ import type { OpenSession } from '../open/open-session.ts';
 import { sameScenarioWords } from '../open/text/acts.ts';
 import { cursorAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { forkedAt, readSession, withInterventions } from '../run/page-session.ts';
+import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { firstDifference } from './carried.ts';
 import { forkRun } from './fork.ts';
 import { lastAct } from './intervention.ts';
@@ -46,7 +48,8 @@ export const branchService = (session: OpenSession) => ({
   /** The same for a branch in which another protocol runs the same scenario with the same acts. */
   keepProtocol: call({
     async full(cursor: number, protocol: string): Promise<Moved | Problem> {
-      const changed = underProtocol(session.run.session, protocol);
+      await loadPack(protocol);
+      const changed = await withEverythingOnRefusal(() => underProtocol(session.run.session, protocol));
       if ('problem' in changed) return changed;
       const next = await forkRun(session, changed, 0);
       const branch = keep(session, next, 0, sameScenarioWords(next.assembly.manifest.title));
@@ -65,7 +68,7 @@ async function adopt(
   act: string,
 ): Promise<Moved | Problem> {
   const before = session.run.session;
-  const adopted = readSession({ kind: 'json', value: file });
+  const adopted = await loadSession({ kind: 'json', value: file });
   if ('problem' in adopted) return adopted;
   const { replicas } = before.scenario.protocol;
   const found = adopted.scenario.protocol.replicas;

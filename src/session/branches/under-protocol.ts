@@ -4,8 +4,8 @@
  * session remembers what was not played, so that the page can name it.
  */
 
-import { known } from '../../assembly/known.ts';
 import { manifestOf } from '../../assembly/manifest-of.ts';
+import { known } from '../../assembly/on-demand/known.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { commandsFault } from '../../core/scenario/checks/cross-check.ts';
 import { changeFault, weightsFault } from '../../core/scenario/checks/members-check.ts';

@@ -1,6 +1,6 @@
 /** Explains why a rule exists: its pseudo-code, and the planted bugs that remove it, each with a scenario. */
 
-import { plantedBugs } from '../../assembly/catalogue/catalogue.ts';
+import { loaded } from '../../assembly/loaded.ts';
 import type { RuleId } from '../../core/kernel/ids.ts';
 import type { PseudoCode } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
@@ -28,6 +28,7 @@ export function whyRule(rule: RuleId, manifest: Manifest): Pick<RuleInspection, 
 
 /** The scenario that fails because of this bug. */
 function scenarioOf(bug: string, protocol: string): string | null {
+  const plantedBugs = loaded.packs.flatMap((pack) => pack.plantedBugs);
   const found = plantedBugs.find((one) => one.protocol.id === protocol && one.protocol.bugs?.includes(bug));
   return found?.id ?? null;
 }

@@ -15,31 +15,29 @@ import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
 import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.ts';
 
-/** It brings the checks, the catalogue and all protocols, which a checked scenario does not need. */
+/** They bring the checks and the catalogue, which a checked scenario does not need. */
 const reading = () => import('../run/page-session.ts');
-
-/** Listing the catalogue checks every scenario, so each session does it once. */
-const catalogues = new WeakMap<OpenSession, readonly CatalogueEntry[]>();
+const loading = () => import('./load-session.ts');
 
 export const loadingService = (session: OpenSession) => ({
+  /** With an id, only the entries of that scenario or protocol. The whole catalogue loads all protocols. */
   catalogue: call({
-    async full(): Promise<readonly CatalogueEntry[]> {
-      const entries = catalogues.get(session) ?? (await reading()).catalogueEntries();
-      catalogues.set(session, entries);
-      return entries;
-    },
+    full: async (id?: string, protocol?: string): Promise<readonly CatalogueEntry[]> =>
+      (await loading()).loadEntries(id, protocol),
     local: 'same',
   }),
   open: call({
     async full(source: SessionSource, host: HostKind, cursor?: number): Promise<Moved | Problem> {
       const read =
-        source.kind === 'checked' ? untouched(source.scenario) : (await reading()).readSession(source);
+        source.kind === 'checked' ? untouched(source.scenario) : await (await loading()).loadSession(source);
       if ('problem' in read) return read;
       const isBare = source.kind === 'catalogue' && source.edition === 1 && cursor === undefined;
       const opened = isBare ? (await reading()).asSeenToday(read) : read;
       session.host = host;
       const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
-      return { ...(await startOver(session, opened, cursor)), ...(corrected.length > 0 && { corrected }) };
+      const entry = source.kind === 'checked' ? null : (await loading()).entryOf(opened.scenario.id);
+      const moved = await startOver(session, opened, cursor);
+      return { ...moved, ...(corrected.length > 0 && { corrected }), ...(entry && { entry }) };
     },
     local: 'same',
   }),
@@ -47,7 +45,7 @@ export const loadingService = (session: OpenSession) => ({
   restart: call({
     async full(changes: RestartWith, cursor: number = 0): Promise<Moved | Problem> {
       const before = session.run.session;
-      const next = (await reading()).restartSession(before, changes);
+      const next = await (await loading()).loadRestart(before, changes);
       if ('problem' in next) return next;
       const act = { first: restartWords(changes), parts: 1 };
       const visit = { session: before, cursor: session.within(cursor), act, branch: null };

@@ -3,19 +3,16 @@
  * outside (links, files, header controls) is checked here. A problem leaves the session unchanged.
  */
 
-import { catalogueIds, findScenario, findSource } from '../../assembly/catalogue/catalogue.ts';
 import { correctedSince } from '../../assembly/catalogue/editions.ts';
-import { shelved } from '../../assembly/catalogue/shelves.ts';
-import { known } from '../../assembly/known.ts';
 import { manifestOf } from '../../assembly/manifest-of.ts';
-import { protocols } from '../../assembly/protocols.ts';
-import { workloadRows } from '../../assembly/workload.ts';
+import { findScenario, findSource, loadedIds } from '../../assembly/on-demand/catalogue.ts';
+import { known } from '../../assembly/on-demand/known.ts';
+import { rowsIn, withFileRows, workloadRows } from '../../assembly/workload.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import { accept, type Checked, listed } from '../../core/scenario/problem.ts';
-import { parseRows } from '../../core/scenario/rows/rows.ts';
-import { withFileRows, workloadFile } from '../../core/scenario/rows/workload.ts';
+import { workloadFile } from '../../core/scenario/rows/workload.ts';
 import type { Note, Row, Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import {
   checkCommands,
@@ -27,7 +24,7 @@ import {
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
 import type { Problem } from './problem.ts';
-import type { CatalogueEntry, RestartWith, RowsFile, SessionSource } from './sources.ts';
+import type { RestartWith, RowsFile, SessionSource } from './sources.ts';
 
 export interface PageSession {
   readonly scenario: Scenario;
@@ -47,20 +44,7 @@ export interface PageSession {
   readonly ringOnly?: true;
 }
 
-export function catalogueEntries(): readonly CatalogueEntry[] {
-  const own = (known.scenarios ?? []).map(({ id }) => id);
-  return [...new Set([...catalogueIds, ...own])].flatMap((id) => {
-    const scenario = findScenario(id, known);
-    if (scenario === null) return [];
-    const { title, story, protocol, seed } = scenario;
-    const { title: protocolTitle = protocol.id, spec } = protocols[protocol.id] ?? {};
-    const named = { protocol: protocol.id, protocolTitle, ...(spec && { solves: spec.solves }) };
-    return [
-      { id, title, story, ...named, replicas: protocol.replicas, seed, scenario, ...shelved(scenario) },
-    ];
-  });
-}
-
+/** It knows only what this thread has loaded. `loadSession()` loads what the source needs. */
 export function readSession(source: SessionSource): PageSession | Problem {
   if (source.kind === 'catalogue') {
     const { id, seed, edition = EDITION } = source;
@@ -175,7 +159,7 @@ function newRows(
   { scenario, rows }: PageSession,
   { file, insert }: RestartWith,
 ): Checked<readonly Row[]> | null {
-  if (file !== undefined) return parseRows(file.text, known.application, file.columns);
+  if (file !== undefined) return rowsIn({ ...file, application: known.application });
   if (insert === undefined) return null;
   const planned = rows.slice(0, scenario.workload.count ?? rows.length);
   return accept(planned.toSpliced(insert.after, 0, insert.row));
@@ -224,7 +208,7 @@ export function forkedAt(session: PageSession, cursor: number): PageSession {
 
 /** A file may name a scenario that this version does not have. */
 function noSuchScenario(id: string, where: string): string {
-  const expected = `expected a scenario of the catalogue (${listed(catalogueIds)})`;
+  const expected = `expected a scenario of the catalogue (${listed(loadedIds())})`;
   return `${expected}, found "${id.slice(0, 60)}"${where}`;
 }
 

@@ -8,7 +8,7 @@ import { idProblem } from '../../../src/assembly/own/manifest.ts';
 import { builtIn, packs } from '../../../src/assembly/protocols.ts';
 import { commentaryOf } from '../../../src/engine/captions.ts';
 import { labs } from '../../../src/labs/labs.ts';
-import { catalogueEntries } from '../../../src/session/run/page-session.ts';
+import { catalogueEntries } from '../../../src/session/loading/load-session.ts';
 import { loadFiles, template, unload } from '../../support/cli/own-protocols.ts';
 
 const refused =

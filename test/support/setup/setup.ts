@@ -7,5 +7,6 @@ import './same-data.ts';
 // A property test that fails must fail on every machine. `FC_SEED=123 npm test` tries other values.
 fc.configureGlobal({ seed: Number(process.env.FC_SEED ?? 2026) });
 
-// The next file runs in the same process, and must find only the built-in protocols.
-afterAll(async () => (await import('../../../src/assembly/known.ts')).setOwnProtocols());
+// Every file finds all built-in protocols loaded, whichever files ran before it in the same process.
+const { setOwnProtocols } = await import('../../../src/assembly/known.ts');
+afterAll(() => setOwnProtocols());

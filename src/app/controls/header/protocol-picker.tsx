@@ -2,24 +2,27 @@
 
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
+import { useState } from 'react';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { CLASSICS } from '../../routes/protocols.ts';
+import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 
 const BESIDE = 'The same run and faults, side by side with';
 
 export function ProtocolPicker() {
-  const catalogue = useUi((state) => state.catalogue);
+  const [isOpen, setOpen] = useState(false);
+  const catalogue = useCatalogue(isOpen);
   const protocol = useUi((state) => state.info?.protocol ?? null);
   const { open, compareProtocol } = useActions();
   if (protocol === null) return null;
-  const firsts = firstOfEach(catalogue);
+  const firsts = firstOfEach(catalogue ?? []);
   const classics = firsts.filter(({ solves = 'log' }) => solves !== 'log');
   const alike = firsts.filter(
     (entry) => entry.protocol !== protocol.id && (entry.solves ?? 'log') === (protocol.solves ?? 'log'),
   );
   return (
-    <DropdownMenu.Root modal={false}>
+    <DropdownMenu.Root modal={false} open={isOpen && catalogue !== null} onOpenChange={setOpen}>
       <DropdownMenu.Trigger
         className="button"
         aria-label={`Protocol: ${protocol.title}`}

@@ -12,8 +12,12 @@ import { entriesAbout } from './scenario-filter.ts';
 import { byOwner, type Group, shelvesOf, shortTitle } from './shelves.ts';
 import './scenario-list.css';
 
-export function ScenarioList({ onChosen }: { readonly onChosen: () => void }) {
-  const catalogue = useUi((state) => state.catalogue);
+interface ScenarioListProps {
+  readonly catalogue: readonly CatalogueEntry[];
+  readonly onChosen: () => void;
+}
+
+export function ScenarioList({ catalogue, onChosen }: ScenarioListProps) {
   const current = useUi((state) => state.info?.scenario.id ?? '');
   const { open } = useActions();
   const [words, setWords] = useState('');

@@ -2,6 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { isUnchanged } from '../../routes/session-link.ts';
+import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { ScenarioList } from './scenario-list.tsx';
@@ -9,6 +10,7 @@ import { shortTitle } from './shelves.ts';
 
 export function ScenarioPicker() {
   const [open, setOpen] = useState(false);
+  const entries = useCatalogue(open);
   const info = useUi((state) => state.info);
   const changed = useUi(({ info: run, catalogue }) => !isUnchanged(run?.session, catalogue));
   const title = info?.scenario.title ?? 'Scenario';
@@ -26,11 +28,11 @@ export function ScenarioPicker() {
       label="Scenarios"
       className="scenarios"
       align="start"
-      open={open}
+      open={open && entries !== null}
       onOpenChange={setOpen}
       onOpenAutoFocus={withoutKeyboard}
     >
-      <ScenarioList onChosen={() => setOpen(false)} />
+      <ScenarioList catalogue={entries ?? []} onChosen={() => setOpen(false)} />
     </DropDown>
   );
 }

@@ -11,6 +11,7 @@ import { Player } from '../../player/player.tsx';
 import { type ProtocolPlace, protocolIn } from '../../routes/protocol-place.ts';
 import { abouts } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
+import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { Reading } from './reading.tsx';
 import './protocol.css';
@@ -22,7 +23,7 @@ export function ProtocolScreen() {
 }
 
 function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonly about: About }) {
-  const runs = useUi((state) => state.catalogue).filter(({ protocol }) => protocol === place.id);
+  const runs = useCatalogue(true, place.id) ?? [];
   const isOpen = useUi((state) => state.info?.protocol.id === place.id);
   const chosen = (runs.find(({ id }) => id === place.run) ?? runs[0])?.id;
   const source = useMemo(() => chosen && ({ kind: 'catalogue', id: chosen } as const), [chosen]);

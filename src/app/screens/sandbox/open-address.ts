@@ -4,7 +4,7 @@ import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { takeBeside } from '../../routes/beside-link.ts';
 import { nearest } from '../../routes/nearest.ts';
 import { scenarioHash } from '../../routes/scenario-hash.ts';
-import { type Address, readHash } from '../../routes/session-link.ts';
+import { type Address, readHash, scenarioIn } from '../../routes/session-link.ts';
 import { applyPlace } from '../../routes/view-state.ts';
 import type { Page } from '../../store/hooks/use-store.ts';
 import { OPENING } from '../../store/state/opening.ts';
@@ -17,7 +17,8 @@ type Opener = Pick<Page, 'store' | 'engine'>;
  * @returns why the run was not opened; null if it was, even without a part of its place
  */
 export async function openAddress({ store, engine }: Opener, hash: string): Promise<string | null> {
-  const catalogue = await engine.catalogue();
+  const named = await scenarioIn(hash);
+  const catalogue = named === null ? [] : await engine.catalogue(named.id, named.protocol);
   const asked = await readHash(hash, catalogue);
   if (asked === null) return openAsked({ store, engine }, { source: OPENING });
   if ('problem' in asked) return refuse(store, { text: asked.problem });

@@ -93,7 +93,8 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     if (!done && what() === null) travel.questions.notify('undo', nothing);
     return done;
   };
-  const anew = ({ frame, info, corrected }: Moved): Partial<UiState> => ({
+  const anew = ({ frame, info, corrected, entry }: Moved): Partial<UiState> => ({
+    ...(entry && { catalogue: [entry, ...get().catalogue.filter(({ id }) => id !== entry.id)] }),
     notices: withNotice(
       get(),
       'edition',

@@ -62,6 +62,7 @@ export interface OpenFaultMenu {
 }
 
 export interface UiState extends ToolState, TeachingState {
+  /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
   /** Null until a session is open. Both change together. */
   readonly frame: Frame | null;

@@ -14,7 +14,7 @@ export function crossFault(scenario: Scenario, known: Known): Fault | null {
   return (
     protocolFault(scenario, known) ??
     applicationBugsFault(scenario, known) ??
-    networkFault(scenario) ??
+    networkFault(scenario, known) ??
     workloadFault(scenario, known) ??
     commandsFault(scenario, known, scenario.commands, ['commands']) ??
     hiddenFault(scenario, known) ??

@@ -1,19 +1,18 @@
 /** Checks the topology, regions and links of a scenario against its replicas and clients. */
 
 import { endsOf } from '../network-links.ts';
-import { expectedCity, findCity } from '../places/cities.ts';
 import { type Fault, firstFault, listed, show } from '../problem.ts';
-import type { Region, Scenario, ScenarioLink } from '../types.ts';
+import type { Known, Region, Scenario, ScenarioLink } from '../types.ts';
 import { delayFault, linkFault } from './link-check.ts';
 
 /** The first fault of the network, or null. */
-export function networkFault({ network, protocol, workload }: Scenario): Fault | null {
+export function networkFault({ network, protocol, workload }: Scenario, { cities }: Known): Fault | null {
   const { delayMs, regions = [], links } = network;
   const world = { replicas: protocol.replicas, clients: workload.clients };
   const fault =
     delayFault(delayMs, ['delayMs']) ??
     hubFault(network, world) ??
-    firstFault(regions, ['regions'], placeFault) ??
+    firstFault(regions, ['regions'], (region) => placeFault(region, cities)) ??
     regionsFault(regions, world) ??
     linksFault(links, world);
   return fault && { ...fault, path: ['network', ...fault.path] };
@@ -33,10 +32,10 @@ function hubFault({ topology }: Scenario['network'], { replicas }: World): Fault
   };
 }
 
-function placeFault({ name, city }: Region): Fault | null {
+function placeFault({ name, city }: Region, cities: Known['cities']): Fault | null {
   if (name === '') return { path: [], expected: 'the key "name" or "city"', found: 'neither' };
-  if (city === undefined || findCity(city) !== undefined) return null;
-  return { path: ['city'], expected: expectedCity(city), found: show(city) };
+  if (city === undefined || cities?.findCity(city) !== undefined) return null;
+  return { path: ['city'], expected: cities?.expectedCity(city) ?? 'no city', found: show(city) };
 }
 
 function regionsFault(regions: readonly Region[], world: World): Fault | null {

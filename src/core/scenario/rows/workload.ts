@@ -5,7 +5,7 @@ import { accept, type Checked, refuse } from '../problem.ts';
 import type { Scenario } from '../types.ts';
 import { builtinTransfers } from './builtin-transfers.ts';
 import type { Columns } from './columns.ts';
-import { parseRows } from './rows.ts';
+import type { parseRows } from './rows.ts';
 
 const filePrefix = 'file:';
 
@@ -22,6 +22,12 @@ export interface RowsFile {
   readonly columns?: Columns | undefined;
 }
 
+/** The caller brings the parser, so that a run without a file does not load it. */
+export type ParseRows = typeof parseRows;
+
+/** Parses the command file that the workload names. */
+type ReadFile = () => Checked<readonly Row[]>;
+
 /** The workloads `builtin:NAME` besides `transfers`, by name. */
 type Builtins = Readonly<Record<string, (count?: number) => readonly Row[]>>;
 
@@ -31,7 +37,7 @@ type Builtins = Readonly<Record<string, (count?: number) => readonly Row[]>>;
  */
 export function readWorkload(
   scenario: Scenario,
-  file: RowsFile | null,
+  file: ReadFile | null,
   builtins: Builtins,
 ): Checked<readonly Row[]> {
   const rows = sourceRows(scenario, file, builtins);
@@ -43,17 +49,7 @@ export function readWorkload(
   );
 }
 
-/** Copies the rows of the command file into the scenario, so that a saved session opens without the file. */
-export function withFileRows(scenario: Scenario, file: RowsFile): Checked<Scenario> {
-  const rows = readWorkload(scenario, file, {});
-  if (!rows.ok) return rows;
-  return accept({
-    ...scenario,
-    workload: { ...scenario.workload, source: 'inline', commands: rows.value },
-  });
-}
-
-function sourceRows(scenario: Scenario, file: RowsFile | null, builtins: Builtins): Checked<readonly Row[]> {
+function sourceRows(scenario: Scenario, file: ReadFile | null, builtins: Builtins): Checked<readonly Row[]> {
   const { source, commands, count } = scenario.workload;
   if (source === 'inline') return accept(commands);
   if (source === 'builtin:transfers') return accept(builtinTransfers(count));
@@ -61,6 +57,6 @@ function sourceRows(scenario: Scenario, file: RowsFile | null, builtins: Builtin
   if (builtin !== undefined) return accept(builtin(count));
   const name = workloadFile(scenario) ?? '';
   if (file === null) return refuse(`expected the text of ${name}, found nothing, at /workload/source`);
-  const rows = parseRows(file.text, file.application, file.columns);
+  const rows = file();
   return rows.ok ? rows : refuse(`${name}: ${rows.problem}`);
 }

@@ -1,4 +1,5 @@
 /** Begins a game. It first reads every line that the game may need later, so that no mistake waits. */
+import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { type Line, required, single } from '../../script/model/lines.ts';
 import { expected, unlessNotNow } from '../../script/model/mistake.ts';
@@ -14,6 +15,7 @@ import { type Game, newTry } from './state.ts';
 
 /** @param seed counts only if the challenge lets others choose it */
 export async function beginGame(challenge: Challenge, seed?: number): Promise<Game> {
+  await loadPack(challenge.protocol);
   const variation = { language: challenge.language, ...(challenge.seed !== 'fixed' && { seed }) };
   const played = await playLines(challenge.scene, null, variation);
   invariant(played !== null, 'expected the scenario that a challenge must have');

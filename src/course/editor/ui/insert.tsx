@@ -1,6 +1,6 @@
 /** The buttons that put lines into the text. They follow the kind of file that the caret is in. */
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
-import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { useCatalogue } from '../../../app/store/hooks/use-catalogue.ts';
 import {
   type Edit,
   QUESTIONS,
@@ -97,7 +97,7 @@ function ForChallenge({ writing, apply }: InsertProps) {
 const GROUPS = { act: 'Acts', claim: 'Claims: true or false', value: 'Values: fill a blank' } as const;
 
 function Phrases({ writing, apply }: InsertProps) {
-  const catalogue = useUi((state) => state.catalogue);
+  const catalogue = useCatalogue(true) ?? [];
   const lines = [...writing.text.matchAll(/^ *(scenario: .*)/gm)];
   const line = (lines.findLast(({ index }) => index <= writing.from) ?? lines[0])?.[1] ?? '';
   const { value: examples } = useAsk(line, (engine) => engine.examplesFor(line));

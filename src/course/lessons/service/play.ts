@@ -2,6 +2,7 @@
  * Plays a lesson, one step after the other, with every answer. Its runs are separate from the one that the
  * page has open. Equal sessions have equal traces, so a cursor means the same in both.
  */
+import { loadPack } from '../../../assembly/on-demand/load.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { sessionFile } from '../../../session/run/session-data.ts';
 import { headingAndRest, wordCount } from '../../script/model/caption.ts';
@@ -20,6 +21,7 @@ import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
 /** Throws a `Mistake` at the first one. */
 export async function* playLesson(text: string, asked: Variation): AsyncGenerator<PlayedStep, void> {
   const { head, steps } = readLesson(text);
+  await loadPack(single(head.lines, 'protocol')?.text);
   const variation = { ...asked, language: languageOf(head) };
   let before: Scene | null = null;
   for (const step of steps) {

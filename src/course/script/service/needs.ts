@@ -1,10 +1,10 @@
 /** What a phrase needs of a protocol. Without it, a claim would be false or true for no reason of the run. */
-import { packs } from '../../../assembly/protocols.ts';
+import { loaded } from '../../../assembly/loaded.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import { viewWordFor } from '../../../session/frames/task.ts';
 import { Mistake } from '../model/mistake.ts';
 
-type Pack = (typeof packs)[number];
+type Pack = (typeof loaded.packs)[number];
 
 /** A user's protocol has no pack, and gets the benefit of the doubt. */
 const lacks = {
@@ -20,7 +20,7 @@ export type Need = keyof typeof lacks;
 
 /** Throws a `Mistake` at the first need that the protocol does not meet. */
 export function checkNeeds(needs: readonly Need[], text: string, manifest: Manifest): void {
-  const pack = packs.find(({ definition }) => definition.id === manifest.id);
+  const pack = loaded.packs.find(({ definition }) => definition.id === manifest.id);
   const need = needs.find((one) => lacks[one](manifest, pack));
   if (need !== undefined)
     throw new Mistake(

@@ -2,7 +2,7 @@
  * A phrase is a form of words with slots, such as `<replica> sends <type>[ to <to>]`. The tables of claims,
  * values and acts are lists of phrases. This file finds the phrase that a text has, and reads its slots.
  */
-import { known } from '../../../assembly/known.ts';
+import { known } from '../../../assembly/on-demand/known.ts';
 import type { ClientId, Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { readJson } from '../../../core/scenario/formats/json.ts';
 import { readNumber } from '../../../core/scenario/formats/numbers.ts';

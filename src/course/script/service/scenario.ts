@@ -1,7 +1,9 @@
 /** Makes a session of the lines `scenario:` and `with:`. */
-import { catalogueIds, findSource } from '../../../assembly/catalogue/catalogue.ts';
-import { known } from '../../../assembly/known.ts';
-import { type PageSession, readSession } from '../../../session/run/page-session.ts';
+import { findSource, loadedIds } from '../../../assembly/on-demand/catalogue.ts';
+import { known } from '../../../assembly/on-demand/known.ts';
+import { loadCatalogued } from '../../../assembly/on-demand/load.ts';
+import { loadNamedIn, loadSession } from '../../../session/loading/load-session.ts';
+import type { PageSession } from '../../../session/run/page-session.ts';
 import type { Line } from '../model/lines.ts';
 import { expected, Mistake, oneOf } from '../model/mistake.ts';
 import { atLine } from './at-line.ts';
@@ -36,12 +38,16 @@ export async function sessionOf(
   { replicas, seed }: Variation,
 ): Promise<PageSession> {
   const isOwn = scenario.text.startsWith('{');
+  if (!isOwn) await loadCatalogued(scenario.text);
   const source = await atLine(scenario, () =>
-    isOwn ? objectIn(scenario.text) : findSource(oneOf('a scenario', catalogueIds, scenario.text), known),
+    isOwn ? objectIn(scenario.text) : findSource(oneOf('a scenario', loadedIds(), scenario.text), known),
   );
   let value = merged(source, { ...(!isOwn && UNTOLD), seed, protocol: { replicas } });
-  for (const line of withs) value = merged(value, await atLine(line, () => changeIn(line.text, value)));
-  const session = readSession({ kind: 'json', value });
+  for (const line of withs) {
+    await loadNamedIn(value);
+    value = merged(value, await atLine(line, () => changeIn(line.text, value)));
+  }
+  const session = await loadSession({ kind: 'json', value });
   if (!('problem' in session)) return session;
   throw new Mistake(`${session.problem} of the scenario`, (withs.at(-1) ?? scenario).line);
 }

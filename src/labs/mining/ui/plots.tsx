@@ -1,6 +1,6 @@
 /** The plots of the lab: what chance gives in many races, against the formulas. */
 import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
-import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { useCatalogue } from '../../../app/store/hooks/use-catalogue.ts';
 import { selfishByLaw, undoneByLaw, undoneByPaper } from '../model/races.ts';
 import { miningWords as words } from '../text/mining.ts';
 import type { Dot } from './gap-plot.tsx';
@@ -126,6 +126,6 @@ export function Selfish() {
 
 /** The plots need no protocol. They link to its scenarios if the catalogue has them. */
 function Watch({ scenario, text }: { readonly scenario: string; readonly text: string }) {
-  const entry = useUi(({ catalogue }) => catalogue.find(({ id }) => id === scenario));
+  const entry = useCatalogue(true, scenario)?.find(({ id }) => id === scenario);
   return entry && <a href={scenarioHash(entry.protocol, scenario)}>{text}</a>;
 }

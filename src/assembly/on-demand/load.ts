@@ -1,0 +1,58 @@
+/**
+ * Loads the pack that a run needs, and no other. Each function only guesses where to look. If the guess
+ * fails, everything is loaded, so no result depends on it (ADR 10).
+ */
+import type { Pack } from '../../protocols/pack.ts';
+import { loadProtocol } from '../load-protocol.ts';
+import { loaded } from '../loaded.ts';
+import { loadedSources } from './catalogue.ts';
+
+/** The ids of its scenarios do not begin with its own. */
+const FIRST_PACK = 'pbft';
+
+export async function loadEverything(): Promise<void> {
+  await import('../known.ts');
+}
+
+/** Loads the pack of this name, if there is one. */
+export async function loadPack(id: unknown): Promise<void> {
+  // Only the server of `quorumscope try` sets this value. Its protocol may replace any pack.
+  if ('ownProtocol' in globalThis) await loadEverything();
+  if (typeof id !== 'string' || !/^[a-z-]{1,40}$/.test(id) || hasPack(id)) return;
+  const [file] = await Promise.all([import(`../../protocols/${id}/pack.ts`), loadProtocol(id)]).catch(
+    () => [],
+  );
+  if (file !== undefined && !hasPack(id)) loaded.packs = [...loaded.packs, ...Object.values<Pack>(file)];
+}
+
+function hasPack(id: string): boolean {
+  return loaded.isComplete || loaded.packs.some(({ definition }) => definition.id === id);
+}
+
+/**
+ * Loads the scenario of the catalogue, or the protocol, that has this id.
+ * @param protocol the protocol that a link names beside the id
+ */
+export async function loadCatalogued(id: string, protocol?: string): Promise<void> {
+  const [first, second] = id.split('-');
+  for (const guess of [null, protocol, first, `${first}-${second}`, FIRST_PACK]) {
+    await loadPack(guess);
+    const source = loadedSources().find((candidate) => candidate.id === id);
+    if (source !== undefined) return loadPack(source.protocol.id);
+    if (hasPack(id)) return;
+  }
+  await loadEverything();
+}
+
+/** Loads the reader of CSV and JSON files with rows. */
+export async function loadRowParser(): Promise<void> {
+  loaded.parseRows ??= (await import('../../core/scenario/rows/rows.ts')).parseRows;
+}
+
+/** Repeats a check that refuses, with everything loaded. So its sentence lists all that exists. */
+export async function withEverythingOnRefusal<Result extends object>(check: () => Result): Promise<Result> {
+  const result = check();
+  if (loaded.isComplete || !('problem' in result)) return result;
+  await loadEverything();
+  return check();
+}

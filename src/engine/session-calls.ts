@@ -1,0 +1,22 @@
+/**
+ * The services that act on the open run or look into it. They load together, and need no further protocol.
+ */
+import { accountabilityService } from '../session/accountability/service.ts';
+import { actsService } from '../session/branches/acts-service.ts';
+import { comparisonService } from '../session/branches/comparison-service.ts';
+import { branchService } from '../session/branches/service.ts';
+import { inspectionService } from '../session/inspection/service.ts';
+import { lieService } from '../session/lies/service.ts';
+import { localViewService } from '../session/local-view/service.ts';
+import { timelineService } from '../session/timeline/service.ts';
+
+export const sessionServices = [
+  actsService,
+  branchService,
+  comparisonService,
+  timelineService,
+  inspectionService,
+  accountabilityService,
+  lieService,
+  localViewService,
+] as const;
