@@ -8,6 +8,7 @@ import { offline } from './scripts/offline.mjs';
 import { fewFiles, preloaded, workersInOneBuild } from './scripts/page/chunks.mjs';
 import { classicScripts } from './scripts/page/classic.mjs';
 import { guide } from './scripts/page/guide.mjs';
+import { lessonHeadings } from './scripts/page/headings.mjs';
 import { licences } from './scripts/page/licences.mjs';
 
 export default defineConfig({
@@ -16,6 +17,7 @@ export default defineConfig({
     react(),
     plainWhileDeveloping(),
     workersInOneBuild(),
+    lessonHeadings(),
     licences(),
     guide(),
     classicScripts(),

@@ -20,6 +20,7 @@ import { lazyPart } from './app/widgets/lazy-part.tsx';
 import { createEngineClient } from './engine/client.ts';
 import './app/theme/theme.css';
 import './app/theme/screens.css';
+import './app/theme/loading.css';
 
 const Embed = lazyPart(
   () => import('./app/shell/embed/embed.tsx'),

@@ -41,7 +41,7 @@ export function classicScripts() {
 /** @param {string} path of the classic script */
 function starter(path) {
   return `if (self.quorumscope === undefined && (parent !== self || origin === 'null' && location.protocol !== 'file:')) {
-  document.getElementById('root').replaceChildren();
+  document.querySelector('.from-disk')?.remove();
   document.head.append(Object.assign(document.createElement('script'), { src: './${path}' }));
 }
 `;

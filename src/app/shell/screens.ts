@@ -3,72 +3,72 @@
 import type { ComponentType } from 'react';
 import type { Screen } from '../routes/screens.ts';
 import { LabScreen } from '../screens/labs/lab-screen.tsx';
-import { lazyPart } from '../widgets/lazy-part.tsx';
+import { lazyScreen } from '../widgets/lazy-part.tsx';
 
 export const SCREENS: Readonly<Record<Screen, ComponentType>> = {
-  home: lazyPart(
+  home: lazyScreen(
     () => import('../screens/home/home.tsx'),
     (module) => module.Home,
   ),
-  learn: lazyPart(
+  learn: lazyScreen(
     () => import('../../course/doors/ui/learn-screen.tsx'),
     (module) => module.LearnScreen,
   ),
-  lesson: lazyPart(
+  lesson: lazyScreen(
     () => import('../screens/lesson/lesson-screen.tsx'),
     (module) => module.LessonScreen,
   ),
-  write: lazyPart(
+  write: lazyScreen(
     () => import('../../course/editor/ui/write-screen.tsx'),
     (module) => module.WriteScreen,
   ),
-  course: lazyPart(
+  course: lazyScreen(
     () => import('../../course/doors/ui/course-screen.tsx'),
     (module) => module.CourseScreen,
   ),
-  protocol: lazyPart(
+  protocol: lazyScreen(
     () => import('../screens/protocol/protocol-screen.tsx'),
     (module) => module.ProtocolScreen,
   ),
-  terms: lazyPart(
+  terms: lazyScreen(
     () => import('../screens/terms/terms-screen.tsx'),
     (module) => module.TermsScreen,
   ),
-  challenges: lazyPart(
+  challenges: lazyScreen(
     () => import('../../course/doors/ui/challenges-screen.tsx'),
     (module) => module.ChallengesScreen,
   ),
-  challenge: lazyPart(
+  challenge: lazyScreen(
     () => import('../../course/challenges/ui/challenge-screen.tsx'),
     (module) => module.ChallengeScreen,
   ),
-  labs: lazyPart(
+  labs: lazyScreen(
     () => import('../screens/labs/labs-screen.tsx'),
     (module) => module.LabsScreen,
   ),
   // It only chooses the lab's page, which loads later.
   lab: LabScreen,
-  sandbox: lazyPart(
+  sandbox: lazyScreen(
     () => import('../screens/sandbox/sandbox.tsx'),
     (module) => module.Sandbox,
   ),
-  grade: lazyPart(
+  grade: lazyScreen(
     () => import('../../course/grading/ui/grade-screen.tsx'),
     (module) => module.GradeScreen,
   ),
-  assign: lazyPart(
+  assign: lazyScreen(
     () => import('../../course/sites/ui/assign-screen.tsx'),
     (module) => module.AssignScreen,
   ),
-  embed: lazyPart(
+  embed: lazyScreen(
     () => import('../../course/doors/ui/embed-screen.tsx'),
     (module) => module.EmbedScreen,
   ),
-  own: lazyPart(
+  own: lazyScreen(
     () => import('../screens/own/own-screen.tsx'),
     (module) => module.OwnScreen,
   ),
-  teach: lazyPart(
+  teach: lazyScreen(
     () => import('../../course/doors/ui/teach-screen.tsx'),
     (module) => module.TeachScreen,
   ),

@@ -12,6 +12,7 @@ import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { linkWords } from '../widgets/geometry/link-words.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
+import { Loading } from '../widgets/loading.tsx';
 import { useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Foot } from './foot.tsx';
@@ -47,6 +48,7 @@ const MessageMenu = lazyPart(
 export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
+  const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   // The clock of the rounds takes the place of a client.
@@ -65,6 +67,7 @@ export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   );
   return (
     <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
+      {isLoading && <Loading />}
       {frame !== null && info !== null && layout !== null && <Drawn {...{ frame, info, layout, isAlone }} />}
     </section>
   );

@@ -4,6 +4,7 @@
  * the whole page, because its files belong together, but only if the server answers.
  */
 import { type ComponentType, createElement, type ReactNode, useState, useSyncExternalStore } from 'react';
+import { Loading } from './loading.tsx';
 import { PartBoundary } from './part-boundary.tsx';
 
 const begun = new Set<Promise<void>>();
@@ -39,7 +40,15 @@ export function lazyPart<M, P extends object>(
   };
 }
 
-function NotLoaded() {
+/** A part that fills the window. A figure says that it loads. */
+export function lazyScreen<M, P extends object>(
+  load: () => Promise<M>,
+  pick: (module: M) => (props: P) => ReactNode,
+): ComponentType<P> {
+  return lazyPart(load, pick, <Loading />);
+}
+
+export function NotLoaded() {
   const [silent, setSilent] = useState(false);
   const again = async () => {
     setSilent(false);

@@ -26,6 +26,11 @@ export const loadingService = (session: OpenSession) => ({
       (await loading()).loadEntries(id, protocol),
     local: 'same',
   }),
+  /** The entry that a link to this scenario can refer to. It loads no pack, so it may be null. */
+  entry: call({
+    full: async (id: string): Promise<CatalogueEntry | null> => (await loading()).entryOf(id),
+    local: 'same',
+  }),
   open: call({
     async full(source: SessionSource, host: HostKind, cursor?: number): Promise<Moved | Problem> {
       const read =
@@ -35,9 +40,7 @@ export const loadingService = (session: OpenSession) => ({
       const opened = isBare ? (await reading()).asSeenToday(read) : read;
       session.host = host;
       const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
-      const entry = source.kind === 'checked' ? null : (await loading()).entryOf(opened.scenario.id);
-      const moved = await startOver(session, opened, cursor);
-      return { ...moved, ...(corrected.length > 0 && { corrected }), ...(entry && { entry }) };
+      return { ...(await startOver(session, opened, cursor)), ...(corrected.length > 0 && { corrected }) };
     },
     local: 'same',
   }),

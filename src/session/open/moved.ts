@@ -2,7 +2,6 @@
 
 import type { Frame } from '../frames/frame.ts';
 import type { Stop } from '../frames/stop.ts';
-import type { CatalogueEntry } from '../run/sources.ts';
 import type { RunInfo } from './run-info.ts';
 
 export interface Moved {
@@ -14,8 +13,6 @@ export interface Moved {
   readonly taken?: readonly { readonly type: string; readonly count: number }[];
   /** Corrected rules by which an older session may run differently now; absent: none. */
   readonly corrected?: readonly string[];
-  /** The entry with the id of the scenario that has just been opened. Its links refer to that. */
-  readonly entry?: CatalogueEntry;
   /** The number of this delivery in the run, from 1; absent: another move, or counting takes too long. */
   readonly round?: number;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */

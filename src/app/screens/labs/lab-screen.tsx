@@ -2,9 +2,9 @@
 
 import { labIn, labPages } from '../../routes/labs.ts';
 import { useHash } from '../../routes/use-route.ts';
-import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { lazyScreen } from '../../widgets/lazy-part.tsx';
 
-const pages = new Map([...labPages].map(([path, page]) => [path, lazyPart(page, (Page) => Page)]));
+const pages = new Map([...labPages].map(([path, page]) => [path, lazyScreen(page, (Page) => Page)]));
 
 export function LabScreen() {
   const Page = pages.get(labIn(useHash()) ?? '');

@@ -13,6 +13,7 @@ import { abouts } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { Loading } from '../../widgets/loading.tsx';
 import { Reading } from './reading.tsx';
 import './protocol.css';
 
@@ -42,7 +43,7 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
             {about.title} has no run “{place.run.slice(0, 40)}”, so this is its first one.
           </p>
         )}
-        {source && <Player source={source} autoplay={place.part === undefined} />}
+        {source ? <Player source={source} autoplay={place.part === undefined} /> : <Loading />}
       </div>
       {isOpen && <Reading place={place} about={about} runs={runs} />}
     </main>

@@ -2,14 +2,14 @@
 import { screenOf } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { type Page, PageContext } from '../../store/hooks/use-store.ts';
-import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { lazyScreen } from '../../widgets/lazy-part.tsx';
 import { Shown } from '../app.tsx';
 import { InFull } from './in-full.tsx';
 import './embed.css';
 import './labs.css';
 import './low.css';
 
-const EmbeddedRun = lazyPart(
+const EmbeddedRun = lazyScreen(
   () => import('./run.tsx'),
   (module) => module.EmbeddedRun,
 );

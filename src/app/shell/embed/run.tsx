@@ -11,6 +11,7 @@ import { LiveSentence } from '../../stage/live-sentence.tsx';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { SENTENCES } from '../../store/state/circumstances.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
+import { Loading } from '../../widgets/loading.tsx';
 import { useTitle } from '../../widgets/use-title.ts';
 
 interface Opened {
@@ -29,7 +30,7 @@ export function EmbeddedRun() {
   if (opened === null)
     return (
       <main className="reading" aria-busy>
-        <p className="hint">The run is loading …</p>
+        <Loading />
       </main>
     );
   if (opened.problem !== null)

@@ -1,10 +1,12 @@
 /** All store actions that call the engine: open, restart, move, act, undo, branches. */
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import type { Problem } from '../../../session/open/call.ts';
 import type { Moved } from '../../../session/open/moved.ts';
 import { actWords, keptWords } from '../../../session/open/text/acts.ts';
 import type { Move } from '../../../session/playback/move.ts';
 import { actSpoken, partsSpoken, placeSpoken } from '../../../session/playback/text/speech.ts';
 import { correctedWords } from '../../../session/playback/text/stops.ts';
+import type { SessionSource } from '../../../session/run/sources.ts';
 import { Travel } from '../playback/travel.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { NO_FILTER } from '../state/filter.ts';
@@ -93,8 +95,7 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     if (!done && what() === null) travel.questions.notify('undo', nothing);
     return done;
   };
-  const anew = ({ frame, info, corrected, entry }: Moved): Partial<UiState> => ({
-    ...(entry && { catalogue: [entry, ...get().catalogue.filter(({ id }) => id !== entry.id)] }),
+  const anew = ({ frame, info, corrected }: Moved): Partial<UiState> => ({
     notices: withNotice(
       get(),
       'edition',
@@ -104,7 +105,8 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     spoken: placeSpoken(frame, info.scenario.title),
   });
   return {
-    open: (source, cursor) => travel.jump('scenario', () => engine.open(source, 'workers', cursor), anew),
+    open: (source, cursor) =>
+      travel.jump('scenario', () => openWithEntry(engine, store, source, cursor), anew),
     restart: (changes, control = 'parameters') =>
       travel.jump(control, () => engine.restart(changes, get().cursor), anew),
     intervene: (intervention, control = 'faults') =>
@@ -133,6 +135,23 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     setLocalViewBeside: (viewer) => travel.beside.showLocalView(viewer),
     openMinimal: () => openMinimal(dependencies, store, travel),
   };
+}
+
+/**
+ * The store gets the scenario's entry of the catalogue first, because the run's address is written at once.
+ */
+async function openWithEntry(
+  engine: Dependencies['engine'],
+  store: UiStore,
+  source: SessionSource,
+  cursor: number | undefined,
+): Promise<Moved | Problem> {
+  const moved = await engine.open(source, 'workers', cursor);
+  if ('problem' in moved || source.kind === 'checked') return moved;
+  const { id } = moved.info.scenario;
+  const entry = store.getState().catalogue.some((known) => known.id === id) ? null : await engine.entry(id);
+  if (entry !== null) store.setState(({ catalogue }) => ({ catalogue: [...catalogue, entry] }));
+  return moved;
 }
 
 /** Clears all that refers to replicas, slots, messages or a ledger that the new run may not have. */

@@ -5,20 +5,22 @@ import { isEmbedded } from '../../../app/routes/embed.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
+import { NotLoaded } from '../../../app/widgets/lazy-part.tsx';
 import { Frame, NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { type Play, usePlay } from '../../frame/ui/use-play.ts';
 import { type Found, find, type InCourse } from '../../path/ui/linked.ts';
+import { useText } from '../../path/ui/texts.ts';
 import { type Challenge, readChallenge } from '../model/challenge.ts';
 import { scoreWords } from '../model/score.ts';
 import { DELIVER, NEXT_TRY, type Turn, WAIT } from '../model/standing.ts';
 import { ActMenu, Offers, type OpenMenu } from './act-menu.tsx';
-import { challenges } from './built-in.ts';
 import { keptOf } from './challenge-progress.ts';
 import { Evidence } from './evidence.tsx';
 import { begin, type Game, hinted, predicted, scoreOf, startAgain, take, undo } from './game.ts';
 import { HandInButton, playWith } from './hand-in-form.tsx';
 import { Head, timeWords } from './head.tsx';
 import { Task } from './task.tsx';
+import { useNextChallenge } from './use-next-challenge.ts';
 import '../../../app/widgets/shared.css';
 import './challenge.css';
 
@@ -30,6 +32,9 @@ const WITH_RING = ['ring', 'both', 'ring and votes'];
 export function ChallengeScreen() {
   const hash = useHash();
   const read = routes.challenge.read(hash);
+  const text = useText('challenge', read?.ok ? read.value.id : '');
+  if (text === 'failed') return <NotLoaded />;
+  if (text === 'loading') return <NotOpen door="challenges" what="challenge" problem={null} />;
   if (!read?.ok) return <NotOpen door="challenges" what="challenge" problem={read?.problem ?? null} />;
   const { id, seed, file } = read.value;
   const found = find({ kind: 'challenge', id }, file, readChallenge);
@@ -52,6 +57,7 @@ function Played({ game, course, busy, change }: PlayedProps) {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const { challenge, standing } = game;
   const { offers, outcome, show } = standing;
+  const next = useNextChallenge(challenge.id, outcome === 'solved' && course === null && !isEmbedded());
   const press = (turn: Turn) => {
     setMenu(null);
     change((page, now) => take(page, now, turn));
@@ -83,7 +89,9 @@ function Played({ game, course, busy, change }: PlayedProps) {
       }
       buttons={buttonsOf(game, change)}
       second={outcome === null ? wait : undefined}
-      main={outcome === null ? { label: DELIVER, act: () => press(DELIVER) } : onwards(game, course, change)}
+      main={
+        outcome === null ? { label: DELIVER, act: () => press(DELIVER) } : onwards(game, course, change, next)
+      }
       busy={busy}
     >
       <Table game={game} menu={busy ? null : menu} setMenu={setMenu} press={press} />
@@ -125,16 +133,11 @@ function buttonsOf({ challenge, standing, turns, hints }: Game, change: Change):
 }
 
 /** The main button at the end of a try. */
-function onwards({ standing, challenge }: Game, course: InCourse | null, change: Change): Press {
+function onwards({ standing }: Game, course: InCourse | null, change: Change, next: Press): Press {
   if (standing.outcome !== 'solved') return { label: NEXT_TRY, act: () => change(startAgain) };
   if (course !== null) return { label: course.next.label, act: () => location.assign(course.next.hash) };
   if (isEmbedded()) return { label: 'Play again', act: () => change(startAgain) };
-  const next = challenges.find((_, at) => challenges[at - 1]?.id === challenge.id);
-  const hash = next === undefined ? '#/challenges' : routes.challenge.hash({ id: next.id });
-  return {
-    label: next === undefined ? 'All challenges' : 'Next challenge',
-    act: () => location.assign(hash),
-  };
+  return next;
 }
 
 interface TableProps {

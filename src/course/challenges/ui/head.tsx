@@ -2,7 +2,7 @@
 import { Check, Trophy, X } from 'lucide-react';
 import { routes } from '../../../app/routes/routes.ts';
 import { grouped } from '../../../core/text/names.ts';
-import { path } from '../../path/ui/built-in.ts';
+import { lessonHeadings } from '../../path/ui/headings.ts';
 import { compareScores, scoreWords } from '../model/score.ts';
 import type { Outcome } from '../model/standing.ts';
 import { type Game, scoreOf } from './game.ts';
@@ -11,7 +11,7 @@ export function Head({ game }: { readonly game: Game }) {
   const { words, checklist, outcome, says, counted, ms } = game.standing;
   const { tries, endMs } = game.challenge;
   const [heading, rest] = outcome === null ? [] : verdicts[outcome](game);
-  const lesson = path.find(({ id }) => id === game.challenge.lesson);
+  const lesson = lessonHeadings.find(({ id }) => id === game.challenge.lesson);
   const isCounted = outcome === 'solved' || outcome === 'tried';
   return (
     <div className="challenge-head" data-in-view>

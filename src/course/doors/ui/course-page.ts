@@ -9,6 +9,7 @@ import { type Course, type CourseItem, readCourse } from '../../path/model/cours
 import { textInLink } from '../../path/model/file-link.ts';
 import { outlineOf } from '../../path/model/path.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
+import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
 import { problemOf } from '../../script/model/mistake.ts';
 

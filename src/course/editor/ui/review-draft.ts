@@ -6,6 +6,7 @@ import type { Engine } from '../../../engine/engine.ts';
 import { readCourse } from '../../path/model/course.ts';
 import { OWN } from '../../path/model/file-link.ts';
 import { forStudents } from '../../path/model/own-file.ts';
+import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
 import { kindOfDraft, partAt, stepAt } from '../model/places.ts';
 import { type Finding, findingOf, type Review } from '../model/review.ts';

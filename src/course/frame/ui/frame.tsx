@@ -7,6 +7,7 @@ import { Crumbs } from '../../../app/parts/crumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
 import { DOORS, type Door } from '../../../app/routes/screens.ts';
 import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Link } from '../../path/ui/linked.ts';
 import './frame.css';
@@ -91,6 +92,7 @@ export function NotOpen({ door, what, problem }: NotOpenProps) {
       <h1 className={problem === null ? 'visually-hidden' : undefined}>
         {problem === null ? `The ${what} is loading` : `This ${what} could not be opened`}
       </h1>
+      {problem === null && <Loading />}
       {problem !== null && (
         <p role="alert">
           {wholeSentence(problem)} See all in <a href={`#/${door}`}>{DOORS[door]}</a>.

@@ -5,7 +5,7 @@ import { routes } from '../../../app/routes/routes.ts';
 import type { Problem } from '../../../session/open/call.ts';
 import { OWN } from '../../path/model/file-link.ts';
 import { type Cue, type LessonOutline, type LessonRef, outlineOf } from '../../path/model/path.ts';
-import { path } from '../../path/ui/built-in.ts';
+import { lessonHeadings } from '../../path/ui/headings.ts';
 import { find, type InCourse } from '../../path/ui/linked.ts';
 import type { Press } from './frame.tsx';
 
@@ -63,9 +63,9 @@ export function onwards(place: LessonPlace): Press {
   if (step < outline.steps.length)
     return { label: 'Next', act: () => replacePlace({ ...place, step: step + 1 }) };
   if (course !== null) return { label: course.next.label, act: () => location.assign(course.next.hash) };
-  const at = path.findIndex(({ id }) => id === outline.id);
+  const at = lessonHeadings.findIndex(({ id }) => id === outline.id);
   if (at < 0 || isEmbedded()) return { label: 'Start again', act: () => replacePlace({ ...place, step: 1 }) };
-  const next = path[at + 1];
+  const next = lessonHeadings[at + 1];
   if (next === undefined) return { label: 'To the challenges', act: () => location.assign('#/challenges') };
   const hash = routes.lesson.hash({ lesson: next.id, present: presenting ? 1 : undefined });
   return { label: 'Next lesson', act: () => location.assign(hash) };

@@ -64,6 +64,14 @@ export function outlineOf(file: CourseFile): LessonOutline {
   };
 }
 
+/** @param texts by the path of the file */
+export function filesIn(texts: Readonly<Record<string, string>>, kind: string): readonly CourseFile[] {
+  return Object.entries(texts).flatMap(([name, text]) => {
+    const [, id = '', found] = /([^/]+)\.(\w+)\.txt$/.exec(name) ?? [];
+    return found === kind ? [{ id, text }] : [];
+  });
+}
+
 /** In the order in which they are taught. A file without a number, such as a lecture, has no place there. */
 export function pathOf(files: readonly CourseFile[]): readonly LessonOutline[] {
   const rank = ({ number }: LessonOutline): string => number.replace(/\d+/g, (part) => part.padStart(4, '0'));

@@ -1,5 +1,6 @@
 /** The lessons and challenges that come with the page. They are found by their place, also in the labs. */
-import { type CourseFile, type LessonOutline, pathOf } from '../model/path.ts';
+import { type CourseFile, filesIn, type LessonOutline, pathOf } from '../model/path.ts';
+import { addText } from './texts.ts';
 
 const texts = import.meta.glob<string>(['../../files/*/*.txt', '../../../labs/*/course/*.txt'], {
   query: '?raw',
@@ -7,11 +8,10 @@ const texts = import.meta.glob<string>(['../../files/*/*.txt', '../../../labs/*/
   eager: true,
 });
 
+for (const [name, text] of Object.entries(texts)) addText(name, text);
+
 export function builtIn(kind: 'lesson' | 'challenge'): readonly CourseFile[] {
-  return Object.entries(texts).flatMap(([name, text]) => {
-    const [, id = '', found] = /([^/]+)\.(\w+)\.txt$/.exec(name) ?? [];
-    return found === kind ? [{ id, text }] : [];
-  });
+  return filesIn(texts, kind);
 }
 
 export const path: readonly LessonOutline[] = pathOf(builtIn('lesson'));

@@ -4,7 +4,7 @@
  */
 import type { LessonRef } from '../model/path.ts';
 import { merged, type Progress, readProgress, type Steps } from '../model/progress.ts';
-import { path } from './built-in.ts';
+import { lessonHeadings } from './headings.ts';
 import { load, save } from './stored.ts';
 
 const KEY = 'quorumscope.lessons.2';
@@ -45,12 +45,12 @@ export function openStep(steps: Steps | undefined, count: number): number | null
 /** A lesson that was finished in a release stays finished, also if it has more steps today. */
 function released(): Progress {
   const stored = readProgress(load(RELEASED_KEY));
-  const finished = path.filter(
+  const finished = lessonHeadings.filter(
     ({ id }) => openStep(stored[id], RELEASED_STEPS.get(id) ?? Number.POSITIVE_INFINITY) === null,
   );
-  const seen = finished.map(({ id, steps }) => [
+  const seen = finished.map(({ id, stepCount }) => [
     id,
-    Object.fromEntries(steps.map((_, at) => [at + 1, 'seen'])),
+    Object.fromEntries(Array.from({ length: stepCount }, (_, at) => [at + 1, 'seen'])),
   ]);
   return merged(Object.fromEntries(seen), stored);
 }

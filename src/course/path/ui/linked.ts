@@ -1,5 +1,6 @@
 /**
  * Finds the lesson or challenge of an address: a built-in one, the file in the link, or one of its course.
+ * A built-in one must have loaded (texts.ts).
  */
 import { routes } from '../../../app/routes/routes.ts';
 import type { Problem } from '../../../session/open/call.ts';
@@ -8,7 +9,7 @@ import { type Course, type CourseItem, readCourse } from '../model/course.ts';
 import { OWN, textInLink } from '../model/file-link.ts';
 import { type ItemKind, ownId } from '../model/own-file.ts';
 import type { CourseFile } from '../model/path.ts';
-import { builtIn } from './built-in.ts';
+import { loadedText } from './texts.ts';
 
 export interface Link {
   readonly label: string;
@@ -41,8 +42,8 @@ export function find<Read>(
   const unknown = { problem: `expected the id of a ${kind}, found "${id}"` };
   try {
     if (text === null) {
-      const found = builtIn(kind).find((one) => one.id === id);
-      return found === undefined ? unknown : { read: read(found), course: null };
+      const found = loadedText(kind, id);
+      return found === undefined ? unknown : { read: read({ id, text: found }), course: null };
     }
     if (id === OWN) return { read: read({ id: ownId(text.value), text: text.value }), course: null };
     const course = readCourse(text.value);
@@ -55,10 +56,10 @@ export function find<Read>(
 
 /** A mistake in an own file gets its line in the course. */
 export function readItem<Read>({ kind, id, text, line }: CourseItem, read: (file: CourseFile) => Read): Read {
-  const file = text === null ? builtIn(kind).find((one) => one.id === id) : { id, text };
-  if (file === undefined) throw expected(`the id of a built-in ${kind}`, id, line);
+  const found = text ?? loadedText(kind, id);
+  if (found === undefined) throw expected(`the id of a built-in ${kind}`, id, line);
   try {
-    return read(file);
+    return read({ id, text: found });
   } catch (error) {
     if (error instanceof Mistake) error.line = line + (error.line ?? 1);
     throw error;

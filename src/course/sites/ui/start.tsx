@@ -5,6 +5,7 @@ import { counted } from '../../../core/text/names.ts';
 import { readCourse } from '../../path/model/course.ts';
 import { textInLink } from '../../path/model/file-link.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
+import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
 import { asksOf, type Part } from '../model/work.ts';
 import { connect } from './api.ts';

@@ -1,0 +1,22 @@
+/** The order and the titles of the built-in lessons, without their texts. */
+import { filesIn, pathOf } from '../model/path.ts';
+
+// The build cuts each text down to its headings (scripts/page/headings.mjs).
+const texts = import.meta.glob<string>(
+  ['../../files/*/*.lesson.txt', '../../../labs/*/course/*.lesson.txt'],
+  {
+    query: '?raw&headings',
+    import: 'default',
+    eager: true,
+  },
+);
+
+export interface LessonHeading {
+  readonly id: string;
+  readonly title: string;
+  readonly stepCount: number;
+}
+
+export const lessonHeadings: readonly LessonHeading[] = pathOf(filesIn(texts, 'lesson')).map(
+  ({ id, title, steps }) => ({ id, title, stepCount: steps.length }),
+);
