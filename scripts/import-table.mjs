@@ -100,6 +100,7 @@ export const IMPORT_TABLE = [
       'protocols/registry.ts',
       'protocols/pack.ts',
       'protocols/*/index.ts',
+      'protocols/*/pack.ts',
       'protocols/kit',
       'labs/labs.ts',
     ],

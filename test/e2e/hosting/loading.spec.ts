@@ -15,7 +15,7 @@ test(
   'a page that does not get its files',
   journeyOnNewPage({
     'Home plays on workers without the catalogue, whose absence a lesson reports': async (page) => {
-      await page.route(/\/catalogue-[^/]*\.js$/, (route) => route.abort());
+      await page.route(/\/checks-[^/]*\.js$/, (route) => route.abort());
       await page.goto('./');
       await expect
         .poll(() => page.evaluate(() => quorumscope.player.store.getState().cursor))
