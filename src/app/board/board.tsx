@@ -2,13 +2,14 @@
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import type { Board as BoardData, GraphBoard, GridBoard } from '../../session/frames/board.ts';
+import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { useShownBoard } from '../store/hooks/veil.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { GraphView } from './graph/graph-view.tsx';
-import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withRowsFor } from './grid/fit.ts';
+import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withoutColumns, withRowsFor } from './grid/fit.ts';
 import { GridView } from './grid/grid-view.tsx';
 import { FOOT_LINE, Foot, type FootWords, placeFoot } from './parts/foot.tsx';
 import { MIN_FONT, type Room, smaller, textWidth } from './parts/measure.ts';
@@ -81,9 +82,14 @@ function Graph({ board, size }: DrawingProps<GraphBoard>) {
 function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const pinned = useUi((state) => state.pinnedSlot);
   const room = roomIn(size, size.height < 150 ? 1 : size.height < 260 ? 2 : 3);
-  const focus = whole.columns.find(({ slot }) => slot === pinned)?.slot ?? whole.focus;
-  const board = withRowsFor({ ...whole, focus }, room);
-  const fit = fitOf(board, room);
+  const named = useUi((state) => state.focus?.columns);
+  const slots = [
+    pinned,
+    ...(named ?? []).map((name) => whole.columns.find((one) => one.name === name)?.slot),
+  ];
+  const focus = slots.find((slot) => slot && whole.columns.some((one) => one.slot === slot)) ?? whole.focus;
+  const board = withRowsFor(withoutColumns({ ...whole, focus }, useUnused()), room);
+  const fit = fitOf(board, room, named);
   const height = (HEAD + BRACKETS) * room.font + board.rows.length * rowHeightOf(board, room);
   return (
     <Sheet

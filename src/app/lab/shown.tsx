@@ -1,4 +1,5 @@
 /** What `show:` names in a lesson or a challenge: the ring, the board, the votes, or a figure of a lab. */
+import '../picture/focus/focus.css';
 import { Board } from '../board/board.tsx';
 import { Picture, type PictureProps } from '../picture/picture.tsx';
 import { RingPicture } from '../picture/ring-picture.tsx';

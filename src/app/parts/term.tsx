@@ -1,5 +1,5 @@
 /** Explains technical terms in a text, by pointer, focus or touch. */
-import { useId, useRef, useState } from 'react';
+import { type ReactNode, useId, useRef, useState } from 'react';
 import { cutAtTerms, type Used } from '../format/terms.ts';
 import './term.css';
 import { useCluster } from '../store/hooks/use-cluster.ts';
@@ -9,10 +9,12 @@ interface ToldProps {
   readonly text: string;
   /** Only this many terms can be opened. */
   readonly most?: number;
+  /** Draws the text between the terms. `at` is where it begins. */
+  readonly plain?: (text: string, at: number) => ReactNode;
 }
 
 /** A text in which each explained term can be opened at its first use. */
-export function Told({ text, most = Number.POSITIVE_INFINITY }: ToldProps) {
+export function Told({ text, most = Number.POSITIVE_INFINITY, plain = (words) => words }: ToldProps) {
   const parts = cutAtTerms(text, useCluster());
   const opened = parts.filter((part) => typeof part !== 'string').slice(0, most);
   // A line may break after a button, so a term keeps the punctuation that follows it.
@@ -21,15 +23,19 @@ export function Told({ text, most = Number.POSITIVE_INFINITY }: ToldProps) {
     const isOpened = opened.some((part) => part === parts[at]);
     return isOpened && typeof next === 'string' ? (/^[.,:;?!]+/.exec(next)?.[0] ?? '') : '';
   };
+  let end = 0;
   return parts.map((part, at) => {
-    if (typeof part === 'string') return part.slice(stopAfter(at - 1).length);
+    const start = end;
+    end += (typeof part === 'string' ? part : part.word).length;
+    const { length } = stopAfter(at - 1);
+    if (typeof part === 'string') return plain(part.slice(length), start + length);
     return opened.includes(part) ? (
       <span key={part.word} className="term-and-stop">
         <Term word={part.word} meaning={part.meaning} />
         {stopAfter(at)}
       </span>
     ) : (
-      part.word
+      plain(part.word, start)
     );
   });
 }

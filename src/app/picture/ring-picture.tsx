@@ -1,7 +1,9 @@
 /** The layout of a picture, with the ring in it. Home uses it alone, and so loads no board. */
+
 import type { ReactNode } from 'react';
 import { type Gestures, GesturesContext } from '../stage/gestures/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
+import { useUi } from '../store/hooks/use-store.ts';
 import './picture.css';
 
 export interface RingPictureProps extends Gestures {
@@ -19,10 +21,16 @@ const LOW_WIDTH = 440;
 const LOW_RATIO = 1.6;
 
 export function RingPicture({ board, children, ...gestures }: RingPictureProps) {
+  const part = useUi(({ focus }) => focus?.part);
   return (
     <GesturesContext.Provider value={gestures}>
       <div className="picture" data-in-view>
-        <div className="picture-parts" ref={fillParent} data-figure={board ? 'Ring and board' : undefined}>
+        <div
+          className="picture-parts"
+          ref={fillParent}
+          data-part={part}
+          data-figure={board ? 'Ring and board' : undefined}
+        >
           <div className="picture-ring">
             <Stage isAlone={!board} />
             {children}

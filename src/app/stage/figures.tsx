@@ -1,4 +1,6 @@
 /** The replicas and clients on the ring. They are buttons, and one at a time is a tab stop. */
+import { markKey } from '../../session/frames/step-focus.ts';
+import { useMarks } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { useGestures } from './gestures/gestures.ts';
@@ -20,6 +22,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
   const selection = useUi((state) => state.selection);
   const { marked } = useGestures();
   const marks = rootMarks(frame);
+  const mark = useMarks();
   const selected = selection?.kind === 'replica' ? selection.replica : null;
   return (
     // biome-ignore lint/a11y/useSemanticElements: no HTML element is a picture whose parts are buttons.
@@ -31,6 +34,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
     >
       <Clients
         frame={frame}
+        mark={mark}
         layout={layout}
         isQuiet={telling.isAlone === true}
         selected={selection?.kind === 'client' ? selection.client : null}
@@ -41,6 +45,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
           replica={replica}
           layout={layout}
           telling={telling}
+          mark={mark(markKey.endpoint(replica.id))}
           said={describeReplica(replica, telling, marks[replica.id])}
           selected={marked?.includes(replica.id) ?? replica.id === selected}
           tabbable={!walking && replica.id === (selected ?? 0)}

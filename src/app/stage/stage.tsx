@@ -2,10 +2,13 @@
  * The stage: links at the bottom, messages on a canvas above them, replicas and clients on top. React renders
  * everything except the canvas, which redraws itself whenever the clock moves.
  */
+
 import { useCallback, useMemo, useRef } from 'react';
 import { focusSlot } from '../../session/frames/focus.ts';
+import type { Frame } from '../../session/frames/frame.ts';
 import { listed } from '../../session/playback/text/speech.ts';
 import { lettersOf } from '../format/values.ts';
+import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { stageLayout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
@@ -46,7 +49,7 @@ const MessageMenu = lazyPart(
 
 /** @param isAlone true if no board stands beside it */
 export function Stage({ isAlone }: { readonly isAlone: boolean }) {
-  const frame = useUi((state) => state.frame);
+  const frame = useShownFrame();
   const info = useUi((state) => state.info);
   const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
   const box = useRef<HTMLDivElement>(null);
@@ -73,6 +76,19 @@ export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   );
 }
 
+/** Without timers, if a lesson's step does not use them. */
+function useShownFrame(): Frame | null {
+  const frame = useUi((state) => state.frame);
+  const hasTimers = !useUnused().includes('timers');
+  return useMemo(
+    () =>
+      hasTimers || !frame
+        ? frame
+        : { ...frame, replicas: frame.replicas.map((one) => ({ ...one, timers: [] })) },
+    [frame, hasTimers],
+  );
+}
+
 function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }) {
   const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
@@ -88,6 +104,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
     isAlone: isAlone && frame.viewer === undefined,
     yours,
     operators: info.operators,
+    unused: useUnused(),
   };
   return (
     <>

@@ -115,9 +115,9 @@ function isIn(messages: ReadonlySet<string>, envelope: Envelope): boolean {
   return messages.size > 0 && messages.has(envelopeId(envelope));
 }
 
-function flightOf(
+export function flightOf(
   envelope: Envelope,
-  { manifest, stepOf }: FrameSource,
+  { manifest, stepOf }: Pick<FrameSource, 'manifest' | 'stepOf'>,
   idle: ReadonlySet<string>,
   held = false,
   altered = false,

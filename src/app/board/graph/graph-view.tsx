@@ -2,8 +2,11 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
+
 import { useId, useMemo } from 'react';
 import type { GraphBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { grown } from '../parts/cell-box.tsx';
 import type { Room } from '../parts/measure.ts';
@@ -17,6 +20,7 @@ import './graph.css';
 export function GraphView({ board, room }: { readonly board: GraphBoard; readonly room: Room }) {
   const { width, height, font } = room;
   const id = useId();
+  const mark = useMarks();
   const usual = useMemo(
     () => layoutOf(board, { width, height, font }, board.focus),
     [board, width, height, font],
@@ -57,6 +61,7 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
                 aria-label={nodeWords(block, board)}
                 className={block === active ? 'board-cell is-active' : 'board-cell'}
                 onClick={() => focus.toggle(0, at)}
+                {...mark(markKey.block(block.id))}
               >
                 <rect {...grown(box, box.height / 4)} rx={4} className="board-target" />
                 <BlockMark block={block} box={box} role={roles.get(index)} />

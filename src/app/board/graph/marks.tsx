@@ -1,7 +1,10 @@
 /** The marks of a graph: blocks, references, and the words around them. */
+
 import type { GraphBoard } from '../../../session/frames/board.ts';
 import type { GraphLabel } from '../../../session/frames/graph-board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { fateWord } from '../../../session/frames/text/graph.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
 import { type Box, grown } from '../parts/cell-box.tsx';
 import { textWidth } from '../parts/measure.ts';
@@ -105,13 +108,18 @@ export function References({ board: { blocks, needed }, layout }: GraphProps) {
 
 /** The names of the authors, as many as fit. */
 export function Authors({ board: { authors }, layout: { font, small, pitch, yOf } }: GraphProps) {
+  const mark = useMarks();
   const every = Math.ceil((1.2 * small) / pitch);
   return authors.map((role, author) => {
     const hasRole = role !== '' && pitch >= 2.2 * small;
     const y = yOf(author) - (hasRole ? 0.55 * small : 0);
     return (
       author % every === 0 && (
-        <g key={String(author)} className={role === 'down' ? 'board-muted' : undefined}>
+        <g
+          key={String(author)}
+          className={role === 'down' ? 'board-muted' : undefined}
+          {...mark(markKey.endpoint(author))}
+        >
           <text
             y={y}
             fontSize={pitch >= 2.3 * font ? font : small}

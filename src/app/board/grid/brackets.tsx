@@ -1,5 +1,8 @@
 /** A frame around the cells that hold the same, and a line below the rows that counts them. */
+
 import type { GridBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { textWidth } from '../parts/measure.ts';
 import { BRACKETS, type Fit } from './fit.ts';
 
@@ -12,6 +15,7 @@ interface BracketsProps {
 }
 
 export function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: BracketsProps) {
+  const mark = useMarks();
   const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
   if (column === undefined) return null;
   const { font } = fit;
@@ -32,9 +36,10 @@ export function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width
     const starts = inside.flatMap((is, row) => (is && !inside[row - 1] ? [row] : []));
     return starts.map((row) => ({ row, end: [...inside, false].indexOf(false, row) }));
   });
+  const cells = brackets.flatMap(({ replicas }) => replicas.map((id) => markKey.cell(id, column.name)));
   const out = Math.min(4, 0.24 * font);
   return (
-    <g className="board-brackets">
+    <g className="board-brackets" {...mark(...cells)}>
       {runs.map(({ row, end }) => (
         <rect
           key={row}

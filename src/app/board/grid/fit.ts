@@ -49,13 +49,32 @@ export function withRowsFor(board: GridBoard, { height, font }: Room): GridBoard
   return fits ? board : { ...board, rows: equalRowsJoined(board.rows) };
 }
 
+/**
+ * Leaves out the columns that a lesson's step does not use. A slot stays once a replica holds something in
+ * it.
+ */
+export function withoutColumns(board: GridBoard, unused: readonly string[]): GridBoard {
+  if (unused.length === 0) return board;
+  const isKept = board.columns.map(
+    ({ name, slot = Infinity }) => !unused.includes(name) || slot <= board.lastSlot,
+  );
+  return {
+    ...board,
+    columns: board.columns.filter((_, index) => isKept[index]),
+    rows: board.rows.map((row) => ({ ...row, cells: row.cells.filter((_, index) => isKept[index]) })),
+  };
+}
+
 export function rowHeightOf({ rows }: GridBoard, { height, font }: Room): number {
   const share = (height - (HEAD + BRACKETS) * font) / Math.max(1, rows.length);
   return Math.max(LOW_ROW * MIN_FONT, Math.min(MAX_ROW * font, share));
 }
 
-/** To fit, it narrows the boxes, then shrinks the text, and last leaves columns out. */
-export function fitOf(board: GridBoard, room: Room): Fit {
+/**
+ * To fit, it narrows the boxes, then shrinks the text, and last leaves columns out.
+ * @param named the columns that go last, the most needed first
+ */
+export function fitOf(board: GridBoard, room: Room, named: readonly string[] = []): Fit {
   const row = rowHeightOf(board, room);
   const isTall = row >= TALL_ROW * 0.85 * room.font;
   const largest = Math.min(room.font, row / (isTall ? TALL_ROW : LOW_ROW));
@@ -77,7 +96,7 @@ export function fitOf(board: GridBoard, room: Room): Fit {
   const smallest = lookAt(Math.min(...SHRINKING));
   const gone: Column[] = [];
   while (kept.length > 0 && spare([...kept, ...wished.slice(board.overview ? 0 : -1)], smallest) < 0)
-    gone.push(...kept.splice(leastNeeded(kept), 1));
+    gone.push(...kept.splice(leastNeeded(kept, named), 1));
   const look = SHRINKING.map(lookAt).find((one) => spare([...kept, ...wished], one) >= 0) ?? smallest;
   const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
   const boxes = Math.max(fitting(BOX), Math.min(SLOTS_WISHED, fitting(isTall ? NARROW_BOX : LOW_BOX)));
@@ -130,9 +149,11 @@ function widthOf(board: GridBoard, { index, name, slot, longest = '' }: Column, 
   return isBoxed(board, index) ? Math.max(plain, NARROW_BOX * font) : plain;
 }
 
-function leastNeeded(columns: readonly BoardColumn[]): number {
-  const minor = columns.findLastIndex(({ isMinor }) => isMinor);
-  return minor < 0 ? columns.length - 1 : minor;
+function leastNeeded(columns: readonly BoardColumn[], named: readonly string[]): number {
+  const needs = columns.map(({ name, isMinor }) =>
+    named.includes(name) ? 2 + named.length - named.indexOf(name) : isMinor ? 0 : 1,
+  );
+  return needs.lastIndexOf(Math.min(...needs));
 }
 
 /** The slot that matters, and as many before it as after it, as far as replicas hold any. */

@@ -2,9 +2,12 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
+
 import { useContext, useId } from 'react';
 import type { BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { CellBox, grown } from '../parts/cell-box.tsx';
@@ -104,6 +107,7 @@ interface RowProps {
 function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }: RowProps) {
   const { font, isTall, isTight, isNarrow } = fit;
   const ends = { row, font, isTall, isTight, isNarrow, y: y + height / 2 };
+  const mark = useMarks();
   const gap = Math.min(0.3 * font, height / 13);
   return (
     <g role="row" className={`board-row is-${row.status}`}>
@@ -111,7 +115,9 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
         {row.status === 'down' && (
           <rect className="board-band" x={-3} y={y + 1} width={width + 6} height={height - 2} rx={4} />
         )}
-        <RowName {...ends} x={0} />
+        <g {...mark(...row.replicas.map(markKey.endpoint))}>
+          <RowName {...ends} x={0} />
+        </g>
         {hasEnd && <RowEndView {...ends} x={fit.endX} />}
       </g>
       {fit.columns.map(({ name, index, x, width }, place) => {
@@ -126,6 +132,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             aria-label={`${name}: ${cellWords(cell, cellFit({ cell, box, font, isTall }).words) || 'empty'}`}
             className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
             onClick={() => onClick(place)}
+            {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
           >
             <rect {...grown(box, 2)} rx={4} className="board-target" />
             <CellBox {...box} form={cell.form} {...marksOf(cell)} />

@@ -1,6 +1,9 @@
 /** The two ends of a row: who the replica is, and the state that it has reached. `y` is the row's middle. */
+
 import { shortDigest } from '../../../core/text/names.ts';
 import type { BoardRow, RowEnd } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { identiconPath } from '../../widgets/identicon.ts';
 import { smaller, textWidth, widest } from './measure.ts';
 import { endWords, rowName, rowRole } from './words.ts';
@@ -91,7 +94,8 @@ export function endHead(account: string, { isTight }: RowShape = {}): string {
   return isTight ? account : `state · ${account}`;
 }
 
-export function RowEndView({ row: { end }, x, y, font, ...shape }: RowProps) {
+export function RowEndView({ row: { end, replicas }, x, y, font, ...shape }: RowProps) {
+  const mark = useMarks();
   if (end === null)
     return (
       <text x={x} y={y} fontSize={smaller(font)} className="board-muted">
@@ -106,7 +110,7 @@ export function RowEndView({ row: { end }, x, y, font, ...shape }: RowProps) {
   const high = (shape.isTall ? 2.5 : 1.4) * font;
   const frame = { x: x - font / 4, y: y - high / 2, width: left - x + wide + 0.6 * font, height: high };
   return (
-    <g className={`board-end differs-${end.differs}`}>
+    <g className={`board-end differs-${end.differs}`} {...mark(...replicas.map(markKey.state))}>
       {end.differs !== 'no' && <rect {...frame} rx={3} />}
       {!shape.isNarrow && (
         <path d={identiconPath(end.root, 1.1 * font)} transform={`translate(${x + 0.55 * font} ${y})`} />

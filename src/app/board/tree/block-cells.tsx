@@ -2,7 +2,10 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
+
 import { type ReactNode, useId } from 'react';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { WhyBlock } from '../parts/why-block.tsx';
 
@@ -11,12 +14,15 @@ interface BlockCell {
   readonly id: string;
   readonly words: string;
   readonly mark: ReactNode;
+  /** The digests of a fold's blocks. */
+  readonly folded?: readonly string[];
   /** Present for a fold. */
   readonly onOpen?: () => void;
 }
 
 export function BlockCells({ cells }: { readonly cells: readonly BlockCell[] }) {
   const id = useId();
+  const mark = useMarks();
   const focus = useCellFocus(
     [[0]],
     cells.map((cell) => cell.id),
@@ -42,6 +48,7 @@ export function BlockCells({ cells }: { readonly cells: readonly BlockCell[] }) 
               id={`${id}${cell.id}`}
               role="gridcell"
               aria-label={cell.words}
+              {...mark(...(cell.folded ?? [cell.id]).map(markKey.block))}
               className={cell === active ? 'board-cell is-active' : 'board-cell'}
               onClick={() => {
                 cell.onOpen?.();

@@ -16,6 +16,8 @@ export interface Column {
 export interface Wanted extends Pick<TreeBoard, 'brackets'> {
   /** The last block of a fold that the visitor has opened. */
   readonly opened?: string | undefined;
+  /** The blocks that a lesson's step has in focus. */
+  readonly named?: readonly BoardBlock[];
 }
 
 /** @param fits says whether these columns have room */
@@ -38,7 +40,7 @@ export function columnsOf(
 const MOST = 24;
 
 /** The most important first: the tips, the payments of the story, the forks, the rule, the newest blocks. */
-function wantedDepths(branches: readonly Branch[], { brackets, opened }: Wanted, last: number) {
+function wantedDepths(branches: readonly Branch[], { brackets, opened, named = [] }: Wanted, last: number) {
   const all = branches
     .flatMap(({ blocks, depth }) => blocks.map((block, index) => ({ block, depth: depth + index })))
     .sort((a, b) => b.depth - a.depth);
@@ -47,6 +49,7 @@ function wantedDepths(branches: readonly Branch[], { brackets, opened }: Wanted,
   const forks = branches.filter(({ from, weight }) => from !== null && weight > 0).map(({ depth }) => depth);
   return new Set([
     ...where(({ id }) => id === opened).flatMap((depth) => [depth, Math.max(0, depth - 1)]),
+    ...where((block) => named.includes(block)).slice(-2),
     ...where(({ tipOf }) => tipOf).slice(0, 2),
     ...where((block) => block.isBroken || (block.isUndone && isTold(block))).slice(-1),
     ...forks.slice(-1).map((depth) => depth - 1),

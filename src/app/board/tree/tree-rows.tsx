@@ -1,5 +1,8 @@
 /** The rows below a tree: for each group of equal replicas, its balances and its state hash. */
+
 import type { TreeBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { RowEndView } from '../parts/row-parts.tsx';
 import { groupWords, type RowsLayout } from './rows-layout.ts';
 
@@ -10,6 +13,7 @@ interface TreeRowsProps {
 
 export function TreeRows({ accounts, layout }: TreeRowsProps) {
   const { font, pitch, rows, others, balances, end } = layout;
+  const mark = useMarks();
   const cells = (texts: readonly string[], y: number) =>
     texts.map((text, index) => (
       <text key={balances[index]} x={balances[index]} y={y} textAnchor="end">
@@ -29,10 +33,12 @@ export function TreeRows({ accounts, layout }: TreeRowsProps) {
         const y = (index + 1.5) * pitch;
         return (
           <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
-            <text y={y} className="board-strong">
-              {groupWords(row)}
-            </text>
-            {cells(row.balances, y)}
+            <g {...mark(...row.replicas.map(markKey.endpoint))}>
+              <text y={y} className="board-strong">
+                {groupWords(row)}
+              </text>
+            </g>
+            <g {...mark(...row.replicas.map(markKey.state))}>{cells(row.balances, y)}</g>
             <RowEndView row={row} x={end} y={y} font={font} />
           </g>
         );

@@ -1,6 +1,9 @@
 /** The board of a chained protocol: the tree of blocks, and below it the state of each group of replicas. */
+
 import { useMemo, useState } from 'react';
 import type { TreeBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
 import type { Room } from '../parts/measure.ts';
 import { BlockCells } from './block-cells.tsx';
 import { treeFitOf } from './fit.ts';
@@ -15,9 +18,11 @@ export function TreeView({ board, room }: { readonly board: TreeBoard; readonly 
   const [fold, setFold] = useState<{ readonly board: TreeBoard; readonly id: string } | null>(null);
   // A fold closes again when the playhead moves.
   const opened = fold?.board === board ? fold.id : undefined;
+  const marks = useUi((state) => state.focus?.marks);
+  const named = useMemo(() => board.blocks.filter(({ id }) => marks?.[markKey.block(id)]), [board, marks]);
   const { rows, tree } = useMemo(
-    () => treeFitOf({ ...board, opened }, { width, height, font }),
-    [board, opened, width, height, font],
+    () => treeFitOf({ ...board, opened, named }, { width, height, font }),
+    [board, opened, named, width, height, font],
   );
   return (
     <>
@@ -32,7 +37,10 @@ export function TreeView({ board, room }: { readonly board: TreeBoard; readonly 
           id: idOf(item),
           words: itemWords(item, board.axis),
           mark: <ItemView item={item} tree={tree} />,
-          ...(item.isFold && { onOpen: () => setFold({ board, id: idOf(item) }) }),
+          ...(item.isFold && {
+            folded: item.blocks.map(({ id }) => id),
+            onOpen: () => setFold({ board, id: idOf(item) }),
+          }),
         }))}
       />
       {tree.lines.map((line) => (

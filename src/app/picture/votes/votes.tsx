@@ -2,10 +2,13 @@
  * Who voted for which of two rival values. Each replica has a row, so a replica that is in both quorums
  * stands out. While no slot has two values, the board stands in its place.
  */
+
 import type { CSSProperties, ReactNode } from 'react';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { Board } from '../../board/board.tsx';
 import { endpointName } from '../../format/names.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { type Camp, splitOf } from './split.ts';
 import './votes.css';
@@ -66,14 +69,17 @@ interface RowProps extends Required<VotesProps> {
 }
 
 function Row({ replica: { id, behaviour }, camps, namesLiars }: RowProps): ReactNode {
+  const mark = useMarks();
   const isInBoth = camps.every(({ voters }) => voters.includes(id));
   return (
     <tr className={namesLiars && isInBoth ? 'is-in-both' : undefined}>
-      <th scope="row">
+      <th scope="row" {...mark(markKey.endpoint(id))}>
         {endpointName(id)} {namesLiars && <span>{behaviour === 'honest' ? 'honest' : 'liar'}</span>}
       </th>
       {camps.map(({ letter, voters }) => (
-        <td key={letter}>{voters.includes(id) && <b>{letter}</b>}</td>
+        <td key={letter} {...mark(markKey.vote(id, letter))}>
+          {voters.includes(id) && <b>{letter}</b>}
+        </td>
       ))}
     </tr>
   );

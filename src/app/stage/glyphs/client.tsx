@@ -1,8 +1,11 @@
 /** The clients: a small box for each, and above them what they ask for and how many replies they have. */
+
 import { weightOf } from '../../../core/kernel/members.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import { counted, endpointNames, plural, repliesWords } from '../../../core/text/names.ts';
 import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import { CLIENTS_SHOWN, type Layout } from '../../widgets/geometry/geometry.ts';
 import { Label } from './label.tsx';
 import { type Line, wholeOrHalved } from './lines.ts';
@@ -13,9 +16,10 @@ interface ClientsProps {
   readonly selected: string | null;
   /** True leaves out what they ask for and what they are told. */
   readonly isQuiet: boolean;
+  readonly mark?: (...keys: readonly string[]) => MarkAttributes;
 }
 
-export function Clients({ frame, layout, selected, isQuiet }: ClientsProps) {
+export function Clients({ frame, layout, selected, isQuiet, mark }: ClientsProps) {
   const { clientRadius: half, clientLabel } = layout;
   const hidden = frame.clients.length - CLIENTS_SHOWN;
   return (
@@ -35,17 +39,20 @@ export function Clients({ frame, layout, selected, isQuiet }: ClientsProps) {
             aria-pressed={client.id === selected}
             aria-label={`${describeClient(client)}${more}`}
             data-client={client.id}
+            {...mark?.(markKey.endpoint(client.id))}
           >
             <rect className="ground" x={-half - 3} y={-half} width={2 * half + 6} height={2 * half} rx={5} />
             <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
           </g>
         );
       })}
-      <Label
-        lines={isQuiet ? [nameLine(frame.clients)] : clientLines(frame)}
-        box={clientLabel}
-        near={{ x: 0, y: clientLabel.bottom }}
-      />
+      <g {...mark?.(...frame.clients.map(({ id }) => markKey.endpoint(id)))}>
+        <Label
+          lines={isQuiet ? [nameLine(frame.clients)] : clientLines(frame)}
+          box={clientLabel}
+          near={{ x: 0, y: clientLabel.bottom }}
+        />
+      </g>
     </>
   );
 }

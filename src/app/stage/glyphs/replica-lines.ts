@@ -25,6 +25,8 @@ export interface Telling {
   readonly keepsVotes: boolean;
   /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
+  /** The details that a lesson's step leaves out. */
+  readonly unused?: readonly string[];
   /** The replicas that the visitor plays. */
   readonly yours?: readonly number[] | undefined;
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
@@ -52,7 +54,7 @@ export function replicaLines(replica: ReplicaFrame, telling: Telling): Line[] {
 }
 
 /** "leader, term 4", "liar (you), view 0", "honest, view 0", "down" */
-function roleLine(replica: ReplicaFrame, { frame, yours, isAlone }: Telling): Line {
+function roleLine(replica: ReplicaFrame, { frame, yours, isAlone, unused }: Telling): Line {
   const { id, glyph } = replica;
   const role = isOldLeader(replica, frame) ? 'old leader' : roleOf(replica);
   const follows = frame.task
@@ -68,7 +70,7 @@ function roleLine(replica: ReplicaFrame, { frame, yours, isAlone }: Telling): Li
   const tone = lies(replica) || !isPlain ? 'strong' : 'muted';
   if (who === UNKNOWN) return { forms: [who, 'unknown\nfrom here', 'unknown'], tone };
   const shortest = [`${words.join('\n')}${you}`, lies(replica) ? 'liar' : (words.at(-1) ?? role)];
-  if (glyph === null || isAlone === true || viewName(glyph) === '')
+  if (glyph === null || isAlone === true || unused?.includes('views') || viewName(glyph) === '')
     return { forms: [who, ...shortest], tone };
   // A replica that only asks whether it could change is still in its old view.
   const isMoving = glyph.role === undefined && glyph.change?.target === glyph.view;
@@ -126,8 +128,9 @@ export function voterOf(replica: ReplicaFrame, { task }: Frame): ReplicaGlyph | 
 /** The round of votes to draw: the first that has begun and lacks votes, until its slot is over. */
 export function shownRing(
   glyph: ReplicaGlyph | null,
-  { frame, slot, keepsVotes }: Telling,
+  { frame, slot, keepsVotes, unused }: Telling,
 ): Ring | undefined {
+  if (unused?.includes('votes')) return undefined;
   const isOver = glyph?.change === null && glyph.executedSlot >= slot;
   if (isOver && !keepsVotes && frame.inFlight.every(({ idle }) => idle)) return undefined;
   return currentRing(ringsOf(glyph, slot).filter(({ count }) => count > 0))[0];

@@ -2,8 +2,10 @@
  * A replica: a circle with its name, the votes that it holds, and its role in words. A leader wears a crown,
  * and a liar has a jagged edge. It is a button.
  */
+
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { isOldLeader } from '../../../session/frames/old-leader.ts';
+import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, jagged } from '../../widgets/geometry/outlines.ts';
 import { HearsChip } from './hears-chip.tsx';
@@ -20,12 +22,14 @@ interface ReplicaProps {
   readonly said: string;
   readonly selected: boolean;
   readonly tabbable: boolean;
+  readonly mark?: MarkAttributes;
 }
 
 /** The smallest diameter with room for "R12". */
 const NAMED_FROM = 32;
 
-export function ReplicaGlyphView({ replica, layout, telling, said, selected, tabbable }: ReplicaProps) {
+export function ReplicaGlyphView(props: ReplicaProps) {
+  const { replica, layout, telling, said, selected, tabbable, mark } = props;
   const { id } = replica;
   const place = layout.replicas[id] ?? layout.centre;
   const { glyph: size, crowd } = layout.level;
@@ -35,7 +39,7 @@ export function ReplicaGlyphView({ replica, layout, telling, said, selected, tab
   const blamed = isBlamed(replica, telling.frame);
   const letters = Math.min(15, Math.max(crowd ? 11 : 12, size * 0.28));
   return (
-    <g className={`seat${stateOf(replica)}${blamed ? ' is-blamed' : ''}`}>
+    <g className={`seat${stateOf(replica)}${blamed ? ' is-blamed' : ''}`} {...mark}>
       {/* biome-ignore lint/a11y/useSemanticElements: SVG cannot contain HTML buttons. */}
       <g
         className="replica"

@@ -5,12 +5,14 @@
 
 import { textOf } from '../../../core/text/fill.ts';
 import type { Fate, Frame } from '../../../session/frames/frame.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
 import { curveOf } from '../../widgets/geometry/link-curves.ts';
+import type { FocusScene } from './in-focus.ts';
 import type { Scene } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
 
@@ -52,7 +54,7 @@ export function fateMarks(
 export function drawFates(
   pen: CanvasRenderingContext2D,
   fates: readonly FateMark[],
-  { styles, layout }: Pick<Scene, 'styles' | 'layout'>,
+  { styles, layout, stepFocus, pointed }: Pick<Scene, 'styles' | 'layout'> & Omit<FocusScene, 'frame'>,
   palette: Palette,
   places: WordPlaces,
 ): void {
@@ -65,8 +67,10 @@ export function drawFates(
       pen.fillStyle = palette[style?.hue ?? 'neutral'];
       pen.fill();
     }
-    pen.strokeStyle = palette.muted;
-    pen.lineWidth = 1.5;
+    const key = markKey.message(fate.id);
+    const isStrong = stepFocus?.marks[key] || pointed?.includes(key);
+    pen.strokeStyle = isStrong ? palette.ink : palette.muted;
+    pen.lineWidth = isStrong ? 2.5 : 1.5;
     pen.beginPath();
     if (kind === 'refused') {
       pen.arc(x, y, 7, 0, 2 * Math.PI);

@@ -15,6 +15,7 @@ import { type LinkWords, linkKey } from '../../widgets/geometry/link-words.ts';
 import { drawTimers } from '../glyphs/timers.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
+import { byFocus, type FocusScene, PALE } from './in-focus.ts';
 import { type Mark, markAt } from './mark.ts';
 import { type Cast, castOf, moveCast, type Scene } from './placement.ts';
 import { waveKey } from './waves.ts';
@@ -38,7 +39,7 @@ export interface MessageLayer {
   destroy(): void;
 }
 
-export interface LayerView extends Omit<Scene, 'split'> {
+export interface LayerView extends Omit<Scene, 'split'>, FocusScene {
   readonly palette: Palette;
   readonly linkWords: readonly LinkWords[];
   /** The room of the operators' names. */
@@ -126,7 +127,15 @@ function drawAll(
   palette: Palette,
 ): void {
   const places = new WordPlaces(scene.layout, scene.reserved);
-  drawMarks(pen, cast, palette, places, () => drawFates(pen, fates, scene, palette, places));
+  const { pale, strong } = byFocus(cast.marks, scene);
+  if (pale.length > 0) {
+    pen.globalAlpha = PALE;
+    drawMarks(pen, { marks: pale, fronts: [] }, palette, places);
+    pen.globalAlpha = 1;
+  }
+  drawMarks(pen, { ...cast, marks: strong }, palette, places, () =>
+    drawFates(pen, fates, scene, palette, places),
+  );
   drawTimers(pen, scene, palette);
   for (const { link, text } of scene.linkWords)
     places.along(pen, text, curveOf(scene.layout, ...link), palette, linkKey(link));

@@ -1,11 +1,14 @@
 /**
  * Connects the canvas of messages with the page's state: the scene, and the messages to draw singly.
  */
+
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { lettersOf } from '../../format/values.ts';
+import { useFocus } from '../../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette, useReducedMotion } from '../../store/hooks/use-theme.ts';
 import type { UiState } from '../../store/state/state.ts';
@@ -13,6 +16,7 @@ import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
 import { useGestures } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
+import { withArrived } from './in-focus.ts';
 import { createMessageLayer, type LayerView, type MessageLayer, type Target } from './message-layer.ts';
 
 export interface StageScene {
@@ -26,7 +30,10 @@ export function useMessageLayer(
   { frame, info, layout }: StageScene,
   onHover: (target: Target | null) => void,
 ): RefObject<MessageLayer | null> {
-  const { clock, loop } = usePage();
+  const { clock, loop, store } = usePage();
+  const stepFocus = useFocus();
+  const pointed = useUi((state) => state.pointed);
+  const shown = useMemo(() => withArrived(frame, stepFocus), [frame, stepFocus]);
   const palette = usePalette();
   const stepped = useReducedMotion();
   const focus = useUi(({ selection }) => seatOf(selection));
@@ -45,7 +52,9 @@ export function useMessageLayer(
   );
   const view = useRef<Omit<LayerView, 'time'> | null>(null);
   view.current = {
-    frame,
+    frame: shown,
+    stepFocus,
+    pointed,
     layout,
     styles,
     letters,
@@ -66,7 +75,12 @@ export function useMessageLayer(
       canvas: canvas.current,
       loop,
       view: () => (view.current === null ? null : { ...view.current, time: clock.time() }),
-      onHover: (target) => hover.current(target),
+      onHover(target) {
+        hover.current(target);
+        const { focus, pointed } = store.getState();
+        const others = pointed.filter((key) => !key.startsWith(markKey.message('')));
+        if (focus) store.setState({ pointed: target ? [markKey.message(target.id)] : others });
+      },
     });
     layer.current = created;
     const unsubscribe = clock.subscribe(created.update);
@@ -75,7 +89,7 @@ export function useMessageLayer(
       created.destroy();
       layer.current = null;
     };
-  }, [canvas, loop, clock]);
+  }, [canvas, loop, clock, store]);
   useEffect(() => {
     layer.current?.update();
   });

@@ -59,7 +59,7 @@ export class WordPlaces {
   avoid(marks: readonly (Point & Pick<Mark, 'size' | 'next'> & Partial<Pick<Mark, 'letter'>>)[]): void {
     if (marks.length > MAX_MARKS) return;
     for (const mark of marks) if (mark.letter) this.taken.push(around(mark, mark.size / 2));
-    this.marks = marks.map((mark) => around(mark, mark.size / 2 + (mark.next ? GATE : 1)));
+    this.marks = this.marks.concat(marks.map((mark) => around(mark, mark.size / 2 + (mark.next ? GATE : 1))));
   }
 
   /**

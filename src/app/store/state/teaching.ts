@@ -1,5 +1,7 @@
 /** The page's state for teaching: what a lesson hides, and the lecture. */
+
 import { canonicalText } from '../../../core/kernel/crypto/canonical.ts';
+import type { StepFocus } from '../../../session/frames/step-focus.ts';
 
 /** A session that was left, and the playhead in it. */
 export interface Left {
@@ -19,12 +21,18 @@ export interface Lecture {
 export interface TeachingState {
   /** A lesson waits for an answer, which the picture must not foretell. */
   readonly isAsking: boolean;
+  /** What a lesson's step points at. Null outside a lesson. */
+  readonly focus: StepFocus | null;
+  /** The keys of the marks under the pointer, or of those that a name under it means. */
+  readonly pointed: readonly string[];
   /** Null outside a lecture. */
   readonly lecture: Lecture | null;
 }
 
 export const INITIAL_TEACHING: TeachingState = {
   isAsking: false,
+  focus: null,
+  pointed: [],
   lecture: null,
 };
 

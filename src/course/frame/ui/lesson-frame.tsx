@@ -1,7 +1,9 @@
 /** What all lessons share: a caption, dots for the steps, Back and one main button, and presenting. */
+
 import { Presentation, X } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { Told } from '../../../app/parts/term.tsx';
+import { FocusStatus, Named } from '../../../app/picture/focus/named.tsx';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { progressOf } from '../../path/ui/lesson-progress.ts';
 import { Frame, type Press } from './frame.tsx';
@@ -36,6 +38,7 @@ export function LessonFrame({ place, caption, back, onWalk, tool, ...rest }: Les
     <div className="course-aside">
       <Dots place={place} />
       {tool}
+      <FocusStatus />
       <button type="button" className="button quiet course-present" onClick={toggle}>
         <Icon size={16} aria-hidden="true" /> {presenting ? 'Stop presenting' : 'Present'}
       </button>
@@ -43,9 +46,15 @@ export function LessonFrame({ place, caption, back, onWalk, tool, ...rest }: Les
   );
   const head = (
     <div className="course-caption" lang={outline.language} aria-live="polite" data-in-view>
-      <h1>{caption[0]}</h1>
+      <h1>
+        <Named text={caption[0]} at={0} />
+      </h1>
       <p>
-        <Told text={caption[1]} most={1} />
+        <Told
+          text={caption[1]}
+          most={1}
+          plain={(text, at) => <Named key={at} text={text} at={caption[0].length + 1 + at} />}
+        />
       </p>
     </div>
   );

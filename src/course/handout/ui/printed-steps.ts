@@ -35,6 +35,7 @@ export async function printedSteps(
       await studio.show(createElement(Shown, { name: shot.show }), {
         isAsking: question !== null,
         pinnedSlot: slot,
+        focus: shot.focus,
       });
       steps.push({ ...step, number, figure: printOf(studio) });
     }

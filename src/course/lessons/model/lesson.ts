@@ -16,6 +16,7 @@ export interface Step {
   /** The lines that are played before the caption. */
   readonly scene: readonly Line[];
   readonly say: Line;
+  readonly focus: Line | undefined;
   /** The paragraphs for the speaker. */
   readonly notes: readonly Line[];
   /** The line `ask:` or `task:`. */
@@ -30,6 +31,7 @@ export interface Answer {
   readonly run: readonly Line[];
   readonly rightIf: Line;
   readonly explain: Line;
+  readonly focus: Line | undefined;
 }
 
 const HEAD = ['says', 'minutes', 'chapter', 'number', 'protocol', 'cures', 'paper', 'licence', 'language'];
@@ -56,9 +58,9 @@ function stepOf(section: Line): Step {
   const say = required(section, 'say');
   const [scene, after] = [section.lines.filter(({ line }) => line < say.line), linesAfter(section, say)];
   const question = single(after, 'ask') ?? single(after, 'task');
-  checkKeys(scene, [...RUN, ...ASIDE], 'above "say:"');
+  checkKeys(scene, [...RUN, ...ASIDE, 'focus'], 'above "say:"');
   const asked = question === undefined ? ['ask', 'task'] : [question.key, '-', 'right if', 'explain', ...RUN];
-  checkKeys(after, [...asked, ...ASIDE], 'below "say:"');
+  checkKeys(after, [...asked, ...ASIDE, 'focus'], 'below "say:"');
   for (const key of SINGLE) single(section.lines, key);
   const notes = section.lines.filter(({ key }) => key === 'notes');
   const { length } = notes.map(({ text }) => text).join('');
@@ -73,6 +75,7 @@ function stepOf(section: Line): Step {
     section,
     scene: runIn(scene),
     say,
+    focus: single(question === undefined ? section.lines : scene, 'focus'),
     notes,
     question,
     answers: labels.map((one) => answerOf(one, after, shared)),
@@ -81,7 +84,7 @@ function stepOf(section: Line): Step {
 
 function answerOf(label: Line, step: readonly Line[], shared: readonly Line[]): Answer {
   const { lines } = label;
-  checkKeys(lines, ['for', 'right if', 'explain', ...RUN], 'in an answer');
+  checkKeys(lines, ['for', 'right if', 'explain', 'focus', ...RUN], 'in an answer');
   const either = (key: string): Line => {
     const found = single(lines, key) ?? single(step, key);
     if (found !== undefined) return found;
@@ -89,7 +92,15 @@ function answerOf(label: Line, step: readonly Line[], shared: readonly Line[]): 
   };
   const own = runIn(lines);
   const run = own.length > 0 ? own : shared;
-  return { label, for: single(lines, 'for'), run, rightIf: either('right if'), explain: either('explain') };
+  const focus = single(lines, 'focus') ?? single(step, 'focus');
+  return {
+    label,
+    for: single(lines, 'for'),
+    run,
+    focus,
+    rightIf: either('right if'),
+    explain: either('explain'),
+  };
 }
 
 function linesAfter({ lines }: Line, { line }: Line): readonly Line[] {

@@ -1,5 +1,7 @@
 /** A step of a lesson after the engine has played it: texts without blanks, and what each answer leads to. */
+
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { StepFocus } from '../../../session/frames/step-focus.ts';
 
 export interface PlayedStep {
   readonly shot: Shot;
@@ -32,4 +34,6 @@ export interface Shot {
   readonly show: string;
   /** A heading and the rest. */
   readonly caption: readonly [string, string];
+  /** Null if the whole picture has the same weight. */
+  readonly focus: StepFocus | null;
 }

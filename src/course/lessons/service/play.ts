@@ -17,6 +17,7 @@ import type { Variation } from '../../script/service/scenario.ts';
 import { holdsIn, playLines, type Scene, stretchOf, wordsIn } from '../../script/service/scene.ts';
 import { type Answer, checkLength, readLesson, type Step } from '../model/lesson.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
+import { answerFocus, stepFocus } from './focus/source.ts';
 
 /** Throws a `Mistake` at the first one. */
 export async function* playLesson(text: string, asked: Variation): AsyncGenerator<PlayedStep, void> {
@@ -36,16 +37,18 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
     const right = ends.find(({ answer }) => answer.isRight);
     if (step.question !== undefined && right === undefined)
       throw new Mistake('expected an answer that the run makes right, found none', step.question.line);
-    yield { shot, ...(await asidesOf(step, played)), answers: ends.map(({ answer }) => answer) };
+    const [asides, answers] = [await asidesOf(step, played), ends.map(({ answer }) => answer)];
+    const focus = await stepFocus(step, played, shot, asides.question);
+    yield { shot: { ...shot, focus }, ...asides, answers };
     before = right?.end ?? played;
   }
 }
 
-async function playAnswers({ answers }: Step, scene: Scene, variation: Variation) {
+async function playAnswers(step: Step, scene: Scene, variation: Variation) {
   const ends: { readonly answer: PlayedAnswer; readonly end: Scene }[] = [];
   // Answers that share the run of their step play it once.
   const runs = new Map<readonly Line[], Scene>();
-  for (const answer of answers)
+  for (const answer of step.answers)
     for (const replica of await repeated(answer, scene)) {
       const names = replica === null ? scene.names : new Map(scene.names).set('it', [replica]);
       const start = { ...scene, names };
@@ -58,7 +61,8 @@ async function playAnswers({ answers }: Step, scene: Scene, variation: Variation
       const end =
         replica === null ? played : { ...played, names: new Map(played.names).set('it', [replica]) };
       const text = checkLength(await wordsIn(start, answer.label), answer.label);
-      const shot = await shotOf(end, end.opened ?? scene.cursor, answer.explain);
+      const told = await shotOf(end, end.opened ?? scene.cursor, answer.explain);
+      const shot = { ...told, focus: await answerFocus(step, answer, end, told) };
       ends.push({ answer: { text, replica, isRight: await holdsIn(end, answer.rightIf), shot }, end });
     }
   return ends;
@@ -71,7 +75,7 @@ async function repeated({ for: line }: Answer, scene: Scene): Promise<readonly (
   return atLine(line, () => listIn(filled(line.text, scene, stretchOf(scene)), scene.run, replicaIn));
 }
 
-async function shotOf(scene: Scene, from: number, line: Line): Promise<Shot> {
+async function shotOf(scene: Scene, from: number, line: Line): Promise<Omit<Shot, 'focus'>> {
   const { run, cursor: to, viewer, show } = scene;
   const words = wordCount(line.text);
   if (words > limits.captionWords) throw expected(`at most ${limits.captionWords} words`, words, line.line);

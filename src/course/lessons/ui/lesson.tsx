@@ -91,12 +91,16 @@ function mainOf(
   return { label: answers.some(({ shot }) => shot.to > shot.from) ? 'Run and see' : 'Check', act: run };
 }
 
-/** Tells the picture not to foretell the answer, and which slot to show, before it is first painted. */
+/**
+ * Tells the picture not to foretell the answer, which slot to show and what is in focus, before it is first
+ * painted.
+ */
 function useVeil(open: OpenStep | null): void {
   const { store } = usePage();
   useLayoutEffect(() => {
     const isAsking = open?.step.question != null && open.ran === null;
-    store.setState({ isAsking, pinnedSlot: open?.step.slot ?? null });
-    return () => store.setState({ isAsking: false, pinnedSlot: null });
+    const focus = (open?.ran ?? open?.step)?.shot.focus ?? null;
+    store.setState({ isAsking, pinnedSlot: open?.step.slot ?? null, focus, pointed: [] });
+    return () => store.setState({ isAsking: false, pinnedSlot: null, focus: null });
   }, [store, open]);
 }

@@ -1,0 +1,45 @@
+/** What the focus of a lesson's step does to the messages on the ring. */
+import type { Frame } from '../../../session/frames/frame.ts';
+import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
+import type { Mark } from './mark.ts';
+import { waveKey } from './waves.ts';
+
+/** The opacity of a message that is out of focus. */
+export const PALE = 0.28;
+
+/** Adds the messages that the caption names and that have arrived. They rest at their receiver. */
+export function withArrived(frame: Frame, focus: StepFocus | null): Frame {
+  if (focus === null) return frame;
+  const added = focus.arrived.filter(
+    ({ id }) => !frame.fates.some((one) => one.id === id && one.fate !== 'taken'),
+  );
+  return {
+    ...frame,
+    inFlight: [...frame.inFlight, ...added.filter(({ fate }) => fate === 'taken')],
+    fates: [...added, ...frame.fates],
+  };
+}
+
+export interface FocusScene {
+  readonly frame: Frame;
+  readonly stepFocus?: StepFocus | null;
+  readonly pointed?: readonly string[];
+}
+
+/** A mark of a whole broadcast is in focus if one of its messages is. Pale marks have no words. */
+export function byFocus(marks: readonly Mark[], { frame, stepFocus, pointed = [] }: FocusScene) {
+  const [pale, strong]: [Mark[], Mark[]] = [[], []];
+  if (!stepFocus) return { pale, strong: marks };
+  const waves = new Map(frame.inFlight.map((flight) => [flight.id, waveKey(flight)]));
+  for (const mark of marks) {
+    const ids =
+      mark.count > 1 ? [...waves.keys()].filter((id) => waves.get(id) === waves.get(mark.id)) : [mark.id];
+    const keys = ids.map(markKey.message);
+    const selected = mark.selected || keys.some((key) => pointed.includes(key));
+    const hasArrived = stepFocus.arrived.some(({ id }) => id === mark.id);
+    if (!selected && keys.every((key) => stepFocus.marks[key] === false))
+      pale.push({ ...mark, name: null, count: 1 });
+    else strong.push({ ...mark, selected, ...(hasArrived && { name: `${mark.name} arrived` }) });
+  }
+  return { pale, strong };
+}

@@ -1,0 +1,35 @@
+/** Tells the parts of the picture what a lesson's step has in focus, and what it leaves out. */
+import type { StepFocus } from '../../../session/frames/step-focus.ts';
+import { useUi } from './use-store.ts';
+
+/**
+ * The attributes of an element that draws marks. `src/app/picture/focus` styles them, and follows the
+ * pointer.
+ */
+export interface MarkAttributes {
+  readonly 'data-marks'?: string;
+  readonly 'data-focus'?: 'pointed' | 'in' | 'out' | undefined;
+}
+
+/** Null outside a lesson, and while its run is at another moment than its caption. */
+export function useFocus(): StepFocus | null {
+  return useUi(({ focus, cursor }) => (focus?.cursor === cursor ? focus : null));
+}
+
+export function useMarks(): (...keys: readonly string[]) => MarkAttributes {
+  const focus = useFocus();
+  const pointed = useUi((state) => state.pointed);
+  return (...keys) => {
+    if (focus === null) return {};
+    const states = keys.map((key) => focus.marks[key]);
+    const state = states.includes(true) ? 'in' : states.includes(false) ? 'out' : undefined;
+    const isPointed = keys.some((key) => pointed.includes(key));
+    return { 'data-marks': keys.join('|'), 'data-focus': isPointed ? 'pointed' : state };
+  };
+}
+
+const NONE: readonly string[] = [];
+
+export function useUnused(): readonly string[] {
+  return useUi(({ focus }) => focus?.unused ?? NONE);
+}

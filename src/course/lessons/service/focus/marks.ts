@@ -1,0 +1,155 @@
+/** Lists the marks of a picture, each with the names that can point at it. It reads only what is shown. */
+import type { Endpoint } from '../../../../core/kernel/ids.ts';
+import type { MessageStyle } from '../../../../core/kernel/present.ts';
+import { endpointName } from '../../../../core/text/names.ts';
+import type { Board, GraphBoard, GridBoard, TreeBoard } from '../../../../session/frames/board.ts';
+import type { Flight, Frame } from '../../../../session/frames/frame.ts';
+import { markKey } from '../../../../session/frames/step-focus.ts';
+
+export interface PictureMark {
+  readonly key: string;
+  readonly kind: 'endpoint' | 'message' | 'cell' | 'state' | 'block';
+  /** Whose it is. For a message: its sender, then its receiver. */
+  readonly owners: readonly Endpoint[];
+  /** For a screen reader: "PREPARE", "slot 1", "block A". */
+  readonly label: string;
+  /** "R1", "PREPARE", "A", "slot 1". Ordinary words are in small letters and in the singular: "leader". */
+  readonly names: readonly string[];
+  /** It is in focus only if it is named: an empty cell, a counter, a state or a heartbeat. */
+  readonly isMinor?: boolean;
+}
+
+/** The name of every message that is not routine. */
+export const ON_ITS_WAY = 'message';
+const STATE_WORDS = ['ledger', 'balance', 'hash', 'state'];
+
+/** @param show `ring`, `board`, `both`, `votes` or `ring and votes` */
+export function marksOf(frame: Frame, show: string, styles: readonly MessageStyle[]): PictureMark[] {
+  const { board, clients, inFlight, fates } = frame;
+  const messages = [...inFlight, ...fates.filter(({ fate }) => fate !== 'taken')];
+  const ring = [
+    ...clients.map(({ id }) => endpointMark(id, ['client'])),
+    ...messages.map((flight) => messageMark(flight, frame, styles)),
+  ];
+  return [
+    // The table of votes alone must not tell who lies.
+    ...frame.replicas.map(({ id }) => endpointMark(id, show === 'votes' ? [] : rolesOf(frame, id))),
+    ...(hasRing(show) ? ring : []),
+    ...(show.endsWith('votes') ? voteMarks(frame) : show === 'ring' || !board ? [] : boardMarks(board)),
+  ];
+}
+
+export function hasRing(show: string): boolean {
+  return show === 'both' || show.startsWith('ring');
+}
+
+export function messageMark(flight: Flight, frame: Frame, styles: readonly MessageStyle[]): PictureMark {
+  const { type, digest } = flight.summary;
+  const hue = styles.find((style) => style.type === type)?.hue.replace(/\d/, '');
+  const letter = frame.contested.find((value) => value.digest === digest)?.letter;
+  const words = [type.toLowerCase(), hue === 'proposal' || hue === 'vote' ? hue : undefined, letter];
+  return {
+    key: markKey.message(flight.id),
+    kind: 'message',
+    owners: [flight.from, flight.to],
+    label: type,
+    names: [type, ...words.filter((word) => word !== undefined), flight.idle ? 'heartbeat' : ON_ITS_WAY],
+    isMinor: flight.idle,
+  };
+}
+
+function endpointMark(id: Endpoint, roles: readonly string[]): PictureMark {
+  const label = endpointName(id);
+  return { key: markKey.endpoint(id), kind: 'endpoint', owners: [id], label, names: [label, ...roles] };
+}
+
+function rolesOf({ replicas }: Frame, id: number): string[] {
+  const { glyph, behaviour } = replicas[id] ?? {};
+  const role = glyph && (glyph.role ?? (glyph.leaders.includes(id) ? 'leader' : 'follower'));
+  return [...(role ? [role] : []), ...(behaviour === 'honest' ? [] : ['liar'])];
+}
+
+function voteMarks({ contested, replicas }: Frame): PictureMark[] {
+  return [...new Map(contested.toReversed().map(({ letter, slot }) => [letter, slot]))].flatMap(
+    ([letter, slot]) =>
+      replicas.map(({ id }) => ({
+        key: markKey.vote(id, letter),
+        kind: 'cell' as const,
+        owners: [id],
+        label: `the vote for ${letter}`,
+        names: [letter, `slot ${slot}`],
+      })),
+  );
+}
+
+function boardMarks(board: Board): PictureMark[] {
+  const accounts = board.kind === 'tree' ? board.accounts : [board.account];
+  const states = (board.account === '' && board.kind !== 'tree' ? [] : board.rows).flatMap(({ replicas }) =>
+    replicas.map((id) => ({
+      key: markKey.state(id),
+      kind: 'state' as const,
+      owners: [id],
+      label: 'the state',
+      names: [...STATE_WORDS, ...accounts],
+      isMinor: true,
+    })),
+  );
+  const held =
+    board.kind === 'tree' ? treeMarks(board) : board.kind === 'graph' ? graphMarks(board) : cellMarks(board);
+  return [...held, ...states];
+}
+
+function cellMarks({ rows, columns }: GridBoard): PictureMark[] {
+  return rows.flatMap(({ replicas, cells }) =>
+    replicas.flatMap((id) =>
+      cells.map(({ form, letter, lost, isLock, text }, index) => {
+        const name = columns[index]?.name ?? '';
+        const values = [...(letter?.split(' ') ?? []), ...(lost ? [lost] : [])];
+        return {
+          key: markKey.cell(id, name),
+          kind: 'cell' as const,
+          owners: [id],
+          label: name,
+          names: [name, ...values, ...(isLock ? ['lock'] : []), ...(form === 'backed' ? [text] : [])],
+          isMinor: (form === 'empty' && !lost) || form === 'plain',
+        };
+      }),
+    ),
+  );
+}
+
+function treeMarks({ blocks, axis }: TreeBoard): PictureMark[] {
+  return blocks.map(({ id, place, letter, state, tipOf = [], lockOf = [], isSecret, carries = '' }) => ({
+    key: markKey.block(id),
+    kind: 'block',
+    owners: [...tipOf.flatMap(({ replicas }) => replicas), ...lockOf],
+    label: letter ? `block ${letter}` : `the block of ${axis} ${place}`,
+    names: [
+      ...[
+        `block ${place}`,
+        `${axis} ${place}`,
+        ...(carries.match(/\w+/g) ?? []),
+        place === 0 ? 'genesis' : state,
+      ],
+      ...[letter, lockOf.length > 0 && 'lock', isSecret && 'secret'].filter(
+        (name) => typeof name === 'string',
+      ),
+    ],
+  }));
+}
+
+function graphMarks({ blocks, leaders, focus }: GraphBoard): PictureMark[] {
+  const { votes = [], certificates = [], path = [] } = leaders.find(({ round }) => round === focus) ?? {};
+  const roles = Object.entries({ vote: votes.flat(), certificate: certificates, anchor: path.slice(0, 1) });
+  return blocks.map(({ id, author, round, letter }, index) => ({
+    key: markKey.block(id),
+    kind: 'block',
+    owners: [author],
+    label: letter ? `block ${letter}` : `the block in round ${round}`,
+    names: [
+      `round ${round}`,
+      ...(letter ? [letter] : []),
+      ...roles.flatMap(([role, indices]) => (indices.includes(index) ? [role] : [])),
+    ],
+  }));
+}

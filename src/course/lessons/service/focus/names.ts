@@ -1,0 +1,122 @@
+/**
+ * Finds the names in a sentence, and the marks that they point at. The names of one sentence narrow each
+ * other: "R1 holds A" points at the A of R1, and not at every A.
+ */
+import type { Endpoint } from '../../../../core/kernel/ids.ts';
+import { ON_ITS_WAY, type PictureMark } from './marks.ts';
+
+export interface Name {
+  readonly at: number;
+  readonly text: string;
+  /** Its entry in {@link PictureMark.names}. */
+  readonly name: string;
+  /** It can only mean a mark, as "R1" or "PREPARE" do. "leader" or "vote" may be meant in general. */
+  readonly isExact: boolean;
+}
+
+export interface ResolvedName extends Name {
+  readonly marks: readonly PictureMark[];
+}
+
+const QUOTED = /[“"„«]([^“”"„«»]{1,40})[”"“»]/g;
+const NUMBERED = /(?<![\p{L}\d])(?:[Ss]lot|[Bb]lock|[Aa]ccount|[Rr]ound|[Ee]poch|[Vv]iew|[Hh]eight) \d+/gu;
+const WORD = /[A-Za-z][A-Za-z\d]*(?:-[A-Za-z]+)*/g;
+/** At the start of a sentence, "A" is the article unless one of these follows. */
+const AFTER_LETTER =
+  /^(?:[^ ]|$| (?:is|was|has|had|and|or|to|at|in|from|will|can|cannot|must|stays|gets|wins)\b)/;
+/** A role means certain replicas only after one of these words. */
+const BEFORE_ROLE = /\b(?:the|this|these|their|its|all|both) (?:new |lying )?$/i;
+
+/** @param types the protocol's types of message, which are names also while none is drawn */
+export function namesIn(text: string, marks: readonly PictureMark[], types: readonly string[]): Name[] {
+  const kinds = new Map(marks.flatMap(({ names, kind }) => names.map((name) => [name, kind] as const)));
+  const found: Name[] = [];
+  const add = ({ index: at, 0: whole }: RegExpExecArray, name: string | undefined, isExact: boolean) => {
+    const isFree = found.every(
+      (other) => at >= other.at + other.text.length || at + whole.length <= other.at,
+    );
+    if (name !== undefined && isFree) found.push({ at, text: whole, name, isExact });
+  };
+  for (const match of text.matchAll(QUOTED)) if (kinds.has(match[1] ?? '')) add(match, match[1], true);
+  for (const match of text.matchAll(NUMBERED)) {
+    const name = match[0].toLowerCase();
+    if (kinds.has(name) || /^(slot|block)/.test(name)) add(match, name, true);
+  }
+  for (const match of text.matchAll(/on (?:its|their) way/g)) add(match, ON_ITS_WAY, false);
+  for (const match of text.matchAll(WORD)) {
+    const [word, before] = [match[0], text.slice(0, match.index)];
+    const isArticle = word === 'A' && /(^|[.?!:] |[“"])$/.test(before);
+    if (isArticle && !AFTER_LETTER.test(text.slice(match.index + 1))) continue;
+    const exact = /^([Rc]\d+|[A-H])$/.test(word)
+      ? word
+      : singularsOf(word).find((one) => types.includes(one));
+    const forms = [word === 'I' ? '' : word, ...(word.length > 1 ? singularsOf(word.toLowerCase()) : [])];
+    const plain = forms.find(
+      (one) =>
+        kinds.has(one) && (kinds.get(one) !== 'endpoint' || one === 'client' || BEFORE_ROLE.test(before)),
+    );
+    add(match, exact ?? plain, exact !== undefined);
+  }
+  return found.sort((a, b) => a.at - b.at);
+}
+
+function singularsOf(word: string): readonly string[] {
+  const endings = [
+    [/s$/, ''],
+    [/e[sd]$/, ''],
+    [/ies$/, 'y'],
+    [/^propos(es?|ed)$/, 'proposal'],
+  ] as const;
+  return [word, ...endings.map(([ending, singular]) => word.replace(ending, singular))];
+}
+
+/**
+ * @param isStrict a name gets no marks if the others exclude all. Otherwise they narrow it only as far as
+ * some are left.
+ */
+export function resolve(
+  text: string,
+  names: readonly Name[],
+  marks: readonly PictureMark[],
+  isStrict = false,
+): ResolvedName[] {
+  const named = names.map((name) => ({
+    ...name,
+    marks: marks.filter((one) => one.names.includes(name.name)),
+  }));
+  const ownersOf = (some: readonly ResolvedName[]) =>
+    some.flatMap((name) => name.marks).flatMap(({ kind, owners }) => (kind === 'endpoint' ? owners : []));
+  const after = (word: string) =>
+    ownersOf(
+      named.filter(({ at }) => new RegExp(`\\b${word} ([Rc]\\d+(, | and ))*$`).test(text.slice(0, at))),
+    );
+  const [owners, from, to] = [ownersOf(named), after('from'), after('to')];
+  const isAmong = (ends: readonly Endpoint[], end?: Endpoint) =>
+    ends.length === 0 || ends.some((one) => one === end);
+  const belongs = ({ kind, owners: own }: PictureMark): boolean => {
+    if (kind !== 'message') return owners.length === 0 || own.some((end) => owners.includes(end));
+    return from.length + to.length > 0
+      ? isAmong(from, own[0]) && isAmong(to, own[1])
+      : isAmong(owners, own[0]);
+  };
+  return named.map((name) => {
+    const byKind = [...new Set(name.marks.map(({ kind }) => kind))].map((kind) => {
+      const all = name.marks.filter((mark) => mark.kind === kind);
+      if (kind === 'endpoint') return all;
+      const own = all.filter(belongs);
+      const received = all.filter((mark) => kind === 'message' && isAmong(owners, mark.owners[1]));
+      // An ordinary word points only at what the sentence's replicas have.
+      const fallback = isStrict ? [] : received.length > 0 || !name.isExact ? received : all;
+      return sharedWith(named, own.length > 0 ? own : fallback);
+    });
+    return { ...name, marks: byKind.flat() };
+  });
+}
+
+/** Those of some marks that have the most names of the sentence: "A in slot 1" is not every A. */
+function sharedWith(names: readonly Name[], marks: readonly PictureMark[]): readonly PictureMark[] {
+  const said = [...new Set(names.map(({ name }) => name))];
+  const counts = marks.map((mark) => said.filter((name) => mark.names.includes(name)).length);
+  const max = counts.reduce((a, b) => Math.max(a, b), 0);
+  return marks.filter((_, index) => counts[index] === max);
+}

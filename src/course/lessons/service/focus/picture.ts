@@ -1,0 +1,84 @@
+/**
+ * What a caption can point at: the marks of the picture as its viewer sees it, and the messages that have
+ * arrived. A frame shows only what its last event did to a message, but a caption speaks of the whole step.
+ */
+import { refusalOf } from '../../../../core/kernel/effect.ts';
+import { withBoard } from '../../../../session/board/board-of.ts';
+import type { Fate, Frame } from '../../../../session/frames/frame.ts';
+import { flightOf } from '../../../../session/frames/frame-of.ts';
+import { endOf } from '../../../../session/history/arrows.ts';
+import { localKnowledge } from '../../../../session/local-view/knowledge.ts';
+import { localFrame } from '../../../../session/local-view/local-frame.ts';
+import { frameAt } from '../../../script/service/reading.ts';
+import { type Scene, stretchOf } from '../../../script/service/scene.ts';
+import { hasRing, marksOf, messageMark, type PictureMark } from './marks.ts';
+import { namesIn, type ResolvedName, resolve } from './names.ts';
+
+export interface Picture {
+  readonly frame: Frame;
+  readonly marks: readonly PictureMark[];
+  /** Messages that are drawn only if the step names them. */
+  readonly arrived: ReadonlyMap<PictureMark, Fate>;
+  /** The messages that were refused during the step. */
+  readonly refused: readonly PictureMark[];
+  /** The protocol's types of message. */
+  readonly types: readonly string[];
+}
+
+/** The search for arrived messages goes back so many events. */
+const MAX_EVENTS = 500;
+/** More arrived messages than this would crowd the ring. Then only those of one receiver are drawn. */
+const MAX_ARRIVED = 4;
+
+/** @param from where the step's part of the run begins */
+export function pictureOf(scene: Scene, from: number): Picture {
+  const { run, viewer, cursor, show } = scene;
+  const whole = frameAt(stretchOf(scene));
+  const seen = viewer === null ? whole : localFrame(whole, localKnowledge(run, cursor, viewer));
+  const frame = seen.board && viewer === null ? seen : withBoard(run, seen);
+  const styles = run.assembly.manifest.messages;
+  const marks = marksOf(frame, show, styles);
+  const drawn = new Map(marks.map((mark) => [mark.key, mark]));
+  const all = (hasRing(show) ? arrivedIn(scene, from) : []).map((fate) => {
+    const mark = messageMark(fate, frame, styles);
+    return [drawn.get(mark.key) ?? mark, fate] as const;
+  });
+  return {
+    frame,
+    marks,
+    arrived: new Map(all.filter(([{ key }]) => !drawn.has(key))),
+    refused: all.flatMap(([mark, { fate }]) => (fate === 'refused' ? [mark] : [])),
+    types: styles.map(({ type }) => type),
+  };
+}
+
+/** The last message of each type on each link. A replica's own view has only those that it got. */
+function arrivedIn({ run, cursor, viewer }: Scene, from: number): Fate[] {
+  const { manifest } = run.assembly;
+  const source = { manifest, stepOf: (event: number) => run.recording.log.index.stepOf(event) };
+  const idle = new Set(manifest.idleTypes);
+  const last = new Map<string, Fate>();
+  for (const event of run.recording.slice(Math.max(0, cursor - MAX_EVENTS), cursor).toReversed()) {
+    const { envelope, fate } = endOf(event) ?? {};
+    if (envelope === undefined || (viewer !== null && envelope.to !== viewer)) continue;
+    const key = `${envelope.from} ${envelope.to} ${envelope.message.type}`;
+    if (last.has(key) || !(fate === 'taken' || (fate === 'refused' && event.index >= from))) continue;
+    const why = (event.kind === 'replica' && refusalOf(event.effects)?.why) || null;
+    last.set(key, { ...flightOf(envelope, source, idle), fate, why });
+  }
+  return [...last.values()];
+}
+
+/**
+ * The names of a sentence with their marks. A type of message that is not on its way means the arrived ones.
+ */
+export function namedIn(text: string, { marks, arrived, types }: Picture, isStrict = false): ResolvedName[] {
+  const names = namesIn(text, marks, types);
+  const earlier = resolve(text, names, [...marks, ...arrived.keys()], isStrict);
+  return resolve(text, names, marks, isStrict).map((name, index) => {
+    if (name.marks.length > 0 || !types.includes(name.name)) return name;
+    const all = earlier[index]?.marks ?? [];
+    const toLast = all.filter(({ owners }) => owners[1] === all[0]?.owners[1]);
+    return { ...name, marks: all.length > MAX_ARRIVED ? toLast.slice(0, 2 * MAX_ARRIVED) : all };
+  });
+}

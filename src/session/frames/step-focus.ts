@@ -1,0 +1,42 @@
+/**
+ * The focus of a lesson's step: which marks of the picture stand out, and which details it leaves out. The
+ * engine and the page name a mark by the same key.
+ */
+import type { Digest, Endpoint, ReplicaId } from '../../core/kernel/ids.ts';
+import type { Fate } from './frame.ts';
+
+export interface StepFocus {
+  /** The moment that the caption describes. At any other, no mark is pale. */
+  readonly cursor: number;
+  /** By key: whether a mark is in focus. Empty if the step points at nothing. */
+  readonly marks: Readonly<Record<string, boolean>>;
+  /** The names in the caption, in their order. */
+  readonly names: readonly CaptionName[];
+  /** What is in focus, as a sentence. Empty if nothing is. */
+  readonly words: string;
+  /** Messages that the caption names, and that arrived or were refused during the step. */
+  readonly arrived: readonly Fate[];
+  /** The columns of the board that stay when not all fit. */
+  readonly columns: readonly string[];
+  /** The part of the picture that gets more room on a phone. */
+  readonly part: 'ring' | 'board' | null;
+  /** `timers`, `votes`, `views`, and columns of the board. */
+  readonly unused: readonly string[];
+}
+
+export interface CaptionName {
+  /** Where it begins in the heading, a space and the rest. */
+  readonly at: number;
+  readonly text: string;
+  /** Empty if the picture does not show it. */
+  readonly marks: readonly string[];
+}
+
+export const markKey = {
+  endpoint: (id: Endpoint): string => `endpoint ${id}`,
+  message: (id: string): string => `message ${id}`,
+  cell: (replica: ReplicaId, column: string): string => `cell ${replica} ${column}`,
+  vote: (replica: ReplicaId, letter: string): string => `vote ${replica} ${letter}`,
+  state: (replica: ReplicaId): string => `state ${replica}`,
+  block: (id: Digest): string => `block ${id}`,
+};

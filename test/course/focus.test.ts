@@ -1,0 +1,128 @@
+/** The focus of a step follows from its words, and tells nothing that the step conceals. */
+import { describe, expect, it } from 'vitest';
+import type { Shot } from '../../src/course/lessons/model/played.ts';
+import { played } from '../support/course.ts';
+
+const PREPARED = 'scenario: first-light\nuntil: R1 sends PREPARE\ndo: deliver PREPARE to R2';
+const FORGED = `scenario: first-light
+do: make R0 tell {"lies": [{"type": "PRE-PREPARE", "versions": [{"to": [1, 2, 3], "edits": {"digest": "forged"}}]}]}
+until: R0 sends PRE-PREPARE`;
+
+const step = async (lines: string, head = '') =>
+  (await played(`# A lesson\n${head}\n## A step\n${lines}`))[0];
+
+/** The keys of the marks in focus. Those of messages are counted. */
+function inFocus({ focus }: Shot) {
+  const keys = Object.keys(focus.marks).filter((key) => focus.marks[key]);
+  const others = keys.filter((key) => !key.startsWith('message'));
+  return [...others, ...(keys.length > others.length ? [`${keys.length - others.length} messages`] : [])];
+}
+
+describe('a caption', () => {
+  it.each([
+    ['R2 holds A.', ['endpoint 2', 'cell 2 slot 1']],
+    ['R2 has sent a COMMIT.', ['endpoint 2', '3 messages']],
+    ['See the COMMIT from R2 to R3.', ['endpoint 2', 'endpoint 3', '1 messages']],
+    ['R1 has voted. Its PREPAREs travel.', ['endpoint 1', '2 messages']],
+    ['R2 goes ahead.', ['endpoint 2', 'cell 2 slot 1', '6 messages']],
+    ['The leader has {balance of account 1 at R0} USD.', ['endpoint 0', 'state 0']],
+    ['A client waits. In general, votes decide.', ['endpoint c0']],
+    ['A quorum is needed.', ['endpoint 1', '2 messages']],
+  ])('"%s" points at %o', async (say, marks) => {
+    expect(inFocus((await step(`${PREPARED}\nsay: ${say}`)).shot)).toEqual(marks);
+  });
+
+  it('says where its names stand, and which of them are not drawn', async () => {
+    const { focus, caption } = (await step(`${PREPARED}\nsay: R2 is ahead. No NEW-VIEW names B.`)).shot;
+    const whole = caption.join(' ');
+    expect(focus.names.map(({ at, text, marks }) => [whole.slice(at, at + text.length), marks])).toEqual([
+      ['R2', ['endpoint 2']],
+      ['NEW-VIEW', []],
+      ['B', []],
+    ]);
+    expect(focus.words).toContain('R2');
+  });
+
+  it('gets the messages that have arrived, if none of the type is on its way', async () => {
+    const { focus } = (await step(`${PREPARED}\nsay: R2 has the PRE-PREPARE.`)).shot;
+    expect(focus.arrived).toMatchObject([{ from: 0, to: 2, fate: 'taken' }]);
+  });
+
+  it('marks every replica that refuses, not only the last', async () => {
+    const { focus } = (await step(`${FORGED}\nuntil: 1 delivery\nsay: {who refuses PRE-PREPARE} refuse it.`))
+      .shot;
+    expect(focus.words).toContain('3 PRE-PREPARE messages from R0 to R1, R2 and R3');
+    expect(focus.arrived.map(({ to, fate }) => [to, fate])).toEqual([
+      [2, 'refused'],
+      [1, 'refused'],
+    ]);
+  });
+
+  it('leaves out the details that it does not use', async () => {
+    const unused = async (say: string, head = '') =>
+      (await step(`${PREPARED}\nsay: ${say}`, head)).shot.focus.unused;
+    expect(await unused('R2 is ahead.')).toEqual(
+      expect.arrayContaining(['timers', 'votes', 'views', 'view', 'slot 2']),
+    );
+    const left = await unused('In this view, R2 has a quorum and a timer. Slot 2 is empty.');
+    expect(left.filter((name) => !/^slot [3-9]/.test(name))).toEqual([]);
+    expect(await unused('R2 ist voraus.', 'language: de')).toEqual([]);
+  });
+});
+
+describe('the line focus:', () => {
+  it('replaces the names of the caption', async () => {
+    const { shot } = await step(`${PREPARED}\nfocus: A at R1; COMMIT to R3; timers\nsay: R2 is ahead.`);
+    expect(inFocus(shot)).toEqual(['endpoint 1', 'endpoint 3', 'cell 1 slot 1', '1 messages']);
+    expect(shot.focus.unused).not.toContain('timers');
+    expect((await step(`${PREPARED}\nfocus: nothing\nsay: R2 is ahead.`)).shot.focus).toBeNull();
+  });
+
+  it('belongs to the explanation below a question', async () => {
+    const answers =
+      '- Yes.\n  focus: "view" at R3\n- No.\nright if: n = 4\nexplain: So.\nfocus: "view" at R1';
+    const asked = await step(`${PREPARED}\nsay: R2 holds A.\nask: Really?\n${answers}`);
+    expect([asked, ...asked.answers].map(({ shot }) => inFocus(shot))).toEqual([
+      ['endpoint 2', 'cell 2 slot 1'],
+      ['endpoint 3', 'cell 3 view'],
+      ['endpoint 1', 'cell 1 view'],
+    ]);
+  });
+
+  it.each(['R9', 'B', 'NEW-VIEW', 'COMMIT from R1', 'block 3', '"valid"', 'R1 sleeps', 'R1;', 'constructor'])(
+    'refuses %s with its line',
+    async (text) => {
+      await expect(step(`${PREPARED}\nfocus: ${text}\nsay: Look.`)).rejects.toThrow(
+        /^expected .*, at line 7$/,
+      );
+    },
+  );
+});
+
+describe('the focus does not tell', () => {
+  it('the answer of an open question', async () => {
+    const asked = (check: string, explain: string) =>
+      step(
+        `${PREPARED}\ncheck: ${check}\nsay: Look.\nask: Who is first?\n- One.\n- None.\nright if: so far ${check}\nexplain: ${explain}`,
+      );
+    const [first, second] = [
+      await asked('R2 sends COMMIT', 'R2 has a timer.'),
+      await asked('R1 is up', 'R1.'),
+    ];
+    expect(first.shot.focus).toEqual(second.shot.focus);
+    expect(first.shot.focus.marks).toEqual({});
+  });
+
+  it('what the viewer cannot know', async () => {
+    const lines = 'until: 1 delivery\nview: R1\ncheck: R0 lies\nsay: The liar’s PRE-PREPARE is refused.';
+    const { focus } = (await step(`${FORGED}\n${lines}`)).shot;
+    expect(focus.arrived.map(({ to }) => to)).toEqual([1]);
+    expect(focus.marks).toMatchObject({ 'endpoint 0': false, 'endpoint 1': true, 'endpoint 2': false });
+    expect(Object.keys(focus.marks).filter((key) => /^(cell|state) [^1]/.test(key))).toEqual([]);
+  });
+
+  it('who lies, beside the table of votes or in a run with a hidden liar', async () => {
+    expect((await step(`${FORGED}\nshow: votes\nsay: Find the liar.`)).shot.focus.marks).toEqual({});
+    expect((await step('scenario: hidden-liar\nsay: Find the liar.')).shot.focus).toBeNull();
+  });
+});
