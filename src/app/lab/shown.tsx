@@ -1,8 +1,9 @@
 /** What `show:` names in a lesson or a challenge: the ring, the board, the votes, or a figure of a lab. */
 import '../picture/focus/focus.css';
 import { Board } from '../board/board.tsx';
+import { PictureCard, useOpenCard } from '../card/open-card.ts';
 import { Picture, type PictureProps } from '../picture/picture.tsx';
-import { RingPicture } from '../picture/ring-picture.tsx';
+import { fillParent, RingPicture } from '../picture/ring-picture.tsx';
 import { Votes } from '../picture/votes/votes.tsx';
 import { labUis } from '../routes/labs.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
@@ -21,15 +22,17 @@ const figures = new Map(
 
 /** It fills its box. Gestures and children belong to the ring, so they are left out where there is none. */
 export function Shown({ name, ...ring }: ShownProps) {
+  const card = useOpenCard();
   if (name === 'ring and votes') return <RingPicture {...ring} board={<Votes namesLiars />} />;
   const Figure = name === 'board' ? Board : name === 'votes' ? Votes : figures.get(name);
   if (Figure === undefined) return <Picture board={name !== 'ring'} {...ring} />;
   return (
     <div className="picture" data-in-view>
-      <div className="picture-parts">
+      <div className="picture-parts" ref={fillParent}>
         <div className="picture-board shown">
           <Figure />
         </div>
+        <div className="picture-board">{card !== null && <PictureCard id={card} />}</div>
       </div>
     </div>
   );

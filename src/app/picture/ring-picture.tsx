@@ -1,6 +1,7 @@
 /** The layout of a picture, with the ring in it. Home uses it alone, and so loads no board. */
 
 import type { ReactNode } from 'react';
+import { PictureCard, useOpenCard } from '../card/open-card.ts';
 import { type Gestures, GesturesContext } from '../stage/gestures/gestures.ts';
 import { Stage } from '../stage/stage.tsx';
 import { useUi } from '../store/hooks/use-store.ts';
@@ -22,20 +23,22 @@ const LOW_RATIO = 1.6;
 
 export function RingPicture({ board, children, ...gestures }: RingPictureProps) {
   const part = useUi(({ focus }) => focus?.part);
+  const card = useOpenCard(gestures.editable);
+  const beside = card === null ? board : <PictureCard id={card}>{board}</PictureCard>;
   return (
     <GesturesContext.Provider value={gestures}>
       <div className="picture" data-in-view>
         <div
           className="picture-parts"
           ref={fillParent}
-          data-part={part}
+          data-part={card === null ? part : undefined}
           data-figure={board ? 'Ring and board' : undefined}
         >
           <div className="picture-ring">
-            <Stage isAlone={!board} />
+            <Stage isAlone={!board || card !== null} />
             {children}
           </div>
-          {board && <div className="picture-board">{board}</div>}
+          {beside && <div className="picture-board">{beside}</div>}
         </div>
       </div>
     </GesturesContext.Provider>
@@ -46,7 +49,7 @@ export function RingPicture({ board, children, ...gestures }: RingPictureProps) 
  * Gives the parts their size in px. A grid or a flexbox tries several sizes for its items in each layout, and
  * the browser would set all text of the drawings again for each of them.
  */
-function fillParent(parts: HTMLDivElement): () => void {
+export function fillParent(parts: HTMLDivElement): () => void {
   const observer = new ResizeObserver(([entry]) => {
     if (entry === undefined) return;
     const { width, height } = entry.contentRect;

@@ -120,7 +120,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
   );
 }
 
-const STAGE_NAME = 'Stage. Up and down walk replicas, clients and messages in flight';
+const STAGE_NAME = 'Stage. Up and down walk replicas, clients and messages in flight; Enter opens one';
 
 function RingStage({ frame, info, layout, telling }: StageScene & { readonly telling: Telling }) {
   const { editable } = useGestures();
@@ -138,7 +138,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
       ref={root}
       className={editable ? 'ring-stage is-editable' : 'ring-stage'}
       role="application"
-      aria-label={editable ? `${STAGE_NAME}; Enter opens one, F its menu` : STAGE_NAME}
+      aria-label={editable ? `${STAGE_NAME}, F its menu` : STAGE_NAME}
       {...pointer.handlers}
       onKeyDown={(event) => {
         pointer.handlers.onKeyDown(event);

@@ -129,8 +129,9 @@ const pressHandlers =
     },
     onClick(event: ReactMouseEvent) {
       if (stroke.wasDrawn()) return;
-      const target = editable ? under(event) : null;
       const figure = figureOf(event.target);
+      // Where replicas are answers or moves, a message beside one must not take its click.
+      const target = editable || figure === null ? under(event) : null;
       if (target !== null) actions.select({ kind: 'message', id: target.id });
       else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
       else if (figure !== null) actions.select(figure.selection);

@@ -21,13 +21,26 @@ export interface MessageShape {
   readonly type: string;
   readonly fields: FieldShapes;
   readonly signed: boolean;
-  readonly looks: Pick<MessageStyle, 'hue'>;
+  readonly looks: Pick<MessageStyle, 'hue'> & { readonly card?: CardLayout };
+}
+
+/**
+ * The words on the card of a message. In a template, `{slot}` shows a field, `{proposal.slot}` a field inside
+ * it, `{value}` what the message speaks for, and `{signers}` all who signed a part of it.
+ * `{accepted|nothing}` gives the words for an empty list or for null, and `{ok|refused|stored}` those for
+ * false and true.
+ */
+export interface CardLayout {
+  /** Templates by label. An empty line is left out. A field that no template names gets a line of its own. */
+  readonly lines?: Readonly<Record<string, string>>;
+  /** Templates for the records or messages in a field, by its name, at any depth. */
+  readonly rows?: Readonly<Record<string, string>>;
 }
 
 export type FieldShapes = Readonly<Record<string, FieldShape>>;
 
 export type FieldShape =
-  | { readonly kind: 'number'; readonly least: number; readonly most: number }
+  | { readonly kind: 'number'; readonly least: number; readonly most: number; readonly isReplica?: true }
   | { readonly kind: 'flag' | 'replicas' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] }
   | { readonly kind: 'digest'; readonly of: string }

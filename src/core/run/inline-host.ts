@@ -58,6 +58,12 @@ export class InlineHost implements Host {
     return this.at(replica).stepAgain(before, at, inputAgain(input)).state;
   }
 
+  /** What a replica in this state would have done in this event without its lie. Changes nothing. */
+  stepHonestly(before: ReplicaState, { replica, at, input }: ReplicaEvent): ReplicaOutcome | null {
+    if (input.kind === 'recover') return null;
+    return this.at(replica).stepAgain({ ...before, behaviour: null }, at, inputAgain(input));
+  }
+
   /** What a message would do to a replica in this state. Changes nothing. */
   rehearse(
     replica: ReplicaId,

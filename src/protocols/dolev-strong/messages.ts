@@ -48,6 +48,10 @@ const CHAIN = unsigned(
     says: 'A value, with the signatures of the sender and of all who have passed it on.',
     why: 'The later a value comes, the more replicas must have signed it: one for each round.',
     text: 'CHAIN for {value}, {signatures:signature}',
+    card: {
+      lines: { 'It says': '{order}', 'Its chain': '{signatures}' },
+      rows: { signatures: 'under {order}' },
+    },
     value: ({ order }) => digestOfValue(order),
     pips: 'signatures',
   },

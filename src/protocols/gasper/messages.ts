@@ -26,6 +26,8 @@ export const maxPayload = 64;
 const maxVotes = 256;
 export const maxChain = 32;
 
+const linkWords = 'slot {slot}: link from epoch {source} to {target}';
+
 /** `source` and `target` are epochs. With their blocks, they are two checkpoints. */
 export const ATTEST = signed(
   'ATTEST',
@@ -42,6 +44,13 @@ export const ATTEST = signed(
     hue: 'vote1',
     says: 'Two votes in one: for the sender’s head, and for a link from one checkpoint to a later one.',
     text: 'ATTEST slot {slot}: head {head}, link from epoch {source} to {target}',
+    card: {
+      lines: {
+        Head: '{head}',
+        Source: 'epoch {source}: {sourceBlock}',
+        Target: 'epoch {target}: {targetBlock}',
+      },
+    },
   },
 );
 
@@ -80,6 +89,14 @@ export const BLOCK = signed(
     hue: 'proposal',
     says: 'The leader of this slot extends its head. The block carries payments and the ATTESTs of others.',
     text: 'BLOCK slot {slot}: {value} after {parent}, {votes:vote}, {payload:request}',
+    card: {
+      lines: {
+        'It proposes': '{value} · {payload|no payment}',
+        'It builds on': '{parent}',
+        'It carries': '{votes|}',
+      },
+      rows: { votes: linkWords },
+    },
     vote: true,
     value: blockDigest,
     covers: (block) => [block.slot, blockDigest(block)],

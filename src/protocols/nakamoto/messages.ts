@@ -67,6 +67,13 @@ export const block = unsigned(
     says: 'A miner has found a block. It follows the longest chain that the miner knows.',
     why: 'Whoever extends the longest chain needs no votes: the others build on it.',
     text: 'BLOCK height {height}: {value} after {parent}, {payload:request}',
+    card: {
+      lines: {
+        'It is': '{value} · {payload|no payment}',
+        'It builds on': '{parent}',
+        'Its work': 'nonce {nonce}, found by {replica}',
+      },
+    },
     value: blockDigest,
     slot: ({ height }) => height,
     isEmpty: ({ payload }) => payload.length === 0,

@@ -58,6 +58,7 @@ const types = [
       hue: 'change',
       says: 'A proposer asks for a promise to accept nothing below this ballot, and for what was accepted.',
       text: 'PREPARE ballot {ballot}, from slot {first} on',
+      card: { lines: { 'It asks about': 'all slots from {first} on' } },
     },
   ),
   unsigned('PROMISE', promise, {
@@ -65,6 +66,10 @@ const types = [
     hue: 'change',
     says: 'The sender will accept nothing below this ballot. It reports what it has accepted last.',
     text: 'PROMISE ballot {ballot}, reports {accepted:value}',
+    card: {
+      lines: { 'It reports': '{accepted|nothing accepted}' },
+      rows: { accepted: '{request} accepted for slot {slot} in ballot {ballot}' },
+    },
     value: ({ accepted }) => (accepted[0] ? digestOf(accepted[0]) : null),
     slot: ({ accepted }) => accepted[0]?.slot ?? null,
   }),
@@ -73,6 +78,7 @@ const types = [
     hue: 'proposal',
     says: 'The leader of this ballot proposes a value for a slot.',
     text: 'ACCEPT ballot {ballot}, slot {slot}, {value}',
+    card: { lines: { 'It proposes': '{request|a no-op} for slot {slot}' } },
     value: digestOf,
   }),
   unsigned(
@@ -83,6 +89,7 @@ const types = [
       hue: 'vote1',
       says: 'The sender has accepted the value, and has it on its disk.',
       text: 'ACCEPTED ballot {ballot}, slot {slot}, {value}',
+      card: { lines: { 'It has accepted': '{digest} for slot {slot}' } },
     },
   ),
   unsigned('DECIDE', proposal, {
@@ -90,6 +97,7 @@ const types = [
     hue: 'vote2',
     says: 'The sender has learned that this value is chosen, and tells the receiver.',
     text: 'DECIDE slot {slot}, {value}, chosen in ballot {ballot}',
+    card: { lines: { Chosen: '{request|a no-op} for slot {slot}' } },
     value: digestOf,
   }),
   clientReply({ says: 'The result, once the slot is executed. One reply is enough, if no replica lies.' }),

@@ -68,6 +68,13 @@ const installSnapshot = {
   replies: data<ReplyTable>(isReplyTable, 'it belongs to the state'),
 };
 
+const previous = { 'The entry before': 'slot {prevSlot}, term {prevTerm}' };
+const committed = { Committed: 'up to slot {commit}' };
+const preVote = { 'It is only': '{trial||a pre-vote}' };
+const appendedCard = {
+  lines: { 'Its answer': '{ok|no, the logs can only match|yes, the logs match} up to slot {slot}' },
+};
+
 export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'value', none: 'no request' }, [
   clientRequest({ says: 'A client asks for an operation, signed. Only a leader can put it into the log.' }),
   unsigned('REQUEST-VOTE', requestVote, {
@@ -75,6 +82,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'change',
     says: 'The sender wants to lead this term, and tells how far its log goes.',
     text: 'REQUEST-VOTE term {term}, log up to slot {lastSlot} of term {lastTerm}',
+    card: { lines: { 'Its last entry': 'slot {lastSlot}, term {lastTerm}', ...preVote } },
     variant: {
       is: ({ trial }) => trial,
       type: 'REQUEST-PRE-VOTE',
@@ -86,6 +94,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'change',
     says: 'The answer to a candidate. A replica has one vote in each term.',
     text: 'VOTE term {term}, {granted:granted}',
+    card: { lines: { 'Its answer': '{granted|no|yes}', ...preVote } },
     isEmpty: ({ granted }) => !granted,
     emptyWord: 'no',
     variant: {
@@ -99,6 +108,10 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'proposal',
     says: 'The leader sends entries for the log, and how far the log is committed.',
     text: 'APPEND-ENTRIES term {term}: {entries} after slot {prevSlot}, committed up to {commit}',
+    card: {
+      lines: { ...previous, 'New entries': '{entries}', ...committed },
+      rows: { entries: '{request|a no-op} · term {term}' },
+    },
     value: ({ entries }) => (entries.length === 0 ? null : digestOf(entries.at(-1) as Entry)),
     slot: ({ prevSlot, entries }) => prevSlot + entries.length,
     isEmpty: ({ entries }) => entries.length === 0,
@@ -108,6 +121,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hue: 'vote1',
     says: 'The log of the sender equals that of the leader up to this slot, or does not fit yet.',
     text: 'APPENDED term {term}, slot {slot}, {ok:equal}',
+    card: appendedCard,
     isEmpty: ({ ok }) => !ok,
     emptyWord: 'no',
   }),
@@ -118,6 +132,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     hollow: true,
     says: 'The leader is alive, and its log is committed up to this slot.',
     text: 'HEARTBEAT term {term}, committed up to {commit}',
+    card: { lines: { ...previous, ...committed } },
   }),
   unsigned('HEARTBEAT-REPLY', appended, {
     shape: 'bar',
@@ -125,6 +140,7 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     small: true,
     says: 'Tells the leader up to where the logs are equal, so that it can send the rest.',
     text: 'HEARTBEAT-REPLY term {term}, slot {slot}, {ok:equal}',
+    card: appendedCard,
   }),
   unsigned('INSTALL-SNAPSHOT', installSnapshot, {
     shape: 'bar',

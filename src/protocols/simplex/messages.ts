@@ -51,6 +51,7 @@ export const PROPOSE = signed(
     hue: 'proposal',
     says: 'The leader of this height proposes a block.',
     text: 'PROPOSE height {height}: {value} after {parent}, {payload:request}',
+    card: { lines: { 'It proposes': '{value} · {payload|no payment}', 'It builds on': '{parent}' } },
     vote: true,
     value: blockDigest,
     covers: (block) => [block.height, blockDigest(block)],
@@ -66,6 +67,7 @@ export const VOTE = signed(
     hue: 'vote1',
     says: 'The sender votes for this block, and for no other of its height. A quorum notarises the block.',
     text: 'VOTE height {height}, {value}',
+    card: { lines: { 'It votes for': '{digest}' } },
     vote: true,
   },
 );

@@ -52,6 +52,7 @@ export const propose = signed(
     hue: 'proposal',
     says: 'The leader of this epoch proposes a child of the longest notarised chain that it knows.',
     text: 'PROPOSE epoch {epoch}: {value} after {parent}, {payload:request}',
+    card: { lines: { 'It proposes': '{value} · {payload|no payment}', 'It builds on': '{parent}' } },
     vote: true,
     value: blockDigest,
     covers: (block) => [block.epoch, blockDigest(block)],
@@ -67,6 +68,7 @@ export const vote = signed(
     hue: 'vote1',
     says: 'The sender votes for this block, and for no other in this epoch; two thirds notarise it.',
     text: 'VOTE epoch {epoch}, {value}',
+    card: { lines: { 'It votes for': '{digest}' } },
     vote: true,
   },
 );

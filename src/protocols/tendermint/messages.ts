@@ -32,6 +32,7 @@ export const proposal = signed('PROPOSAL', value, {
   hue: 'proposal',
   says: 'The leader of this round proposes a request. It names the earlier round that backed it.',
   text: 'PROPOSAL slot {slot}, round {round}, {value}, valid round {validRound}',
+  card: { lines: { 'It proposes': '{request} for slot {slot}', 'Round of its polka': '{validRound}' } },
   vote: true,
   value: (one) => requestDigest(one.request),
   covers: (one) => [one.slot, one.round, one.validRound, requestDigest(one.request)],
@@ -42,6 +43,7 @@ export const prevote = signed('PREVOTE', vote, {
   hue: 'vote1',
   says: 'The sender accepts this value in this round, or no value: nil.',
   text: 'PREVOTE slot {slot}, round {round}, {value}',
+  card: { lines: { 'It votes for': '{digest} in slot {slot}' } },
   vote: true,
 });
 
@@ -50,6 +52,7 @@ export const precommit = signed('PRECOMMIT', vote, {
   hue: 'vote2',
   says: 'The sender is locked on this value, because a quorum prevoted it, or it gives up: nil.',
   text: 'PRECOMMIT slot {slot}, round {round}, {value}',
+  card: { lines: { 'It votes for': '{digest} in slot {slot}' } },
   vote: true,
 });
 

@@ -22,7 +22,7 @@ export function withBoard(run: PageRun, frame: Frame): Frame {
   return { ...frame, board, letters };
 }
 
-function boardOf(source: BoardSource): Board {
+export function boardOf(source: BoardSource): Board {
   const { manifest } = source.run.assembly;
   const { held, ctx } = source.holders.find((holder) => holder.held !== null) ?? {};
   const kind =

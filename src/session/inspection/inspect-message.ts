@@ -1,21 +1,22 @@
-/** One message in full, for the Inspector: its fields, its fate, its causes and its consequences. */
+/** What the Inspector shows below the card of a message: its way, its causes, and its raw fields. */
 
 import { canonicalText } from '../../core/kernel/crypto/canonical.ts';
 import { fingerprint } from '../../core/kernel/crypto/hash.ts';
 import type { Digest, Endpoint, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
-import { type MessageSummary, stylesOf } from '../../core/kernel/present.ts';
 import { type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
+import { grouped } from '../../core/text/names.ts';
 import type { FeedLine } from '../frames/frame.ts';
 import type { MessageFate } from '../frames/message-fate.ts';
 import { explain } from '../frames/text/explain.ts';
-import { findEnvelope } from '../history/find-envelope.ts';
+import { type FoundEnvelope, findEnvelope } from '../history/find-envelope.ts';
 import type { Problem } from '../open/call.ts';
 import type { LocalView } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { type EvidenceVote, evidenceVote } from './inspect-certificate.ts';
 import { causesOf, consequencesOf } from './inspect-event.ts';
 import { absentWords } from './text/absent.ts';
+
+const MAX_FIELD_CHARACTERS = 100_000;
 
 export interface MessageInspection {
   readonly id: string;
@@ -24,8 +25,6 @@ export interface MessageInspection {
   /** The replicas that pass it on. */
   readonly via?: readonly ReplicaId[];
   readonly type: string;
-  readonly says: string;
-  readonly text: MessageSummary['text'];
   readonly sentAt: TimeUs;
   readonly dueAt: TimeUs | null;
   readonly fate: MessageFate;
@@ -33,8 +32,6 @@ export interface MessageInspection {
   readonly digest: Digest;
   /** Every field; nested values as indented JSON. */
   readonly fields: readonly { readonly name: string; readonly value: string }[];
-  /** The signed statements in the message, each verified again. */
-  readonly votes: readonly EvidenceVote[];
   /** The chain of causes, nearest first, up to a limit. */
   readonly causes: readonly FeedLine[];
   /** The event that received the message, and its direct consequences; empty while in flight. */
@@ -42,38 +39,44 @@ export interface MessageInspection {
 }
 
 export function inspectMessage(run: PageRun, cursor: number, id: string): MessageInspection | Problem {
-  const found = findEnvelope(run.recording, cursor, id);
+  const found = messageAt(run, cursor, id);
   if (found === null) return notSent(run, id);
-  const { end } = found;
-  // A command may have delayed or changed the message since it was sent.
-  const flying = run.recording.pictureAt(cursor).flights.get(id);
-  const envelope = (end === null ? flying : undefined) ?? found.envelope;
-  const { manifest } = run.assembly;
+  const { envelope, end, fate } = found;
   const { message } = envelope;
   const { digest, bytes } = fingerprint(message);
-  const summary = manifest.summary(message);
-  const style = stylesOf(manifest).find(({ type }) => type === summary.type);
   return {
     id,
     from: envelope.from,
     to: envelope.to,
     ...(envelope.via && { via: envelope.via.map(({ replica }) => replica) }),
-    type: summary.type,
-    says: style?.says ?? '',
-    text: summary.text,
+    type: run.assembly.manifest.summary(message).type,
     sentAt: envelope.sentAt,
-    dueAt: dueAt(envelope, end !== null || flying !== undefined),
-    fate:
-      end === null && flying === undefined
-        ? lostFate(run, cursor, envelope)
-        : fateOf(run, cursor, envelope, end),
+    dueAt: dueAt(envelope, end !== null || found.isFlying),
+    fate,
     bytes,
     digest,
     fields: fieldsOf(message),
-    votes: manifest.votes(message).map((vote) => evidenceVote(vote, manifest)),
     causes: causesOf(run, envelope.cause),
     consequences: end === null ? [] : [explain(end, run.wording), ...consequencesOf(run, end)],
   };
+}
+
+export interface MessageAt extends FoundEnvelope {
+  readonly isFlying: boolean;
+  readonly fate: MessageFate;
+}
+
+/** A message as it is at the cursor; null if it has not been sent. */
+export function messageAt(run: PageRun, cursor: number, id: string): MessageAt | null {
+  const found = findEnvelope(run.recording, cursor, id);
+  if (found === null) return null;
+  const { end } = found;
+  // A command may have delayed or changed the message since it was sent.
+  const flying = end === null ? run.recording.pictureAt(cursor).flights.get(id) : undefined;
+  const envelope = flying ?? found.envelope;
+  const isLost = end === null && flying === undefined;
+  const fate = isLost ? lostFate(run, cursor, envelope) : fateOf(run, cursor, envelope, end);
+  return { envelope, end, isFlying: flying !== undefined, fate };
 }
 
 /** The answer for a message that was not sent before the playhead. */
@@ -113,9 +116,24 @@ function fateOf(run: PageRun, cursor: number, envelope: Envelope, end: TraceEven
 function fieldsOf(message: Message): readonly { name: string; value: string }[] {
   return Object.entries(message).map(([name, value]) => ({
     name,
-    value:
+    value: shortened(
       typeof value === 'object' && value !== null ? JSON.stringify(value, null, 2) : canonicalText(value),
+    ),
   }));
+}
+
+function shortened(text: string): string {
+  const more = text.length - MAX_FIELD_CHARACTERS;
+  return more > 0 ? `${text.slice(0, MAX_FIELD_CHARACTERS)}\n… and ${grouped(more)} more characters` : text;
+}
+
+/** A replica knows the messages that it has received, and those that it has sent unless a liar is hidden. */
+export function isKnown({ replica, hidesLiar }: LocalView, { envelope, end }: FoundEnvelope): boolean {
+  return (envelope.from === replica && !hidesLiar) || (end?.kind === 'replica' && end.replica === replica);
+}
+
+export function unknownMessage({ replica }: Pick<LocalView, 'replica'>): Problem {
+  return { problem: `R${replica} knows nothing of this message` };
 }
 
 /** A message as its sender or its receiver knows it. Other replicas know nothing of it. */
@@ -126,7 +144,7 @@ export function localMessage(
 ): MessageInspection | Problem {
   const arrived = found.to === replica && found.consequences.length > 0;
   const own = found.from === replica && !hidesLiar;
-  if (!own && !arrived) return { problem: `R${replica} knows nothing of this message` };
+  if (!own && !arrived) return unknownMessage({ replica });
   const causes = found.causes.filter(({ where }) => where === replica);
   const consequences = found.consequences.filter(({ where }) => where === replica);
   const fate = own ? fateAtSender(found, consequences, cursor) : found.fate;

@@ -6,14 +6,16 @@ import { type BoardSource, sourceOf } from '../board/source.ts';
 import { whyBlock } from '../board/tree/why-block.ts';
 import { whyCell } from '../board/why.ts';
 import type { BoardColumn, BoardSide, BoardWhy } from '../frames/board.ts';
+import { findEnvelope } from '../history/find-envelope.ts';
 import { seenIn } from '../local-view/shown.ts';
 import { call, otherReplica, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
+import { cardOf } from './card/card-of.ts';
 import { type ChangeWhatIf, changeStoryAt } from './change-story.ts';
 import { compareLedgers } from './compare-ledgers.ts';
 import { inspectCertificate } from './inspect-certificate.ts';
 import { inspectEvent, localEvent } from './inspect-event.ts';
-import { inspectMessage, localMessage } from './inspect-message.ts';
+import { inspectMessage, isKnown, localMessage, unknownMessage } from './inspect-message.ts';
 import { inspectReplica, type ReplicaMore } from './inspect-replica.ts';
 import { ruleBook } from './rule-book.ts';
 
@@ -56,6 +58,15 @@ export const inspectionService = (session: OpenSession) => ({
     async local(view, full, cursor) {
       const found = await full();
       return 'problem' in found ? found : localMessage(view, found, cursor);
+    },
+  }),
+  /** The card of a message. With `isVeiled`, it shows only what the message says, and judges nothing. */
+  card: call({
+    full: (cursor: number, id: string, isVeiled: boolean) =>
+      cardOf(boardSourceAt(session, cursor, undefined), id, isVeiled),
+    local(view, full, cursor, id) {
+      const found = findEnvelope(view.run.recording, session.within(cursor), id);
+      return found !== null && isKnown(view, found) ? full() : unknownMessage(view);
     },
   }),
   event: call({

@@ -3,7 +3,7 @@ import { LinkForm } from '../../../src/app/controls/faults/link-form.tsx';
 import { LinkMatrix } from '../../../src/app/controls/faults/link-matrix.tsx';
 import { RunFields } from '../../../src/app/controls/header/run-fields.tsx';
 import { CertificateCard } from '../../../src/app/inspector/certificates/certificate-card.tsx';
-import { MessageCard } from '../../../src/app/inspector/evidence/message-card.tsx';
+import { MessageDetails } from '../../../src/app/inspector/evidence/message-details.tsx';
 import { ReplicaHead } from '../../../src/app/inspector/replica/replica-head.tsx';
 import { ReplicaLog } from '../../../src/app/inspector/replica/replica-log.tsx';
 import { VerdictsTab } from '../../../src/app/inspector/verdicts/verdicts-tab.tsx';
@@ -112,19 +112,16 @@ describe('evidence', () => {
       from: 0,
       to: 2,
       type: 'PREPARE',
-      says: 'A backup has this proposal.',
-      text: 'PREPARE view 0, slot 3',
       sentAt: 40_000,
       dueAt: null,
       fate: { kind: 'cut' },
       bytes: 1_412,
       digest,
       fields: [{ name: 'view', value: '0' }],
-      votes: [],
       consequences: [],
       causes: scriptedFrame(2).line === null ? [] : [scriptedFrame(2).line].filter((line) => line !== null),
     };
-    const text = textOf(await markup(<MessageCard message={message} />));
+    const text = textOf(await markup(<MessageDetails message={message} />));
     expect(text).toContain('Dropped: ');
     expect(text).toContain('1,412 bytes');
     expect(text).toContain('event 2');

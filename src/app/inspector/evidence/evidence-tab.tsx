@@ -3,6 +3,8 @@
  * can be kept and compared with another one, which shows the replicas that two quorums share.
  */
 import type { CertificateInspection } from '../../../session/inspection/inspect-certificate.ts';
+import { CardView } from '../../card/card-view.tsx';
+import { useCard } from '../../card/use-card.ts';
 import { endpointName } from '../../format/names.ts';
 import { runKey } from '../../store/hooks/feed-window.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
@@ -12,7 +14,7 @@ import { Contradiction } from '../certificates/contradiction.tsx';
 import type { KeptCertificate } from '../certificates/quorums.ts';
 import { EventCard } from './event-card.tsx';
 import { FlightList } from './flight-list.tsx';
-import { MessageCard } from './message-card.tsx';
+import { MessageDetails } from './message-details.tsx';
 
 /** The log cell that holds a certificate. */
 export interface CertificatePlace {
@@ -54,10 +56,18 @@ function MessageAt({ id }: { readonly id: string }) {
   const cursor = useUi((state) => state.cursor);
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
   const asked = useAsk(`${id}@${cursor}|${run}`, (engine) => engine.message(cursor, id));
+  const { value: card } = useCard(id);
   if (asked.problem !== null) return <p className="hint insp-section">{asked.problem}</p>;
-  if (asked.value === null || asked.value.id !== id)
-    return <p className="hint insp-section">Reading {id} …</p>;
-  return <MessageCard message={asked.value} />;
+  if (card === null || asked.value?.id !== id) return <p className="hint insp-section">Reading {id} …</p>;
+  return (
+    <>
+      <section className="insp-section">
+        <CardView card={card} />
+        <p className="hint">{card.says}</p>
+      </section>
+      <MessageDetails message={asked.value} />
+    </>
+  );
 }
 
 interface CertificateAtProps {

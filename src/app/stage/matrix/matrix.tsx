@@ -47,7 +47,7 @@ export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly la
     const cell = pointed(event);
     if (cell === null) return;
     const flight = newest.get(linkNumber(cell.from, cell.to));
-    if (flight !== undefined && editable) select({ kind: 'message', id: flight.id });
+    if (flight !== undefined) select({ kind: 'message', id: flight.id });
     else if (cell.from === cell.to) onReplica(cell.from, event.currentTarget);
   };
   const words = frame.inFlight.length === 0 ? 'no message is in flight' : listed(frame.inFlight);

@@ -37,7 +37,7 @@ export function useMessageLayer(
   const palette = usePalette();
   const stepped = useReducedMotion();
   const focus = useUi(({ selection }) => seatOf(selection));
-  const selected = useUi(({ selection }) => (selection?.kind === 'message' ? selection.id : null));
+  const selected = useUi(({ selection, card }) => (selection?.kind === 'message' ? selection.id : card));
   const boxesNext = useGestures().editable;
   const chosen = boxesNext ? focus : null;
   const linkWords = useMemo(

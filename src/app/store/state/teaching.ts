@@ -25,6 +25,8 @@ export interface TeachingState {
   readonly focus: StepFocus | null;
   /** The keys of the marks under the pointer, or of those that a name under it means. */
   readonly pointed: readonly string[];
+  /** The id of the message whose card a lesson shows; null for none. */
+  readonly card: string | null;
   /** Null outside a lecture. */
   readonly lecture: Lecture | null;
 }
@@ -33,6 +35,7 @@ export const INITIAL_TEACHING: TeachingState = {
   isAsking: false,
   focus: null,
   pointed: [],
+  card: null,
   lecture: null,
 };
 

@@ -36,6 +36,7 @@ export async function printedSteps(
         isAsking: question !== null,
         pinnedSlot: slot,
         focus: shot.focus,
+        card: shot.card,
       });
       steps.push({ ...step, number, figure: printOf(studio) });
     }

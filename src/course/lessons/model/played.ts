@@ -32,6 +32,8 @@ export interface Shot {
   readonly to: number;
   readonly viewer: ReplicaId | null;
   readonly show: string;
+  /** The id of the message whose card is shown; null for none. */
+  readonly card: string | null;
   /** A heading and the rest. */
   readonly caption: readonly [string, string];
   /** Null if the whole picture has the same weight. */

@@ -26,7 +26,11 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
   const variation = { ...asked, language: languageOf(head) };
   let before: Scene | null = null;
   for (const step of steps) {
-    const played: Scene | null = await playLines(step.scene, before && { ...before, since: 0 }, variation);
+    const played: Scene | null = await playLines(
+      step.scene,
+      before && { ...before, since: 0, card: null },
+      variation,
+    );
     if (played === null) throw expected('"scenario:" in the first step', undefined, step.section.line);
     const shot = await shotOf(
       played,
@@ -76,11 +80,12 @@ async function repeated({ for: line }: Answer, scene: Scene): Promise<readonly (
 }
 
 async function shotOf(scene: Scene, from: number, line: Line): Promise<Omit<Shot, 'focus'>> {
-  const { run, cursor: to, viewer, show } = scene;
+  const { run, cursor: to, viewer } = scene;
+  const [show, card] = [scene.card?.withBoard ? 'board' : scene.show, scene.card?.id ?? null];
   const words = wordCount(line.text);
   if (words > limits.captionWords) throw expected(`at most ${limits.captionWords} words`, words, line.line);
   const caption = headingAndRest(await wordsIn(scene, line));
-  return { session: sessionFile(run.session), from, to, viewer, show, caption };
+  return { session: sessionFile(run.session), from, to, viewer, show, card, caption };
 }
 
 async function asidesOf({ section: { lines }, notes, question }: Step, scene: Scene) {

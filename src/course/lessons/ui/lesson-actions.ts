@@ -47,7 +47,8 @@ export async function runStep(page: Stage, open: OpenStep): Promise<OpenStep | P
   return problem ?? { ...open, ran };
 }
 
-export async function play(page: Stage, { session, from, to, viewer }: Shot): Promise<Problem | null> {
+export async function play(page: Stage, { session, from, to, viewer, card }: Shot): Promise<Problem | null> {
+  if (card !== page.store.getState().card) page.store.setState({ card: null });
   const now = momentNow(page);
   const isThere = runOf(now.session) === runOf(session) && now.cursor === from;
   const problem = isThere ? null : await openRun(page, { kind: 'json', value: session }, from);

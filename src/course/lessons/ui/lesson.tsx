@@ -6,7 +6,7 @@ import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, onwards, replacePlace } from '../../frame/ui/lesson-place.ts';
 import { type Play, usePlay } from '../../frame/ui/use-play.ts';
-import type { PlayedAnswer } from '../model/played.ts';
+import type { PlayedAnswer, Shot } from '../model/played.ts';
 import { choiceOf, type OpenStep, openStep, runStep } from './lesson-actions.ts';
 import { Question } from './question.tsx';
 import { walk } from './walk.ts';
@@ -53,6 +53,7 @@ export function useStep(place: LessonPlace): Play<OpenStep> {
   const key = JSON.stringify([place.outline.text, place.ref, place.presenting ? place.cue : place.step]);
   const played = usePlay<OpenStep>(key, (page, from) => openStep(page, place, from));
   useVeil(played.state);
+  useShotCard(played.state && (played.state.ran ?? played.state.step).shot);
   return played;
 }
 
@@ -103,4 +104,13 @@ function useVeil(open: OpenStep | null): void {
     store.setState({ isAsking, pinnedSlot: open?.step.slot ?? null, focus, pointed: [] });
     return () => store.setState({ isAsking: false, pinnedSlot: null, focus: null });
   }, [store, open]);
+}
+
+/** Shows the card that the lesson names, in place of one that the learner has opened before. */
+function useShotCard(shot: Shot | null): void {
+  const { store } = usePage();
+  useLayoutEffect(() => {
+    store.setState({ card: shot?.card ?? null, selection: null });
+    return () => store.setState({ card: null });
+  }, [store, shot]);
 }

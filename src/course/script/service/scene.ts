@@ -10,6 +10,7 @@ import { expected, Mistake, oneOf } from '../model/mistake.ts';
 import { commandsOf } from './acts.ts';
 import { atLine } from './at-line.ts';
 import { filled, worded } from './blanks.ts';
+import { cardIn, type ShownCard } from './card.ts';
 import { type Context, claimOf, measureOf } from './expressions.ts';
 import { loadLabs } from './labs.ts';
 import { afterCommands, type Place, reach } from './moves.ts';
@@ -27,6 +28,8 @@ export interface Scene extends Place, Context {
   readonly viewer: ReplicaId | null;
   /** `both`, `ring`, `board`, or a figure of a lab. */
   readonly show: string;
+  /** It lasts until the end of its step, or of its run. */
+  readonly card?: ShownCard | null;
 }
 
 /** Each act simulates again from the last checkpoint, and a file has many acts in a short run. */
@@ -46,6 +49,7 @@ const effects: Readonly<Record<string, (text: string, scene: Scene) => Promise<P
   },
   view: async (text, { run }) => ({ viewer: text === 'all' ? null : replicaIn(text, run) }),
   show: async (text) => ({ show: oneOf('a picture', shownNames, text) }),
+  card: async (text, scene) => ({ card: cardIn(text, scene, scene.viewer) }),
 };
 
 /** @param before null at the start of a file */

@@ -39,9 +39,12 @@ export const vote = signed(
       'The sender votes for this block, and for no other in this view. ' +
       'Only the next leader gets the vote.',
     text: 'VOTE view {view}, {value}',
+    card: { lines: { 'It votes for': '{digest}' } },
     vote: true,
   },
 );
+
+const cardRows = { justify: 'for {digest}', votes: 'for {digest}', timeouts: 'highest QC: view {high}' };
 
 const certificate = list(message(vote), 'replicas');
 
@@ -54,6 +57,7 @@ export const timeout = signed(
     hue: 'change',
     says: 'The sender gives up on this view, and shows the highest certificate that it holds.',
     text: 'TIMEOUT view {view}, with the QC of view {high}',
+    card: { lines: { 'Its highest QC': 'that of view {high}', 'That QC': '{justify|}' }, rows: cardRows },
   },
 );
 
@@ -73,6 +77,15 @@ export const propose = signed(
     hue: 'proposal',
     says: 'The leader of this view proposes a block. The block carries the certificate of its parent.',
     text: 'PROPOSE view {view}: {value} after {parent}, {payload:request}, {justify:vote}',
+    card: {
+      lines: {
+        'It proposes': '{value} · {payload|no payment}',
+        'It builds on': '{parent}',
+        'Its QC': '{justify|none, the start needs none}',
+        'Its TC': '{timeouts|}',
+      },
+      rows: cardRows,
+    },
     vote: true,
     value: blockDigest,
     pips: 'timeouts',
@@ -89,6 +102,7 @@ const timeoutCertificate = unsigned(
     double: true,
     says: 'A quorum has given up on this view. This timeout certificate opens the next one.',
     text: 'TC of view {view}: {timeouts:TIMEOUT}',
+    card: { lines: { 'It holds': '{timeouts}', 'The highest QC': '{justify|none}' }, rows: cardRows },
   },
 );
 

@@ -3,6 +3,7 @@
  * text that the signature covers, the votes in it, its line in the feed and the edits of a liar follow from
  * this description.
  */
+import type { CardLayout } from '../../../core/kernel/grammar.ts';
 import type { Digest, ReplicaId, Signature, Slot, View } from '../../../core/kernel/ids.ts';
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 
@@ -15,7 +16,7 @@ export type Field<T = unknown> = FieldKind & {
 };
 
 export type FieldKind =
-  | { readonly kind: 'number'; readonly least: number; readonly most: number }
+  | { readonly kind: 'number'; readonly least: number; readonly most: number; readonly isReplica?: true }
   | { readonly kind: 'flag' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] }
   /** `of` says what the digest names, in the protocol's word: "value", "state", "block". */
@@ -61,6 +62,8 @@ export interface Looks<M> extends Omit<MessageStyle, 'type' | 'variantOf'> {
   readonly variant?: Pick<MessageStyle, 'type' | 'says'> & { is(message: M): boolean };
   /** The list whose length the stage draws as pips. */
   readonly pips?: string;
+  /** The words on the card that a click on the message opens. Absent: the names of its fields. */
+  readonly card?: CardLayout;
   /** The message is a vote: a replica that signs two different ones for one place is convicted. */
   readonly vote?: true;
   /** Every replica proposes such a value in each view. Only two of one signer are rivals. */

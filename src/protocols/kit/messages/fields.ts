@@ -78,5 +78,5 @@ export function attached<T>(field: Field<T>): Field<T> {
 
 /** A field with the number of a replica, such as a candidate. */
 export function replica(): Field<ReplicaId> {
-  return { kind: 'number', least: 0, most: 127 };
+  return { kind: 'number', least: 0, most: 127, isReplica: true };
 }

@@ -146,8 +146,8 @@ export const changeRules = {
       'new-view-repeats-signer': ['V counts a replica twice', follows],
       'new-view-mixed': ['V holds R{signer}’s VIEW-CHANGE for view {found}, not {view}', follows],
       'new-view-bad-change': ['R{signer}’s VIEW-CHANGE in V proves nothing ({fault})', follows],
-      'new-view-wrong-proposals': ['O must name {needed} slots, names {found}', wrongO],
-      'new-view-wrong-proposal': ['O must name {expected} at slot {slot}', wrongO],
+      'new-view-wrong-proposals': ['its VIEW-CHANGEs demand {needed:slot}, not {found}', wrongO],
+      'new-view-wrong-proposal': ['its VIEW-CHANGEs demand {expected} in slot {slot}', wrongO],
     },
     bugs: {
       'new-view-unchecked': [

@@ -19,7 +19,7 @@ import {
   type TraceEvent,
 } from '../../../core/kernel/trace.ts';
 import { describeCommand } from '../../../core/text/commands.ts';
-import { fill, textOf } from '../../../core/text/fill.ts';
+import { fill, type NameOf, textOf } from '../../../core/text/fill.ts';
 import {
   endpointName,
   endpointNames,
@@ -110,8 +110,8 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
 }
 
 /** A code may have a sentence of its own for one type of message: `VIEW-CHANGE duplicate`. */
-export function reasonWords({ why, because }: Refuse, { refusals }: Manifest): string {
-  return fill(refusals[`${because.type} ${why}`] ?? refusals[why] ?? why, because);
+export function reasonWords({ why, because }: Refuse, { refusals }: Manifest, nameOf?: NameOf): string {
+  return fill(refusals[`${because.type} ${why}`] ?? refusals[why] ?? why, because, nameOf);
 }
 
 function refusedWords(event: ReplicaEvent, refusal: Refuse, wording: Wording): string {
@@ -242,14 +242,18 @@ function acceptedSentence(
 
 /** "paid: 2 equal replies", or the ledger's refusal. */
 export function outcomeOf(result: string, votes: number, wording: Wording): string {
+  return `${resultWords(result, wording)}: ${repliesWords(votes, votes)}`;
+}
+
+/** "paid", or the ledger's refusal. */
+export function resultWords(result: string, wording: Wording): string {
   const read = wording.readReceipt(result);
-  const replies = repliesWords(votes, votes);
-  if (read === null) return `unreadable receipt: ${replies}`;
-  if (isChange(result)) return `change ordered: ${replies}`;
-  if (isRead(result)) return `the balance is ${balanceIn(result)}: ${replies}`;
-  if (read.code === 0) return `paid: ${replies}`;
+  if (read === null) return 'unreadable receipt';
+  if (isChange(result)) return 'change ordered';
+  if (isRead(result)) return `the balance is ${balanceIn(result)}`;
+  if (read.code === 0) return 'paid';
   const missing = read.missing === undefined ? '' : `, ${read.missing} missing`;
-  return `refused by the ledger, ${read.name}${missing}: ${replies}`;
+  return `refused by the ledger, ${read.name}${missing}`;
 }
 
 function slotOf(effects: readonly Effect[]): number | null {

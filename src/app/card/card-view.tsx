@@ -1,0 +1,164 @@
+/** Draws the card of a message. It is plain text and lists, so a screen reader gets all of it. */
+import { Check, X } from 'lucide-react';
+import { Fragment, type ReactNode } from 'react';
+import type {
+  Card,
+  CardLine,
+  CardPart,
+  CardRow,
+  CardVerdict,
+  Signer,
+} from '../../session/inspection/card/card.ts';
+import { counted, endpointName } from '../format/names.ts';
+import { ValueChip } from '../parts/value-chip.tsx';
+import { useUi } from '../store/hooks/use-store.ts';
+import { keyed } from '../widgets/keyed.ts';
+import { MessageMark } from '../widgets/marks.tsx';
+import './card.css';
+
+/** Of more replicas than this in one row, the others are counted. */
+const MAX_REPLICAS = 16;
+
+interface CardViewProps {
+  readonly card: Card;
+  /** Stands at the end of the head. */
+  readonly children?: ReactNode;
+}
+
+export function CardView({ card, children }: CardViewProps) {
+  const { type, from, to, view, signer, lines, compared, lie, verdict, omitted } = card;
+  const style = useUi((state) => state.info?.protocol.messages.find((each) => each.type === type));
+  const [sender, receiver] = [endpointName(from), endpointName(to)];
+  const facts = [`from ${sender} to ${receiver}`, view, signatureWords(signer, sender)];
+  return (
+    <article className="message-card" aria-label={`${type} from ${sender} to ${receiver}`} data-lie={lie}>
+      <header>
+        <MessageMark style={style} />
+        <h2>{type}</h2>
+        <p>{facts.filter(Boolean).join(' · ')}</p>
+        {children}
+      </header>
+      {lie === 'invented' && (
+        <p className="card-lie">A lie: an honest {sender} would not have sent it then.</p>
+      )}
+      {lie === 'altered' && !lines.some(({ honest }) => honest) && (
+        <p className="card-lie">A lie: an honest {sender} would have sent another one.</p>
+      )}
+      <Lines lines={lines} sender={sender} />
+      {compared.length > 0 && <Lines lines={compared} sender={sender} />}
+      {omitted.length > 0 && <p className="card-omitted">{omitted.join(' ')}</p>}
+      {verdict && <Verdict verdict={verdict} receiver={receiver} />}
+    </article>
+  );
+}
+
+function signatureWords(signer: Signer | null, sender: string): string | null {
+  if (signer === null) return null;
+  const name = endpointName(signer.id);
+  if (signer.isForged) return `the signature of ${name} is false`;
+  return name === sender ? 'signed' : `signed by ${name}`;
+}
+
+function Lines({ lines, sender }: { readonly lines: readonly CardLine[]; readonly sender: string }) {
+  return (
+    <dl>
+      {keyed(lines, ({ label }) => label).map(({ key, item: { label, rows, more, honest } }) => (
+        <Fragment key={key}>
+          <Line label={label} rows={rows} more={more} isFalse={honest && !rows.some((row) => row.isFalse)} />
+          {honest && <Line label={`An honest ${sender} would send`} rows={honest} isHonest />}
+        </Fragment>
+      ))}
+    </dl>
+  );
+}
+
+interface LineProps {
+  readonly label: string;
+  readonly rows: readonly CardRow[];
+  readonly more?: number | undefined;
+  /** The line is false as a whole, because something is missing in it. */
+  readonly isFalse?: boolean | undefined;
+  readonly isHonest?: boolean;
+}
+
+function Line({ label, rows, more, isFalse, isHonest }: LineProps) {
+  const isList = rows.some(({ signers }) => signers.length > 0);
+  return (
+    <div className={`card-line${isList ? ' is-list' : ''}${isHonest ? ' is-honest' : ''}`}>
+      <dt>
+        {label} {isFalse && <strong className="card-tag">incomplete</strong>}
+      </dt>
+      <dd>
+        <ul>
+          {keyed(rows, (row) => JSON.stringify(row)).map(({ key, item }) => (
+            <Row key={key} row={item} />
+          ))}
+          {rows.length === 0 && <li>nothing</li>}
+        </ul>
+        {more && <p className="card-omitted">{counted(more, 'more row')} left out</p>}
+      </dd>
+    </div>
+  );
+}
+
+function Row({ row: { signers, parts, isFalse } }: { readonly row: CardRow }) {
+  return (
+    <li className={isFalse && 'is-false'}>
+      {signers.length > 0 && <Replicas replicas={signers} />}{' '}
+      <span className="card-words">
+        {keyed(parts, ({ kind }) => kind).map(({ key, item }) => (
+          <Part key={key} part={item} isBrief={signers.length > 0} />
+        ))}
+      </span>{' '}
+      {isFalse && <strong className="card-tag">false</strong>}
+    </li>
+  );
+}
+
+function Part({ part, isBrief }: { readonly part: CardPart; readonly isBrief: boolean }) {
+  if (part.kind === 'text') return part.text;
+  if (part.kind === 'break') return <br />;
+  if (part.kind === 'replicas')
+    return part.replicas.length > 0 ? <Replicas replicas={part.replicas} /> : 'nobody';
+  const { letter, words, isBlock, isForged } = part;
+  return (
+    <>
+      {letter !== null && <ValueChip name={letter} />}
+      {letter === null || isBlock
+        ? ` ${words}`
+        : !isBrief && words && <span className="card-muted"> {words}</span>}
+      {isForged && <strong className="card-tag">forged</strong>}
+    </>
+  );
+}
+
+function Replicas({ replicas }: { readonly replicas: readonly Signer[] }) {
+  const shown = keyed(replicas.slice(0, MAX_REPLICAS), ({ id }) => String(id));
+  return (
+    <span className="card-replicas">
+      {shown.map(({ key, item: { id, isForged } }) => (
+        <Fragment key={key}>
+          <b className={isForged && 'is-forged'}>{endpointName(id)}</b>{' '}
+          {isForged && <strong className="card-tag">forged</strong>}
+        </Fragment>
+      ))}
+      {replicas.length > shown.length && `and ${replicas.length - shown.length} more`}
+    </span>
+  );
+}
+
+function Verdict({ verdict, receiver }: { readonly verdict: CardVerdict; readonly receiver: string }) {
+  const { kind, isForecast, reason, source } = verdict;
+  const Icon = kind === 'refused' ? X : Check;
+  const verb = isForecast ? `would ${kind === 'refused' ? 'refuse' : 'accept'} it now` : `${kind} it`;
+  return (
+    <footer data-verdict={kind}>
+      {kind !== 'other' && (
+        <strong>
+          <Icon size="1.1em" aria-hidden="true" /> {receiver} {verb}.{' '}
+        </strong>
+      )}
+      {reason} {source && <cite className="card-muted">{source}</cite>}
+    </footer>
+  );
+}

@@ -1,0 +1,19 @@
+/** Which card a picture shows. The card's own code loads when the first one opens. */
+import { useUi } from '../store/hooks/use-store.ts';
+import { lazyPart } from '../widgets/lazy-part.tsx';
+
+export const PictureCard = lazyPart(
+  () => import('./picture-card.tsx'),
+  (module) => module.PictureCard,
+);
+
+/**
+ * The selected message, or else that of the lesson; null for none.
+ * @param hasPanel the sandbox shows the card in its side panel, except in a lecture
+ */
+export function useOpenCard(hasPanel = false): string | null {
+  return useUi(({ selection, card, lecture }) => {
+    if (hasPanel && lecture === null) return null;
+    return selection?.kind === 'message' ? selection.id : card;
+  });
+}

@@ -1,0 +1,70 @@
+/**
+ * The card of a message inside a picture. Its text is as large as its box allows. A card that the visitor has
+ * opened takes the focus, and gives it back when it closes.
+ */
+import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import type { Card } from '../../session/inspection/card/card.ts';
+import { usePage, useUi } from '../store/hooks/use-store.ts';
+import { CloseButton } from '../widgets/close-button.tsx';
+import { leastTextOf } from '../widgets/least-text.ts';
+import { useSize } from '../widgets/use-size.ts';
+import { CardView } from './card-view.tsx';
+import { useCard } from './use-card.ts';
+
+export interface PictureCardProps {
+  readonly id: string;
+  /** Stands in the card's place while the message has not been sent. */
+  readonly children?: ReactNode;
+}
+
+/** In px. A card that does not fit with the smallest text scrolls. */
+const MIN_TEXT = 12;
+const MAX_TEXT = 26;
+/** The least width of a card, in multiples of its text size. */
+const MIN_WIDTH = 30;
+
+export function PictureCard({ id, children }: PictureCardProps) {
+  const { value: card } = useCard(id);
+  return card === null ? children : <FittedCard card={card} />;
+}
+
+function FittedCard({ card }: { readonly card: Card }) {
+  const { store } = usePage();
+  const isSelected = useUi(({ selection }) => selection?.kind === 'message');
+  const box = useRef<HTMLElement>(null);
+  const size = useSize(box);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they change what has to fit.
+  useLayoutEffect(() => void (box.current && fitText(box.current)), [card, size]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another message takes the focus again.
+  useEffect(() => void (isSelected && box.current?.focus({ preventScroll: true })), [isSelected, card.id]);
+  const close = () => {
+    box.current?.closest('.picture')?.querySelector<SVGElement>('[role=application] [tabindex="0"]')?.focus();
+    store.setState(isSelected ? { selection: null } : { card: null });
+  };
+  return (
+    <section
+      ref={box}
+      className="card-box"
+      aria-label="Open message"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a long card scrolls by keyboard.
+      tabIndex={0}
+      onKeyDown={(press) => {
+        if (press.key !== 'Escape') return;
+        press.preventDefault();
+        close();
+      }}
+    >
+      <CardView card={card}>
+        <CloseButton label="Close the message" onClose={close} />
+      </CardView>
+    </section>
+  );
+}
+
+function fitText(box: HTMLElement): void {
+  const largest = Math.min(MAX_TEXT, Math.max(leastTextOf(box), Math.floor(box.clientWidth / MIN_WIDTH)));
+  for (let text = Math.max(MIN_TEXT, largest); text >= MIN_TEXT; text--) {
+    box.style.fontSize = `${text}px`;
+    if (box.scrollHeight <= box.clientHeight) return;
+  }
+}

@@ -1,0 +1,21 @@
+/** Asks the engine for the card of a message at the playhead. */
+import type { Card } from '../../session/inspection/card/card.ts';
+import { runKey } from '../store/hooks/feed-window.ts';
+import { type Asked, useAsk } from '../store/hooks/use-ask.ts';
+import { useUi } from '../store/hooks/use-store.ts';
+
+/** While a question is open, or a lecture hides what comes, the card judges nothing. */
+export function useCard(id: string): Asked<Card> {
+  const cursor = useUi((state) => state.cursor);
+  const viewer = useUi((state) => state.frame?.viewer);
+  const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
+  const isVeiled = useUi((state) => state.isAsking || state.lecture?.revealed === false);
+  // The last answer stays until the next one comes. It must not outlast a change of what may be shown.
+  const scope = `${id}|${viewer}`;
+  const asked = useAsk(`${scope}|${isVeiled}@${cursor}|${run}`, async (engine) => {
+    const card = await engine.card(cursor, id, isVeiled);
+    return 'problem' in card ? card : { card, scope };
+  });
+  const last = asked.value?.scope === scope ? asked.value.card : null;
+  return { ...asked, value: isVeiled && !last?.isVeiled ? null : last };
+}

@@ -1,0 +1,288 @@
+/**
+ * Reads the fields of a message by the protocol's grammar, and turns them into rows of a card. A liar may
+ * send anything, so a field that does not fit its shape is shown as raw data.
+ */
+import { isRequest, requestDigest } from '../../../core/kernel/crypto/signed.ts';
+import { isCount, isDigest, isHex, isRecord } from '../../../core/kernel/form.ts';
+import type { CardLayout, FieldShape, FieldShapes, MessageShape } from '../../../core/kernel/grammar.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
+import type { Message, Request } from '../../../core/kernel/message.ts';
+import { digestOfValue, valueFieldOf } from '../../../core/kernel/verdicts/values.ts';
+import { grouped } from '../../../core/text/names.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import { type CardPart, type CardRow, replicasPart, type Signer, textPart } from './card.ts';
+import { limits } from './limits.ts';
+import type { ValueNamer } from './values.ts';
+
+export type Data = Readonly<Record<string, unknown>>;
+
+export interface CardContext {
+  readonly run: PageRun;
+  readonly values: ValueNamer;
+  readonly checksSignatures: boolean;
+}
+
+export interface Reader extends CardContext {
+  readonly layout: CardLayout;
+  /** The message of the card. */
+  readonly message: Data;
+  /** Reading adds to these two. */
+  readonly omitted: Set<string>;
+  fieldsRead: number;
+}
+
+/** A record or a message, with the shapes of its fields. */
+export interface Scope {
+  readonly data: Data;
+  readonly fields: FieldShapes;
+  readonly shape?: MessageShape | undefined;
+  readonly depth: number;
+}
+
+export interface Field {
+  readonly name: string;
+  readonly shape: FieldShape | undefined;
+  readonly value: unknown;
+  readonly depth: number;
+}
+
+export const BLANK = /\{([\w.]+)(?:\|([^|}]*))?(?:\|([^}]*))?\}/g;
+
+export function fieldAt(scope: Scope, path: string): Field {
+  const [name = '', ...rest] = path.split('.');
+  const shape = Object.hasOwn(scope.fields, name) ? scope.fields[name] : undefined;
+  const field = { name, shape, value: scope.data[name], depth: scope.depth + 1 };
+  const inner = rest.length > 0 ? scopeOf(field) : null;
+  return inner === null ? field : fieldAt(inner, rest.join('.'));
+}
+
+/** Null for a field that is no record and no message. */
+function scopeOf({ shape, value: data, depth }: Field): Scope | null {
+  if (!isRecord(data)) return null;
+  if (shape?.kind === 'record') return { data, fields: shape.fields, depth };
+  const type = shape?.kind === 'message' ? shape.of.find((each) => each.type === data.type) : undefined;
+  return type ? { data, fields: type.fields, shape: type, depth } : null;
+}
+
+export function filled(reader: Reader, template: string, scope: Scope): readonly CardPart[] {
+  const parts: CardPart[] = [];
+  let end = 0;
+  for (const { 0: blank, 1: path = '', 2: ifEmpty, 3: ifTrue, index } of template.matchAll(BLANK)) {
+    parts.push(textPart(template.slice(end, index)));
+    end = index + blank.length;
+    const { value } = fieldAt(scope, path);
+    if (ifEmpty !== undefined && isEmpty(value)) parts.push(textPart(ifEmpty));
+    else if (ifTrue !== undefined && value === true) parts.push(textPart(ifTrue));
+    else parts.push(...blankParts(reader, scope, path));
+  }
+  return joined([...parts, textPart(template.slice(end))]);
+}
+
+export function isEmpty(value: unknown): boolean {
+  return value === null || value === false || (Array.isArray(value) && value.length === 0);
+}
+
+function blankParts(reader: Reader, scope: Scope, path: string): readonly CardPart[] {
+  const { manifest } = reader.run.assembly;
+  const field = fieldAt(scope, path);
+  if (path === 'signers') return [{ kind: 'replicas', replicas: signersIn(reader, scope) }];
+  if (path === 'value' && field.shape === undefined) {
+    const { digest } = manifest.summary(asMessage(scope.data));
+    return [digest === null ? textPart('no value') : reader.values.digest(digest, 'block')];
+  }
+  const inputs = manifest.spec?.values;
+  if (inputs && path === valueFieldOf(scope.shape, inputs) && isCount(field.value))
+    return [
+      field.value < inputs.length ? reader.values.digest(digestOfValue(field.value), 'value') : NO_VALUE,
+    ];
+  return partsOf(reader, field);
+}
+
+const NO_VALUE = textPart('no value');
+
+function partsOf(reader: Reader, field: Field): readonly CardPart[] {
+  const { name, shape, value, depth } = field;
+  if (depth > limits.depth || ++reader.fieldsRead > limits.fields) {
+    reader.omitted.add('The message is too large. “…” stands for the parts that were not read.');
+    return [textPart('…')];
+  }
+  if (hasRows(field)) return inline(rowsOf(reader, field));
+  const part = shape && plainPart(reader, shape, value);
+  if (part) return [part];
+  const found = value === undefined ? 'is missing' : 'does not have the form that the protocol declares';
+  reader.omitted.add(`The field “${name.slice(0, limits.characters)}” ${found}.`);
+  return [textPart(rawText(reader, value))];
+}
+
+/** Null if the value does not have the shape. */
+function plainPart(reader: Reader, shape: FieldShape, value: unknown): CardPart | null {
+  switch (shape.kind) {
+    case 'number':
+      return typeof value === 'number' ? numberPart(shape, value) : null;
+    case 'flag':
+      return typeof value === 'boolean' ? textPart(value ? 'yes' : 'no') : null;
+    case 'choice':
+      return typeof value === 'string' && shape.choices.includes(value) ? textPart(value) : null;
+    case 'digest':
+      return isDigest(value) ? digestPart(reader, value, shape.of) : null;
+    case 'request':
+      return isRequest(value) ? requestPart(reader, value) : value === null ? textPart('no request') : null;
+    case 'replicas':
+      return isHex(value, limits.members) ? replicasPart(replicasIn(value)) : null;
+    case 'data':
+      return value === undefined ? null : textPart(rawText(reader, value));
+    default:
+      return null;
+  }
+}
+
+/** A request that the message carries tells more than its digest. */
+function digestPart(reader: Reader, digest: Digest, noun: string): CardPart {
+  const { request } = reader.message;
+  const isCarried = isRequest(request) && requestDigest(request) === digest;
+  return isCarried ? requestPart(reader, request) : reader.values.digest(digest, noun);
+}
+
+function requestPart({ run, values, checksSignatures }: CardContext, request: Request): CardPart {
+  const { authenticator } = run.assembly;
+  const isForged =
+    checksSignatures && !authenticator.verify(request.client, requestDigest(request), request.signature);
+  return { ...values.request(request), ...(isForged && { isForged }) };
+}
+
+function numberPart(shape: FieldShape & { kind: 'number' }, value: number): CardPart {
+  if (shape.isReplica) return replicasPart([value]);
+  return textPart(value === -1 && shape.least === -1 ? 'none' : String(value));
+}
+
+/** A set of replicas has eight hex digits for each 32 of them, the lowest first. */
+function replicasIn(hex: string): readonly number[] {
+  const ids = Array.from({ length: 4 * hex.length }, (_, id) => id);
+  return ids.filter((id) => (Number.parseInt(hex.substr(8 * (id >> 5), 8), 16) >>> (id & 31)) & 1);
+}
+
+function rawText({ omitted }: Reader, value: unknown): string {
+  const text = JSON.stringify(value) ?? 'missing';
+  if (text.length <= limits.characters) return text;
+  omitted.add(`Raw data is cut off after ${limits.characters} characters.`);
+  return `${text.slice(0, limits.characters)}…`;
+}
+
+export function hasRows(field: Field): boolean {
+  return field.shape?.kind === 'list' ? Array.isArray(field.value) : scopeOf(field) !== null;
+}
+
+/** One row for each member of a list. Messages that say the same share a row. */
+export function rowsOf(reader: Reader, field: Field): readonly CardRow[] {
+  const { name, shape, value } = field;
+  if (shape?.kind !== 'list' || !Array.isArray(value)) return [rowOf(reader, field)];
+  if (value.length > limits.members)
+    reader.omitted.add(
+      `Of the ${grouped(value.length)} ${name}, only the first ${limits.members} were read.`,
+    );
+  const members = value
+    .slice(0, limits.members)
+    .map((member) => ({ ...field, shape: shape.of, value: member }));
+  const rows = members.map((member) => rowOf(reader, member));
+  if (shape.of.kind !== 'number' || rows.length === 0) return merged(rows);
+  const parts = rows.flatMap((row, at) => (at === 0 ? row.parts : [textPart(', '), ...row.parts]));
+  return [{ signers: [], parts: joined(parts) }];
+}
+
+function rowOf(reader: Reader, field: Field): CardRow {
+  const scope = scopeOf(field);
+  if (scope === null) return { signers: [], parts: partsOf(reader, field) };
+  const hasTypes = field.shape?.kind === 'message' && field.shape.of.length > 1;
+  const template = reader.layout.rows?.[field.name] ?? rowTemplate(reader, scope);
+  const parts = filled(reader, hasTypes ? `${scope.shape?.type} ${template}` : template, scope);
+  const signer = signerOf(reader, scope);
+  return { signers: signer === null ? [] : [signer], parts };
+}
+
+/** All fields with their names. A view that the card's head shows is left out. */
+export function rowTemplate({ run, message }: Reader, { data, fields, shape }: Scope): string {
+  const { grammar, spec } = run.assembly.manifest;
+  const input = spec?.values && valueFieldOf(shape, spec.values);
+  const isValue = (name: string) => ['digest', 'request', input].includes(name);
+  const names = Object.keys(fields).filter(
+    (name) => name !== grammar.viewField || data[name] !== message[name],
+  );
+  const words = [
+    ...names.filter(isValue).map((name) => `{${name}}`),
+    ...names.filter((name) => !isValue(name)).map((name) => `${nameWords(name)} {${name}}`),
+  ];
+  return words.join(' · ');
+}
+
+/** "prevSlot" becomes "prev slot". */
+export function nameWords(name: string): string {
+  return name.slice(0, limits.characters).replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+}
+
+/** Rows with signers and equal words become one. */
+export function merged(rows: readonly CardRow[]): readonly CardRow[] {
+  const groups = new Map<string | number, CardRow>();
+  for (const [at, row] of rows.entries()) {
+    const key = row.signers.length === 0 ? at : JSON.stringify(row.parts);
+    groups.set(key, { ...row, signers: [...(groups.get(key)?.signers ?? []), ...row.signers] });
+  }
+  return [...groups.values()];
+}
+
+/** The rows of a list as parts of one outer row. */
+function inline(rows: readonly CardRow[]): readonly CardPart[] {
+  if (rows.length === 0) return [textPart('none')];
+  const shown = rows.slice(0, limits.innerRows).map(({ parts, signers }): readonly CardPart[] => {
+    return signers.length === 0
+      ? parts
+      : [...parts, textPart(' by '), { kind: 'replicas', replicas: signers }];
+  });
+  if (rows.length > shown.length) shown.push([textPart(`and ${rows.length - shown.length} more, left out`)]);
+  return shown.flatMap((parts, at) => (at === 0 ? parts : [{ kind: 'break' } as const, ...parts]));
+}
+
+/** Neighbouring texts become one. */
+function joined(parts: readonly CardPart[]): readonly CardPart[] {
+  const result: CardPart[] = [];
+  for (const part of parts) {
+    const last = result.at(-1);
+    if (part.kind === 'text' && last?.kind === 'text')
+      result[result.length - 1] = textPart(last.text + part.text);
+    else if (part.kind !== 'text' || part.text !== '') result.push(part);
+  }
+  return result;
+}
+
+export function signerOf({ run, checksSignatures }: Reader, { data, shape }: Scope): Signer | null {
+  const { replica: id, signature } = data;
+  if (!shape?.signed || !isCount(id)) return null;
+  if (!checksSignatures) return { id };
+  const { manifest, authenticator } = run.assembly;
+  try {
+    const digest = manifest.grammar.covered(shape, { ...asMessage(data), replica: id });
+    return authenticator.verify(id, digest, String(signature)) ? { id } : { id, isForged: true };
+  } catch {
+    // The signed text of a malformed message cannot be computed.
+    return { id, isForged: true };
+  }
+}
+
+/** The signers of the messages directly inside a record. */
+function signersIn(reader: Reader, scope: Scope): readonly Signer[] {
+  return Object.keys(scope.fields).flatMap((name) => {
+    const field = fieldAt(scope, name);
+    const shape = field.shape?.kind === 'list' ? field.shape.of : field.shape;
+    return [field.value]
+      .flat()
+      .slice(0, limits.members)
+      .flatMap((value) => {
+        const inner = scopeOf({ ...field, shape, value });
+        return (inner && signerOf(reader, inner)) ?? [];
+      });
+  });
+}
+
+export function asMessage(data: Data): Message {
+  // Every reader of a message checks its form.
+  return data as unknown as Message;
+}
