@@ -114,11 +114,17 @@ export function eventOf(
   const named = (digest: Digest): string | undefined => letterOf(source, digest) ?? undefined;
   const sentences = told.slice(-MAX_SENTENCES).map(({ sentence, because }) => fill(sentence, because, named));
   const rule = told.at(-1);
+  const words = sentences.join(' ') || explain(event, wording).sentence;
+  // A liar's state follows the rules, whatever it sends.
+  const liar = event.kind === 'replica' && source.frame.replicas[event.replica];
+  const lies = liar && liar.behaviour !== 'honest' && fired.length > 0;
   return {
     event: {
       index: event.index,
       at: inMs(event.at),
-      words: sentences.join(' ') || explain(event, wording).sentence,
+      words: lies
+        ? `R${liar.id} lies, so its messages may differ from this. If it were honest: ${words}`
+        : words,
     },
     rule: rule === undefined ? null : { title: rule.title, source: rule.source },
   };

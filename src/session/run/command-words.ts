@@ -7,6 +7,7 @@ import { type NameOf, textOf } from '../../core/text/fill.ts';
 import { endpointName } from '../../core/text/names.ts';
 import { sentWords } from '../frames/text/explain.ts';
 import type { Recording } from '../history/recording.ts';
+import { alterWords } from './alter-words.ts';
 
 interface RecordedRun {
   readonly recording: Recording;
@@ -15,12 +16,20 @@ interface RecordedRun {
 
 /** "R3's COMMIT v0 n1 to R0 is dropped" */
 export function commandWords(run: RecordedRun, event: CommandEvent): string {
-  return describe(run.assembly, event.command, messageWords(run, event));
+  return alterationOf(run, event) ?? describe(run.assembly, event.command, messageWords(run, event));
 }
 
 function describe({ application, manifest }: Assembly, command: SimCommand, about: string | null): string {
   const operationWords = (operation: string): string => application.describeOperation(operation);
   return describeCommand(command, operationWords, about, manifest.behaviours);
+}
+
+/** What the command `alter` has changed; null for any other, and for one that was refused. */
+export function alterationOf(run: RecordedRun, event: CommandEvent): string | null {
+  const [after] = event.sent;
+  if (event.command.do !== 'alter' || after === undefined) return null;
+  const before = known.get(event) ?? messageOf(run.recording, event);
+  return before && alterWords(run.assembly.manifest, before.message, after, namesAt(run, event.index + 1));
 }
 
 /** The message that a command refers to; null when there is none or it was not in flight. */
@@ -45,6 +54,11 @@ export function saidIn({ manifest }: Assembly, { command, sent: [first] }: Comma
   return command.do === 'say' && manifest.spec?.values && first
     ? textOf(manifest.summary(first.message).text)
     : null;
+}
+
+/** The command `alter` in short, without a look at the message before it. */
+export function alteredIn(assembly: Assembly, { command, sent: [lie] }: CommandEvent): string | null {
+  return command.do === 'alter' && lie ? `a lie: ${envelopeWords(assembly, lie)}` : null;
 }
 
 /** Cached, because looking up an old event may mean simulating it again. */

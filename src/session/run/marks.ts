@@ -19,7 +19,7 @@ import { eraOf, type RunLog } from '../history/run-log.ts';
 import { headlineOf } from '../history/text/alarms.ts';
 import { markWords } from '../history/text/marks.ts';
 import type { TimelineMark } from '../history/timeline-mark.ts';
-import { saidIn } from './command-words.ts';
+import { alteredIn, saidIn } from './command-words.ts';
 import { removedRules } from './removed-rules.ts';
 
 /**
@@ -43,12 +43,14 @@ export function markOf(
   switch (event.kind) {
     case 'command': {
       if (event.refused !== null) return null;
-      const text = describeCommand(
-        event.command,
-        (operation) => assembly.application.describeOperation(operation),
-        saidIn(assembly, event),
-        assembly.manifest.behaviours,
-      );
+      const text =
+        alteredIn(assembly, event) ??
+        describeCommand(
+          event.command,
+          (operation) => assembly.application.describeOperation(operation),
+          saidIn(assembly, event),
+          assembly.manifest.behaviours,
+        );
       const down = assembly.engine.state.replicas.filter(({ status }) => status === 'crashed').length;
       const warning = event.command.do === 'submit' ? event.note : null;
       return {

@@ -1,6 +1,8 @@
 /** Lays the block trees of the replicas over each other. A fork shows only in this comparison. */
-import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { Digest, Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { TreeNode, TreeView } from '../../../core/kernel/present.ts';
+import { requestsFor } from '../../history/carried-values.ts';
 import type { BoardSource } from '../source.ts';
 
 export interface HeldTree {
@@ -40,7 +42,8 @@ export function treesOf({ run, frame, holders }: BoardSource): readonly HeldTree
 }
 
 /** Parents before their children. Of two siblings, the one that was sent first comes first. */
-export function mergedOf(trees: readonly HeldTree[], { run, frame }: BoardSource): readonly Merged[] {
+export function mergedOf(trees: readonly HeldTree[], source: BoardSource): readonly Merged[] {
+  const { run, frame } = source;
   const found = new Map<Digest, Omit<Merged, 'sent'>>();
   for (const { replica: at, tree, lies } of trees) {
     for (const node of tree.nodes) {
@@ -51,6 +54,7 @@ export function mergedOf(trees: readonly HeldTree[], { run, frame }: BoardSource
       else if (parent !== known.parent) found.set(node.id, { ...known, parent });
     }
   }
+  for (const rival of rivalsIn(source)) if (!found.has(rival.node.id)) found.set(rival.node.id, rival);
   const merged = [...found.values()].map((one): Merged => {
     const { id, place } = one.node;
     const sent = frame.viewer === undefined ? run.recording.log.values.sentAt(place, id) : null;
@@ -64,6 +68,22 @@ export function mergedOf(trees: readonly HeldTree[], { run, frame }: BoardSource
   return merged
     .filter(isShown)
     .sort((a, b) => a.node.place - b.node.place || (a.sent ?? last) - (b.sent ?? last));
+}
+
+/** The blocks that liars have on their way. A liar's own tree has the honest block in place of such a one. */
+function rivalsIn({ run, frame }: BoardSource): readonly Omit<Merged, 'sent'>[] {
+  const isLiar = (end: Endpoint) => typeof end === 'number' && frame.replicas[end]?.behaviour !== 'honest';
+  if (frame.viewer !== undefined || !frame.replicas.some(({ id }) => isLiar(id))) return [];
+  return [...run.recording.pictureAt(frame.cursor).flights.values()].flatMap(({ from, message }) => {
+    if (!isLiar(from) || !('parent' in message) || !isDigest(message.parent)) return [];
+    const { digest: id, view: place } = run.assembly.manifest.summary(message);
+    if (id === null || place === null) return [];
+    const { parent } = message;
+    const words = { label: id.slice(0, 4), state: 'on its way', text: `R${from} has sent this block.` };
+    const requests = requestsFor(id, message);
+    const node = { id, parent, place, ...words, level: 1, best: false, holders: [], requests } as const;
+    return [{ node, at: Number(from), parent, isOfLiars: true }];
+  });
 }
 
 function isFurther(node: TreeNode, other: TreeNode): boolean {

@@ -56,5 +56,5 @@ function holdersOf(id: Digest, trees: readonly HeldTree[]): string {
     const ids = held.filter(({ node }) => node.state === state).map(({ replica }) => replica);
     return `${state} at ${ids.length > MAX_NAMED ? `${ids.length} replicas` : endpointNames(ids)}`;
   });
-  return wholeSentence(groups.join('; '));
+  return groups.length === 0 ? '' : wholeSentence(groups.join('; '));
 }

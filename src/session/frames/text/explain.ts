@@ -37,6 +37,8 @@ export interface Wording {
   readonly describeOperation: (operation: string) => string;
   /** "R3’s COMMIT v0 n1 to R0": the message that a command refers to; null for none. */
   readonly messageOf?: (event: CommandEvent) => string | null;
+  /** What a command has changed in a message; null if it has changed none. */
+  readonly alterationOf?: (event: CommandEvent) => string | null;
   readonly readReceipt: (
     receipt: string,
   ) => { readonly code: number; readonly name: string; readonly missing?: string } | null;
@@ -52,7 +54,9 @@ export function explain(event: TraceEvent, wording: Wording): FeedLine {
     case 'command': {
       const { command, refused, note } = event;
       const about = wording.messageOf?.(event) ?? null;
-      const words = describeCommand(command, wording.describeOperation, about, wording.manifest.behaviours);
+      const words =
+        wording.alterationOf?.(event) ??
+        describeCommand(command, wording.describeOperation, about, wording.manifest.behaviours);
       const noted = withSeparators(note ?? '');
       const more = note === null ? '' : command.do === 'submit' ? `. Warning: ${noted}` : ` (${noted})`;
       const sentence = refused === null ? `${sentenceCase(words)}${more}.` : `Refused: ${words}; ${refused}.`;

@@ -13,7 +13,8 @@ import {
   BLANK,
   type CardContext,
   type Field,
-  fieldAt,
+  fieldIn,
+  fieldParts,
   filled,
   hasRows,
   isEmpty,
@@ -85,7 +86,8 @@ function readerOf(context: CardContext, message: Message): { reader: Reader; sco
 
 interface Template {
   readonly label: string;
-  readonly text: string;
+  /** Absent: the line shows its one field, whose name a liar may have made up. */
+  readonly text?: string;
   readonly names: readonly string[];
 }
 
@@ -105,16 +107,16 @@ function templatesOf({ run, layout }: Reader, scope: Scope, inHead: readonly str
   };
   const others = [...new Set([...Object.keys(scope.fields), ...Object.keys(scope.data)])]
     .filter((name) => !shown.has(name))
-    .map((name) => ({ label: sentenceCase(labelOf(name)), text: `{${name}}`, names: [name] }));
+    .map((name) => ({ label: sentenceCase(labelOf(name)), names: [name] }));
   return [...own, ...others];
 }
 
 function lineOf(reader: Reader, scope: Scope, { label, text, names }: Template): ContentLine {
   const line = { key: `${label} ${names}`, label, names };
-  const field = fieldAt(scope, names[0] ?? '');
-  const isOnlyBlank = names.length === 1 && /^\{[^.}]*\}$/.test(text);
+  const field = fieldIn(scope, names[0] ?? '');
+  const isOnlyBlank = text === undefined || /^\{[^.}]*\}$/.test(text);
   if (!isOnlyBlank || !hasRows(field) || isEmpty(field.value)) {
-    const parts = filled(reader, text, scope);
+    const parts = text === undefined ? fieldParts(reader, scope, field) : filled(reader, text, scope);
     return { ...line, rows: parts.length === 0 ? [] : [{ signers: [], parts }] };
   }
   const rows = rowsOf(reader, field);

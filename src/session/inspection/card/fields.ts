@@ -48,10 +48,14 @@ export interface Field {
 
 export const BLANK = /\{([\w.]+)(?:\|([^|}]*))?(?:\|([^}]*))?\}/g;
 
-export function fieldAt(scope: Scope, path: string): Field {
+export function fieldIn({ fields, data, depth }: Scope, name: string): Field {
+  const shape = Object.hasOwn(fields, name) ? fields[name] : undefined;
+  return { name, shape, value: data[name], depth: depth + 1 };
+}
+
+function fieldAt(scope: Scope, path: string): Field {
   const [name = '', ...rest] = path.split('.');
-  const shape = Object.hasOwn(scope.fields, name) ? scope.fields[name] : undefined;
-  const field = { name, shape, value: scope.data[name], depth: scope.depth + 1 };
+  const field = fieldIn(scope, name);
   const inner = rest.length > 0 ? scopeOf(field) : null;
   return inner === null ? field : fieldAt(inner, rest.join('.'));
 }
@@ -90,8 +94,12 @@ function blankParts(reader: Reader, scope: Scope, path: string): readonly CardPa
     const { digest } = manifest.summary(asMessage(scope.data));
     return [digest === null ? textPart('no value') : reader.values.digest(digest, 'block')];
   }
-  const inputs = manifest.spec?.values;
-  if (inputs && path === valueFieldOf(scope.shape, inputs) && isCount(field.value))
+  return fieldParts(reader, scope, field);
+}
+
+export function fieldParts(reader: Reader, scope: Scope, field: Field): readonly CardPart[] {
+  const inputs = reader.run.assembly.manifest.spec?.values;
+  if (inputs && field.name === valueFieldOf(scope.shape, inputs) && isCount(field.value))
     return [
       field.value < inputs.length ? reader.values.digest(digestOfValue(field.value), 'value') : NO_VALUE,
     ];
