@@ -1,10 +1,13 @@
 /** Which card a picture shows. The card's own code loads when the first one opens. */
+import { createElement } from 'react';
 import { useUi } from '../store/hooks/use-store.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 
 export const PictureCard = lazyPart(
   () => import('./picture-card.tsx'),
   (module) => module.PictureCard,
+  // An empty box keeps the ring at its size.
+  createElement('div'),
 );
 
 /**

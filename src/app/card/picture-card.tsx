@@ -24,8 +24,9 @@ const MAX_TEXT = 26;
 const MIN_WIDTH = 30;
 
 export function PictureCard({ id, children }: PictureCardProps) {
-  const { value: card } = useCard(id);
-  return card === null ? children : <FittedCard card={card} />;
+  const { value: card, problem } = useCard(id);
+  if (card !== null) return <FittedCard card={card} />;
+  return problem === null ? <div /> : children;
 }
 
 function FittedCard({ card }: { readonly card: Card }) {

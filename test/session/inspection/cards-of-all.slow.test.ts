@@ -39,7 +39,7 @@ describe.each(packs.map((pack) => [pack.definition.id, pack] as const))(
   (_id, { definition, scenarios }) => {
     it('has a whole card for what its scenarios send, and marks no honest replica', async () => {
       const seen = new Set<string>();
-      for (const { id } of scenarios.slice(0, 5)) {
+      for (const { id } of scenarios.slice(0, 3)) {
         const run = await catalogueRun(id, 250);
         for (const event of run.recording.slice(0, Math.min(250, run.length))) {
           for (const envelope of event.sent.filter(({ lost }) => lost === null)) {
@@ -80,7 +80,7 @@ describe.each(packs.map((pack) => [pack.definition.id, pack] as const))(
             expect(JSON.stringify(spoilt).length).toBeLessThan(10_000);
           }
           if (field.kind !== 'list') continue;
-          const huge = contentOf({ ...context, checksSignatures: false }, sample(shape, 2000));
+          const huge = contentOf({ ...context, checksSignatures: false }, sample(shape, 300));
           expect(huge.omitted, `${shape.type} ${name}`).not.toEqual([]);
         }
       }

@@ -12,8 +12,9 @@ import { takenIn } from '../../history/taken-in.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import type { CardLine } from './card.ts';
 import { briefOf } from './content.ts';
-import { type CardContext, merged } from './fields.ts';
+import { merged } from './fields.ts';
 import { limits } from './limits.ts';
+import type { CardContext } from './reader.ts';
 
 /** Empty if only one sender has such a message. A local view has them only for its own replica. */
 export function comparedLines(context: CardContext, frame: Frame, envelope: Envelope): readonly CardLine[] {

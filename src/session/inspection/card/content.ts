@@ -9,23 +9,9 @@ import { valueFieldOf } from '../../../core/kernel/verdicts/values.ts';
 import { counted, pluralOf, sentenceCase, shortDigest } from '../../../core/text/names.ts';
 import { resultWords } from '../../frames/text/explain.ts';
 import { type CardLine, type CardPart, type CardRow, type Signer, textPart } from './card.ts';
-import {
-  BLANK,
-  type CardContext,
-  type Field,
-  fieldIn,
-  fieldParts,
-  filled,
-  hasRows,
-  isEmpty,
-  nameWords,
-  type Reader,
-  rowsOf,
-  rowTemplate,
-  type Scope,
-  signerOf,
-} from './fields.ts';
+import { BLANK, fieldParts, filled, hasRows, isEmpty, nameWords, rowsOf, rowTemplate } from './fields.ts';
 import { limits } from './limits.ts';
+import { type CardContext, type Field, fieldIn, type Reader, type Scope, signerOf } from './reader.ts';
 
 export interface Content {
   readonly view: string | null;

@@ -1,72 +1,30 @@
 /**
- * Reads the fields of a message by the protocol's grammar, and turns them into rows of a card. A liar may
+ * Turns the fields of a message into the rows of a card. A liar may
  * send anything, so a field that does not fit its shape is shown as raw data.
  */
 import { isRequest, requestDigest } from '../../../core/kernel/crypto/signed.ts';
-import { isCount, isDigest, isHex, isRecord } from '../../../core/kernel/form.ts';
-import type { CardLayout, FieldShape, FieldShapes, MessageShape } from '../../../core/kernel/grammar.ts';
+import { isCount, isDigest, isHex } from '../../../core/kernel/form.ts';
+import type { FieldShape } from '../../../core/kernel/grammar.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
-import type { Message, Request } from '../../../core/kernel/message.ts';
+import type { Request } from '../../../core/kernel/message.ts';
 import { digestOfValue, valueFieldOf } from '../../../core/kernel/verdicts/values.ts';
 import { grouped } from '../../../core/text/names.ts';
-import type { PageRun } from '../../run/page-run.ts';
-import { type CardPart, type CardRow, replicasPart, type Signer, textPart } from './card.ts';
+import { type CardPart, type CardRow, replicasPart, textPart } from './card.ts';
 import { limits } from './limits.ts';
-import type { ValueNamer } from './values.ts';
-
-export type Data = Readonly<Record<string, unknown>>;
-
-export interface CardContext {
-  readonly run: PageRun;
-  readonly values: ValueNamer;
-  readonly checksSignatures: boolean;
-}
-
-export interface Reader extends CardContext {
-  readonly layout: CardLayout;
-  /** The message of the card. */
-  readonly message: Data;
-  /** Reading adds to these two. */
-  readonly omitted: Set<string>;
-  fieldsRead: number;
-}
-
-/** A record or a message, with the shapes of its fields. */
-export interface Scope {
-  readonly data: Data;
-  readonly fields: FieldShapes;
-  readonly shape?: MessageShape | undefined;
-  readonly depth: number;
-}
-
-export interface Field {
-  readonly name: string;
-  readonly shape: FieldShape | undefined;
-  readonly value: unknown;
-  readonly depth: number;
-}
+import {
+  asMessage,
+  type CardContext,
+  type Field,
+  fieldAt,
+  mayRead,
+  type Reader,
+  type Scope,
+  scopeOf,
+  signerOf,
+  signersIn,
+} from './reader.ts';
 
 export const BLANK = /\{([\w.]+)(?:\|([^|}]*))?(?:\|([^}]*))?\}/g;
-
-export function fieldIn({ fields, data, depth }: Scope, name: string): Field {
-  const shape = Object.hasOwn(fields, name) ? fields[name] : undefined;
-  return { name, shape, value: data[name], depth: depth + 1 };
-}
-
-function fieldAt(scope: Scope, path: string): Field {
-  const [name = '', ...rest] = path.split('.');
-  const field = fieldIn(scope, name);
-  const inner = rest.length > 0 ? scopeOf(field) : null;
-  return inner === null ? field : fieldAt(inner, rest.join('.'));
-}
-
-/** Null for a field that is no record and no message. */
-function scopeOf({ shape, value: data, depth }: Field): Scope | null {
-  if (!isRecord(data)) return null;
-  if (shape?.kind === 'record') return { data, fields: shape.fields, depth };
-  const type = shape?.kind === 'message' ? shape.of.find((each) => each.type === data.type) : undefined;
-  return type ? { data, fields: type.fields, shape: type, depth } : null;
-}
 
 export function filled(reader: Reader, template: string, scope: Scope): readonly CardPart[] {
   const parts: CardPart[] = [];
@@ -109,12 +67,9 @@ export function fieldParts(reader: Reader, scope: Scope, field: Field): readonly
 const NO_VALUE = textPart('no value');
 
 function partsOf(reader: Reader, field: Field): readonly CardPart[] {
-  const { name, shape, value, depth } = field;
-  if (depth > limits.depth || ++reader.fieldsRead > limits.fields) {
-    reader.omitted.add('The message is too large. “…” stands for the parts that were not read.');
-    return [textPart('…')];
-  }
-  if (hasRows(field)) return inline(rowsOf(reader, field));
+  const { name, shape, value } = field;
+  if (!mayRead(reader, field)) return [textPart('…')];
+  if (hasRows(field)) return isEmpty(value) ? [textPart('none')] : inline(rowsOf(reader, field));
   const part = shape && plainPart(reader, shape, value);
   if (part) return [part];
   const found = value === undefined ? 'is missing' : 'does not have the form that the protocol declares';
@@ -188,10 +143,11 @@ export function rowsOf(reader: Reader, field: Field): readonly CardRow[] {
     reader.omitted.add(
       `Of the ${grouped(value.length)} ${name}, only the first ${limits.members} were read.`,
     );
-  const members = value
+  const rows = value
     .slice(0, limits.members)
-    .map((member) => ({ ...field, shape: shape.of, value: member }));
-  const rows = members.map((member) => rowOf(reader, member));
+    .flatMap((member) =>
+      mayRead(reader, field) ? rowOf(reader, { ...field, shape: shape.of, value: member }) : [],
+    );
   if (shape.of.kind !== 'number' || rows.length === 0) return merged(rows);
   const parts = rows.flatMap((row, at) => (at === 0 ? row.parts : [textPart(', '), ...row.parts]));
   return [{ signers: [], parts: joined(parts) }];
@@ -239,7 +195,6 @@ export function merged(rows: readonly CardRow[]): readonly CardRow[] {
 
 /** The rows of a list as parts of one outer row. */
 function inline(rows: readonly CardRow[]): readonly CardPart[] {
-  if (rows.length === 0) return [textPart('none')];
   const shown = rows.slice(0, limits.innerRows).map(({ parts, signers }): readonly CardPart[] => {
     return signers.length === 0
       ? parts
@@ -259,38 +214,4 @@ function joined(parts: readonly CardPart[]): readonly CardPart[] {
     else if (part.kind !== 'text' || part.text !== '') result.push(part);
   }
   return result;
-}
-
-export function signerOf({ run, checksSignatures }: Reader, { data, shape }: Scope): Signer | null {
-  const { replica: id, signature } = data;
-  if (!shape?.signed || !isCount(id)) return null;
-  if (!checksSignatures) return { id };
-  const { manifest, authenticator } = run.assembly;
-  try {
-    const digest = manifest.grammar.covered(shape, { ...asMessage(data), replica: id });
-    return authenticator.verify(id, digest, String(signature)) ? { id } : { id, isForged: true };
-  } catch {
-    // The signed text of a malformed message cannot be computed.
-    return { id, isForged: true };
-  }
-}
-
-/** The signers of the messages directly inside a record. */
-function signersIn(reader: Reader, scope: Scope): readonly Signer[] {
-  return Object.keys(scope.fields).flatMap((name) => {
-    const field = fieldAt(scope, name);
-    const shape = field.shape?.kind === 'list' ? field.shape.of : field.shape;
-    return [field.value]
-      .flat()
-      .slice(0, limits.members)
-      .flatMap((value) => {
-        const inner = scopeOf({ ...field, shape, value });
-        return (inner && signerOf(reader, inner)) ?? [];
-      });
-  });
-}
-
-export function asMessage(data: Data): Message {
-  // Every reader of a message checks its form.
-  return data as unknown as Message;
 }

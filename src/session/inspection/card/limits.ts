@@ -7,7 +7,7 @@ export const limits = {
   /** The members of one list that are read. */
   members: 256,
   /** The fields of one message that are read. */
-  fields: 20_000,
+  fields: 10_000,
   depth: 5,
   characters: 60,
   /** The events on each side of a message's sending in which its like are looked for. */

@@ -9,7 +9,7 @@ import { explain, reasonWords } from '../../frames/text/explain.ts';
 import type { MessageAt } from '../inspect-message.ts';
 import { fateWords } from '../text/inspected.ts';
 import type { CardVerdict } from './card.ts';
-import type { CardContext } from './fields.ts';
+import type { CardContext } from './reader.ts';
 
 /** One step can apply many rules. The first ones are about the message. */
 const MAX_RULES = 2;
