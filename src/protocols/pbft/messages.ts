@@ -31,6 +31,7 @@ import {
   unsigned,
   view,
 } from '../kit/index.ts';
+import { cards } from './view/cards.ts';
 
 /** The digest of a null request, which fills a gap in a NEW-VIEW. No other request has this digest. */
 export const nullDigest: Digest = '0'.repeat(64);
@@ -43,7 +44,7 @@ const proposed = {
   says: 'The leader gives a request its slot in this view.',
   why: 'The leader gives the request a slot, and tells each follower.',
   text: 'PRE-PREPARE view {view}, slot {slot}, {digest}',
-  card: { lines: { 'It proposes': '{digest} for slot {slot}', 'With the request': '{request}' } },
+  card: cards.prePrepare,
   vote: true,
 } as const;
 
@@ -60,7 +61,7 @@ export const prepare = signed('PREPARE', place, {
     'First round of votes: each follower tells all others which request it was given. Enough equal votes ' +
     'are a quorum: then no other request can get this slot.',
   text: 'PREPARE view {view}, slot {slot}, {digest}',
-  card: { lines: { 'It votes for': '{digest} in slot {slot}' } },
+  card: cards.prepare,
   vote: true,
 });
 
@@ -73,7 +74,7 @@ export const commit = signed('COMMIT', place, {
     'Each says that it saw enough votes. Without this round, one replica could pay and then fail. ' +
     'The next leader would not know of that payment and could choose another one.',
   text: 'COMMIT view {view}, slot {slot}, {digest}',
-  card: { lines: { 'It is prepared for': '{digest} in slot {slot}' } },
+  card: cards.commit,
   vote: true,
 });
 
@@ -96,13 +97,6 @@ const certificate = record({
   prepares: list(message(prepare), 'replicas'),
 });
 
-/** How the cards of VIEW-CHANGE and NEW-VIEW read. */
-const cardRows = {
-  prepared: '{proposal.digest} prepared in view {proposal.view}, slot {proposal.slot} · votes of {signers}',
-  changes: '{prepared|nothing prepared}',
-  proposals: '{digest} for slot {slot}',
-};
-
 /**
  * `view` is the new view, v + 1 in the paper, and `stableSlot` is h. `checkpoints` is C, the q CHECKPOINTs
  * that prove it; none if h = 0. `prepared` is P: the prepared certificates above h, at most one per slot.
@@ -120,14 +114,7 @@ export const viewChange = signed(
     hue: 'change',
     says: 'The sender leaves the old view, and proves what was prepared there.',
     text: 'VIEW-CHANGE to view {view}: checkpoint {stableSlot}, {prepared} prepared',
-    card: {
-      lines: {
-        'It reports': '{prepared|nothing prepared}',
-        'Its checkpoint': 'after slot {stableSlot}',
-        'Proof of that': '{checkpoints|}',
-      },
-      rows: cardRows,
-    },
+    card: cards.viewChange,
     pips: 'prepared',
   },
 );
@@ -149,7 +136,7 @@ export const newView = signed(
     double: true,
     says: 'The new leader proposes again what may have been decided, with the proof.',
     text: 'NEW-VIEW {view}: {changes} VIEW-CHANGEs, {proposals} proposed again',
-    card: { lines: { 'It proposes': '{proposals|nothing again}', 'Its proof': '{changes}' }, rows: cardRows },
+    card: cards.newView,
     pips: 'proposals',
   },
 );

@@ -13,7 +13,8 @@ export function alterWords(manifest: Manifest, before: Message, after: Envelope,
   // An input is a number in its message, and has been named already.
   const fields = value !== null && manifest.spec?.values ? [] : fieldWords(before, message, value === null);
   const changes = inList([...(value === null ? [] : [value]), ...fields]) || 'stays as it was';
-  return `${endpointName(from)} lies to ${endpointName(to)}: its ${manifest.summary(message).type} ${changes}`;
+  const { type } = manifest.summary(message);
+  return `${endpointName(from)} lies to ${endpointName(to)}: its ${type} ${changes}`;
 }
 
 /** The first value that the message did not name before; null for none. */
