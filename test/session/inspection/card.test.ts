@@ -1,6 +1,5 @@
 /** The card of a message: what it shows in the lessons, how it marks a lie, and what it must not reveal. */
 import { describe, expect, it } from 'vitest';
-import type { Shot } from '../../../src/course/lessons/model/played.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import type { Card, CardRow } from '../../../src/session/inspection/card/card.ts';
 import { played } from '../../support/course.ts';
@@ -9,7 +8,7 @@ import { good, opened } from '../../support/pages.ts';
 /** Plays these lines as a lesson, and opens the run at their end. */
 async function scene(lines: string) {
   const [step] = await played(`# A card\n## One\n${lines}\nsay: Look.`);
-  const { session, to, card: id } = step?.shot as Shot;
+  const { session, to, card: id } = step.shot;
   const engine = createEngine();
   const { frame } = good(await engine.open({ kind: 'json', value: session }, 'inline', to));
   const card = async (isVeiled = false) => good(await engine.card(to, id ?? '', isVeiled));
