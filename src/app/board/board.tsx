@@ -7,6 +7,7 @@ import { useUi } from '../store/hooks/use-store.ts';
 import { useShownBoard } from '../store/hooks/veil.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
+import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { GraphView } from './graph/graph-view.tsx';
 import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withoutColumns, withRowsFor } from './grid/fit.ts';
@@ -32,11 +33,16 @@ export function Board() {
   const board = useShownBoard();
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
+  const spacing = useTextSpacing();
   const zoom = useMemo(() => (size === null ? 1 : leastTextOf(box.current) / MIN_FONT || 1), [size]);
   return (
     <section className="board" ref={box} aria-label="Board" data-figure="Board">
       {board !== undefined && size !== null && size.width > 0 && (
-        <Drawing board={board} size={{ width: size.width / zoom, height: size.height / zoom, zoom }} />
+        <Drawing
+          key={spacing}
+          board={board}
+          size={{ width: size.width / zoom, height: size.height / zoom, zoom }}
+        />
       )}
     </section>
   );

@@ -1,6 +1,10 @@
-/** Letters of contested values. The engine gives each value one letter for the whole run. */
+/** The letters of values. The engine gives each value one letter for the whole run. */
+
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
+import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { Frame } from '../../session/frames/frame.ts';
+import { hasValue } from '../../session/frames/letters.ts';
+import { initialOf } from '../../session/frames/task.ts';
 
 /** The letter of a value, by {@link valueKey}. Only values of contested slots have one. */
 export type Letters = Pick<ReadonlyMap<string, string>, 'get'>;
@@ -15,6 +19,23 @@ export function lettersOf({ contested }: Pick<Frame, 'contested'>): Letters {
   // With blocks, the digest alone identifies a value.
   const byDigest = new Map(contested.map(({ digest, letter }) => [digest, letter]));
   return { get: (key) => byDigest.get(key.slice(key.indexOf('/') + 1)) };
+}
+
+/** The letter of the value that a message speaks for, contested or not. Null if it has none. */
+export function letterOfMessage(frame: Frame, contested: Letters, summary: MessageSummary): string | null {
+  return hasValue(summary) ? letterOfValue(frame, contested, summary.slot, summary.digest) : null;
+}
+
+/** Null for an empty value. In a local view, also for a value of which the viewer knows no rival. */
+export function letterOfValue(
+  frame: Frame,
+  contested: Letters,
+  slot: Slot | null,
+  digest: Digest,
+): string | null {
+  const name = frame.letters?.[digest];
+  const letter = name && frame.task ? initialOf(name) : frame.viewer === undefined ? name : '';
+  return contested.get(valueKey(slot, digest)) ?? (letter || null);
 }
 
 /** 0 for the first value of a slot, and for the only one. */

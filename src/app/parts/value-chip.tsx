@@ -1,5 +1,7 @@
-/** A value's letter on its colour, for text and cards. */
+/** A value's letter on its colour, for text and cards, and the colours of the frame on display. */
+import type { MessageSummary } from '../../core/kernel/present.ts';
 import { valueColour } from '../format/value-colours.ts';
+import { letterOfMessage, lettersOf } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { ValueColour } from '../theme/tokens.ts';
 import './value-chip.css';
@@ -13,7 +15,20 @@ export function ValueChip({ name }: { readonly name: string }) {
   );
 }
 
+/** For a drawing with many values: the colours of the frame on display. */
+export function useValueColours(): (name: string | null | undefined) => ValueColour {
+  const frame = useUi((state) => state.frame);
+  return (name) => (frame === null ? 'neutral' : valueColour(frame, name));
+}
+
 /** The colour of a value in the frame on display. */
 export function useValueColour(name: string | null | undefined): ValueColour {
   return useUi(({ frame }) => (frame === null ? 'neutral' : valueColour(frame, name)));
+}
+
+/** The colour of the value that a message speaks for. */
+export function useMessageColour(summary: MessageSummary): ValueColour {
+  return useUi(({ frame }) =>
+    frame === null ? 'neutral' : valueColour(frame, letterOfMessage(frame, lettersOf(frame), summary)),
+  );
 }

@@ -11,7 +11,7 @@ import type { Layout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitted, type Line } from './glyphs/lines.ts';
-import { countedWords, otherView, shownRing, type Telling } from './glyphs/replica-lines.ts';
+import { countedWords, heldColour, otherView, shownRing, type Telling } from './glyphs/replica-lines.ts';
 import { leads, lies, linkedWith, shownBroken } from './glyphs/roles.ts';
 import { runningTimer, shareLeft } from './glyphs/timers.ts';
 import { groupWords } from './links/sides.ts';
@@ -120,7 +120,8 @@ function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
   const ringOf = (id: number | null = null) => shownRing(replicas[id ?? -1]?.glyph ?? null, telling);
   const id = candidates.find((one) => ringOf(one) !== undefined);
   const ring = ringOf(id);
-  if (ring === undefined) return null;
+  const replica = replicas[id ?? -1];
+  if (ring === undefined || replica === undefined) return null;
   const [count, counted] = countedWords(ring);
   const middle = (foot.left + foot.right) / 2;
   const glyph = replicas[id ?? -1]?.glyph;
@@ -134,7 +135,8 @@ function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
   return (
     <>
       <g
-        className={`quorum-bar hue-${ring.hue}`}
+        className="quorum-bar"
+        data-colour={ring.hue === 'change' ? 'neutral' : heldColour(replica, telling)}
         transform={`translate(${middle - 8 - width} ${foot.top + 4})`}
       >
         <rect className="quorum-bar-all" width={width} height={8} />

@@ -16,6 +16,7 @@ import { linkWords } from '../widgets/geometry/link-words.ts';
 import { lazyPart } from '../widgets/lazy-part.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
 import { Loading } from '../widgets/loading.tsx';
+import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Foot } from './foot.tsx';
@@ -28,6 +29,7 @@ import { StrokeView } from './links/stroke-view.tsx';
 import type { Target } from './messages/message-layer.ts';
 import { MessageStop } from './messages/message-stop.tsx';
 import { showTip } from './messages/tip.ts';
+import { Traffic } from './messages/traffic.tsx';
 import { type StageScene, useMessageLayer } from './messages/use-message-layer.ts';
 import { useStagePointer } from './use-stage-pointer.ts';
 import { useWalk } from './walk.ts';
@@ -54,6 +56,8 @@ export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
+  // The words are fitted again when the spacing changes.
+  useTextSpacing();
   // The clock of the rounds takes the place of a client.
   const [replicas, clients] = [info?.replicas ?? 0, info?.clients || (info?.rounds ? 1 : 0)];
   // Every answer of the engine is a new object. The text keeps the layout while the links are the same.
@@ -147,6 +151,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
     >
       <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
         <Links frame={frame} layout={layout} hovered={pointer.link} />
+        <Traffic frame={frame} layout={layout} />
         <OperatorBands operators={telling.operators} layout={layout} />
       </svg>
       <canvas ref={canvas} className="stage-canvas" role="img" aria-label={inFlightWords(frame)} />

@@ -16,7 +16,7 @@ import type { ArrowStore } from './scene/arrow-store.ts';
 import { type Axis, type AxisKind, stepAxis, timeAxis } from './scene/axis.ts';
 import { erasOf } from './scene/eras.ts';
 import { geometryOf, lanesOf } from './scene/lanes.ts';
-import { liveRows } from './scene/live-rows.ts';
+import { letterColumn, liveRows } from './scene/live-rows.ts';
 import { type RowRef, sieveOf, withinSlot } from './scene/scene.ts';
 import { timeMap } from './scene/time-map.ts';
 import { type DiagramData, useDiagramData } from './use-diagram-data.ts';
@@ -47,7 +47,7 @@ export function useSceneInput(
   const sieve = useSieve(info, found);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   const live = useMemo(
-    () => liveRows(frame.inFlight, messages, data.arrows, frame.cursor),
+    () => liveRows(frame.inFlight, messages, data.arrows, frame.cursor, letterColumn(frame)),
     [frame, messages, data, version],
   );
   const axis = useAxis(given, data, version, live);
@@ -71,6 +71,7 @@ export function useSceneInput(
           sieve: turned && !hasSlot ? withinSlot(sieve, focus) : sieve,
           styles: messages,
           inputs: info.task?.values,
+          values: frame,
           palette,
           cursor: frame.cursor,
           seen,

@@ -2,9 +2,11 @@
  * Small marks beside words: verdicts, message types, importance of feed lines. The word beside a mark says
  * the same, so marks are hidden from screen readers.
  */
+
 import type { MessageStyle, Shape } from '../../core/kernel/present.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { FeedLine } from '../../session/frames/frame.ts';
+import type { ValueColour } from '../theme/tokens.ts';
 import './marks.css';
 
 /** A hollow circle for holds, a half-filled one for pending, a filled square with a cross for violated. */
@@ -24,18 +26,20 @@ export function VerdictMark({ verdict }: { readonly verdict: Verdict['verdict'] 
   );
 }
 
-/** The mark of a message type, as on the stage. */
+/** The mark of a message, as on the stage. A type alone has no value, and is neutral. */
 export function MessageMark({
   style,
   hollow,
+  colour = 'neutral',
 }: {
   readonly style: MessageStyle | undefined;
   readonly hollow?: boolean;
+  readonly colour?: ValueColour;
 }) {
   if (style === undefined) return null;
   const empty = hollow === true || style.hollow === true;
   return (
-    <svg className={`mark hue-${style.hue}`} viewBox="0 0 16 16" aria-hidden="true">
+    <svg className="mark" data-colour={colour} viewBox="0 0 16 16" aria-hidden="true">
       <path className={empty ? 'mark-hollow' : 'mark-solid'} d={paths[style.shape]} />
       {style.double === true && <path className="mark-inner" d={paths[style.shape]} transform={inward} />}
     </svg>

@@ -1,7 +1,8 @@
 /** Adds the board to a frame that goes to the page. Searches read frames without one. */
-import type { Digest } from '../../core/kernel/ids.ts';
+
 import type { Board } from '../frames/board.ts';
 import type { Frame } from '../frames/frame.ts';
+import { lettersIn } from '../frames/letters.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { graphBoardOf } from './graph/graph-board.ts';
 import { gridBoardOf } from './grid.ts';
@@ -12,13 +13,10 @@ import { treeBoardOf } from './tree/tree-board.ts';
 export function withBoard(run: PageRun, frame: Frame): Frame {
   const source = sourceOf(run, frame);
   const board = boardOf(source);
-  const locked = source.holders.flatMap(({ held }) => held?.glyph.lock?.digest ?? []);
-  const inputs = frame.task === undefined ? [] : frame.contested.map(({ digest }) => digest);
-  // On a tree, a block that takes up an older payment has that payment's letter.
-  const blocks = board.kind === 'tree' ? board.blocks : [];
-  const letterFor = (digest: Digest): string =>
-    blocks.find(({ id }) => id === digest)?.letter ?? letterOf(source, digest) ?? '';
-  const letters = Object.fromEntries([...locked, ...inputs].map((digest) => [digest, letterFor(digest)]));
+  // A block that takes up an older payment has that payment's letter.
+  const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];
+  const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
+  const letters = lettersIn(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
   return { ...frame, board, letters };
 }
 

@@ -64,7 +64,7 @@ export interface Frame {
   readonly broken?: Broken;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
-  /** By digest: the letters of locked values, and the names of inputs. It comes with the board. */
+  /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */
   readonly letters?: Readonly<Record<Digest, string>>;
   /** The scenario's own caption for this moment, and the cursor at which it appeared. */
   readonly caption?: { readonly text: string; readonly from: number };

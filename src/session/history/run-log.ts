@@ -13,6 +13,7 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { CommandEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import type { Faults } from '../../core/kernel/verdicts/tolerance.ts';
 import type { MembersFrame } from '../frames/frame.ts';
+import { hasValue } from '../frames/letters.ts';
 import { type Acceptance, acceptancesIn } from './acceptances.ts';
 import { ArrowLog, type Arrows, endOf } from './arrows.ts';
 import { requestsBefore, requestsFor } from './carried-values.ts';
@@ -246,8 +247,10 @@ export class RunLog {
   private addArrow(event: TraceEvent, envelope: Envelope, fate: Parameters<ArrowLog['push']>[2]): void {
     const summary = this.manifest.summary(envelope.message);
     const rank = this.values.indexOf(summary);
-    const named = rank < 0 || summary.digest === null ? undefined : this.values.names.find(summary.digest);
-    this.arrowLog.push(event, envelope, fate, summary, { rank, letter: (named?.number ?? -1) + 1 });
+    const named = hasValue(summary) ? this.values.names.find(summary.digest) : undefined;
+    // A block without a rival has the letter of its payment, as on the board.
+    const number = (rank < 0 ? named?.original : named?.number) ?? -1;
+    this.arrowLog.push(event, envelope, fate, summary, { rank, letter: number + 1 });
   }
 
   private entered(event: TraceEvent, state: unknown): View | null {

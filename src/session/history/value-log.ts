@@ -1,6 +1,6 @@
 /**
  * Records the values of each slot in the order in which they were first sent. A value has one letter in the
- * whole run. The board always shows it; ring and diagram do so from a slot's second value on.
+ * whole run. Board and ring always show it; the diagram does so from a slot's second value on.
  */
 
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
@@ -107,6 +107,12 @@ export class ValueLog {
       seen.findIndex((value) => value.digest === digest),
       RANKS - 1,
     );
+  }
+
+  /** The letter of a value, or the name of an input. Null if it has none at `cursor`. */
+  letterAt(digest: Digest, cursor: number): string | null {
+    const named = this.names.find(digest, cursor);
+    return named === undefined ? null : (this.inputs[named.number] ?? letterOfNumber(named.number));
   }
 
   /** All values of contested slots at `cursor`. */

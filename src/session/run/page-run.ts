@@ -18,6 +18,7 @@ import { membersNow } from '../../core/sim/world/membership.ts';
 import { noteLosses } from '../board/losses.ts';
 import type { Frame } from '../frames/frame.ts';
 import { type FrameSource, frameOf } from '../frames/frame-of.ts';
+import { lettersIn } from '../frames/letters.ts';
 import { firstPicture } from '../frames/picture.ts';
 import type { Ended } from '../frames/stop.ts';
 import type { Wording } from '../frames/text/explain.ts';
@@ -48,7 +49,11 @@ export class PageRun {
   /** Of the labs whose ledger modules the run uses. */
   narrators: readonly Narrator[] = [];
   /** The session sets it when it has loaded the code of the boards. */
-  withBoard = (frame: Frame): Frame => frame;
+  withBoard = (frame: Frame): Frame => {
+    const { values } = this.recording.log;
+    const letterOf = (digest: Digest): string | null => values.letterAt(digest, frame.cursor);
+    return frame.viewer === undefined ? { ...frame, letters: lettersIn(frame, letterOf) } : frame;
+  };
   /** Null for a run that is always inline. */
   private readonly workers: WorkerHost | null;
   private hasWorkers = false;

@@ -17,7 +17,7 @@ function marksOf(frame: Frame) {
     layout,
     styles: new Map(),
     letters: new Map(),
-    focus: null,
+    focus: 0,
     selected: null,
     split: null,
     stepped: false,
@@ -39,7 +39,9 @@ function linesOf(frame: Frame): number {
     set: () => true,
     has: () => false,
   }) as unknown as CanvasRenderingContext2D;
-  drawMarks(pen, { marks: marksOf(frame), fronts: [] }, PALETTES.light, new WordPlaces(layout));
+  // A texture would need a document.
+  const marks = marksOf(frame).map((mark) => ({ ...mark, rank: 0 }));
+  drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(layout));
   return lines;
 }
 

@@ -59,7 +59,7 @@ describe('a role', () => {
   it('is liar with a jagged edge, and then the others are honest', async () => {
     const frame = changed(1, { behaviour: 'silent' });
     expect(rolesIn(frame).slice(0, 3)).toEqual(['honest leader, view 0', 'liar, view 0', 'honest, view 0']);
-    expect(await drawn(frame, 1)).toContain('<path class="ground"');
+    expect(await drawn(frame, 1)).toContain('<path class="ground is-liar"');
     expect(await drawn(frame, 2)).toContain('<circle class="ground"');
     const [mine] = replicaLines(frame.replicas[1] as ReplicaFrame, { ...tellingOf(frame), yours: [1] });
     expect(mine?.forms).toContain('liar (you)');

@@ -1,15 +1,18 @@
-/** In real runs no mark covers another, and no letter stands on the words beside a replica. */
+/** In real runs no mark covers another, a replica, or the words beside it. */
+
 import { expect, it } from 'vitest';
 import { lettersOf } from '../../../src/app/format/values.ts';
 import { MAX_SPREAD } from '../../../src/app/stage/messages/spread.ts';
-import { around, meets } from '../../../src/app/widgets/geometry/boxes.ts';
+import { gapTo } from '../../../src/app/widgets/geometry/boxes.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
+import type { Flight } from '../../../src/session/frames/frame.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
-import { good } from '../../support/pages.ts';
+import { good, opened } from '../../support/pages.ts';
 
 /** The ring's box on a phone and on a laptop. */
 const BOXES = [
+  [366, 200],
   [366, 230],
   [650, 380],
 ] as const;
@@ -44,8 +47,14 @@ it.each([
         expect(marks.length).toBeLessThanOrEqual(MAX_SPREAD);
         const where = `event ${cursor} + ${share}, ${layout.width}`;
         for (const [index, a] of marks.entries()) {
-          if (a.letter !== null && layout.labels.some((box) => meets(box, around(a, 5))))
+          if (layout.labels.some((box) => gapTo(box, a) < a.size / 2 - 0.5))
             faults.push(`${where}: ${a.id} on words`);
+          if (
+            layout.replicas.some(
+              ({ x, y }) => Math.hypot(a.x - x, a.y - y) < (a.size + layout.level.glyph) / 2,
+            )
+          )
+            faults.push(`${where}: ${a.id} on a replica`);
           pairs += index;
           for (const b of marks.slice(0, index))
             if (Math.hypot(a.x - b.x, a.y - b.y) < (a.size + b.size) / 2)
@@ -55,4 +64,15 @@ it.each([
   }
   expect(pairs).toBeGreaterThan(1000);
   expect(faults).toEqual([]);
+});
+
+it('messages that pile up on a link share a mark, unless their sender is selected', async () => {
+  const { at } = await opened('first-light', 6);
+  const [flight] = at.frame.inFlight.filter(({ from }) => from === 0);
+  const inFlight = Array.from({ length: 7 }, (_, index) => ({ ...(flight as Flight), id: `m${index}` }));
+  const frame = { ...at.frame, inFlight };
+  const scene = { ...STILL, frame, layout: stageLayout(4, 1, 650, 380), time: frame.at, letters: new Map() };
+  expect(placeMarks(scene).map(({ count }) => count)).toEqual([7]);
+  expect(placeMarks({ ...scene, selected: 'm3' }).map(({ count }) => count)).toEqual([6, 1]);
+  expect(placeMarks({ ...scene, focus: 0 })).toHaveLength(7);
 });

@@ -51,17 +51,13 @@ describe('words beside marks', () => {
     say('PRE-PREPARE', { x: 600, y: 230 });
     const [box] = boxes;
     expect(box?.right).toBeLessThan(600);
-    // Where every side has one, the name is left out; what must be said stands over as few as can be.
+    // Where every side has one, the words are left out.
     const all = [200, 215, 230, 245, 260].flatMap((y) => [520, 560, 600, 640, 680].map((x) => mark(x, y)));
     places.avoid(all);
     say('PREPARE', { x: 600, y: 230 });
     expect(boxes).toHaveLength(1);
     say('×15', { x: 600, y: 231 }, true);
-    const over = all.filter(({ x, y }) =>
-      boxes.slice(1).some((one) => meets(one, { left: x - 7, top: y - 7, right: x + 7, bottom: y + 7 })),
-    );
-    expect(boxes).toHaveLength(2);
-    expect(over.length).toBeLessThanOrEqual(1);
+    expect(boxes).toHaveLength(1);
   });
 
   it('stand clear of replicas: a refusal near R0 is written beside it', () => {

@@ -1,6 +1,8 @@
 /** On the diagram, in a local view: what it sent ends on the link, whatever became of it. */
+
 import { expect, it } from 'vitest';
-import { flown, isLettered, spanOf } from '../../../src/app/timeline/drawing/draw-arrows.ts';
+import { COLOURS, colouring, isLettered } from '../../../src/app/timeline/drawing/arrow-values.ts';
+import { flown, spanOf } from '../../../src/app/timeline/drawing/draw-arrows.ts';
 import { rowWords } from '../../../src/app/timeline/drawing/hit.ts';
 import { ArrowStore } from '../../../src/app/timeline/scene/arrow-store.ts';
 import type { Scene } from '../../../src/app/timeline/scene/scene.ts';
@@ -27,7 +29,7 @@ const rows: Arrows = {
 
 function scene(viewer: number | null, time: number, value = rows.value): Scene {
   const store = new ArrowStore();
-  store.append({ ...rows, value });
+  store.append({ ...rows, value, letter: Uint32Array.from(value, (rank) => (rank === 255 ? 0 : rank + 1)) });
   return {
     arrows: store,
     live: new ArrowStore(),
@@ -39,6 +41,7 @@ function scene(viewer: number | null, time: number, value = rows.value): Scene {
     },
     geometry: { top: 0, pitch: 40, scroll: 0 },
     lanes: { ofPlace: (place: number) => place },
+    values: { contested: [] },
     cursor: 4,
     time,
     ...(viewer !== null && { viewer }),
@@ -69,4 +72,13 @@ it('letters stand on what came there, and only where the seat knows of two value
   const viewer = scene(1, 30_000, values);
   expect(lettered(viewer)).toEqual([false, false, false, false]);
   expect(lettered({ ...viewer, lettered: new Set([1]) })).toEqual([false, false, false, true]);
+});
+
+it('an arrow has the colour of its value, and in a local view only where it has a letter', () => {
+  const values = Uint8Array.of(0, 1, 255, 1);
+  const colours = (of: Scene) => [0, 1, 2, 3].map((row) => COLOURS[colouring(of)(of.arrows, row)]);
+  expect(colours(scene(null, 30_000, values))).toEqual(['valueA', 'valueB', 'neutral', 'valueB']);
+  const viewer = scene(1, 30_000, values);
+  expect(colours(viewer)).toEqual(Array(4).fill('neutral'));
+  expect(colours({ ...viewer, lettered: new Set([1]) })).toEqual(['neutral', 'neutral', 'neutral', 'valueB']);
 });

@@ -115,8 +115,8 @@ test(
       const inFlight = await page.getByRole('img', { name: /In flight/ }).getAttribute('aria-label');
       expect(inFlight).toContain('3 PRE-PREPAREs');
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
-      // Marks of one kind are one path in the hue of their round: three squares.
-      const marks = /<path d="([^"]+)" fill="#161AB0"\/>/.exec(svg)?.[1] ?? '';
+      // Marks of one kind are one path in the colour of their value: three squares.
+      const marks = /<path d="([^"]+)" fill="#1747B8"\/>/.exec(svg)?.[1] ?? '';
       expect(marks.match(/Z/g)).toHaveLength(3);
       expect(svg).not.toContain('<image');
     },

@@ -24,11 +24,11 @@ test(
     'a crowd of messages is saved as vectors': async (page) => {
       await expect(page.getByRole('img', { name: /In flight: 90 COMMITs/ })).toBeVisible();
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
-      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2A9977"\/>/g)]
+      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#1747B8"\/>/g)]
         .map(([, path]) => path)
         .join('');
-      // One mark for each broadcast.
-      expect(discs.match(/M/g)).toHaveLength(10);
+      // One mark for each broadcast, and a dot for each copy.
+      expect(discs.match(/M/g)).toHaveLength(10 + 90);
       expect(await inspect(page, svg)).toMatchObject({ valid: true, foreign: [] });
     },
     'the tables name all ten': async (page) => {

@@ -26,20 +26,20 @@ interface Cell {
 }
 
 const PLAIN: Mark = {
-  ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', hue: 'vote1', outlined: true, text: '' },
+  ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', colour: 'neutral', outlined: true, text: '' },
   ...{ hollow: false, double: false, pips: 0, letter: null, side: 1, inward: null, count: 1, usual: false },
   ...{ next: false, selected: false, held: false, altered: false, duplicate: false, resend: false },
   ...{ dx: 0, dy: 0, name: null, way: 0 },
 };
 
-const PROPOSAL = { shape: 'square', hue: 'proposal' } as const;
+const PROPOSAL = { shape: 'square' } as const;
 
 const ADDED: readonly Cell[] = [
-  { words: 'the first value', mark: { ...PROPOSAL, size: 18, letter: 'A' } },
-  { words: 'its rival', mark: { ...PROPOSAL, size: 18, letter: 'B', rank: 1 } },
-  { words: 'a third value', mark: { ...PROPOSAL, size: 18, letter: 'C', rank: 2 } },
+  { words: 'the first value', mark: { ...PROPOSAL, size: 20, letter: 'A', colour: 'valueA' } },
+  { words: 'its rival', mark: { ...PROPOSAL, size: 20, letter: 'B', colour: 'valueB', rank: 1 } },
+  { words: 'a third value', mark: { ...PROPOSAL, size: 20, letter: 'C', colour: 'valueC', rank: 2 } },
   { words: 'says “nothing”', mark: { ...PROPOSAL, hollow: true } },
-  { words: '2 certificates', mark: { shape: 'diamond', hue: 'change', pips: 2 } },
+  { words: '2 certificates', mark: { shape: 'diamond', pips: 2 } },
   { words: 'goes to the right', mark: { dx: 1 } },
   { words: 'arrives next', mark: { next: true } },
   { words: 'selected', mark: { selected: true } },
@@ -69,8 +69,8 @@ export function marksPicture(protocols: readonly Manifest[]): string {
   return `${element('svg', { ...picture, 'font-family': FONT }, `\n${ground}\n${pen.markup()}\n`)}\n`;
 }
 
-function cellOf({ type, shape, hue, double, hollow, small }: Manifest['messages'][number]): Cell {
-  const look = { shape, hue, double: double === true, hollow: hollow === true };
+function cellOf({ type, shape, double, hollow, small }: Manifest['messages'][number]): Cell {
+  const look = { shape, double: double === true, hollow: hollow === true };
   return { words: type, mark: small === true ? { ...look, size: 7, outlined: false } : look };
 }
 

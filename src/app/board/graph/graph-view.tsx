@@ -6,6 +6,7 @@
 import { useId, useMemo } from 'react';
 import type { GraphBoard } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
+import { useValueColour } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
 import { grown } from '../parts/cell-box.tsx';
@@ -38,8 +39,9 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
   // The marks of a leader stand on its right.
   const beside = width > WIDE * font ? 'left' : undefined;
   const roles = rolesOf(layout);
+  const leaderColour = useValueColour(board.blocks[layout.focus?.blocks[0] ?? -1]?.letter);
   return (
-    <g className="graph">
+    <g className="graph" data-colour={leaderColour}>
       <Tags layout={layout} />
       <Authors board={board} layout={layout} />
       <References board={board} layout={layout} />

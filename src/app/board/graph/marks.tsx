@@ -4,6 +4,7 @@ import type { GraphBoard } from '../../../session/frames/board.ts';
 import type { GraphLabel } from '../../../session/frames/graph-board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { fateWord } from '../../../session/frames/text/graph.ts';
+import { useValueColour } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
 import { type Box, grown } from '../parts/cell-box.tsx';
@@ -29,9 +30,10 @@ export function BlockMark({ block, box, role }: BlockProps) {
   const font = textIn(height);
   const fitting = [labelOf(block), letter].find((text) => text && textWidth(text, font, true) <= width);
   const looks = [place && 'is-final', isPartial && 'is-partial', isBroken && 'is-broken'].filter(Boolean);
+  const colour = useValueColour(letter);
   const rim = Math.min(3, height / 6);
   return (
-    <g className={place ? 'is-final' : undefined}>
+    <g className={place ? 'is-final' : undefined} data-colour={colour}>
       {role && <rect {...grown(box, rim)} rx={rx + rim} className={`graph-rim is-${role}`} />}
       <rect {...box} rx={rx} className={['board-box', ...looks].join(' ')} />
       {leads && <Crown x={x + width / 2} y={y - (role ? rim : 0)} size={height} />}
@@ -62,7 +64,7 @@ function Crown({ x, y, size }: { readonly x: number; readonly y: number; readonl
   );
 }
 
-/** By the index of a block: what it is to the marked leader. Each colour has its tag. */
+/** By the index of a block: what it is to the marked leader. Each role has its tag. */
 export function rolesOf({ focus: leader, tags }: GraphLayout): ReadonlyMap<number, string> {
   if (leader === undefined) return new Map();
   const { blocks, votes, against, certificates, path, isBroken } = leader;
@@ -168,7 +170,7 @@ export function Rounds({ board, layout }: GraphProps) {
   });
 }
 
-/** Above the graph: the marked leader's fate, and the blocks that are the reason, each with its colour. */
+/** Above the graph: the marked leader's fate, and the blocks that are the reason, each with its line. */
 export function Tags({ layout: { tags, small, focus } }: Pick<GraphProps, 'layout'>) {
   return tags.map(({ x, width, text, look }) => (
     <g key={look} className="graph-tag">

@@ -194,7 +194,7 @@ export function footOf(board: GridBoard, { columns, isTall }: Fit): FootWords {
       board.kind === 'logs' &&
       cells.some(({ form }) => form === 'final') &&
       `Filled: ${board.finalWord ?? 'committed'}.`,
-    board.account === '' && 'A blue dot marks the last change.',
+    board.account === '' && 'A dot marks the last change.',
   ];
   return {
     ...(board.outlook && { outlook: board.outlook }),

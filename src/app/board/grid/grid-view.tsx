@@ -6,6 +6,7 @@
 import { useContext, useId } from 'react';
 import type { BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
+import { useValueColours } from '../../parts/value-chip.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
@@ -108,6 +109,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
   const { font, isTall, isTight, isNarrow } = fit;
   const ends = { row, font, isTall, isTight, isNarrow, y: y + height / 2 };
   const mark = useMarks();
+  const colourOf = useValueColours();
   const gap = Math.min(0.3 * font, height / 13);
   return (
     <g role="row" className={`board-row is-${row.status}`}>
@@ -131,6 +133,7 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             role="gridcell"
             aria-label={`${name}: ${cellWords(cell, cellFit({ cell, box, font, isTall }).words) || 'empty'}`}
             className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
+            data-colour={colourOf(cell.letter)}
             onClick={() => onClick(place)}
             {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
           >

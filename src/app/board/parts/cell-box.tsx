@@ -16,13 +16,18 @@ export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
   const side = hatchWidth(box);
   const inner = { ...box, x: box.x + side, width: box.width - 2 * side };
   const shape = `board-box is-${form}`;
-  if (!isRival) return <rect {...box} rx={3} className={isBroken ? `${shape} is-broken` : shape} />;
   return (
     <>
-      <rect {...box} rx={3} className="board-box" />
-      <path d={hatching(box, Math.max(6, side))} className="board-hatch" />
-      <rect {...inner} className={`${shape} is-inner`} />
-      <rect {...box} rx={3} className={`board-box is-rim is-${form}${isBroken ? ' is-broken' : ''}`} />
+      {/* A gap keeps the red frame apart from the colour of the value. */}
+      {isBroken && <rect {...grown(box, 2.5)} rx={5} className="board-box is-frame is-broken" />}
+      <rect {...box} rx={3} className={shape} />
+      {isRival && (
+        <>
+          <path d={hatching(box, Math.max(6, side))} className={`board-hatch is-${form}`} />
+          <rect {...inner} className={`${shape} is-inner`} />
+          <rect {...box} rx={3} className={`${shape} is-rim`} />
+        </>
+      )}
     </>
   );
 }

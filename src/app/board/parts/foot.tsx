@@ -1,5 +1,7 @@
 /** The lines below a board: its outlook, what each letter pays, and how to read the marks. */
+
 import type { GridBoard } from '../../../session/frames/board.ts';
+import { useValueColours } from '../../parts/value-chip.tsx';
 import { textWidth } from './measure.ts';
 import { valueWords } from './words.ts';
 
@@ -19,6 +21,9 @@ export interface Placed extends Piece {
 
 /** The height of a line, in font sizes. */
 export const FOOT_LINE = 1.4;
+
+/** The room at each side of a letter in its chip, in font sizes. */
+const CHIP_PAD = 0.22;
 
 /** Fills at most `lines` lines. The notes go first when they are too few, and then the first values. */
 export function placeFoot(
@@ -70,20 +75,31 @@ function broken(piece: Piece, width: number, font: number): readonly Piece[] {
 }
 
 function widthOf({ letter, text, isOutlook }: Piece, font: number): number {
-  return (letter ? textWidth(`${letter}: `, font, true) : 0) + textWidth(text, font, isOutlook);
+  return (
+    (letter ? textWidth(`${letter}: `, font, true) + 2.5 * CHIP_PAD * font : 0) +
+    textWidth(text, font, isOutlook)
+  );
 }
 
 export function Foot({ placed, y, font }: { placed: readonly Placed[]; y: number; font: number }) {
-  return placed.map(({ letter, text, isNote, isOutlook, x, line }) => (
-    <text
-      key={`${line} ${x}`}
-      x={x}
-      y={y + (line + 0.5) * FOOT_LINE * font}
-      fontSize={font}
-      className={isNote ? 'board-muted' : isOutlook && 'board-accent'}
-    >
-      {letter && <tspan className="board-strong">{`${letter}: `}</tspan>}
-      {text}
-    </text>
-  ));
+  const colourOf = useValueColours();
+  return placed.map(({ letter, text, isNote, isOutlook, x, line }) => {
+    const middle = y + (line + 0.5) * FOOT_LINE * font;
+    const pad = letter ? CHIP_PAD * font : 0;
+    const chip = { x, y: middle - 0.6 * font, height: 1.2 * font, rx: pad };
+    return (
+      <g key={`${line} ${x}`} className="board-key" data-colour={letter && colourOf(letter)}>
+        {letter && <rect {...chip} width={textWidth(letter, font, true) + 2 * pad} />}
+        <text
+          x={x + pad}
+          y={middle}
+          fontSize={font}
+          className={isNote ? 'board-muted' : isOutlook && 'board-accent'}
+        >
+          {letter && <tspan className="board-strong">{letter}</tspan>}
+          <tspan dx={1.5 * pad}>{letter ? `: ${text}` : text}</tspan>
+        </text>
+      </g>
+    );
+  });
 }

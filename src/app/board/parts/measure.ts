@@ -1,4 +1,5 @@
 /** The widths of texts on the board. A board is SVG, so that it can be saved, and SVG lays out no text. */
+import { addedWidth } from '../../widgets/text-spacing.ts';
 
 /** The room for one kind of board, in CSS px. Its drawing begins at 0, 0. */
 export interface Room {
@@ -22,7 +23,7 @@ export function textWidth(text: string, font: number, isBold = false): number {
   if (widths.size > MAX_KEPT) widths.clear();
   const width = widths.get(key) ?? measured(text, isBold);
   widths.set(key, width);
-  return (width * font * SLACK) / MEASURED_AT;
+  return (width * font * SLACK) / MEASURED_AT + addedWidth(text, font);
 }
 
 export function widest(texts: readonly string[], font: number, isBold = false): number {

@@ -1,6 +1,8 @@
 /** The board of a tree with epochs: a column for each slot, weights in the blocks, and arcs for the votes. */
+
 import { useMemo } from 'react';
 import type { BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
+import { useValueColour } from '../../parts/value-chip.tsx';
 import { CellBox, grown } from '../parts/cell-box.tsx';
 import type { Room } from '../parts/measure.ts';
 import { BlockCells } from '../tree/block-cells.tsx';
@@ -68,16 +70,18 @@ function BlockMark({ mark, font }: { readonly mark: Mark; readonly font: number 
   const { form, isSecret, isBroken } = block;
   const [letter, weight] = textsOf(mark);
   const box = { x, y, width, height };
+  const colour = useValueColour(block.payment && block.letter);
   const tab = letter === '' ? 0 : 1.25 * font;
   return (
     <g
       className={`block is-${isSecret ? 'secret' : isBeside && form !== 'final' ? 'beside' : form}`}
+      data-colour={colour}
       textAnchor="middle"
     >
       <rect {...grown(box, 1)} rx={4} className="board-target" />
       <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
       {letter !== '' && (
-        <g className="block-tab">
+        <g className="block-tab is-letter">
           <rect {...grown({ ...box, width: tab + 3 }, -2)} rx={2} />
           <text x={x + 1.5 + tab / 2} y={y + height / 2} fontSize={font} className="board-strong">
             {`${letter} `}

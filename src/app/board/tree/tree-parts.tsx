@@ -1,4 +1,5 @@
 /** The marks of a block tree: blocks and folds, their arrows, brackets, and the lines below a block. */
+import { useValueColour } from '../../parts/value-chip.tsx';
 import { CellBox, grown, Padlock } from '../parts/cell-box.tsx';
 import { type Item, tabWidth } from './items.ts';
 import { BLOCK, type Line, type PlacedBracket, SIGN, type TreeLayout, trunkOf } from './layout.ts';
@@ -19,6 +20,7 @@ export function ItemView({ item, tree }: ItemProps) {
   const [x, y] = [(left + right) / 2, middleOf(item, tree)];
   const box = { x: left, y: y - (BLOCK * font) / 2, width: right - left, height: BLOCK * font };
   const { form, isSecret, isUndone, isBroken, carries } = blocks[0];
+  const colour = useValueColour(blocks[0].letter);
   const tab = tabWidth(blocks[0], font);
   const look = isSecret ? 'secret' : isUndone && form !== 'final' ? 'undone' : form;
   return (
@@ -34,7 +36,7 @@ export function ItemView({ item, tree }: ItemProps) {
           </text>
         </g>
       ) : (
-        <g className={`block is-${look}`}>
+        <g className={`block is-${look}`} data-colour={colour}>
           <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
           {carries && (
             <g className="block-tab">

@@ -2,9 +2,11 @@
  * The messages in flight, by due time, and the messages that the last event delivered, refused or lost. A
  * click opens a message.
  */
+
 import type { Fate, Flight, Frame } from '../../../session/frames/frame.ts';
 import { counted, endpointName, inMs } from '../../format/names.ts';
 import { withPayments } from '../../format/payments.ts';
+import { useMessageColour } from '../../parts/value-chip.tsx';
 import { usePayments } from '../../store/hooks/use-payments.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { MessageMark } from '../../widgets/marks.tsx';
@@ -64,7 +66,7 @@ function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: 
   return (
     <li>
       <button type="button" onClick={() => select({ kind: 'message', id: flight.id })}>
-        <MessageMark style={style} hollow={flight.summary.hollow} />
+        <MessageMark style={style} hollow={flight.summary.hollow} colour={useMessageColour(flight.summary)} />
         <span>
           {endpointName(flight.from)} → {endpointName(flight.to)}{' '}
           {withPayments(flight.summary.text, payments)}

@@ -91,9 +91,9 @@ export function plain(value: string): string {
   const reference = /^url\("?#([^")]+)"?\)/.exec(value)?.[1];
   if (reference !== undefined) return `url(#${reference})`;
   const rgb = /^rgb\((\d+),\s*(\d+),\s*(\d+)\)$/.exec(value);
-  if (rgb !== null) {
-    const parts = rgb.slice(1).map((part) => Number(part).toString(16).padStart(2, '0'));
-    return `#${parts.join('')}`;
-  }
+  // A mixed colour has shares from 0 to 1.
+  const mixed = /^color\(srgb ([\d.]+) ([\d.]+) ([\d.]+)\)$/.exec(value);
+  const channels = (rgb ?? mixed)?.slice(1).map((part) => Math.round(Number(part) * (rgb ? 1 : 255)));
+  if (channels) return `#${channels.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
   return value.replace(/(\d)px\b/g, '$1').replaceAll('"', "'");
 }

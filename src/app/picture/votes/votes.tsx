@@ -8,6 +8,7 @@ import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { Board } from '../../board/board.tsx';
 import { endpointName } from '../../format/names.ts';
+import { useValueColours, ValueChip } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { type Camp, splitOf } from './split.ts';
@@ -36,7 +37,7 @@ export function Votes({ namesLiars = false }: VotesProps): ReactNode {
             <th scope="col">{title}</th>
             {camps.map(({ letter, name }) => (
               <th key={letter} scope="col">
-                {letter}: <span>{name}</span>
+                <ValueChip name={letter} />: <span>{name}</span>
               </th>
             ))}
           </tr>
@@ -70,6 +71,7 @@ interface RowProps extends Required<VotesProps> {
 
 function Row({ replica: { id, behaviour }, camps, namesLiars }: RowProps): ReactNode {
   const mark = useMarks();
+  const colourOf = useValueColours();
   const isInBoth = camps.every(({ voters }) => voters.includes(id));
   return (
     <tr className={namesLiars && isInBoth ? 'is-in-both' : undefined}>
@@ -78,7 +80,7 @@ function Row({ replica: { id, behaviour }, camps, namesLiars }: RowProps): React
       </th>
       {camps.map(({ letter, voters }) => (
         <td key={letter} {...mark(markKey.vote(id, letter))}>
-          {voters.includes(id) && <b>{letter}</b>}
+          {voters.includes(id) && <b data-colour={colourOf(letter)}>{letter}</b>}
         </td>
       ))}
     </tr>

@@ -1,6 +1,7 @@
 /**
  * Fits words into a box. Each thing to say comes in several forms, and the longest that has room is taken.
  */
+import { addedWidth } from '../../widgets/text-spacing.ts';
 
 export interface Line {
   /** From the longest to the shortest. A line break in a form takes a second row. */
@@ -34,7 +35,7 @@ export function fitted(lines: readonly Line[], width: number, count: number): Ro
 }
 
 function rowOf(text: string, tone: Line['tone'], sign: Line['sign']): Row {
-  const width = widthOf(text) * (tone === 'strong' || tone === 'broken' ? 1.15 : 1);
+  const width = widthOf(text) * (tone === 'strong' || tone === 'broken' ? 1.15 : 1) + addedWidth(text, 12);
   return sign === undefined ? { text, tone, width } : { text, tone, sign, width: width + SIGN_WIDTH };
 }
 

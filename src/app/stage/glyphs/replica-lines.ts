@@ -11,7 +11,9 @@ import { isOldLeader } from '../../../session/frames/old-leader.ts';
 import { isMouthpiece } from '../../../session/frames/task.ts';
 import { shortCount, viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
-import { type Letters, valueKey } from '../../format/values.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { type Letters, letterOfValue, valueKey } from '../../format/values.ts';
+import type { ValueColour } from '../../theme/tokens.ts';
 import { type Line, wholeOrHalved } from './lines.ts';
 import { leads, lies, roleOf, troublesOf, UNKNOWN } from './roles.ts';
 
@@ -141,6 +143,12 @@ export function letterOf(glyph: ReplicaGlyph | null, { frame, slot, letters }: T
   if (glyph?.change !== null) return null;
   const digest = slotGlyph(glyph, slot)?.digest ?? null;
   return (frame.task ? frame.letters?.[digest ?? ''] : letters.get(valueKey(slot, digest))) ?? null;
+}
+
+/** The colour of the value that a replica has decided, or that it holds in the slot on display. */
+export function heldColour(replica: ReplicaFrame, { frame, slot, letters }: Telling): ValueColour {
+  const digest = slotGlyph(voterOf(replica, frame), slot)?.digest;
+  return valueColour(frame, replica.decided ?? (digest && letterOfValue(frame, letters, slot, digest)));
 }
 
 function votesLine(glyph: ReplicaGlyph, telling: Telling): Line | null {

@@ -10,7 +10,7 @@ import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, jagged } from '../../widgets/geometry/outlines.ts';
 import { HearsChip } from './hears-chip.tsx';
 import { Label, Sign } from './label.tsx';
-import { replicaLines, shownRing, type Telling, voterOf } from './replica-lines.ts';
+import { heldColour, replicaLines, shownRing, type Telling, voterOf } from './replica-lines.ts';
 import { QuorumRing } from './ring.tsx';
 import { isBlamed, leads, lies } from './roles.ts';
 
@@ -49,11 +49,12 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         aria-pressed={selected}
         aria-label={said}
         data-replica={id}
+        data-colour={heldColour(replica, telling)}
       >
         <title>{said}</title>
         <circle className={selected ? 'halo is-selected' : 'halo'} r={half + (crowd ? 2 : HALO - 1)} />
         {lies(replica) ? (
-          <path className="ground" d={jagged(half)} />
+          <path className="ground is-liar" d={jagged(half)} />
         ) : (
           <circle className="ground" r={half} />
         )}

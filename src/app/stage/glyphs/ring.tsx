@@ -24,7 +24,7 @@ export function QuorumRing({ ring, radius }: RingProps) {
     return weight === 0 ? [] : { id, segment, path: arc(from, to, radius) };
   });
   return (
-    <g className={`ring hue-${ring.hue}`}>
+    <g className={ring.hue === 'change' ? 'ring is-change' : 'ring'}>
       {arcs.map(({ id, segment, path }) => (
         <path key={id} className={`segment is-${segment}`} d={path} />
       ))}

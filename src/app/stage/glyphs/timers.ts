@@ -46,6 +46,6 @@ export function drawTimers(pen: CanvasRenderingContext2D, scene: TimerScene, pal
     pen.arc(place.x, place.y, radius, TOP, TOP + 1.92 * Math.PI * shareLeft(timer, time));
   }
   pen.lineWidth = thick;
-  pen.strokeStyle = palette.change;
+  pen.strokeStyle = palette.muted;
   pen.stroke();
 }

@@ -2,10 +2,13 @@
  * Draws the matrix of links: the newest message of each link, and the replicas on the diagonal. A cut link is
  * hatched, a link with its own delay has a bar on the left, and one that loses messages has a bar below.
  */
-import type { Hue, MessageStyle, Shape } from '../../../core/kernel/present.ts';
+
+import type { MessageStyle, MessageSummary, Shape } from '../../../core/kernel/present.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import type { Palette } from '../../theme/tokens.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { letterOfMessage, lettersOf } from '../../format/values.ts';
+import type { Palette, ValueColour } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import { type Brush, type Sized, writeMarks } from '../../widgets/canvas/sprites.ts';
 
@@ -95,30 +98,44 @@ function drawLinks(pen: Pen, { frame, palette }: MatrixDrawing, cell: number): v
 
 interface Cell extends Sized {
   readonly shape: Shape;
-  readonly hue: Hue;
+  readonly colour: ValueColour;
 }
 
 /** Writes pixels, because thousands of paths or of copied pictures take longer than an animation frame. */
-function drawMessages(pen: Pen, { info, newest, palette }: MatrixDrawing, cell: number): void {
+function drawMessages(pen: Pen, { frame, info, newest, palette }: MatrixDrawing, cell: number): void {
   const styles = new Map<string, MessageStyle>(info.protocol.messages.map((style) => [style.type, style]));
   const middle = (index: number) => MARGIN + (index + 0.5) * cell;
-  const byType = new Map<string, Cell[]>();
+  const letters = lettersOf(frame);
+  // The copies of a broadcast share their summary.
+  const looks = new Map<MessageSummary, Pick<Cell, 'shape' | 'colour'> & { readonly cells: Cell[] }>();
+  const byLook = new Map<string, Cell[]>();
+  const lookOf = (summary: MessageSummary) => {
+    const shape = styles.get(summary.type)?.shape ?? 'disc';
+    const colour = valueColour(frame, letterOfMessage(frame, letters, summary));
+    const look = { shape, colour, cells: byLook.get(`${shape} ${colour}`) ?? [] };
+    byLook.set(`${shape} ${colour}`, look.cells);
+    looks.set(summary, look);
+    return look;
+  };
   for (const { from, to, summary } of newest.values()) {
-    const { shape = 'disc', hue = 'neutral' } = styles.get(summary.type) ?? {};
-    const size = cell * 0.8;
-    const one = { x: middle(Number(to)), y: middle(Number(from)), size, double: false, shape, hue };
-    const cells = byType.get(summary.type);
-    if (cells === undefined) byType.set(summary.type, [one]);
-    else cells.push(one);
+    const { shape, colour, cells } = looks.get(summary) ?? lookOf(summary);
+    cells.push({
+      x: middle(Number(to)),
+      y: middle(Number(from)),
+      size: cell * 0.8,
+      double: false,
+      shape,
+      colour,
+    });
   }
-  const batches = [...byType].map(([type, members]) => ({ key: `cell ${type} ${cell}`, members }));
+  const batches = [...byLook].map(([look, members]) => ({ key: `cell ${look} ${cell}`, members }));
   // The pen of an exported figure has no pixels.
   if (batches.length > 0 && 'putImageData' in pen) writeMarks(pen, batches, palette, drawCell);
-  else for (const one of [...byType.values()].flat()) drawCell(pen, one, palette);
+  else for (const one of [...byLook.values()].flat()) drawCell(pen, one, palette);
 }
 
-function drawCell(pen: Brush, { shape, hue, x, y, size }: Cell, palette: Palette): void {
-  pen.fillStyle = palette[hue];
+function drawCell(pen: Brush, { shape, colour, x, y, size }: Cell, palette: Palette): void {
+  pen.fillStyle = palette[colour];
   pen.beginPath();
   traceShape(pen, shape, x, y, size);
   pen.fill();
@@ -160,7 +177,7 @@ function drawChosen(pen: Pen, { newest, chosen, palette }: MatrixDrawing, cell: 
   if (typeof chosen !== 'string') return;
   const flight = [...newest.values()].find(({ id }) => id === chosen);
   if (flight === undefined) return;
-  pen.strokeStyle = palette.proposal;
+  pen.strokeStyle = palette.ink;
   pen.lineWidth = 2;
   const [x, y] = [MARGIN + Number(flight.to) * cell, MARGIN + Number(flight.from) * cell];
   pen.strokeRect(x - 1, y - 1, cell + 2, cell + 2);

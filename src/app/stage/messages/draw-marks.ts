@@ -2,11 +2,13 @@
  * Draws marks with one path per kind, larger groups as copies of one small picture, and still larger ones as
  * pixels. Letters, counts, names and bars come after all shapes.
  */
-import type { Palette } from '../../theme/tokens.ts';
+
+import { type Palette, textOn } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Batch, Brush } from '../../widgets/canvas/sprites.ts';
 import { filling } from '../../widgets/canvas/texture.ts';
 import { drawArrows } from './arrows.ts';
+import { drawFronts } from './fronts.ts';
 import type { Mark } from './mark.ts';
 import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
@@ -40,6 +42,10 @@ export function drawMarks(
   if (masses.length > 0) crowds?.writeMarks(pen, masses, palette, drawOne);
   drawFronts(pen, fronts, palette);
   drawArrows(pen, marks, palette);
+  // A stack has a second shape behind it.
+  for (const mark of special)
+    if (mark.count > 1 && mark.inward === null)
+      drawOne(pen, { ...mark, x: mark.x + 3, y: mark.y - 3 }, palette);
   for (const batch of batches) {
     if (masses.includes(batch)) continue;
     if (crowds === null || batch.members.length < CROWD || !('drawImage' in pen))
@@ -104,20 +110,6 @@ function drawOne(pen: Brush, mark: Mark, palette: Palette): void {
   drawBatch(pen, [mark], palette);
 }
 
-function drawFronts(pen: Pen, fronts: readonly Front[], palette: Palette): void {
-  if (fronts.length === 0) return;
-  pen.beginPath();
-  for (const { points } of fronts) {
-    for (const [index, { x, y }] of points.entries()) {
-      if (index === 0) pen.moveTo(x, y);
-      else pen.lineTo(x, y);
-    }
-  }
-  pen.lineWidth = 1;
-  pen.strokeStyle = palette.hair;
-  pen.stroke();
-}
-
 interface Sorted {
   readonly batches: readonly Batch<Mark>[];
   readonly special: readonly Mark[];
@@ -131,8 +123,8 @@ function sorted(marks: readonly Mark[]): Sorted {
   if (before !== undefined) return before;
   const kinds = new Map<string, Mark[]>();
   for (const mark of marks) {
-    const { shape, hue, hollow, double, outlined, rank: value = 0, size } = mark;
-    const key = `${shape}${hue}${hollow}${double}${outlined}${value}${size}`;
+    const { shape, colour, hollow, double, outlined, rank: value = 0, size } = mark;
+    const key = `${shape}${colour}${hollow}${double}${outlined}${value}${size}`;
     const batch = kinds.get(key);
     if (batch === undefined) kinds.set(key, [mark]);
     else batch.push(mark);
@@ -156,11 +148,11 @@ function drawBatch(pen: Brush, batch: readonly Mark[], palette: Palette): void {
   pen.beginPath();
   for (const mark of batch) traceShape(pen, mark.shape, mark.x, mark.y, mark.size);
   if (first.double) outerLine(pen, palette);
-  pen.fillStyle = first.hollow ? palette.paper : filling(pen, first.hue, first.rank ?? 0, palette);
+  pen.fillStyle = first.hollow ? palette.paper : filling(pen, first.colour, first.rank ?? 0, palette);
   pen.fill();
   if (!first.outlined && !first.hollow) return;
   pen.lineWidth = first.hollow ? 2 : OUTLINE;
-  pen.strokeStyle = first.hollow ? palette[first.hue] : palette.ink;
+  pen.strokeStyle = first.hollow ? palette[first.colour] : palette.ink;
   pen.stroke();
 }
 
@@ -202,7 +194,7 @@ function drawExtras(pen: Pen, mark: Mark, palette: Palette): void {
   if (mark.altered) zigzag(pen, mark, palette);
   pen.lineWidth = 2;
   if (mark.selected) {
-    pen.strokeStyle = palette.proposal;
+    pen.strokeStyle = palette.ink;
     pen.beginPath();
     pen.arc(mark.x, mark.y, half + 6, 0, 2 * Math.PI);
     pen.stroke();
@@ -260,25 +252,20 @@ function bars(pen: Pen, mark: Mark, palette: Palette): void {
   pen.fillRect(x + 4, mark.y - 5, 2, 10);
 }
 
-/** The letter of a value: paper on the dark hues, ink on the others, and on a disc of paper in a texture. */
+/** The letter of a value. On a texture, it stands on a disc of the plain colour. */
 function letter(pen: Pen, mark: Mark, palette: Palette): void {
   const text = mark.letter ?? '';
-  const dark =
-    mark.hue === 'proposal' ||
-    mark.hue === 'vote3' ||
-    (mark.hue === 'neutral' && palette.ink === palette.onHue);
   // The letter sits lower in a triangle, where there is more width.
-  const y = mark.y + (mark.shape === 'triangle' ? 6 : 4);
-  pen.font = '600 12px system-ui, sans-serif';
-  pen.textAlign = 'center';
-  const isSolid = !mark.hollow && (mark.rank ?? 0) === 0;
-  if (!isSolid) {
+  const y = mark.y + (mark.shape === 'triangle' ? 0.15 * mark.size : 0);
+  if (!mark.hollow && ((mark.rank ?? 0) > 0 || mark.shape === 'bar')) {
     pen.beginPath();
-    pen.arc(mark.x, y - 4, mark.shape === 'triangle' ? 5 : 6.5, 0, 2 * Math.PI);
-    pen.fillStyle = palette.paper;
+    pen.arc(mark.x, y, mark.shape === 'triangle' ? 5.5 : 6.5, 0, 2 * Math.PI);
+    pen.fillStyle = palette[mark.colour];
     pen.fill();
   }
-  pen.fillStyle = isSolid ? (dark ? palette.onAccent : palette.onHue) : palette.ink;
-  pen.fillText(text, mark.x, y);
+  pen.font = `600 ${text.length > 1 ? 9 : 12}px system-ui, sans-serif`;
+  pen.textAlign = 'center';
+  pen.fillStyle = palette[mark.hollow ? 'ink' : textOn(mark.colour)];
+  pen.fillText(text, mark.x, y + 4);
   pen.textAlign = 'start';
 }

@@ -6,6 +6,8 @@
 import { textOf } from '../../../core/text/fill.ts';
 import type { Fate, Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { letterOfMessage } from '../../format/values.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
@@ -54,7 +56,14 @@ export function fateMarks(
 export function drawFates(
   pen: CanvasRenderingContext2D,
   fates: readonly FateMark[],
-  { styles, layout, stepFocus, pointed }: Pick<Scene, 'styles' | 'layout'> & Omit<FocusScene, 'frame'>,
+  {
+    styles,
+    layout,
+    frame,
+    letters,
+    stepFocus,
+    pointed,
+  }: Pick<Scene, 'styles' | 'layout' | 'letters'> & FocusScene,
   palette: Palette,
   places: WordPlaces,
 ): void {
@@ -64,7 +73,7 @@ export function drawFates(
       const style = styles.get(fate.summary.type);
       pen.beginPath();
       traceShape(pen, style?.shape ?? 'disc', moving.x, moving.y, layout.level.mark);
-      pen.fillStyle = palette[style?.hue ?? 'neutral'];
+      pen.fillStyle = palette[valueColour(frame, letterOfMessage(frame, letters, fate.summary))];
       pen.fill();
     }
     const key = markKey.message(fate.id);

@@ -2,7 +2,6 @@
 import type { Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import type { Mark } from './mark.ts';
-import { waveKey } from './waves.ts';
 
 /** The opacity of a message that is out of focus. */
 export const PALE = 0.28;
@@ -26,15 +25,12 @@ export interface FocusScene {
   readonly pointed?: readonly string[];
 }
 
-/** A mark of a whole broadcast is in focus if one of its messages is. Pale marks have no words. */
-export function byFocus(marks: readonly Mark[], { frame, stepFocus, pointed = [] }: FocusScene) {
+/** A mark of several messages is in focus if one of its messages is. Pale marks have no words. */
+export function byFocus(marks: readonly Mark[], { stepFocus, pointed = [] }: FocusScene) {
   const [pale, strong]: [Mark[], Mark[]] = [[], []];
   if (!stepFocus) return { pale, strong: marks };
-  const waves = new Map(frame.inFlight.map((flight) => [flight.id, waveKey(flight)]));
   for (const mark of marks) {
-    const ids =
-      mark.count > 1 ? [...waves.keys()].filter((id) => waves.get(id) === waves.get(mark.id)) : [mark.id];
-    const keys = ids.map(markKey.message);
+    const keys = (mark.members ?? [mark.id]).map(markKey.message);
     const selected = mark.selected || keys.some((key) => pointed.includes(key));
     const hasArrived = stepFocus.arrived.some(({ id }) => id === mark.id);
     if (!selected && keys.every((key) => stepFocus.marks[key] === false))

@@ -1,5 +1,6 @@
-/** One mark on the stage: a message in flight, or a whole broadcast. Only its position changes. */
-import type { Hue, Shape } from '../../../core/kernel/present.ts';
+/** One mark on the stage: a message in flight, a broadcast or a stack. Only its position changes. */
+import type { Shape } from '../../../core/kernel/present.ts';
+import type { ValueColour } from '../../theme/tokens.ts';
 
 export interface Mark {
   /** Id of the message, or of the broadcast's message that carries the mark. */
@@ -11,13 +12,13 @@ export interface Mark {
   dy: number;
   readonly size: number;
   readonly shape: Shape;
-  readonly hue: Hue;
+  readonly colour: ValueColour;
   readonly hollow: boolean;
   readonly double: boolean;
   readonly outlined: boolean;
   /** Number of certificates that the message carries; 4 means more than three. */
   readonly pips: number;
-  /** Letter of a contested value; null while its slot has only one value. */
+  /** Letter of its value; null if it has none, or no room for it. */
   readonly letter: string | null;
   /** The place of that value in its slot, which chooses the texture. Absent: the first. */
   readonly rank?: number;
@@ -27,6 +28,8 @@ export interface Mark {
   readonly inward: { readonly x: number; readonly y: number } | null;
   /** Number of messages that the mark stands for. */
   readonly count: number;
+  /** The ids of these messages. Absent for a single one. */
+  readonly members?: readonly string[];
   /** True if another broadcast of this type has the same count, which then needs no mention. */
   readonly usual: boolean;
   readonly next: boolean;

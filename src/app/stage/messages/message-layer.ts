@@ -17,7 +17,7 @@ import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { byFocus, type FocusScene, PALE } from './in-focus.ts';
 import { type Mark, markAt } from './mark.ts';
-import { type Cast, castOf, moveCast, type Scene } from './placement.ts';
+import { type Cast, castOf, type Front, moveCast, type Scene } from './placement.ts';
 import { waveKey } from './waves.ts';
 import { WordPlaces, widthOf } from './word-places.ts';
 
@@ -128,13 +128,18 @@ function drawAll(
 ): void {
   const places = new WordPlaces(scene.layout, scene.reserved);
   const { pale, strong } = byFocus(cast.marks, scene);
+  const isPale = ({ key }: Front): boolean => pale.some(({ id }) => id === key);
   if (pale.length > 0) {
     pen.globalAlpha = PALE;
-    drawMarks(pen, { marks: pale, fronts: [] }, palette, places);
+    drawMarks(pen, { marks: pale, fronts: cast.fronts.filter(isPale) }, palette, places);
     pen.globalAlpha = 1;
   }
-  drawMarks(pen, { ...cast, marks: strong }, palette, places, () =>
-    drawFates(pen, fates, scene, palette, places),
+  drawMarks(
+    pen,
+    { marks: strong, fronts: cast.fronts.filter((front) => !isPale(front)) },
+    palette,
+    places,
+    () => drawFates(pen, fates, scene, palette, places),
   );
   drawTimers(pen, scene, palette);
   for (const { link, text } of scene.linkWords)
@@ -170,13 +175,12 @@ function createCasting() {
 
 /** The broadcast to draw as single messages: under the pointer, or split already and still near it. */
 function waveUnder(
-  { frame, layout }: LayerView,
+  { frame }: LayerView,
   marks: readonly Mark[],
   at: Point,
   target: Target | null,
   split: string | null,
 ): string | null {
-  if (!layout.level.wavefront) return null;
   const near = target ?? (split === null ? null : markAt(marks, at, SPLIT_REACH));
   const flight = frame.inFlight.find(({ id }) => id === near?.id);
   if (flight === undefined) return null;

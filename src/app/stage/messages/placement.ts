@@ -3,18 +3,22 @@
  * it is due. `castOf` computes what is constant once per frame of the run; `moveCast` only moves the marks in
  * each animation frame. Pure, so pausing, stepping back and scrubbing cost nothing extra.
  */
+
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
+import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import { withPayments } from '../../format/payments.ts';
-import { type Letters, rankOf, valueKey } from '../../format/values.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { type Letters, letterOfMessage, rankOf, valueKey } from '../../format/values.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { bearers, type Track } from './bearers.ts';
+import { type Groups, groupsOf } from './groups.ts';
 import { lanesOf, wagonsOf } from './lanes.ts';
 import type { Mark } from './mark.ts';
 import { spread } from './spread.ts';
 import { WAVE_SHARE, type Walker, type When, walk, walkerOf } from './walker.ts';
-import { inRingOrder, isWave, type Singled, waveKey } from './waves.ts';
+import { inRingOrder, type Singled } from './waves.ts';
 
 export interface Scene extends Singled, When {
   readonly frame: Frame;
@@ -23,12 +27,16 @@ export interface Scene extends Singled, When {
   readonly letters: Letters;
   /** True if the message that arrives next stands in a box. */
   readonly boxesNext?: boolean | undefined;
+  readonly stepFocus?: StepFocus | null;
 }
 
-/** A thin line through the copies of a broadcast. */
+/** The copies of a broadcast: dots, or in a crowd a thin line through them. */
 export interface Front {
+  /** The id of its mark. */
   readonly key: string;
-  readonly hue: Mark['hue'];
+  readonly colour: Mark['colour'];
+  /** True if each copy is a dot, in place of the line. */
+  readonly isDotted: boolean;
   readonly points: readonly Point[];
 }
 
@@ -56,11 +64,10 @@ export function nextOf({ frame, boxesNext }: Pick<Scene, 'frame' | 'boxesNext'>)
 }
 
 const OUTLINED_FROM = 12;
-/** Up to this many messages are drawn singly, so that one sees who is told what. */
-const MAX_SINGLE = 20;
 /** For messages that only relay what others said. */
 const SMALL_MARK = 7;
-const LETTER_MARK = 18;
+/** What a mark grows by to hold a letter, px. A triangle has less room inside. */
+const FOR_LETTER = { triangle: 10, diamond: 8, other: 6 } as const;
 /** Shares of the time to the next event at which marks are compared. */
 const MOMENTS = [0, 0.1, 0.3, 0.5, 0.7, 0.9, 1] as const;
 /** Offset of a duplicate from the first copy, px. */
@@ -68,23 +75,17 @@ const COPY_ASIDE = 7;
 
 export function castOf(scene: Omit<Scene, keyof When>): Cast {
   const { frame, layout } = scene;
-  const single: Flight[] = [];
-  const groups = new Map<string, Flight[]>();
-  const areFew = frame.inFlight.length <= MAX_SINGLE && !layout.level.crowd;
-  for (const flight of frame.inFlight) {
-    if (areFew || !isWave(flight, layout, scene)) single.push(flight);
-    else {
-      const key = waveKey(flight);
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [flight]);
-      else group.push(flight);
-    }
-  }
+  const { stacks, waves: groups } = groupsOf(scene, ({ summary }) =>
+    letterOfMessage(frame, scene.letters, summary),
+  );
+  const single = stacks.map(([first]) => first);
+  const isUsualStack = usualCounts(stacks);
   const nextIn = counter();
   const gate = frame.inFlight[0]?.to;
   const lanes = lanesOf(single, (flight) => walkerOf(flight, layout).length);
   const wagons = wagonsOf(single);
-  const actors = single.map((flight): Actor => {
+  const actors = stacks.map((stack): Actor => {
+    const [flight] = stack;
     // At the replica of the next delivery, the queue of waiting messages shows their order of delivery.
     const from = flight.to === gate ? '' : flight.from;
     const walker = walkerOf(flight, layout, {
@@ -92,7 +93,7 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
       lane: lanes.get(flight.id),
       wagon: wagons.get(flight.id),
     });
-    return { mark: singleMark(flight, scene), walker };
+    return { mark: stackMark(stack, isUsualStack(stack), scene), walker };
   });
   const waves: Wave[] = [];
   const isUsual = usualCounts([...groups.values()]);
@@ -105,10 +106,10 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   // The broadcasts with the fewest choices are placed first.
   const longest = (group: readonly Flight[]) =>
     Math.max(...group.map((flight) => walkerOf(flight, layout).length));
-  const inTurn = [...groups]
-    .map(([key, group]) => ({ key, group, reach: longest(group) }))
+  const inTurn = [...groups.values()]
+    .map((group) => ({ group, reach: longest(group) }))
     .sort((a, b) => a.group.length - b.group.length || a.reach - b.reach);
-  for (const { key, group } of inTurn) {
+  for (const { group } of inTurn) {
     const members = inRingOrder(group, layout.replicas.length);
     const isDue = members.every(({ dueAt }) => dueAt <= frame.at);
     const isNext = members.some(({ id }) => id === nextOf(scene));
@@ -120,7 +121,11 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
       mark,
       walker: walkerOf(bearer.flight, layout, { queued: bearer.queued, max: WAVE_SHARE }),
     });
-    waves.push({ front: { key, hue: mark.hue, points: members.map(() => ({ x: 0, y: 0 })) }, walkers });
+    const points = members.map(() => ({ x: 0, y: 0 }));
+    waves.push({
+      front: { key: mark.id, colour: mark.colour, isDotted: !layout.level.crowd, points },
+      walkers,
+    });
   }
   return { marks: actors.map(({ mark }) => mark), fronts: waves.map(({ front }) => front), actors, waves };
 }
@@ -164,8 +169,24 @@ function counter(): (key: string) => number {
   };
 }
 
-function singleMark(flight: Flight, scene: Omit<Scene, keyof When>): Mark {
-  return { ...styled(flight, scene), count: 1, usual: false, text: textOf(flight, scene) };
+/** A stack looks like its first message. */
+function stackMark(stack: Groups['stacks'][number], usual: boolean, scene: Omit<Scene, keyof When>): Mark {
+  const [first] = stack;
+  const mark = {
+    ...styled(first, scene),
+    count: stack.length,
+    usual: usual && stack.length > 1,
+    text: textOf(first, scene),
+  };
+  if (stack.length === 1) return mark;
+  const types = [...new Set(stack.map(({ summary }) => summary.type))];
+  const name = types.length === 1 ? mark.name : `${mark.name}, …`;
+  return {
+    ...mark,
+    name,
+    members: stack.map(({ id }) => id),
+    text: `${stack.length} messages: ${types.join(', ')}`,
+  };
 }
 
 function waveMark(
@@ -179,6 +200,7 @@ function waveMark(
     ...styled(bearer, scene),
     inward: inwardOf(bearer, scene.layout),
     count: wave.length,
+    members: wave.map(({ id }) => id),
     usual,
     next: wave.some(({ id }) => id === nextOf(scene)),
     text: wave.length === 1 ? one : `${wave.length} × ${one}`,
@@ -192,7 +214,7 @@ function inwardOf({ from }: Flight, { replicas, centre }: Layout): Mark['inward'
   return length === 0 ? null : { x: (centre.x - x) / length, y: (centre.y - y) / length };
 }
 
-/** Tells whether another broadcast of the same type has the same number of messages in flight. */
+/** Tells whether another group of the same type has the same number of messages in flight. */
 function usualCounts(groups: readonly (readonly Flight[])[]): (group: readonly Flight[]) => boolean {
   const keyOf = (group: readonly Flight[]) => `${group[0]?.summary.type} ${group.length}`;
   const counts = new Map<string, number>();
@@ -218,12 +240,14 @@ function styled(flight: Flight, scene: Omit<Scene, keyof When>): Omit<Mark, 'cou
   const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
-  const letter =
-    summary.view === null || summary.hollow
-      ? null
-      : (letters.get(valueKey(summary.slot, summary.digest)) ?? null);
+  const value = letterOfMessage(scene.frame, letters, summary);
+  const isContested = letters.get(valueKey(summary.slot, summary.digest)) !== undefined;
+  // A crowd has room for letters only where they tell rivals apart.
+  const letter = isContested || !layout.level.crowd ? value : null;
+  const shape = style?.shape ?? 'disc';
   const own = style?.small === true ? SMALL_MARK : layout.level.mark;
-  const size = letter === null || own < OUTLINED_FROM ? own : LETTER_MARK;
+  const growth = FOR_LETTER[shape === 'triangle' || shape === 'diamond' ? shape : 'other'];
+  const size = letter === null || own < OUTLINED_FROM ? own : own + growth;
   const outlined = size >= OUTLINED_FROM;
   const sender = typeof flight.from === 'number' ? layout.replicas[flight.from] : undefined;
   return {
@@ -233,8 +257,8 @@ function styled(flight: Flight, scene: Omit<Scene, keyof When>): Omit<Mark, 'cou
     dx: 0,
     dy: 0,
     size,
-    shape: style?.shape ?? 'disc',
-    hue: style?.hue ?? 'neutral',
+    shape,
+    colour: valueColour(scene.frame, value),
     hollow: summary.hollow || style?.hollow === true,
     double: style?.double === true,
     outlined,

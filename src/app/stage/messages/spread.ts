@@ -1,43 +1,86 @@
 /**
- * Moves marks aside where their links would lay them over each other, or over the words beside a replica.
- * Only the present places count, so a moment looks the same from whichever side it is reached.
+ * Moves marks aside where their links would lay them over each other, over a replica or client, or over its
+ * words. Only the present places count, so a moment looks the same from whichever side it is reached.
  */
-import type { Box } from '../../widgets/geometry/boxes.ts';
+import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import type { Mark } from './mark.ts';
 
 /** More marks than this have no room to stand apart, and stay on their links. */
 export const MAX_SPREAD = 48;
 const MAX_ROUNDS = 24;
-/** The gap between two marks, and what a zigzag, a box or a second outline adds around one, px. */
-const GAP = 2;
+/** The gap between two marks, and what a zigzag, a box, a second outline or pips add around one, px. */
+const GAP = 3;
 const RIM = 5;
 /** Marks that have moved less than this in a round stand still, px. */
 const STILL = 0.1;
+/** The search for a free place tries so many points of a spiral, which reaches 100 px. */
+const SPIRAL = Array.from({ length: 400 }, (_, index): Point => {
+  const [radius, angle] = [5 * Math.sqrt(index), index * Math.PI * (3 - Math.sqrt(5))];
+  return { x: radius * Math.cos(angle), y: radius * Math.sin(angle) };
+});
+
+interface Circle extends Point {
+  readonly radius: number;
+}
+
+interface Obstacles {
+  readonly circles: readonly Circle[];
+  readonly boxes: readonly Box[];
+}
 
 export function spread(marks: readonly Mark[], layout: Layout): void {
   if (marks.length > MAX_SPREAD) return;
-  const words = [...layout.labels, layout.clientLabel];
-  for (let round = 0, moved = STILL; round < MAX_ROUNDS && moved >= STILL; round += 1) {
-    moved = 0;
+  const obstacles = obstaclesOf(layout);
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
+    let moved = 0;
     for (const [index, mark] of marks.entries()) {
       for (let other = 0; other < index; other += 1) moved += part(marks[other] ?? mark, mark);
-      for (const box of words) moved += leave(mark, box);
+      for (const box of obstacles.boxes) moved += leaveBox(mark, box);
+      for (const circle of obstacles.circles) moved += leaveCircle(mark, circle);
     }
+    if (moved < STILL) return;
   }
+  // Pushing does not free a mark that is wedged in.
+  for (const [index, mark] of marks.entries())
+    moveToFreePlace(mark, marks.slice(0, index), obstacles, layout);
 }
 
-function reachOf({ size, altered, next, double }: Mark): number {
-  return size / 2 + (altered || next || double ? RIM : 0);
+function obstaclesOf({
+  replicas,
+  clients,
+  clientRadius,
+  level,
+  labels,
+  clientLabel,
+  foot,
+}: Layout): Obstacles {
+  return {
+    circles: [
+      ...replicas.map((place) => ({ ...place, radius: level.glyph / 2 + GAP })),
+      ...clients.map((place) => ({ ...place, radius: clientRadius + GAP })),
+    ],
+    boxes: [...labels, foot, ...(clients.length > 0 ? [clientLabel] : [])],
+  };
+}
+
+function reachOf({ size, altered, next, double, pips }: Mark): number {
+  return size / 2 + (altered || next || double || pips > 0 ? RIM : 0);
+}
+
+/** `Math.hypot` takes several times as long. */
+function distance(a: Point, b: Point): number {
+  return Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 }
 
 /** Returns how far the two had to move. Of two at one place, the later one steps back. */
 function part(first: Mark, second: Mark): number {
-  const [x, y] = [second.x - first.x, second.y - first.y];
-  const distance = Math.sqrt(x * x + y * y);
-  const lack = reachOf(first) + reachOf(second) + GAP - distance;
+  const apart = distance(first, second);
+  const lack = reachOf(first) + reachOf(second) + GAP - apart;
   if (lack <= 0) return 0;
-  const [dx, dy] = distance === 0 ? [-second.dx, -second.dy] : [x / distance, y / distance];
+  const [dx, dy] =
+    apart === 0 ? [-second.dx, -second.dy] : [(second.x - first.x) / apart, (second.y - first.y) / apart];
   first.x -= (dx * lack) / 2;
   first.y -= (dy * lack) / 2;
   second.x += (dx * lack) / 2;
@@ -45,15 +88,42 @@ function part(first: Mark, second: Mark): number {
   return lack;
 }
 
-/** A mark with a letter leaves a box by its nearest side. Returns how far it had to move. */
-function leave(mark: Mark, { left, top, right, bottom }: Box): number {
-  if (mark.letter === null) return 0;
+/** A mark leaves a box by its nearest side. Returns how far it had to move. */
+function leaveBox(mark: Mark, { left, top, right, bottom }: Box): number {
   const half = mark.size / 2;
   const [toLeft, toRight] = [mark.x + half - left, right + half - mark.x];
   const [up, down] = [mark.y + half - top, bottom + half - mark.y];
-  const least = Math.min(toLeft, toRight, up, down);
-  if (least <= 0) return 0;
-  if (least === toLeft || least === toRight) mark.x += least === toLeft ? -least : least;
-  else mark.y += least === up ? -least : least;
-  return least;
+  const min = Math.min(toLeft, toRight, up, down);
+  if (min <= 0) return 0;
+  if (min === toLeft || min === toRight) mark.x += min === toLeft ? -min : min;
+  else mark.y += min === up ? -min : min;
+  return min;
+}
+
+/** Returns how far the mark had to move. */
+function leaveCircle(mark: Mark, circle: Circle): number {
+  const apart = distance(mark, circle);
+  const lack = circle.radius + mark.size / 2 - apart;
+  if (lack <= 0) return 0;
+  mark.x += apart === 0 ? lack : ((mark.x - circle.x) * lack) / apart;
+  mark.y += apart === 0 ? 0 : ((mark.y - circle.y) * lack) / apart;
+  return lack;
+}
+
+/** A mark that covers nothing stays where it is. */
+function moveToFreePlace(
+  mark: Mark,
+  placed: readonly Mark[],
+  { circles, boxes }: Obstacles,
+  layout: Layout,
+): void {
+  const half = mark.size / 2;
+  const isFree = (at: Point): boolean =>
+    Math.min(at.x, at.y, layout.width - at.x, layout.height - at.y) >= half &&
+    placed.every((other) => distance(at, other) >= half + other.size / 2 + 1) &&
+    circles.every((circle) => distance(at, circle) >= half + circle.radius - 1) &&
+    boxes.every((box) => gapTo(box, at) >= half - STILL);
+  const step = SPIRAL.find(({ x, y }) => isFree({ x: mark.x + x, y: mark.y + y }));
+  mark.x += step?.x ?? 0;
+  mark.y += step?.y ?? 0;
 }

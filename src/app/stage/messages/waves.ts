@@ -5,7 +5,6 @@
  */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
 
 /** Messages that the visitor points at or has selected. They are drawn singly for any number of replicas. */
 export interface Singled {
@@ -16,13 +15,18 @@ export interface Singled {
   readonly split: string | null;
 }
 
-/** True if a message is drawn as part of its broadcast. */
-export function isWave(flight: Flight, { level }: Layout, { focus, selected, split }: Singled): boolean {
-  const { from, to, held, duplicate, resend, id, altered = false, atSender = false } = flight;
-  if (!level.wavefront || typeof from !== 'number' || typeof to !== 'number') return false;
-  if (from === focus || to === focus || id === selected || held || duplicate || resend) return false;
-  if (altered || atSender || flight.via !== undefined) return false;
-  return split === null || waveKey(flight) !== split;
+/** True if a message always has a mark of its own. */
+export function isSingled(flight: Flight, { focus, selected }: Singled): boolean {
+  const { from, to, id, held, altered = false, atSender = false } = flight;
+  return from === focus || to === focus || id === selected || held || altered || atSender;
+}
+
+/** True if a crowded ring draws a message as part of its broadcast. */
+export function isWave(flight: Flight, singled: Singled): boolean {
+  const { from, to, duplicate, resend, via } = flight;
+  if (typeof from !== 'number' || typeof to !== 'number') return false;
+  if (isSingled(flight, singled) || duplicate || resend || via !== undefined) return false;
+  return singled.split === null || waveKey(flight) !== singled.split;
 }
 
 export function waveKey({ from, summary, sentAt }: Flight): string {

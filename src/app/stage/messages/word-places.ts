@@ -32,7 +32,7 @@ interface Placing {
   readonly room: number;
   /** Unit vector of the direction to try first. */
   readonly inward?: Point | null;
-  /** `must` may cover marks without a letter; `may` is drawn only if it covers nothing. */
+  /** `must` also tries the corners. */
   readonly need: 'must' | 'may';
 }
 
@@ -56,16 +56,14 @@ export class WordPlaces {
     this.taken = [...standing(layout), ...reserved];
   }
 
-  avoid(marks: readonly (Point & Pick<Mark, 'size' | 'next'> & Partial<Pick<Mark, 'letter'>>)[]): void {
+  avoid(marks: readonly (Point & Pick<Mark, 'size' | 'next'>)[]): void {
     if (marks.length > MAX_MARKS) return;
-    for (const mark of marks) if (mark.letter) this.taken.push(around(mark, mark.size / 2));
     this.marks = this.marks.concat(marks.map((mark) => around(mark, mark.size / 2 + (mark.next ? GATE : 1))));
   }
 
   /**
    * Draws words beside a point. Tries the wanted direction, then both sides, then below and above. Without a
-   * free place, `may` words are left out; `must` words also try the corners and take the place that covers
-   * the fewest marks.
+   * free place, the words are left out.
    * @returns whether the words were drawn
    */
   draw(
@@ -92,7 +90,7 @@ export class WordPlaces {
         beside(side === 1 ? -1 : 1, down),
       ]),
     ];
-    return this.say(pen, text, palette, places, need) !== null;
+    return this.say(pen, text, palette, places) !== null;
   }
 
   /**
@@ -114,24 +112,14 @@ export class WordPlaces {
     });
     const last = lastAlong.get(key) ?? 0;
     const inTurn = [...places.slice(last, last + 1), ...places];
-    const said = this.say(pen, text, palette, inTurn, 'may');
+    const said = this.say(pen, text, palette, inTurn);
     const at = said === null ? -1 : places.findIndex(({ x, y }) => x === said.x && y === said.y);
     if (at >= 0) lastAlong.set(key, at);
     return said !== null;
   }
 
-  private say(
-    pen: Pen,
-    text: string,
-    palette: Palette,
-    places: readonly Place[],
-    need: Placing['need'],
-  ): Place | null {
-    const free = places.filter(({ box }) => this.isFree(box));
-    const over = ({ box }: Place) => this.marks.filter((mark) => meets(box, mark)).length;
-    const found = free.find((place) => over(place) === 0);
-    const forced = free.toSorted((a, b) => over(a) - over(b))[0];
-    const chosen = found ?? (need === 'must' ? forced : undefined);
+  private say(pen: Pen, text: string, palette: Palette, places: readonly Place[]): Place | null {
+    const chosen = places.find(({ box }) => this.isFree(box) && !this.marks.some((mark) => meets(box, mark)));
     if (chosen === undefined) return null;
     this.taken.push(chosen.box);
     this.count += 1;

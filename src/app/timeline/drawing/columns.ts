@@ -102,11 +102,11 @@ export function drawDensity(ink: Ink, scene: Scene, columns: Columns): void {
   for (const lane of lanes.all.keys()) {
     const base = laneMiddle(geometry, lane);
     for (let column = begin; column < end; column += 1) {
-      const { sum, hue } = cellAt(columns, lane, column);
+      const { sum } = cellAt(columns, lane, column);
       if (sum === 0) continue;
       const at = (columns.first + column) * columns.width;
       const high = Math.max(2, (sum / columns.max) * (geometry.pitch - GAP));
-      const colour = at < playhead ? palette[hue] : palette.line;
+      const colour = at < playhead ? palette.muted : palette.line;
       const batch = batches.get(colour) ?? [];
       batch.push(view.applyX(at), base - high, high);
       batches.set(colour, batch);

@@ -3,12 +3,10 @@
  * arrows share one path, so that thousands need only a few strokes. Failures are always drawn singly.
  */
 
-import { letterOfNumber } from '../../../core/text/letters.ts';
-import { initialOf } from '../../../session/frames/task.ts';
-import { HUES } from '../../theme/tokens.ts';
 import { type ArrowStore, FATES } from '../scene/arrow-store.ts';
 import { laneMiddle } from '../scene/lanes.ts';
 import { isUnsure, type Scene, type Sight } from '../scene/scene.ts';
+import { COLOURS, colouring, isLettered, letterOf } from './arrow-values.ts';
 import { FONT, type Ink } from './ink.ts';
 
 const HEAD = 8;
@@ -47,13 +45,6 @@ export function spanOf(scene: Scene, store: ArrowStore, row: number): Span {
   };
 }
 
-/** In a local view only received messages have letters, if it knows two values of the slot. */
-export function isLettered(scene: Scene, store: ArrowStore, row: number): boolean {
-  const slot = store.columns.slot.at(row) as number;
-  if (!scene.inputs && !scene.arrows.contested.has(slot)) return false;
-  return scene.viewer === undefined || (!isUnsure(scene, store, row) && scene.lettered?.has(slot) === true);
-}
-
 /** The share of its way that a message has travelled: 0 not sent, 1 arrived. */
 export function flown(scene: Scene, store: ArrowStore, row: number): number {
   const { cursor, sentAt, endAt } = store.columns;
@@ -65,6 +56,7 @@ export function flown(scene: Scene, store: ArrowStore, row: number): number {
 }
 
 export function drawArrows(ink: Ink, scene: Scene, sight: Sight): void {
+  const colourOf = colouring(scene);
   const looks = new Looks();
   const isFan = sight.level === 'fans';
   const fans = new Fans();
@@ -74,9 +66,9 @@ export function drawArrows(ink: Ink, scene: Scene, sight: Sight): void {
   ] as const) {
     for (const row of rows) {
       if (isFan && store.columns.fate.at(row) === 0) fans.add(scene, store, row);
-      else looks.add(scene, store, row);
+      else looks.add(scene, store, row, colourOf(store, row));
     }
-    if (isFan) fans.close(scene, store, looks);
+    if (isFan) fans.close(scene, store, looks, (row) => colourOf(store, row));
   }
   looks.draw(ink, scene, isFan);
   fans.draw(ink, scene);
@@ -92,13 +84,14 @@ interface Line extends Span {
 class Looks {
   private readonly batches = new Map<number, Line[]>();
 
-  add(scene: Scene, store: ArrowStore, row: number): void {
+  add(scene: Scene, store: ArrowStore, row: number, colour: number): void {
     const { type, slot, letter: number } = store.columns;
     const share = flown(scene, store, row);
     const ofSlot = slot.at(row) as number;
     const isOther = scene.focus !== 0 && ofSlot !== 0 && ofSlot !== scene.focus;
     const look = isOther ? 2 : ofSlot === scene.focus && ofSlot !== 0 ? 1 : 0;
-    const key = (type.at(row) as number) * 16 + look * 4 + (share === 1 ? 0 : share === 0 ? 2 : 1);
+    const key =
+      (type.at(row) as number) * 128 + colour * 16 + look * 4 + (share === 1 ? 0 : share === 0 ? 2 : 1);
     const letter = isLettered(scene, store, row) ? letterOf(number.at(row) as number, scene) : '';
     const line = { ...spanOf(scene, store, row), share, letter };
     const batch = this.batches.get(key);
@@ -118,13 +111,12 @@ class Looks {
   private drawBatch(ink: Ink, scene: Scene, key: number, batch: readonly Line[], crowded: boolean): void {
     const { pen } = ink;
     const { palette } = scene;
-    const style = scene.styles[key >> 4];
+    const style = scene.styles[key >> 7];
     const [look, phase] = [(key >> 2) & 3, key & 3];
-    const hue = style?.hue ?? 'neutral';
-    const colour = look === 2 || phase === 2 ? palette.line : palette[hue];
+    const colour = palette[phase === 2 ? 'line' : (COLOURS[(key >> 4) & 7] ?? 'neutral')];
     pen.strokeStyle = colour;
-    pen.lineWidth = phase === 2 ? 1 : look === 1 ? 2 : 1.25;
-    const dash = hue === 'change' ? [6, 3] : style?.shape.startsWith('tag') === true ? [2, 3] : [];
+    pen.lineWidth = phase === 2 || look === 2 ? 1 : look === 1 ? 2 : 1.25;
+    const dash = style?.hue === 'change' ? [6, 3] : style?.shape.startsWith('tag') === true ? [2, 3] : [];
     pen.setLineDash(phase === 2 && !crowded ? LATER_DASH : dash);
     pen.beginPath();
     for (const { a0, c0, a1, c1, share } of batch) {
@@ -179,13 +171,6 @@ function rank(key: number): number {
   return (phase === 2 ? 0 : 4) + (look === 2 ? 0 : look === 0 ? 1 : 2);
 }
 
-/** @param number 1 for A; 0 for none */
-function letterOf(number: number, { inputs }: Scene): string {
-  const input = inputs?.[number - 1];
-  if (input !== undefined) return initialOf(input);
-  return number === 0 ? '' : letterOfNumber(number - 1);
-}
-
 interface Fan {
   readonly first: number;
   /** Rows at the outermost lanes. */
@@ -217,16 +202,19 @@ class Fans {
   }
 
   /** A broadcast of one message is drawn as an arrow. */
-  close(scene: Scene, store: ArrowStore, looks: Looks): void {
-    const { type, slot } = store.columns;
+  close(scene: Scene, store: ArrowStore, looks: Looks, colourOf: (row: number) => number): void {
+    const { slot } = store.columns;
     for (const fan of this.open.values()) {
       if (fan.count === 1) {
-        looks.add(scene, store, fan.first);
+        looks.add(scene, store, fan.first, colourOf(fan.first));
         continue;
       }
       const inFocus = slot.at(fan.first) === scene.focus && scene.focus !== 0;
-      const hue = HUES.indexOf(scene.styles[type.at(fan.first) as number]?.hue ?? 'neutral');
-      this.shapes.push({ key: hue * 4 + (fan.share === 1 ? 0 : 2) + (inFocus ? 1 : 0), fan, store });
+      this.shapes.push({
+        key: colourOf(fan.first) * 4 + (fan.share === 1 ? 0 : 2) + (inFocus ? 1 : 0),
+        fan,
+        store,
+      });
     }
     this.open = new Map();
   }
@@ -240,7 +228,7 @@ class Fans {
       else alike.push(shape);
     }
     for (const [key, shapes] of byLook) {
-      pen.strokeStyle = (key & 2) === 0 ? scene.palette[HUES[key >> 2] ?? 'neutral'] : scene.palette.line;
+      pen.strokeStyle = (key & 2) === 0 ? scene.palette[COLOURS[key >> 2] ?? 'neutral'] : scene.palette.line;
       pen.lineWidth = (key & 1) === 1 ? 2 : 1;
       pen.beginPath();
       for (const { fan, store } of shapes) outline(ink, scene, store, fan);

@@ -1,10 +1,8 @@
 /**
- * The whole run in one line: the number of messages over time in their most frequent hue, failures, changes
+ * The whole run in one line: the number of messages over time, failures, changes
  * of view, the playhead, and the visible part as a frame that can be dragged.
  */
 
-import type { Hue } from '../../../core/kernel/present.ts';
-import { HUES } from '../../theme/tokens.ts';
 import { isUnsure, passes, type Scene } from '../scene/scene.ts';
 import { prepare } from './ink.ts';
 
@@ -41,10 +39,10 @@ export function drawMinimap(
   prepare(pen, width, height);
   drawEras(pen, scene, x, height);
   for (let bar = 0; bar * BAR < width; bar += 1) {
-    const { sum, hue } = roleAt(cache.bars, bar);
+    const sum = cache.bars[bar] ?? 0;
     if (sum > 0) {
       const high = Math.max(1, Math.sqrt(sum / cache.max) * (height - 3));
-      pen.fillStyle = bar * BAR <= x(scene.playhead) ? palette[hue] : palette.line;
+      pen.fillStyle = bar * BAR <= x(scene.playhead) ? palette.muted : palette.line;
       pen.fillRect(bar * BAR, height - high, BAR - 1, high);
     }
     if (cache.failed[bar] === 1) {
@@ -86,19 +84,18 @@ function drawEras(
 }
 
 function counted(scene: Scene, key: string, width: number, length: number): MinimapCache {
-  const { arrows, axis, sieve, styles } = scene;
+  const { arrows, axis, sieve } = scene;
   const count = Math.ceil(width / BAR) + 1;
-  const bars = new Uint32Array(count * HUES.length);
+  const bars = new Uint32Array(count);
   const failed = new Uint8Array(count);
-  const hues = styles.map(({ hue }) => HUES.indexOf(hue));
   const scale = width / BAR / length;
-  const { type, cursor } = arrows.columns;
+  const { cursor } = arrows.columns;
   const known = arrows.endedBy(scene.seen);
   const stride = Math.max(1, Math.ceil(known / MAX_COUNTED));
   const barOf = (row: number) => Math.min(count - 1, Math.max(0, Math.floor(axis.end(arrows, row) * scale)));
   for (let row = 0; row < known; row += stride) {
     if (!passes(sieve, arrows, row)) continue;
-    const cell = barOf(row) * HUES.length + (hues[type.at(row) as number] ?? 0);
+    const cell = barOf(row);
     bars[cell] = (bars[cell] as number) + 1;
   }
   // Failures are always included.
@@ -109,19 +106,5 @@ function counted(scene: Scene, key: string, width: number, length: number): Mini
       !isUnsure(scene, arrows, row)
     )
       failed[barOf(row)] = 1;
-  let max = 1;
-  for (let bar = 0; bar < count; bar += 1) max = Math.max(max, roleAt(bars, bar).sum);
-  return { key, bars, failed, max };
-}
-
-function roleAt(bars: Uint32Array, bar: number): { readonly sum: number; readonly hue: Hue } {
-  let [sum, max, hue] = [0, 0, 0];
-  for (let index = 0; index < HUES.length; index += 1) {
-    const here = bars[bar * HUES.length + index] ?? 0;
-    sum += here;
-    if (here <= max) continue;
-    max = here;
-    hue = index;
-  }
-  return { sum, hue: HUES[hue] ?? 'neutral' };
+  return { key, bars, failed, max: Math.max(1, ...bars) };
 }

@@ -4,7 +4,8 @@
  */
 
 import type { Scene, Sight } from '../scene/scene.ts';
-import { isLettered, LETTER, spanOf } from './draw-arrows.ts';
+import { isLettered } from './arrow-values.ts';
+import { LETTER, spanOf } from './draw-arrows.ts';
 import { type Ink, LINE, stacked, widthOf } from './ink.ts';
 
 /** Distance from a mark to its text, and how far the text may reach into the next delay, CSS px. */

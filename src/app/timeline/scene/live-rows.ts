@@ -3,8 +3,11 @@
  * playhead is in the past, the run already knows when some of them end; these are left to their rows in the
  * main store.
  */
+
 import type { MessageStyle } from '../../../core/kernel/present.ts';
-import type { Flight } from '../../../session/frames/frame.ts';
+import { numberOfLetter } from '../../../core/text/letters.ts';
+import type { Flight, Frame } from '../../../session/frames/frame.ts';
+import { letterOfMessage, lettersOf } from '../../format/values.ts';
 import { ArrowStore, FIRST_CLIENT } from './arrow-store.ts';
 
 /** Number of rows after the playhead that are searched for messages in flight. */
@@ -15,6 +18,7 @@ export function liveRows(
   styles: readonly MessageStyle[],
   arrows: ArrowStore,
   cursor: number,
+  letterOf: (flight: Flight) => number = () => 0,
 ): ArrowStore {
   const live = new ArrowStore();
   const open = new Map(
@@ -35,12 +39,27 @@ export function liveRows(
     type: Uint8Array.from(rows, ({ summary }) => types.get(summary.type) ?? 255),
     slot: Uint32Array.from(rows, ({ summary }) => summary.slot ?? 0),
     value: new Uint8Array(rows.length).fill(255),
-    letter: new Uint32Array(rows.length),
+    letter: Uint32Array.from(rows, letterOf),
     fate: new Uint8Array(rows.length),
     cursor: new Uint32Array(rows.length).fill(0xffff_ffff),
     number: Uint32Array.from(rows, numberOf),
   });
   return live;
+}
+
+/** The column `letter` for the messages of a frame: 1 for A or the first input, and 0 for none. */
+export function letterColumn(frame: Frame): (flight: Flight) => number {
+  const letters = lettersOf(frame);
+  return ({ summary }) => {
+    const letter = letterOfMessage(frame, letters, summary);
+    if (letter === null) return 0;
+    return (
+      1 +
+      (frame.task?.values.indexOf(frame.letters?.[summary.digest ?? ''] ?? '') ??
+        numberOfLetter(letter) ??
+        -1)
+    );
+  };
 }
 
 /** Removes the messages that have a row after the cursor. Most of them are among the next few rows. */

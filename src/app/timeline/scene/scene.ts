@@ -1,7 +1,9 @@
 /** The input for one painting of the diagram, and the selection of the visible rows. */
+
 import type { Endpoint, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
+import type { NamedValues } from '../../format/value-colours.ts';
 import {
   asksForEvents,
   endpointOf,
@@ -50,6 +52,8 @@ export interface Scene {
   readonly styles: readonly MessageStyle[];
   /** The names of the values, if the protocol has inputs. */
   readonly inputs?: readonly string[] | undefined;
+  /** What the colours of the values follow from. */
+  readonly values: NamedValues;
   readonly palette: Palette;
   /** Events done at the playhead. `time` is the time on display, `playhead` its position. */
   readonly cursor: number;

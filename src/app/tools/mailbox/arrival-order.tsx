@@ -2,12 +2,14 @@
  * The messages in flight to one receiver, in their order of delivery. Moving a message up or down delays
  * others; all these delays are one act and are undone together.
  */
+
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { textOf } from '../../../core/text/fill.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
+import { useMessageColour } from '../../parts/value-chip.tsx';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { MessageMark } from '../../widgets/marks.tsx';
@@ -154,7 +156,7 @@ function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
         >
           <ArrowDown size={16} aria-hidden="true" />
         </button>
-        <MessageMark style={style} hollow={flight.summary.hollow} />
+        <MessageMark style={style} hollow={flight.summary.hollow} colour={useMessageColour(flight.summary)} />
         <span className="mailbox-text">
           {endpointName(flight.from)}: {text}
         </span>

@@ -1,6 +1,6 @@
 /**
- * The shapes of messages as canvas paths. The shape stands for the kind of message, the hue for the round of
- * votes. Shapes do not rotate.
+ * The shapes of messages as canvas paths. The shape stands for the kind of message, the colour for its
+ * value. Shapes do not rotate.
  */
 import type { Shape } from '../../../core/kernel/present.ts';
 

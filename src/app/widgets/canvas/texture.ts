@@ -1,9 +1,8 @@
 /**
  * Textures that tell the values of a slot apart: the first is solid, the second has stripes, all others dots.
- * Patterns are created once per hue and theme.
+ * Patterns are created once per colour and theme.
  */
-import type { Hue } from '../../../core/kernel/present.ts';
-import type { Palette } from '../../theme/tokens.ts';
+import type { Palette, ValueColour } from '../../theme/tokens.ts';
 
 export type Texture = 'solid' | 'stripes' | 'dots';
 
@@ -15,19 +14,20 @@ export function textureOf(rank: number): Texture {
 
 export function filling(
   pen: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
-  hue: Hue,
+  colour: ValueColour,
   rank: number,
   palette: Palette,
 ): string | CanvasPattern {
   const texture = textureOf(rank);
-  if (texture === 'solid') return palette[hue];
+  if (texture === 'solid') return palette[colour];
   const known = patterns.get(palette) ?? new Map<string, CanvasPattern | null>();
   patterns.set(palette, known);
-  const key = `${hue}/${texture}`;
-  if (!known.has(key)) known.set(key, patternOf(pen, palette[hue], palette.paper, texture));
-  return known.get(key) ?? palette[hue];
+  const key = `${colour}/${texture}`;
+  if (!known.has(key)) known.set(key, patternOf(pen, palette[colour], palette.paper, texture));
+  return known.get(key) ?? palette[colour];
 }
 
+const TILE = 4;
 const patterns = new WeakMap<Palette, Map<string, CanvasPattern | null>>();
 
 function patternOf(
@@ -37,14 +37,15 @@ function patternOf(
   texture: Texture,
 ): CanvasPattern | null {
   const tile = document.createElement('canvas');
-  tile.width = 4;
-  tile.height = 4;
+  tile.width = TILE;
+  tile.height = TILE;
   const brush = tile.getContext('2d');
   if (brush === null) return null;
-  brush.fillStyle = ground;
-  brush.fillRect(0, 0, 4, 4);
+  // The colour covers most of the tile, so that it can be seen from afar.
   brush.fillStyle = colour;
-  if (texture === 'stripes') for (let step = 0; step < 4; step += 1) brush.fillRect(step, step, 2, 1);
+  brush.fillRect(0, 0, TILE, TILE);
+  brush.fillStyle = ground;
+  if (texture === 'stripes') for (let step = 0; step < TILE; step += 1) brush.fillRect(step, step, 1, 1);
   else brush.fillRect(1, 1, 2, 2);
   return pen.createPattern(tile, 'repeat');
 }

@@ -1,7 +1,10 @@
 /** The messages on their way between the cities. They move with the run's clock, outside of React. */
+
 import { useLayoutEffect, useRef } from 'react';
+import { useMessageColour } from '../../../app/parts/value-chip.tsx';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { MessageMark } from '../../../app/widgets/marks.tsx';
+import type { MessageSummary } from '../../../core/kernel/present.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
 import type { Atlas } from './atlas.ts';
 import { type Marks, placeOfFlight } from './marks.ts';
@@ -14,7 +17,6 @@ interface FlightsProps {
 
 export function Flights({ flights, atlas, tokens }: FlightsProps) {
   const { clock } = usePage();
-  const styles = useUi((state) => state.info?.protocol.messages);
   const layer = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const marks = layer.current?.querySelectorAll('span');
@@ -32,9 +34,14 @@ export function Flights({ flights, atlas, tokens }: FlightsProps) {
     <div ref={layer} aria-hidden="true">
       {flights.map(({ id, summary }) => (
         <span key={id} className="map-flight">
-          <MessageMark style={styles?.find(({ type }) => type === summary.type)} hollow={summary.hollow} />
+          <FlightMark summary={summary} />
         </span>
       ))}
     </div>
   );
+}
+
+function FlightMark({ summary }: { readonly summary: MessageSummary }) {
+  const style = useUi((state) => state.info?.protocol.messages.find(({ type }) => type === summary.type));
+  return <MessageMark style={style} hollow={summary.hollow} colour={useMessageColour(summary)} />;
 }

@@ -32,7 +32,7 @@ async function sceneOf(id: string, rounds: number): Promise<Scene> {
     ...{ arrows: data.arrows, live: emptyData('').arrows, marks: data.marks, story: info.marks },
     ...{ axis, lanes, geometry, view: fitted(axis.length, geometry, 64) },
     sieve: sieveOf(NO_FILTER, info.protocol.messages, info.protocol.idleTypes),
-    ...{ styles: info.protocol.messages, palette: PALETTES.light, eras: [] },
+    ...{ styles: info.protocol.messages, palette: PALETTES.light, eras: [], values: { contested: [] } },
     ...{ cursor: frame.cursor, seen: info.length, time: frame.at, playhead: frame.at / delay, focus: 2 },
   };
 }

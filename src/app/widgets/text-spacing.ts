@@ -1,0 +1,46 @@
+/**
+ * The spacing that a reader's own style sheet adds to text (WCAG 2.2, 1.4.12). SVG lays out no text, so the
+ * drawings add it to the widths of their words.
+ */
+import { useSyncExternalStore } from 'react';
+
+/** In font sizes. */
+let spacing = { letter: 0, word: 0 };
+const PROBE_FONT = 100;
+const listeners = new Set<() => void>();
+let probe: HTMLElement | undefined;
+
+/** The width that the spacing adds to a text. */
+export function addedWidth(text: string, font: number): number {
+  const { letter, word } = spacing;
+  return font * (letter * text.length + (word && word * (text.split(/\s/).length - 1)));
+}
+
+/** Returns a key that changes with the spacing. */
+export function useTextSpacing(): string {
+  return useSyncExternalStore(subscribe, keyOf, keyOf);
+}
+
+function keyOf(): string {
+  return `${spacing.letter} ${spacing.word}`;
+}
+
+function subscribe(listener: () => void): () => void {
+  probe ??= createProbe();
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+/** No event tells of a new style sheet. But a hidden text changes its width with the spacing. */
+function createProbe(): HTMLElement {
+  const element = document.createElement('span');
+  element.className = 'spacing-probe';
+  new ResizeObserver(() => {
+    const { letterSpacing, wordSpacing } = getComputedStyle(element);
+    const share = (length: string): number => (Number(length.replace('px', '')) || 0) / PROBE_FONT;
+    spacing = { letter: share(letterSpacing), word: share(wordSpacing) };
+    for (const listener of listeners) listener();
+  }).observe(element);
+  document.body.append(element);
+  return element;
+}

@@ -1,0 +1,28 @@
+/** Names the values that the ring shows. The page derives their colours from these names. */
+
+import type { Digest } from '../../core/kernel/ids.ts';
+import type { MessageSummary } from '../../core/kernel/present.ts';
+import type { Frame } from './frame.ts';
+
+/** False for a request, a checkpoint, a refusal and a vote for nil. */
+export function hasValue(summary: MessageSummary): summary is MessageSummary & { readonly digest: Digest } {
+  const { digest, view, hollow, forNone } = summary;
+  return digest !== null && view !== null && !hollow && forNone !== true;
+}
+
+/**
+ * By digest: the values of locks, open slots and messages, and the inputs. A local view names only its lock
+ * and the inputs, because a run's letters count values that the viewer may never have seen.
+ */
+export function lettersIn(frame: Frame, letterOf: (digest: Digest) => string | null): Record<Digest, string> {
+  const glyphs = frame.replicas.flatMap(({ glyph, onDisk }) => glyph ?? onDisk ?? []);
+  const digests = new Set<Digest | null | undefined>(glyphs.map(({ lock }) => lock?.digest));
+  if (frame.task !== undefined) for (const { digest } of frame.contested) digests.add(digest);
+  if (frame.viewer === undefined) {
+    for (const { slots } of glyphs) for (const { digest } of slots) digests.add(digest);
+    for (const { summary } of [...frame.inFlight, ...frame.fates]) digests.add(summary.digest);
+  }
+  return Object.fromEntries(
+    [...digests].flatMap((digest) => (digest ? [[digest, letterOf(digest) ?? '']] : [])),
+  );
+}

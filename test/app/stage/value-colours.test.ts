@@ -1,0 +1,125 @@
+/** In real runs, a value has one colour on messages, replicas and the board, and no colour tells a secret. */
+import { describe, expect, it } from 'vitest';
+import { valueColour } from '../../../src/app/format/value-colours.ts';
+import { lettersOf } from '../../../src/app/format/values.ts';
+import { heldColour } from '../../../src/app/stage/glyphs/replica-lines.ts';
+import type { Mark } from '../../../src/app/stage/messages/mark.ts';
+import { busyLinks } from '../../../src/app/stage/messages/traffic.tsx';
+import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
+import { packs } from '../../../src/assembly/protocols.ts';
+import { createEngine, type Engine } from '../../../src/engine/engine.ts';
+import type { Board } from '../../../src/session/frames/board.ts';
+import type { Frame } from '../../../src/session/frames/frame.ts';
+import { placeMarks } from '../../support/app/place-marks.ts';
+import { tellingOf } from '../../support/app/ring-words.ts';
+import { good, opened } from '../../support/pages.ts';
+
+function layoutOf(frame: Frame) {
+  return stageLayout(frame.replicas.length, frame.clients.length, 650, 450);
+}
+
+function marksOf(frame: Frame): readonly Mark[] {
+  const still = { styles: new Map(), selected: null, focus: null, split: null, stepped: false };
+  return placeMarks({ ...still, frame, layout: layoutOf(frame), time: frame.at, letters: lettersOf(frame) });
+}
+
+function lettersOn(board: Board | undefined): readonly (string | undefined)[] {
+  if (board === undefined) return [];
+  const boxes = 'blocks' in board ? board.blocks : board.rows.flatMap(({ cells }) => cells);
+  return boxes.map(({ letter }) => letter);
+}
+
+function coloursIn(frame: Frame) {
+  const withoutNeutral = (colours: readonly string[]) => colours.filter((colour) => colour !== 'neutral');
+  return {
+    messages: withoutNeutral(marksOf(frame).map(({ colour }) => colour)),
+    replicas: withoutNeutral(frame.replicas.map((replica) => heldColour(replica, tellingOf(frame)))),
+    board: withoutNeutral(lettersOn(frame.board).map((letter) => valueColour(frame, letter))),
+  };
+}
+
+async function framesOf(engine: Engine, events: number, step = 1): Promise<readonly Frame[]> {
+  const { cursor } = good(await engine.move(0, { kind: 'event', target: events })).frame;
+  const frames: Frame[] = [];
+  for (let at = 1; at <= cursor; at += step) frames.push(good(await engine.frame(at)));
+  return frames;
+}
+
+it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0]?.id ?? '']))(
+  '%s shows a value in one colour on messages, replicas and the board',
+  async (_, id) => {
+    const { engine } = await opened(id);
+    const frames = await framesOf(engine, 120, 2);
+    const seen = frames.map(coloursIn);
+    const isShared = ({ messages, board }: (typeof seen)[number]) =>
+      messages.some((one) => board.includes(one));
+    expect(seen.some(isShared)).toBe(true);
+    expect(seen.some(({ replicas, board }) => replicas.some((one) => board.includes(one)))).toBe(true);
+    for (const frame of frames)
+      for (const { id, letter, colour } of marksOf(frame)) {
+        expect(colour).toBe(valueColour(frame, letter));
+        if (frame.inFlight.find((flight) => flight.id === id)?.summary.digest === null)
+          expect(colour).toBe('neutral');
+      }
+  },
+);
+
+describe('a liar', () => {
+  it('sends two colours, and the fork is two colours on ring and board', async () => {
+    const frames = await framesOf((await opened('fork-two-colluders')).engine, 53);
+    const sentBy = (frame: Frame) => ({
+      ...frame,
+      inFlight: frame.inFlight.filter(({ from }) => from === 0),
+    });
+    expect(frames.some((frame) => new Set(coloursIn(sentBy(frame)).messages).size === 2)).toBe(true);
+    const { replicas, board } = coloursIn(frames.find(({ broken }) => broken) as Frame);
+    expect([new Set(replicas), new Set(board)]).toEqual(Array(2).fill(new Set(['valueA', 'valueB'])));
+  });
+
+  it('is not given away by colour to a replica that knows one value', async () => {
+    const { engine } = await opened('fork-two-colluders');
+    const frames = await framesOf(engine, 30, 2);
+    let hidden = 0;
+    for (const truth of frames)
+      for (const viewer of truth.replicas.keys()) {
+        const frame = good(await engine.setLocalView(viewer, truth.cursor));
+        if (frame.contested.length > 0) continue;
+        hidden += coloursIn(truth).board.length > 0 ? 1 : 0;
+        expect(coloursIn(frame)).toEqual({ messages: [], replicas: [], board: [] });
+        expect([...busyLinks(frame, layoutOf(frame)).keys()]).toEqual(['neutral']);
+        expect(frame.letters).toEqual({});
+      }
+    expect(hidden).toBeGreaterThan(10);
+  });
+
+  it.each([1, 2, 5, 8])(
+    'that is hidden by seed %i shows no colour without its capital letter',
+    async (seed) => {
+      const engine = createEngine();
+      const session = { scenario: 'hidden-liar', seed, commands: [] };
+      good(await engine.open({ kind: 'json', value: { version: 1, session } }, 'inline'));
+      const { cursor } = good(await engine.move(0, { kind: 'event', target: 40 })).frame;
+      for (let at = 0; at <= cursor; at += 4)
+        for (const viewer of [0, 1, 2, 3]) {
+          const frame = good(await engine.setLocalView(viewer, at));
+          const known = frame.contested.map(({ letter }) => valueColour(frame, letter));
+          const { messages, replicas, board } = coloursIn(frame);
+          expect(messages).toEqual([]);
+          expect(known).toEqual(expect.arrayContaining([...replicas, ...board]));
+        }
+    },
+  );
+});
+
+it('all to all colours every link, and a proposal only those of its leader', async () => {
+  const { engine } = await opened('fault-free');
+  good(await engine.restart({ replicas: 10 }));
+  const frames = await framesOf(engine, 20);
+  const linksOf = (type: string): number[] =>
+    frames.map((frame) => {
+      const inFlight = frame.inFlight.filter(({ summary }) => summary.type === type && summary.slot === 1);
+      return busyLinks({ ...frame, inFlight }, layoutOf(frame)).get('valueA')?.size ?? 0;
+    });
+  expect(Math.max(...linksOf('PRE-PREPARE'))).toBe(9);
+  expect(Math.max(...linksOf('PREPARE'))).toBeGreaterThan(60);
+});
