@@ -8,7 +8,7 @@ import { useSyncExternalStore } from 'react';
 let spacing = { letter: 0, word: 0 };
 const PROBE_FONT = 100;
 const listeners = new Set<() => void>();
-let probe: HTMLElement | undefined;
+let hasProbe = false;
 
 /** The width that the spacing adds to a text. */
 export function addedWidth(text: string, font: number): number {
@@ -26,13 +26,14 @@ function keyOf(): string {
 }
 
 function subscribe(listener: () => void): () => void {
-  probe ??= createProbe();
+  if (!hasProbe) addProbe();
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
 
 /** No event tells of a new style sheet. But a hidden text changes its width with the spacing. */
-function createProbe(): HTMLElement {
+function addProbe(): void {
+  hasProbe = true;
   const element = document.createElement('span');
   element.className = 'spacing-probe';
   new ResizeObserver(() => {
@@ -42,5 +43,4 @@ function createProbe(): HTMLElement {
     for (const listener of listeners) listener();
   }).observe(element);
   document.body.append(element);
-  return element;
 }

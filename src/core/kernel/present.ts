@@ -16,7 +16,7 @@ export interface MessageStyle {
   readonly type: string;
   /** Its mark: 'square', 'triangle', 'disc', 'hexagon', 'diamond', 'bar', 'tag' or 'tag-left'. */
   readonly shape: Shape;
-  /** Its colour: 'proposal', 'vote1', 'vote2', 'vote3', 'change' or 'neutral'. */
+  /** Its phase: 'proposal', 'vote1', 'vote2', 'vote3', 'change' or 'neutral'. Its value gives its colour. */
   readonly hue: Hue;
   /** The message is a certificate: draw a double outline. */
   readonly double?: boolean;

@@ -4,10 +4,10 @@ import type { Digest } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { Frame } from './frame.ts';
 
-/** False for a request, a checkpoint, a refusal and a vote for nil. */
+/** False for a refusal, a vote for nil, and a client's request, which is no proposal yet. */
 export function hasValue(summary: MessageSummary): summary is MessageSummary & { readonly digest: Digest } {
-  const { digest, view, hollow, forNone } = summary;
-  return digest !== null && view !== null && !hollow && forNone !== true;
+  const { digest, type, hollow, forNone } = summary;
+  return digest !== null && type !== 'REQUEST' && !hollow && forNone !== true;
 }
 
 /**

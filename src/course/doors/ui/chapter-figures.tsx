@@ -1,14 +1,25 @@
 /** The small figures of the chapters, by their number. */
+
 import type { ReactNode } from 'react';
+import type { ValueColour } from '../../../app/theme/tokens.ts';
 
 const SPIKES = Array.from({ length: 24 }, (_, at) => {
   const [reach, angle] = [at % 2 === 0 ? 14 : 10.5, (at * Math.PI) / 12];
   return `${(100 + reach * Math.sin(angle)).toFixed(1)},${(17 + reach * Math.cos(angle)).toFixed(1)}`;
 }).join(' ');
 
+const COLOURS: Readonly<Record<string, ValueColour>> = {
+  A: 'valueA',
+  B: 'valueB',
+  C: 'valueC',
+  D: 'valueD',
+  attack: 'valueA',
+  retreat: 'valueB',
+};
+
 function cell(x: number, y: number, text: string, look = '', width = 26): ReactNode {
   return (
-    <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
+    <g key={`${x} ${y}`} data-colour={COLOURS[text]} transform={`translate(${x} ${y})`}>
       <rect className={look} width={width} height={18} rx={2} />
       <text x={width / 2} y={9}>
         {text}
@@ -36,7 +47,7 @@ export const chapterFigures: Readonly<Record<string, ReactNode>> = {
         <circle key={x} cx={x} cy={57} r={11} />
       ))}
       {cell(52, 24, 'A', 'solid', 20)}
-      {cell(128, 24, 'B', '', 20)}
+      {cell(128, 24, 'B', 'solid', 20)}
     </>
   ),
   2: (
@@ -81,7 +92,7 @@ export const chapterFigures: Readonly<Record<string, ReactNode>> = {
       <circle cx={30} cy={57} r={11} />
       <circle cx={170} cy={57} r={11} />
       {cell(14, 20, 'attack', 'solid', 58)}
-      {cell(128, 20, 'retreat', '', 58)}
+      {cell(128, 20, 'retreat', 'solid', 58)}
     </>
   ),
   7: (

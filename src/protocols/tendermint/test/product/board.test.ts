@@ -9,7 +9,7 @@ it('a hidden lock is a padlock at one honest replica, with the PREVOTEs behind i
   const lock = { isLock: true, letter: 'A', text: 'round 0' };
   expect(column(board, 'locked')).toMatchObject([lock, { form: 'empty' }, { form: 'empty' }, lock]);
   expect(board.brackets).toMatchObject([{ column: 'locked', replicas: [0] }]);
-  expect(Object.values(withBoard(run, run.frame(33)).letters ?? {})).toEqual(['A']);
+  expect(Object.values(withBoard(run, run.frame(33)).letters ?? {}).filter(Boolean)).toEqual(['A']);
   expect(whyAt(run, 33, 0, 'locked').votes).toMatchObject({ type: 'PREVOTE', from: [0, 1, 3], needed: 3 });
 });
 
