@@ -12,6 +12,7 @@ import { lessonService } from '../course/lessons/service/lessons.ts';
 import { type Keeping, limits } from '../session/limits.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
+import { paceService } from '../session/playback/pace-service.ts';
 import { callsOf, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
 import { labCaller } from './labs.ts';
@@ -20,6 +21,7 @@ import { sessionServices } from './session-calls.ts';
 const services = [
   ...firstServices,
   ...sessionServices,
+  paceService,
   lessonService,
   challengeService,
   gradingService,

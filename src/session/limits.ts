@@ -59,6 +59,8 @@ export const limits = {
   causes: 50,
   /** How far the search for an event that is not routine goes, in events. */
   activitySearch: 5_000,
+  /** A clip plays at most so many events. A longer one begins later. */
+  pacedEvents: 20_000,
   /** The most statechart transitions that the Inspector lists, newest first. */
   transitions: 20,
   /** The most events of a replica that are examined for them, and how far back the search goes. */

@@ -1,6 +1,8 @@
 /** The example lecture on the page's store, with a presenter's two keys. */
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { clipPlayerOf } from '../../src/app/player/clip-player.ts';
 import type { LessonPlace } from '../../src/course/frame/ui/lesson-place.ts';
 import { answeredAt, cueAfter, cueBefore } from '../../src/course/lessons/model/cues.ts';
 import { type OpenStep, openStep } from '../../src/course/lessons/ui/lesson-actions.ts';
@@ -53,6 +55,7 @@ it('the page shows the moment of each cue, through four scenarios and back', asy
   for (const cue of [...forwards, ...forwards.toReversed()]) {
     const place = { outline, ref: { lesson: id }, step: cue.step, presenting: true, cue } as LessonPlace;
     open = good(await openStep(page, place, open));
+    await clipPlayerOf(page).finish();
     const { info, cursor } = page.store.getState();
     expect([info.session, cursor]).toEqual([shotAt(cue).session, shotAt(cue).to]);
     scenarios.add(info.scenario.id);

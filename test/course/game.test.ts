@@ -1,5 +1,7 @@
 /** A challenge on the page: the picture follows the turns, and the browser keeps the game. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { clipPlayerOf } from '../../src/app/player/clip-player.ts';
 import { liarOf } from '../../src/core/scenario/hidden.ts';
 import {
   challengeProgress,
@@ -38,6 +40,7 @@ async function playing(id: string, seed?: number) {
   const others = { Undo: undo, 'Start again': startAgain, Hint: async () => hinted(game) };
   const play = async (...turns: string[]) => {
     for (const turn of turns) game = good(await (others[turn] ?? take)(page, game, turn));
+    await clipPlayerOf(page).finish();
     return game;
   };
   return { play, now: () => page.store.getState() };

@@ -1,19 +1,21 @@
-/** A run that plays inside a screen: a caption, the picture, and a few buttons. It fills its box. */
-import { ChevronLeft, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
+/** A run that plays inside a screen: a caption, the picture, and the controls. It fills its box. */
+
 import type { ReactNode } from 'react';
+import { inMs } from '../format/names.ts';
 import { NoticeFor } from '../parts/notice-for.tsx';
 import { ToSandbox } from '../parts/to-sandbox.tsx';
 import { Caption } from '../picture/caption.tsx';
 import { Picture } from '../picture/picture.tsx';
 import { LiveSentence } from '../stage/live-sentence.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
+import { Controls, type PlayerActions } from './controls.tsx';
 import { type Played, useHasEnded, usePlayed } from './use-played.ts';
 import './player.css';
 
 interface PlayerProps extends Played {
   /** Stands in the picture's place, and reads the same store. */
   readonly children?: ReactNode;
-  /** Where "Again" leads, in events. Absent: where the run opens. */
+  /** Where Replay begins, in events. Absent: where the run opens. */
   readonly from?: number;
 }
 
@@ -24,33 +26,32 @@ export function Player({ children = <Picture />, from, ...played }: PlayerProps)
       <NoticeFor control="scenario" />
       {isOpen && <Caption />}
       <div className="player-picture">{isOpen && children}</div>
-      {isOpen && <PlayerButtons from={from ?? played.at ?? 0} />}
+      {isOpen && <RunControls from={from ?? played.at ?? 0} />}
       <LiveSentence />
     </section>
   );
 }
 
-export function PlayerButtons({ from }: { readonly from: number }) {
-  const playing = useUi((state) => state.playing);
-  const { play, pause, move } = useActions();
-  const again = () => move({ kind: 'event', target: from });
-  const start = useHasEnded() ? () => void again().then(play) : play;
-  const Icon = playing ? Pause : Play;
+/** The end of the run is not known, so the slider covers the events that are simulated so far. */
+export function RunControls({ from }: { readonly from: number }) {
+  const isPlaying = useUi((state) => state.playing);
+  const cursor = useUi((state) => state.cursor);
+  const start = useUi((state) => Math.min(state.cursor, Math.max(from, state.info?.start ?? 0)));
+  const end = useUi((state) => Math.max(state.cursor, state.reach));
+  const at = useUi((state) => state.landed?.at ?? 0);
+  const { play, pause, move, scrubTo } = useActions();
+  const replay = () => void move({ kind: 'event', target: from }).then(play);
+  const actions: PlayerActions = {
+    play: useHasEnded() ? replay : play,
+    pause,
+    replay,
+    step: (back) => void move({ kind: 'round', back }),
+    seek: (position) => scrubTo(start + position),
+  };
+  const slider = { position: cursor - start, length: end - start, valueText: inMs(at) };
   return (
-    <div className="player-buttons" role="toolbar" aria-label="Playback">
-      <button type="button" className="button large primary" onClick={playing ? pause : start}>
-        <Icon size={16} aria-hidden="true" /> {playing ? 'Pause' : 'Play'}
-      </button>
-      <button type="button" className="button large" onClick={() => void move({ kind: 'round', back: true })}>
-        <ChevronLeft size={16} aria-hidden="true" /> Back
-      </button>
-      <button type="button" className="button large" onClick={() => void move({ kind: 'round' })}>
-        Deliver <ChevronsRight size={16} aria-hidden="true" />
-      </button>
-      <button type="button" className="button large" onClick={() => void again()}>
-        <RotateCcw size={16} aria-hidden="true" /> Again
-      </button>
+    <Controls isMain actions={actions} isPlaying={isPlaying} {...slider}>
       <ToSandbox />
-    </div>
+    </Controls>
   );
 }

@@ -17,10 +17,11 @@ const ALL = process.env.WALK !== undefined;
 const [width, height] = (process.env.WALK ?? '390x844').split('x').map(Number);
 const MAX_CONTROLS = 12;
 
-/** All but the bar and the replicas. The board is one control. */
-const CONTROLS = 'main :is(a, button, select, input, [tabindex="0"]):not([data-replica])';
+/** All but the bar and the replicas. The board is one control, and so is the player. */
+const CONTROLS =
+  'main :is(a, button, select, input, [tabindex="0"]):not([data-replica], .player-controls button)';
 const MAIN = '.course-buttons .primary';
-const BACK = '.course-buttons button:first-of-type';
+const BACK = '.course-buttons > button:first-of-type';
 const LIST = '.course-answers select';
 
 test.use({

@@ -56,7 +56,7 @@ test(
       const frame = page.locator('quorum-scope').first().locator('iframe');
       const tell = (said: string) =>
         frame.evaluate((one: HTMLIFrameElement, text) => one.contentWindow?.postMessage(text, '*'), said);
-      const button = (name: string) => frame.contentFrame().getByRole('button', { name });
+      const button = (name: string) => frame.contentFrame().getByRole('button', { name, exact: true });
       const cursor = () => button('Back').evaluate(() => quorumscope.player.store.getState().cursor);
       const before = await cursor();
       await tell('slide:stop');

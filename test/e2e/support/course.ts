@@ -1,5 +1,7 @@
 /** Goes through a lesson or a challenge as a visitor does. `each` is called wherever the screen rests. */
+
 import { expect, type Locator, type Page } from '@playwright/test';
+import { hasten } from './open.ts';
 import { button } from './page.ts';
 
 type Each = (where: string) => Promise<void>;
@@ -22,6 +24,7 @@ export async function rested(page: Page): Promise<void> {
 
 export async function openCourse(page: Page, hash: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await hasten(page);
   await page.goto(`./${hash}`);
   await rested(page);
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { NoteStrip } from '../../../course/lecture/ui/note-strip.tsx';
 import { Caption } from '../../picture/caption.tsx';
-import { PlayerButtons } from '../../player/player.tsx';
+import { RunControls } from '../../player/player.tsx';
 import { usePauseAtEnd } from '../../player/use-played.ts';
 import { SANDBOX } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
@@ -46,7 +46,7 @@ export function EmbeddedRun() {
       <div className="player-picture">
         <Stages editable={false} />
       </div>
-      <PlayerButtons from={opened.from} />
+      <RunControls from={opened.from} />
       <LiveSentence />
     </main>
   );

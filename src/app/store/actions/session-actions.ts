@@ -1,4 +1,5 @@
 /** All store actions that call the engine: open, restart, move, act, undo, branches. */
+import type { Engine } from '../../../engine/engine.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Problem } from '../../../session/open/call.ts';
 import type { Moved } from '../../../session/open/moved.ts';
@@ -19,7 +20,15 @@ export type { Dependencies } from '../state/dependencies.ts';
 
 type MoveActions = Pick<
   UiActions,
-  'move' | 'untilGoal' | 'stopLooking' | 'scrubTo' | 'play' | 'pause' | 'setSpeed' | 'walkDifference'
+  | 'move'
+  | 'untilGoal'
+  | 'stopLooking'
+  | 'jumpTo'
+  | 'scrubTo'
+  | 'play'
+  | 'pause'
+  | 'setSpeed'
+  | 'walkDifference'
 >;
 type ActActions = Pick<
   UiActions,
@@ -55,6 +64,12 @@ function moveActions({ engine }: Dependencies, store: UiStore, travel: Travel): 
       return false;
     },
     stopLooking: () => travel.stopLooking(),
+    jumpTo: (target, displayTime) =>
+      travel.jump(
+        'transport',
+        () => engine.move(get().cursor, { kind: 'event', target }),
+        (moved) => ({ ...at(moved), displayTime }),
+      ),
     scrubTo: (cursor) => {
       const waiting = scrubGoal !== null;
       scrubGoal = cursor;
@@ -105,8 +120,10 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
     spoken: placeSpoken(frame, info.scenario.title),
   });
   return {
-    open: (source, cursor) =>
-      travel.jump('scenario', () => openWithEntry(engine, store, source, cursor), anew),
+    open: (source, cursor, viewer) => {
+      const question = async () => seenBy(engine, viewer, await openWithEntry(engine, store, source, cursor));
+      return travel.jump('scenario', question, anew);
+    },
     restart: (changes, control = 'parameters') =>
       travel.jump(control, () => engine.restart(changes, get().cursor), anew),
     intervene: (intervention, control = 'faults') =>
@@ -141,7 +158,7 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
  * The store gets the scenario's entry of the catalogue first, because the run's address is written at once.
  */
 async function openWithEntry(
-  engine: Dependencies['engine'],
+  engine: Engine,
   store: UiStore,
   source: SessionSource,
   cursor: number | undefined,
@@ -152,6 +169,14 @@ async function openWithEntry(
   const entry = store.getState().catalogue.some((known) => known.id === id) ? null : await engine.entry(id);
   if (entry !== null) store.setState(({ catalogue }) => ({ catalogue: [...catalogue, entry] }));
   return moved;
+}
+
+/** The same moment as a replica knows it. */
+async function seenBy(engine: Engine, viewer: number | undefined, moved: Moved | Problem) {
+  if (viewer === undefined || 'problem' in moved) return moved;
+  const target = moved.frame.cursor;
+  const seen = await engine.setLocalView(viewer, target);
+  return 'problem' in seen ? seen : engine.move(target, { kind: 'event', target });
 }
 
 /** Clears all that refers to replicas, slots, messages or a ledger that the new run may not have. */

@@ -146,7 +146,7 @@ export class Travel {
   private async arrive(moved: Moved, more: Partial<UiState> = {}): Promise<void> {
     const { frame, info, stopped } = moved;
     const { clock, engine } = this.dependencies;
-    clock.set(frame.at);
+    clock.set(more.displayTime ?? frame.at);
     const [cursor, displayTime, reach] = [frame.cursor, frame.at, info.length];
     this.store.setState({ frame, info, reach, landed: frame, cursor, displayTime, stopped, ...more });
     const [verdicts] = await Promise.all([engine.verdicts(frame.cursor), this.beside.follow(moved)]);

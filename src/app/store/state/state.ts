@@ -106,9 +106,12 @@ export interface UiState extends ToolState, TeachingState {
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
 export interface UiActions extends ToolActions {
-  open(source: SessionSource, at?: number): Promise<boolean>;
+  /** With a `viewer`, even the first picture shows only what that replica knows. */
+  open(source: SessionSource, at?: number, viewer?: ReplicaId): Promise<boolean>;
   restart(changes: RestartWith, control?: ControlId): Promise<boolean>;
   move(move: Move): Promise<boolean>;
+  /** Shows a cursor at once. The clock gets a time from its event to the next one. */
+  jumpTo(cursor: number, time: TimeUs): Promise<boolean>;
   scrubTo(cursor: number): void;
   play(): void;
   pause(): void;

@@ -27,6 +27,8 @@ export interface TeachingState {
   readonly pointed: readonly string[];
   /** The id of the message whose card a lesson shows; null for none. */
   readonly card: string | null;
+  /** An embed has scrolled away, or its slide was left. A clip waits meanwhile. */
+  readonly isUnseen: boolean;
   /** Null outside a lecture. */
   readonly lecture: Lecture | null;
 }
@@ -36,6 +38,7 @@ export const INITIAL_TEACHING: TeachingState = {
   focus: null,
   pointed: [],
   card: null,
+  isUnseen: false,
   lecture: null,
 };
 

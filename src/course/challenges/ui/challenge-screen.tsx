@@ -1,6 +1,9 @@
 /** The screen of a challenge. The player acts on the replicas and delivers; the run is judged by itself. */
+
 import { useState } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
+import { useHasSeen } from '../../../app/player/clip-controls.tsx';
+import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { isEmbedded } from '../../../app/routes/embed.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
@@ -16,7 +19,7 @@ import { DELIVER, NEXT_TRY, type Turn, WAIT } from '../model/standing.ts';
 import { ActMenu, Offers, type OpenMenu } from './act-menu.tsx';
 import { keptOf } from './challenge-progress.ts';
 import { Evidence } from './evidence.tsx';
-import { begin, type Game, hinted, predicted, scoreOf, startAgain, take, undo } from './game.ts';
+import { begin, type Game, hinted, predicted, scoreOf, startAgain, take, undo, untold } from './game.ts';
 import { HandInButton, playWith } from './hand-in-form.tsx';
 import { Head, timeWords } from './head.tsx';
 import { Task } from './task.tsx';
@@ -53,14 +56,24 @@ interface PlayedProps extends Pick<Play<Game>, 'busy' | 'change'> {
   readonly course: InCourse | null;
 }
 
-function Played({ game, course, busy, change }: PlayedProps) {
+function Played({ game: played, course, busy, change }: PlayedProps) {
+  const player = clipPlayerOf(usePage());
+  const isSeen = useHasSeen(played.clip, played.clip.to);
+  const game = isSeen ? played : untold(played);
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const { challenge, standing } = game;
   const { offers, outcome, show } = standing;
   const next = useNextChallenge(challenge.id, outcome === 'solved' && course === null && !isEmbedded());
   const press = (turn: Turn) => {
     setMenu(null);
-    change((page, now) => take(page, now, turn));
+    // A faster player first sees that the try is over.
+    if (played.standing.outcome !== null) void player.finish();
+    else change((page, now) => take(page, now, turn));
+  };
+  // An act happens at the end of the last turn, so its menu belongs to that picture.
+  const openMenu = (opened: OpenMenu | null) => {
+    if (opened !== null) void player.finish();
+    setMenu(opened);
   };
   const wait = { label: `${WAIT} ${timeWords(challenge.waitMs)}`, act: () => press(WAIT) };
   const seats = WITH_RING.includes(show) ? [] : [...new Set(offers.flatMap(({ replica }) => replica ?? []))];
@@ -79,7 +92,7 @@ function Played({ game, course, busy, change }: PlayedProps) {
               type="button"
               className="button"
               data-replica={replica}
-              onClick={({ currentTarget }) => setMenu({ replica, anchor: currentTarget })}
+              onClick={({ currentTarget }) => openMenu({ replica, anchor: currentTarget })}
             >
               R{replica} …
             </button>
@@ -94,7 +107,7 @@ function Played({ game, course, busy, change }: PlayedProps) {
       }
       busy={busy}
     >
-      <Table game={game} menu={busy ? null : menu} setMenu={setMenu} press={press} />
+      <Table game={game} menu={busy || outcome !== null ? null : menu} setMenu={openMenu} press={press} />
     </Frame>
   );
 }

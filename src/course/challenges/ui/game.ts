@@ -3,29 +3,37 @@
  * is saved, so a game outlasts the browser.
  */
 
-import { runOf } from '../../../app/store/state/teaching.ts';
+import { type Clip, clipPlayerOf } from '../../../app/player/clip-player.ts';
+import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { goTo, momentNow, openRun, type Stage } from '../../frame/ui/moment.ts';
 import { noteNaming } from '../../path/ui/namings.ts';
 import { tellEditor } from '../../path/ui/preview.ts';
 import type { Challenge } from '../model/challenge.ts';
 import type { HandIn } from '../model/hand-in.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
-import { DELIVER, NEXT_TRY, type Standing, type Turn, WAIT } from '../model/standing.ts';
+import { NEXT_TRY, type Standing, type Turn } from '../model/standing.ts';
 import { keptOf, noteGame, type SavedGame } from './challenge-progress.ts';
 import { player, siteSeed } from './student.ts';
 export interface Game extends SavedGame {
   readonly challenge: Challenge;
   readonly standing: Standing;
+  /** The last turn as the picture plays it, and the game before it. Without a turn, the clip is empty. */
+  readonly clip: Clip;
+  readonly before: Standing;
   /** A hint, or why the last turn was impossible. It is shown until the next turn. */
   readonly aside?: { readonly hint: number } | Problem;
 }
 
-type Unplayed = Omit<Game, 'standing' | 'aside' | 'seed'> & { readonly seed: number | undefined };
+/** A player waits many times, so a long wait hurries. In ms. */
+const TURN_MS = 4000;
+
+type Unplayed = Omit<Game, 'standing' | 'clip' | 'before' | 'aside' | 'seed'> & {
+  readonly seed: number | undefined;
+};
 
 /** Goes on with the saved game, unless the address asks for another seed. */
-export async function begin(page: Stage, challenge: Challenge, asked?: number): Promise<Game | Problem> {
+export async function begin(page: Page, challenge: Challenge, asked?: number): Promise<Game | Problem> {
   const seed = challenge.seed === 'fixed' ? undefined : (asked ?? siteSeed(challenge));
   const saved = keptOf(challenge.id)?.game;
   const resumed =
@@ -34,18 +42,17 @@ export async function begin(page: Stage, challenge: Challenge, asked?: number): 
   return resumed && !('problem' in resumed) ? resumed : shown(page, { challenge, seed, turns: [], hints: 0 });
 }
 
-export async function take(page: Stage, game: Game, turn: Turn): Promise<Game> {
-  const from = turn === DELIVER || turn === WAIT ? game.standing.cursor : undefined;
-  const next = await shown(page, { ...game, turns: [...game.turns, turn] }, from);
+export async function take(page: Page, game: Game, turn: Turn): Promise<Game> {
+  const next = await shown(page, { ...game, turns: [...game.turns, turn] }, game.standing);
   return 'problem' in next ? { ...game, aside: { problem: wholeSentence(next.problem) } } : next;
 }
 
-export function undo(page: Stage, game: Game): Promise<Game | Problem> {
+export function undo(page: Page, game: Game): Promise<Game | Problem> {
   return shown(page, { ...game, turns: game.turns.slice(0, -1) });
 }
 
 /** The tries that count and the hints stay, until the challenge is solved. */
-export function startAgain(page: Stage, game: Game): Promise<Game | Problem> {
+export function startAgain(page: Page, game: Game): Promise<Game | Problem> {
   const { challenge, seed, turns, standing } = game;
   if (standing.outcome === 'solved') return shown(page, { challenge, seed, turns: [], hints: 0 });
   const kept = turns.slice(0, standing.counted.turns);
@@ -76,28 +83,35 @@ export function handInOf(game: Game, name: string): HandIn {
   return { version: 2, handIn: { name, challenge: id, title, seed, turns, hints, predictions, verdict } };
 }
 
-async function shown(page: Stage, game: Unplayed, from?: number): Promise<Game | Problem> {
-  const next = await staged(page, game, from);
+async function shown(page: Page, game: Unplayed, before?: Standing): Promise<Game | Problem> {
+  const next = await staged(page, game, before);
   return 'problem' in next ? next : saved(next);
 }
 
 /**
  * Shows a game without saving it.
- * @param from the picture plays from this cursor; absent: it jumps
+ * @param before the game before its last turn, from which the picture plays; absent: it jumps
  */
-export async function staged(page: Stage, game: Unplayed, from?: number): Promise<Game | Problem> {
+export async function staged(page: Page, game: Unplayed, before?: Standing): Promise<Game | Problem> {
   const { challenge, turns, hints, possible } = game;
   const standing = await page.engine.playChallenge(challenge.text, game.seed, turns);
   if ('problem' in standing) return standing;
   const { session, cursor, seed, evidence, outcome } = standing;
-  const before = momentNow(page);
   const isHidden = evidence !== null && outcome !== 'solved';
   if (evidence !== null && !isHidden) noteNaming(challenge.text, seed, turns);
-  const opens = from === undefined || runOf(before.session) !== runOf(session);
-  const problem =
-    (opens ? await openRun(page, { kind: 'json', value: session }, from ?? cursor) : null) ??
-    (await goTo(page, { session, cursor, viewer: isHidden ? (before.viewer ?? 1) : undefined }));
-  return problem ?? { challenge, seed, turns, hints, possible, standing };
+  const start = before === undefined || turns.at(-1) === NEXT_TRY ? standing : before;
+  const viewer = isHidden ? (page.store.getState().frame?.viewer ?? 1) : undefined;
+  const clip = { session, from: Math.min(start.cursor, cursor), to: cursor, viewer, maxMs: TURN_MS };
+  const problem = await clipPlayerOf(page).start(clip);
+  return problem ?? { challenge, seed, turns, hints, possible, standing, clip, before: start };
+}
+
+/** The game as it is told while its last turn still plays. What the turn leads to is left out. */
+export function untold(game: Game): Game {
+  const { standing, before } = game;
+  const { checklist, outcome, says, counted, ms } = before;
+  const offers = standing.outcome === null ? standing.offers : before.offers;
+  return { ...game, standing: { ...standing, checklist, outcome, says, counted, ms, offers } };
 }
 
 function saved(game: Game): Game {

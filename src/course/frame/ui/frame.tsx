@@ -2,14 +2,17 @@
  * The layout that lessons and challenges share: where one is, words, the picture, and a foot with the task
  * and the buttons. It fills the window, and the picture takes the room that the others leave.
  */
+
 import type { ReactNode } from 'react';
 import { Crumbs } from '../../../app/parts/crumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
+import { ClipControls } from '../../../app/player/clip-controls.tsx';
 import { DOORS, type Door } from '../../../app/routes/screens.ts';
 import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Link } from '../../path/ui/linked.ts';
+import { usePlayerKeys } from './use-keys.ts';
 import './frame.css';
 
 export interface Press {
@@ -39,6 +42,7 @@ interface FrameProps {
 
 export function Frame(props: FrameProps) {
   const { door, here, aside, head, task, buttons, main, second, busy, presenting, children } = props;
+  usePlayerKeys();
   return (
     <main className={`course course-${door}${presenting ? ' is-lecture' : ''}`} data-busy={busy}>
       <Crumbs door={door} here={here} up={props.up}>
@@ -55,6 +59,7 @@ export function Frame(props: FrameProps) {
             <Button key={press.label} press={press} />
           ))}
           <ToSandbox />
+          <ClipControls />
           {second && <Button press={second} />}
           <Button press={main} primary />
         </div>

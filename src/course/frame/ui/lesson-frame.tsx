@@ -28,7 +28,7 @@ interface LessonFrameProps {
 export function LessonFrame({ place, caption, back, onWalk, tool, ...rest }: LessonFrameProps) {
   const { outline, presenting } = place;
   const toggle = () => replacePlace({ ...place, presenting: !presenting }, place.cue);
-  const Icon = presenting ? X : Presentation;
+  const [Icon, label] = presenting ? [X, 'Stop presenting'] : [Presentation, 'Present'];
   const keys = presenting
     ? { ...remoteKeys(onWalk), Escape: toggle }
     : { PageDown: rest.main.act, PageUp: back };
@@ -39,8 +39,8 @@ export function LessonFrame({ place, caption, back, onWalk, tool, ...rest }: Les
       <Dots place={place} />
       {tool}
       <FocusStatus />
-      <button type="button" className="button quiet course-present" onClick={toggle}>
-        <Icon size={16} aria-hidden="true" /> {presenting ? 'Stop presenting' : 'Present'}
+      <button type="button" className="button quiet course-present" title={label} onClick={toggle}>
+        <Icon size={16} aria-hidden="true" /> {label}
       </button>
     </div>
   );

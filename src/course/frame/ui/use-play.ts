@@ -3,26 +3,34 @@
  * is kept, so that the browser's Back leads from the sandbox to the same moment.
  */
 import { useEffect, useRef, useState } from 'react';
+import { useClip } from '../../../app/player/clip-controls.tsx';
+import { type Clip, clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { usePreparedWorkers } from '../../../app/store/hooks/use-prepared.ts';
-import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { type Page, usePage } from '../../../app/store/hooks/use-store.ts';
+import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { goTo, type Moment, momentNow, openRun, type Stage } from './moment.ts';
 
 /** `left` aborts when the visitor goes elsewhere. A change with several moves must end then. */
-type Change<From, To> = (page: Stage, from: From, left: AbortSignal) => Promise<To | Problem>;
+type Change<From, To> = (page: Page, from: From, left: AbortSignal) => Promise<To | Problem>;
 
 export interface Play<State> {
   /** Null until the run is open, and after a problem. */
   readonly state: State | null;
   readonly problem: string | null;
+  /** True while a change runs or its clip plays. */
   readonly busy: boolean;
-  /** Does nothing while another change runs. */
+  /** Does nothing while another change runs. A clip that plays is no obstacle. */
   readonly change: (change: Change<State, State>) => void;
 }
 
 const NOT_LOADED = 'a part of the page could not be loaded, so reload it';
 
-type Kept = { readonly key: string; readonly state: unknown; readonly moment: Moment };
+interface Kept {
+  readonly key: string;
+  readonly state: unknown;
+  /** What the player showed when the screen was left. */
+  readonly left?: { readonly clip: Clip; readonly position: number; readonly viewer: number | undefined };
+}
 
 /** The last state of each place. */
 const kept = new Map<string, Kept>();
@@ -48,11 +56,12 @@ export function usePlay<State extends object>(
       const next = await change(signal).catch(() => ({ problem: NOT_LOADED }));
       if (signal.aborted) return;
       if ('problem' in next) return show({ state: null, problem: next.problem, busy: false });
-      kept.set(place, { key, state: next, moment: momentNow(page) });
+      kept.set(place, { key, state: next });
       show({ state: next, problem: null, busy: false });
     });
   };
   usePreparedWorkers();
+  const isPlaying = usePlayer(page, place);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for what `begin` closes over.
   useEffect(() => {
     const now = new AbortController();
@@ -61,21 +70,38 @@ export function usePlay<State extends object>(
     // The cast holds because equal keys come from the same screen.
     const back = shown.state === null && last?.key === key ? { ...last, state: last.state as State } : null;
     run(async (left) =>
-      back ? ((await reopen(page, back.moment)) ?? back.state) : begin(page, shown.state, left),
+      back ? ((await reopen(page, back.left)) ?? back.state) : begin(page, shown.state, left),
     );
-    return () => {
-      now.abort();
-      page.store.getState().actions.pause();
-    };
+    return () => now.abort();
   }, [key, page]);
   const { state, busy } = shown;
   return {
     ...shown,
+    busy: busy || isPlaying,
     change: (change) => state !== null && !busy && run((left) => change(page, state, left)),
   };
 }
 
+/** Lends the page's player to a screen. Returns true while it plays. */
+function usePlayer(page: Page, place: string): boolean {
+  const player = clipPlayerOf(page);
+  const showsStills = useReducedMotion();
+  useEffect(() => {
+    player.showsStills = showsStills;
+  }, [player, showsStills]);
+  useEffect(
+    () => () => {
+      const [last, { clip, position }] = [kept.get(place), player.state.getState()];
+      const viewer = page.store.getState().frame?.viewer;
+      if (last && clip) kept.set(place, { ...last, left: { clip, position, viewer } });
+      player.close();
+    },
+    [page, player, place],
+  );
+  return useClip((state) => state.isPlaying);
+}
+
 /** Another screen may have used the store meanwhile. */
-async function reopen(page: Stage, moment: Moment): Promise<Problem | null> {
-  return (await openRun(page, { kind: 'json', value: moment.session }, moment.cursor)) ?? goTo(page, moment);
+async function reopen(page: Page, left: Kept['left']): Promise<Problem | null> {
+  return left === undefined ? null : clipPlayerOf(page).open(left.clip, left.position, left.viewer);
 }

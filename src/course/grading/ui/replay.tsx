@@ -5,7 +5,7 @@ import { Shown } from '../../../app/lab/shown.tsx';
 import { Caption } from '../../../app/picture/caption.tsx';
 import type { Grade } from '../../challenges/model/grade.ts';
 import { scoreWords } from '../../challenges/model/score.ts';
-import { DELIVER, WAIT } from '../../challenges/model/standing.ts';
+import type { Standing } from '../../challenges/model/standing.ts';
 import { type Game, scoreOf, staged } from '../../challenges/ui/game.ts';
 import { Head } from '../../challenges/ui/head.tsx';
 import { Frame, NotOpen } from '../../frame/ui/frame.tsx';
@@ -25,11 +25,11 @@ export function Replay({ name, grade, ...whole }: ReplayProps) {
   const key = JSON.stringify([challenge.text, seed, hints, turns]);
   const { state: game, problem, busy, change } = usePlay<Game>(key, (page) => staged(page, whole), 'replay');
   if (game === null) return <NotOpen door="teach" what="hand-in" problem={problem} />;
-  const [at, { show, liars, cursor }] = [game.turns.length, game.standing];
+  const [at, { show, liars }] = [game.turns.length, game.standing];
   const next = turns[at];
-  const goTo = (count: number, from?: number) => () =>
-    change((page) => staged(page, { ...whole, turns: turns.slice(0, count) }, from));
-  const onwards = goTo(at + 1, next === DELIVER || next === WAIT ? cursor : undefined);
+  const goTo = (count: number, before?: Standing) => () =>
+    change((page) => staged(page, { ...whole, turns: turns.slice(0, count) }, before));
+  const onwards = goTo(at + 1, game.standing);
   return (
     <Frame
       door="teach"

@@ -1,13 +1,15 @@
 /** Plays all steps of a lesson, and draws the figure of each as the learner sees it before its question. */
+
 import { createElement } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
+import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { printOf } from '../../../app/studio/print.ts';
 import { openStudio } from '../../../app/studio/studio.tsx';
 import type { Problem } from '../../../session/open/call.ts';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import type { PlayedStep } from '../../lessons/model/played.ts';
-import { play, playedStep } from '../../lessons/ui/lesson-actions.ts';
+import { playedStep } from '../../lessons/ui/lesson-actions.ts';
 
 export interface PrintedStep extends PlayedStep {
   /** Counted from 1. */
@@ -30,7 +32,7 @@ export async function printedSteps(
       const step = await playedStep(page, place, number);
       if ('problem' in step) return step;
       const { shot, slot, question } = step;
-      const problem = await play(page, { ...shot, from: shot.to });
+      const problem = await clipPlayerOf(page).open({ ...shot, from: shot.to });
       if (problem !== null) return problem;
       await studio.show(createElement(Shown, { name: shot.show }), {
         isAsking: question !== null,

@@ -2,7 +2,9 @@
  * The line between the window that the class sees, the hall, and the speaker's. The hall alone decides where
  * the lecture is. Each window has that in its address, so either can be reloaded.
  */
+
 import { useEffect, useEffectEvent, useRef } from 'react';
+import type { PlayerActions } from '../../../app/player/controls.tsx';
 import type { Cue } from '../../path/model/path.ts';
 
 export type Message =
@@ -11,9 +13,38 @@ export type Message =
   /** The others come from the speaker. */
   | { readonly kind: 'where' }
   | { readonly kind: 'walk'; readonly isBack: boolean }
-  | { readonly kind: 'choose'; readonly cue: Cue };
+  | { readonly kind: 'choose'; readonly cue: Cue }
+  | PlayerMessage;
+
+type PlayerMessage =
+  | { readonly kind: 'play' | 'pause' | 'replay' }
+  | { readonly kind: 'step'; readonly isBack: boolean }
+  | { readonly kind: 'seek'; readonly position: number };
 
 export type Send = (message: Message) => void;
+
+/** Passes a message on to a player, if it is meant for one. */
+export function tellPlayer(player: PlayerActions, message: Message): void {
+  const { kind } = message;
+  if (kind === 'step') player.step(message.isBack);
+  if (kind === 'seek') player.seek(message.position);
+  if (kind === 'play' || kind === 'pause' || kind === 'replay') player[kind]();
+}
+
+/** The speaker's controls move the hall's player too. Both have the same clip, and so the same positions. */
+export function inBothWindows(player: PlayerActions, send: Send): PlayerActions {
+  const tell = (message: PlayerMessage): void => {
+    tellPlayer(player, message);
+    send(message);
+  };
+  return {
+    play: () => tell({ kind: 'play' }),
+    pause: () => tell({ kind: 'pause' }),
+    replay: () => tell({ kind: 'replay' }),
+    step: (isBack) => tell({ kind: 'step', isBack }),
+    seek: (position) => tell({ kind: 'seek', position }),
+  };
+}
 
 /** A window keeps its name through a reload. So two lectures in one browser do not hear each other. */
 export function hallName(): string {

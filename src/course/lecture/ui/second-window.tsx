@@ -1,10 +1,12 @@
 /** The hall's end of a lecture: it opens the speaker's window, tells it the cue, and obeys its keys. */
+
 import { NotebookText } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { hashOfPlace, type LessonPlace, replacePlace } from '../../frame/ui/lesson-place.ts';
 import { walk } from '../../lessons/ui/walk.ts';
-import { hallName, type Message, useChannel } from './channel.ts';
+import { hallName, type Message, tellPlayer, useChannel } from './channel.ts';
 import './second-window.css';
 
 export function SecondWindow({ place }: { readonly place: LessonPlace }) {
@@ -17,6 +19,7 @@ export function SecondWindow({ place }: { readonly place: LessonPlace }) {
     if (message.kind === 'where') send({ kind: 'at', hash });
     if (message.kind === 'walk') walk(page, message.isBack);
     if (message.kind === 'choose') replacePlace(place, message.cue);
+    tellPlayer(clipPlayerOf(page), message);
   };
   const send = useChannel(hall, obey, { kind: 'at', hash: null });
   useEffect(() => send({ kind: 'at', hash }));

@@ -2,18 +2,21 @@
  * The speaker's window: what the class sees, the notes, the next cue and a clock. It plays the lesson itself,
  * at the address that the hall tells it.
  */
+
 import { useEffect, useState } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
+import { ClipControls } from '../../../app/player/clip-controls.tsx';
+import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import { remoteKeys, useKeys } from '../../frame/ui/use-keys.ts';
 import { answeredAt, cueAfter } from '../../lessons/model/cues.ts';
-import { useStep } from '../../lessons/ui/lesson.tsx';
+import { shownOf, useStep } from '../../lessons/ui/lesson.tsx';
 import { choiceOf, type OpenStep, playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { Question } from '../../lessons/ui/question.tsx';
-import { useChannel } from './channel.ts';
+import { inBothWindows, useChannel } from './channel.ts';
 import { SpeakerClock } from './speaker-clock.tsx';
 import './speaker.css';
 
@@ -24,7 +27,7 @@ interface SpeakerProps {
 }
 
 export function Speaker({ place, hall }: SpeakerProps) {
-  const { state, problem, busy } = useStep(place);
+  const { state, problem, busy, isMarked } = useStep(place);
   const [isHeard, setHeard] = useState(false);
   const send = useChannel(hall, (message) => {
     if (message.kind !== 'at') return;
@@ -34,9 +37,10 @@ export function Speaker({ place, hall }: SpeakerProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it asks once on each channel.
   useEffect(() => send({ kind: 'where' }), [hall]);
   const walk = (isBack: boolean) => send({ kind: 'walk', isBack });
+  const player = clipPlayerOf(usePage());
   useKeys(remoteKeys(walk));
   if (state === null) return <NotOpen door="learn" what="lecture" problem={problem} />;
-  const { caption, show } = (state.ran ?? state.step).shot;
+  const { caption, show } = shownOf(state, isMarked);
   const { step, outline } = state.place;
   return (
     <main className="speaker" data-busy={busy}>
@@ -55,6 +59,7 @@ export function Speaker({ place, hall }: SpeakerProps) {
         </div>
         <Question
           open={state}
+          isMarked={isMarked}
           onChoose={(answer) => send({ kind: 'choose', cue: { step, choice: choiceOf(state, answer) } })}
         />
       </section>
@@ -63,6 +68,7 @@ export function Speaker({ place, hall }: SpeakerProps) {
         <p className="speaker-status" role="status">
           {!isHeard && 'No window presents this lecture now.'}
         </p>
+        <ClipControls actions={inBothWindows(player, send)} />
         {(['Back', 'Next'] as const).map((label) => (
           <button
             key={label}

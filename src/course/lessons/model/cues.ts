@@ -2,8 +2,9 @@
  * The cues of a presented lesson. A step is one cue, and a step with a question is two: before its run and
  * after it. Two keys lead through all of them, also if nobody chooses an answer.
  */
+import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { Cue } from '../../path/model/path.ts';
-import type { PlayedAnswer, PlayedStep } from './played.ts';
+import type { PlayedAnswer, PlayedStep, Shot } from './played.ts';
 
 export interface Answered {
   /** Null while none is chosen. */
@@ -16,6 +17,16 @@ export interface Answered {
 export function answeredAt({ answers }: PlayedStep, { choice = 0, ran }: Cue): Answered {
   const chosen = answers[choice - 1] ?? null;
   return { chosen, ran: ran ? (chosen ?? answers.find(({ isRight }) => isRight) ?? null) : null };
+}
+
+/** The cursor at which an answer is marked. A wrong prediction waits for the right one in the same run. */
+export function markedAt({ answers, question }: PlayedStep, ran: PlayedAnswer): number {
+  const right = answers.find(({ isRight, shot }) => isRight && isSameShot(shot, ran.shot));
+  return (question?.isTask || ran.isRight ? ran : (right ?? ran)).decidedAt;
+}
+
+function isSameShot(a: Shot, b: Shot): boolean {
+  return a.from === b.from && a.to === b.to && isSameData(a.session, b.session);
 }
 
 /** Null at the end of a lesson of so many steps. A wrong act is followed by the right one. */

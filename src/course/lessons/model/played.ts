@@ -21,6 +21,8 @@ export interface PlayedAnswer {
   /** A click on this replica chooses it. */
   readonly replica: ReplicaId | null;
   readonly isRight: boolean;
+  /** The cursor of its shot from which one can see whether it is right. */
+  readonly decidedAt: number;
   readonly shot: Shot;
 }
 
@@ -30,6 +32,8 @@ export interface Shot {
   readonly session: unknown;
   readonly from: number;
   readonly to: number;
+  /** The cursors just after the events that the caption is about. */
+  readonly highlights: readonly number[];
   readonly viewer: ReplicaId | null;
   readonly show: string;
   /** The id of the message whose card is shown; null for none. */

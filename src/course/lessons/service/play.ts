@@ -18,6 +18,7 @@ import { holdsIn, playLines, type Scene, stretchOf, wordsIn } from '../../script
 import { type Answer, checkLength, readLesson, type Step } from '../model/lesson.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
 import { answerFocus, stepFocus } from './focus/source.ts';
+import { decidedAt, highlightsOf } from './highlights.ts';
 
 /** Throws a `Mistake` at the first one. */
 export async function* playLesson(text: string, asked: Variation): AsyncGenerator<PlayedStep, void> {
@@ -32,11 +33,7 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
       variation,
     );
     if (played === null) throw expected('"scenario:" in the first step', undefined, step.section.line);
-    const shot = await shotOf(
-      played,
-      played.opened === null ? (before?.cursor ?? 0) : played.cursor,
-      step.say,
-    );
+    const shot = await shotOf(played, played.opened ?? before?.cursor ?? 0, step.say, step.scene);
     const ends = await playAnswers(step, played, variation);
     const right = ends.find(({ answer }) => answer.isRight);
     if (step.question !== undefined && right === undefined)
@@ -65,9 +62,12 @@ async function playAnswers(step: Step, scene: Scene, variation: Variation) {
       const end =
         replica === null ? played : { ...played, names: new Map(played.names).set('it', [replica]) };
       const text = checkLength(await wordsIn(start, answer.label), answer.label);
-      const told = await shotOf(end, end.opened ?? scene.cursor, answer.explain);
+      const claims = [answer.rightIf, ...answer.run];
+      const told = await shotOf(end, end.opened ?? scene.cursor, answer.explain, claims);
       const shot = { ...told, focus: await answerFocus(step, answer, end, told) };
-      ends.push({ answer: { text, replica, isRight: await holdsIn(end, answer.rightIf), shot }, end });
+      const isRight = await holdsIn(end, answer.rightIf);
+      const decided = decidedAt(end, shot.from, answer.rightIf);
+      ends.push({ answer: { text, replica, isRight, decidedAt: decided, shot }, end });
     }
   return ends;
 }
@@ -79,13 +79,19 @@ async function repeated({ for: line }: Answer, scene: Scene): Promise<readonly (
   return atLine(line, () => listIn(filled(line.text, scene, stretchOf(scene)), scene.run, replicaIn));
 }
 
-async function shotOf(scene: Scene, from: number, line: Line): Promise<Omit<Shot, 'focus'>> {
+async function shotOf(
+  scene: Scene,
+  from: number,
+  line: Line,
+  lines: readonly Line[],
+): Promise<Omit<Shot, 'focus'>> {
   const { run, cursor: to, viewer } = scene;
   const [show, card] = [scene.card?.withBoard ? 'board' : scene.show, scene.card?.id ?? null];
   const words = wordCount(line.text);
   if (words > limits.captionWords) throw expected(`at most ${limits.captionWords} words`, words, line.line);
   const caption = headingAndRest(await wordsIn(scene, line));
-  return { session: sessionFile(run.session), from, to, viewer, show, card, caption };
+  const highlights = highlightsOf(scene, from, caption.join(' '), lines);
+  return { session: sessionFile(run.session), from, to, highlights, viewer, show, card, caption };
 }
 
 async function asidesOf({ section: { lines }, notes, question }: Step, scene: Scene) {

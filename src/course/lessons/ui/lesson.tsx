@@ -1,11 +1,15 @@
 /** A lesson. In each step the learner predicts or acts, the run plays, and the caption explains. */
+
 import { type ReactNode, useLayoutEffect } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
-import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { useHasSeen } from '../../../app/player/clip-controls.tsx';
+import { clipPlayerOf } from '../../../app/player/clip-player.ts';
+import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, onwards, replacePlace } from '../../frame/ui/lesson-place.ts';
 import { type Play, usePlay } from '../../frame/ui/use-play.ts';
+import { markedAt } from '../model/cues.ts';
 import type { PlayedAnswer, Shot } from '../model/played.ts';
 import { choiceOf, type OpenStep, openStep, runStep } from './lesson-actions.ts';
 import { Question } from './question.tsx';
@@ -19,20 +23,26 @@ interface LessonProps {
 
 export function Lesson({ place, tool }: LessonProps) {
   const page = usePage();
-  const { state, problem, busy, change } = useStep(place);
+  const { state, problem, busy, change, isMarked } = useStep(place);
   if (state === null) return <NotOpen door="learn" what="lesson" problem={problem} />;
   const { step, chosen, ran } = state;
-  const { caption, show } = (ran ?? step).shot;
+  const { caption, show } = shownOf(state, isMarked);
   const { choose, run, again } = place.presenting ? inAddress(place, state) : inState(place, change);
   const before = place.step > 1 ? () => replacePlace({ ...place, step: place.step - 1 }) : null;
+  // The label of the button must not tell early that an act fails.
+  const isPending = !isMarked && step.question?.isTask === true && ran?.isRight === false;
   const isPointing = ran === null && step.answers.some(({ replica }) => replica !== null);
   return (
     <LessonFrame
       place={{ ...place, cue: { step: place.step, choice: choiceOf(state, chosen), ran: ran !== null } }}
       caption={caption}
-      task={<Question open={state} onChoose={choose} />}
+      task={<Question open={state} isMarked={isMarked} onChoose={choose} />}
       back={ran === null ? before : again}
-      main={mainOf(place, state, { run, again })}
+      main={
+        isPending
+          ? { label: onwards(place).label, act: () => void clipPlayerOf(page).finish() }
+          : mainOf(place, state, { run, again })
+      }
       onWalk={(isBack) => walk(page, isBack)}
       tool={tool}
       busy={busy}
@@ -48,13 +58,26 @@ export function Lesson({ place, tool }: LessonProps) {
   );
 }
 
-/** The step of this address, with its run in the store. */
-export function useStep(place: LessonPlace): Play<OpenStep> {
+/** While an answer runs, the caption of its question stays until the answer is marked. */
+export function shownOf({ step, ran }: OpenStep, isMarked: boolean): Shot {
+  if (ran === null || isMarked) return (ran ?? step).shot;
+  // The picture already has the details that the answer needs, but points at nothing.
+  const focus = ran.shot.focus && { ...ran.shot.focus, cursor: -1, names: [], words: '' };
+  // A table of votes would tell the result at once.
+  const { show } = ran.shot.show.includes('votes') ? step.shot : ran.shot;
+  return { ...ran.shot, caption: step.shot.caption, show, focus };
+}
+
+/** The step of this address, with its run in the store. An answer is marked once its event was seen. */
+export function useStep(place: LessonPlace): Play<OpenStep> & { readonly isMarked: boolean } {
   const key = JSON.stringify([place.outline.text, place.ref, place.presenting ? place.cue : place.step]);
   const played = usePlay<OpenStep>(key, (page, from) => openStep(page, place, from));
-  useVeil(played.state);
-  useShotCard(played.state && (played.state.ran ?? played.state.step).shot);
-  return played;
+  const { state } = played;
+  const isSeen = useHasSeen(state?.clip, state?.ran ? markedAt(state.step, state.ran) : 0);
+  const isMarked = isSeen && state?.ran != null;
+  useVeil(state, isMarked);
+  useShotCard(state && (state.ran ?? state.step).shot);
+  return { ...played, isMarked };
 }
 
 interface Acts {
@@ -67,7 +90,7 @@ function inState(place: LessonPlace, change: Play<OpenStep>['change']): Acts {
   return {
     choose: (answer) => answer && change(async (_, open) => ({ ...open, chosen: answer })),
     run: () => change(runStep),
-    again: () => change((page) => openStep(page, place)),
+    again: () => change((page, open) => openStep(page, place, open)),
   };
 }
 
@@ -96,21 +119,26 @@ function mainOf(
  * Tells the picture not to foretell the answer, which slot to show and what is in focus, before it is first
  * painted.
  */
-function useVeil(open: OpenStep | null): void {
+function useVeil(open: OpenStep | null, isMarked: boolean): void {
   const { store } = usePage();
   useLayoutEffect(() => {
-    const isAsking = open?.step.question != null && open.ran === null;
-    const focus = (open?.ran ?? open?.step)?.shot.focus ?? null;
+    const isAsking = open?.step.question != null && !isMarked;
+    const focus = open && shownOf(open, isMarked).focus;
     store.setState({ isAsking, pinnedSlot: open?.step.slot ?? null, focus, pointed: [] });
     return () => store.setState({ isAsking: false, pinnedSlot: null, focus: null });
-  }, [store, open]);
+  }, [store, open, isMarked]);
 }
 
-/** Shows the card that the lesson names, in place of one that the learner has opened before. */
+/**
+ * Shows the card that the lesson names, in place of one that the learner has opened before.
+ * The card belongs to the end of the run, because its message may not exist earlier.
+ */
 function useShotCard(shot: Shot | null): void {
   const { store } = usePage();
+  const card = useUi(({ cursor }) => (cursor === shot?.to ? shot.card : null));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new shot also closes the learner's card.
   useLayoutEffect(() => {
-    store.setState({ card: shot?.card ?? null, selection: null });
+    store.setState({ card, selection: null });
     return () => store.setState({ card: null });
-  }, [store, shot]);
+  }, [store, shot, card]);
 }

@@ -7,6 +7,8 @@ import './question.css';
 
 interface QuestionProps {
   readonly open: OpenStep;
+  /** False before the run, and until it has shown what decides the answer. */
+  readonly isMarked: boolean;
   readonly onChoose: (answer: PlayedAnswer | undefined) => void;
 }
 
@@ -15,7 +17,8 @@ const MAX_BUTTONS = 5;
 /** Longer answers stand below each other on a phone. */
 const SHORT = 12;
 
-export function Question({ open, onChoose }: QuestionProps) {
+export function Question(props: QuestionProps) {
+  const { open, isMarked } = props;
   const { question, answers } = open.step;
   const id = useId();
   const isLong = answers.some(({ text }) => text.length > SHORT);
@@ -25,13 +28,13 @@ export function Question({ open, onChoose }: QuestionProps) {
         <>
           <div className="question">
             <h2 id={id}>{question.text}</h2>
-            <output className="question-result">{resultOf(open)}</output>
+            <output className="question-result">{isMarked && resultOf(open)}</output>
           </div>
           <fieldset className={isLong ? 'course-answers is-long' : 'course-answers'} aria-labelledby={id}>
             {answers.length > MAX_BUTTONS ? (
-              <List open={open} onChoose={onChoose} />
+              <List {...props} />
             ) : (
-              answers.map((one) => <Answer key={one.text} answer={one} open={open} onChoose={onChoose} />)
+              answers.map((one) => <Answer key={one.text} answer={one} {...props} />)
             )}
           </fieldset>
         </>
@@ -48,16 +51,16 @@ function resultOf({ step, chosen, ran }: OpenStep): string {
 }
 
 /** After an act, the other answers keep their secret. */
-function Answer({ answer, open, onChoose }: QuestionProps & { readonly answer: PlayedAnswer }) {
+function Answer({ answer, open, isMarked, onChoose }: QuestionProps & { readonly answer: PlayedAnswer }) {
   const { step, chosen, ran } = open;
-  const isTold = answer === ran || (ran !== null && answer.isRight && !step.question?.isTask);
+  const isTold = isMarked && (answer === ran || (answer.isRight && !step.question?.isTask));
   const mark = answer.isRight ? 'right' : 'wrong';
   const Icon = answer.isRight ? Check : X;
   return (
     <button
       type="button"
       className={isTold ? `button large is-${mark}` : 'button large'}
-      aria-pressed={ran === null ? answer === chosen : undefined}
+      aria-pressed={isMarked ? undefined : answer === chosen}
       disabled={ran !== null}
       onClick={() => onChoose(answer)}
     >

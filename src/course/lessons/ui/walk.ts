@@ -2,14 +2,15 @@
  * Moves a presented lesson by one cue. The address holds the cue, so a press counts also while the run still
  * plays, and a reload loses nothing.
  */
+
+import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { placeIn, replacePlace } from '../../frame/ui/lesson-place.ts';
-import type { Stage } from '../../frame/ui/moment.ts';
 import { cueAfter, cueBefore } from '../model/cues.ts';
 import { playedStep } from './lesson-actions.ts';
 
 let walking: Promise<unknown> = Promise.resolve();
 
-export function walk(page: Stage, isBack: boolean): void {
+export function walk(page: Page, isBack: boolean): void {
   const press = async (): Promise<void> => {
     const { hash } = location;
     const place = placeIn(hash);

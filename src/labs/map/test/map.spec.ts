@@ -42,10 +42,10 @@ test(
       await expect(page.locator('.map-flight')).toHaveCount(3);
       await token('Deliver').click();
       await token('Deliver').click();
-      await token('Play').click();
+      await page.getByRole('button', { name: 'Play', exact: true }).click();
       await expect(standings.getByText('executed')).toHaveCount(4);
       // It stops by itself, and Play starts it again.
-      await token('Play').click();
+      await page.getByRole('button', { name: 'Play', exact: true }).click();
       await expect(standings.getByText('executed')).toHaveCount(0);
       await page.getByLabel('Cut off').selectOption('Europe from Oceania');
       await expect(result).toContainText('no answer');

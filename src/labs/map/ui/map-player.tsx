@@ -1,7 +1,7 @@
 /** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
 import { useMemo } from 'react';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
-import { PlayerButtons } from '../../../app/player/player.tsx';
+import { RunControls } from '../../../app/player/player.tsx';
 import { usePlayed } from '../../../app/player/use-played.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
@@ -30,7 +30,7 @@ export function MapPlayer({ placement, run }: MapPlayerProps) {
         <World {...{ placement, run, frame, done }} />
         <Standings run={run} frame={frame} />
       </div>
-      <PlayerButtons from={run.cursor} />
+      <RunControls from={run.cursor} />
     </section>
   );
 }

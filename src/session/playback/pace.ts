@@ -1,0 +1,150 @@
+/**
+ * Plans how a part of a run is shown: how long each event takes on the screen. A highlight is an event that
+ * the viewer should see. Its message travels slowly, and the picture rests after it. A long run hurries
+ * between its highlights.
+ */
+import type { TimeUs } from '../../core/kernel/ids.ts';
+import { envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
+import { takenIn } from '../history/taken-in.ts';
+
+/** From `ms` on, the frame of this cursor is shown, and the clock runs from `at` to the next keyframe's. */
+export interface Keyframe {
+  readonly ms: number;
+  readonly cursor: number;
+  readonly at: TimeUs;
+  /** The messages that acts deliver next. That takes no simulated time, but they travel on the screen. */
+  readonly delivered?: readonly string[];
+}
+
+export interface Pace {
+  /** The first is the start, and the last is the end. */
+  readonly keyframes: readonly Keyframe[];
+  /** The times of the pictures for reduced motion, in ms. Start and end are not among them. */
+  readonly stills: readonly number[];
+}
+
+export interface PaceRequest {
+  readonly from: number;
+  readonly to: number;
+  /** The cursors just after the highlights. */
+  readonly highlights?: readonly number[];
+  /** The longest time for everything but the highlights, in ms. */
+  readonly maxMs?: number | undefined;
+}
+
+export interface PacedRun {
+  /** The simulated time at `from`. */
+  readonly start: TimeUs;
+  /** The longest usual delay of a message. */
+  readonly delay: TimeUs;
+  readonly idleTypes: readonly string[];
+  /** The events to show, in order. The last one ends at `to`. */
+  readonly events: readonly TraceEvent[];
+}
+
+/** The time for one network delay, and for the message of a highlight. */
+const DELAY_MS = 1000;
+const HIGHLIGHT_MS = 1400;
+/** The picture rests so long after a highlight. */
+const REST_MS = 600;
+/** The time for one event, and for all events, of one instant. */
+const EVENT_MS = 150;
+const INSTANT_MS = 450;
+/** While only routine messages travel, the run takes this share of its time. */
+const IDLE_SHARE = 0.3;
+/** A run hurries if it would take longer than the first. It never takes longer than the second. */
+const UNHURRIED_MS = 6000;
+const MAX_MS = 14_000;
+
+/** The way from one keyframe to the next, which ends with `event`. */
+interface Segment {
+  readonly event: TraceEvent;
+  /** The simulated time that passes. */
+  readonly gap: TimeUs;
+  readonly delivered?: readonly string[];
+}
+
+export function paceOf(run: PacedRun, { from, highlights = [], maxMs = MAX_MS }: PaceRequest): Pace {
+  const segments = segmentsOf(run);
+  const marked = run.events.filter(({ index }) => highlights.includes(index + 1));
+  const usual = usualDurations(segments, run);
+  const slow = segments.map((segment) => slowDuration(segment, marked, run.delay));
+  const total = usual.reduce((sum, ms, at) => (slow[at] ? sum : sum + ms), 0);
+  const scale = Math.min(1, Math.min(maxMs, Math.sqrt(UNHURRIED_MS * total)) / total || 1);
+  const keyframes: Keyframe[] = [];
+  let last: Keyframe = { ms: 0, cursor: from, at: run.start };
+  segments.forEach(({ event, delivered }, at) => {
+    keyframes.push(delivered ? { ...last, delivered } : last);
+    const ms = last.ms + Math.max(slow[at] ?? 0, (usual[at] ?? 0) * scale, 0.01);
+    last = { ms, cursor: event.index + 1, at: event.at };
+    if (!marked.includes(event) || at === segments.length - 1) return;
+    keyframes.push(last);
+    last = { ...last, ms: ms + REST_MS };
+  });
+  keyframes.push(last);
+  return { keyframes, stills: stillsOf(keyframes, marked) };
+}
+
+/** Acts that deliver several messages at once are one segment. */
+function segmentsOf({ events, start }: PacedRun): readonly Segment[] {
+  const segments: Segment[] = [];
+  for (const event of events) {
+    const before = segments.at(-1);
+    const gap = event.at - (before?.event.at ?? start);
+    if (event.kind !== 'command' || event.command.do !== 'deliver') segments.push({ event, gap });
+    else {
+      const earlier = before?.delivered && gap === 0 ? segments.pop() : undefined;
+      const delivered = [...(earlier?.delivered ?? []), event.command.message];
+      segments.push({ event, gap: earlier?.gap ?? gap, delivered });
+    }
+  }
+  return segments;
+}
+
+/** The durations without hurry. It goes backwards, because a message is known when it arrives. */
+function usualDurations(segments: readonly Segment[], { idleTypes, delay }: PacedRun): readonly number[] {
+  const counts = new Map<TimeUs, number>();
+  for (const { event } of segments) counts.set(event.at, (counts.get(event.at) ?? 0) + 1);
+  let busySince = Number.POSITIVE_INFINITY;
+  const durationOf = ({ event, gap, delivered }: Segment): number => {
+    const taken = takenIn(event);
+    if (taken && !idleTypes.includes(taken.message.type)) busySince = Math.min(busySince, taken.sentAt);
+    if (delivered) return DELAY_MS;
+    if (gap === 0) return Math.min(EVENT_MS, INSTANT_MS / (counts.get(event.at) ?? 1));
+    return Math.min(2, gap / delay) * DELAY_MS * (event.at > busySince ? 1 : IDLE_SHARE);
+  };
+  return segments.toReversed().map(durationOf).reverse();
+}
+
+/** 0 unless the segment leads to a highlight: its message is on the way, or it is less than a delay ahead. */
+function slowDuration({ event, gap, delivered }: Segment, marked: readonly TraceEvent[], delay: TimeUs) {
+  const shares = marked.map((highlight) => {
+    const taken = takenIn(highlight);
+    if (taken && delivered?.includes(envelopeId(taken))) return 1;
+    const since = taken?.sentAt ?? highlight.at - delay;
+    const isOnTheWay = event.at > since && event.index <= highlight.index;
+    return isOnTheWay ? Math.min(1, gap / (highlight.at - since)) : 0;
+  });
+  return Math.max(0, ...shares) * HIGHLIGHT_MS;
+}
+
+/** Each highlight is shown with its message on the way, and after it. Without any, the middle is shown. */
+function stillsOf(keyframes: readonly Keyframe[], marked: readonly TraceEvent[]): readonly number[] {
+  const [first, last] = [keyframes[0], keyframes.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const stills = marked.flatMap((event) => {
+    const after = keyframes.find(({ cursor }) => cursor > event.index)?.ms ?? 0;
+    const sentAt = takenIn(event)?.sentAt;
+    return sentAt === undefined ? [after] : [msAt(keyframes, sentAt + 0.6 * (event.at - sentAt)), after];
+  });
+  const inside = [...new Set(stills)].filter((ms) => ms > 0 && ms < last.ms).sort((a, b) => a - b);
+  return inside.length > 0 || last.at === first.at ? inside : [0.6 * last.ms];
+}
+
+/** When the clock first shows this time; 0 if that is not after the start. */
+function msAt(keyframes: readonly Keyframe[], at: TimeUs): number {
+  const next = keyframes.findIndex((keyframe) => keyframe.at >= at);
+  const [before, after] = [keyframes[next - 1], keyframes[next]];
+  if (before === undefined || after === undefined) return 0;
+  return before.ms + ((after.ms - before.ms) * (at - before.at)) / (after.at - before.at);
+}

@@ -1,0 +1,47 @@
+/**
+ * Every step of every lesson plays, with every answer. It watches the page's store and clock, with motion on.
+ */
+import { expect, it } from 'vitest';
+import type { Shot } from '../../src/course/lessons/model/played.ts';
+import { type OpenStep, openStep, runStep } from '../../src/course/lessons/ui/lesson-actions.ts';
+import { good, movingPage, placeOf, type Shown } from '../support/app/course.ts';
+import { lessons } from '../support/course.ts';
+
+const TICK_MS = 400;
+/** No step takes longer than this. */
+const MAX_MS = 28_000;
+
+it.each(lessons)('$id', async (lesson) => {
+  const page = movingPage(TICK_MS);
+  let moved = 0;
+  async function expectPlayed(
+    act: Promise<OpenStep | { problem: string }>,
+    shotOf: (open: OpenStep) => Shot,
+  ) {
+    const shown = await page.watch(act);
+    const open = good(await act);
+    const { from, to, viewer, caption } = shotOf(open);
+    const where = `step ${open.place.step}: ${caption[0]}`;
+    const { cursor, landed } = page.store.getState();
+    expect([cursor, landed.cursor], where).toEqual([to, to]);
+    const { taken = [] } = await page.engine.move(from, { kind: 'event', target: to });
+    if (taken.length === 0) return open;
+    const start = await page.engine.frame(from);
+    const isBetween = (one: Shown) => one.cursor < to && (one.cursor > from || one.at > start.at);
+    expect(shown.filter(isBetween), where).not.toEqual([]);
+    expect(shown.length * TICK_MS, where).toBeLessThan(MAX_MS);
+    const cursors = shown.map((one) => one.cursor);
+    expect(cursors, where).toEqual([from, ...cursors.slice(1)].toSorted((a, b) => a - b));
+    expect(new Set(shown.map((one) => one.viewer ?? null)), where).toEqual(new Set([viewer]));
+    moved += 1;
+    return open;
+  }
+  let open: OpenStep | null = null;
+  for (let step = 1; step <= lesson.steps.length; step++) {
+    const asked = await expectPlayed(openStep(page, placeOf(lesson, step), open), ({ step }) => step.shot);
+    open = asked;
+    for (const chosen of asked.step.answers.toSorted((a, b) => Number(a.isRight) - Number(b.isRight)))
+      open = await expectPlayed(runStep(page, { ...asked, chosen }), () => chosen.shot);
+  }
+  expect(moved).toBeGreaterThan(0);
+});

@@ -1,0 +1,167 @@
+/** The player of a step: its controls, its pace, its stills, and when an answer is marked. */
+
+import { expect, it } from 'vitest';
+import { clipPlayerOf } from '../../src/app/player/clip-player.ts';
+import { restUnseen } from '../../src/app/shell/embed/rest.ts';
+import { shareOf } from '../../src/app/stage/messages/walker.ts';
+import { markedAt } from '../../src/course/lessons/model/cues.ts';
+import { openStep, runStep } from '../../src/course/lessons/ui/lesson-actions.ts';
+import { outlineOf } from '../../src/course/path/model/path.ts';
+import { good, movingPage, placeOf } from '../support/app/course.ts';
+
+const text = `# T
+## Predict
+scenario: first-light
+say: A request.
+ask: Does R1 vote?
+- Yes
+  right if: R1 sends PREPARE
+- No
+  right if: not R1 sends PREPARE
+- Yes, but R1 never times out
+  right if: R1 sends PREPARE and not R1 times out
+until: c0 is answered
+explain: Done.
+## Long
+scenario: first-light
+do: crash R0
+until: c0 is answered
+check: R2 times out
+say: R2 gets a NEW-VIEW.
+## Act
+scenario: first-light
+until: R1 gets PRE-PREPARE
+say: Votes travel.
+task: Which arrive?
+- Those to R2
+  do: deliver PREPARE to R2
+- None
+  do: crash R2
+right if: R2 is prepared in slot 1
+explain: A PREPARE arrives.
+## Seat
+scenario: first-light
+do: crash R3
+until: c0 is answered
+view: R1
+say: R1 knows little.`;
+const outline = outlineOf({ id: 'own', text });
+
+async function opened(step: number, tickMs = 100) {
+  const page = movingPage(tickMs);
+  const open = good(await openStep(page, placeOf(outline, step)));
+  return { page, open, player: clipPlayerOf(page), now: () => page.store.getState() };
+}
+
+it('pauses between two events, and goes on from there', async () => {
+  const { page, open, player, now } = await opened(2);
+  await page.watch(null, 3);
+  await page.watch(player.pause());
+  const paused = { cursor: now().cursor, at: page.clock.time() };
+  expect(player.state.getState().isPlaying).toBe(false);
+  expect(paused.at).toBeGreaterThan(now().frame.at);
+  expect((await page.watch(player.play()))[0]).toMatchObject(paused);
+  expect(now().landed.cursor).toBe(open.clip.to);
+  expect((await page.watch(player.replay()))[0].cursor).toBe(open.clip.from);
+});
+
+it('waits while its embed is not seen', async () => {
+  const { page, player } = await opened(2);
+  restUnseen(page.store)(false);
+  await page.watch(null, 5);
+  expect(player.state.getState()).toMatchObject({ position: 0, isPlaying: true });
+});
+
+it('steps by deliveries, and never leaves the step', async () => {
+  const { page, open, player, now } = await opened(1, 400);
+  const { clip } = good(await runStep(page, open));
+  await page.watch(player.seek(0));
+  const stepped = async (back: boolean) => {
+    const cursors = [];
+    for (let presses = 0; presses < 8; presses++) {
+      await page.watch(player.step(back));
+      cursors.push(now().cursor);
+    }
+    return [...new Set(cursors)];
+  };
+  const forwards = await stepped(false);
+  // The request, three phases and the replies.
+  expect([forwards.length, forwards.at(-1)]).toEqual([5, clip.to]);
+  expect(await stepped(true)).toEqual([clip.from, ...forwards.slice(0, -1)].reverse());
+});
+
+it('shows the newest position of a slider', async () => {
+  const { page, open, player, now } = await opened(2);
+  await page.watch(Promise.all([1e9, 2000, 0].map((position) => player.seek(position))));
+  expect([now().cursor, player.state.getState().seen]).toEqual([open.clip.from, open.clip.from]);
+});
+
+it('lets the named message travel slowly, also when the rest hurries', async () => {
+  const { page, open } = await opened(2);
+  const { from, to, highlights } = open.step.shot;
+  const frames = await Promise.all(highlights.map((cursor) => page.engine.frame(cursor)));
+  const named = frames.flatMap(({ fates }) => fates).find(({ summary }) => summary.type === 'NEW-VIEW');
+  expect(named.to).toBe(2);
+  const paced = async (cursors: readonly number[]) => {
+    const { keyframes } = await page.engine.pace({ from, to, highlights: cursors, maxMs: 1000 });
+    const [left, came] = [named.sentAt, named.dueAt].map((time) => keyframes.find(({ at }) => at >= time).ms);
+    return came - left;
+  };
+  expect(await paced(highlights)).toBeGreaterThan(1300);
+  expect(await paced([])).toBeLessThan(300);
+});
+
+it('marks an answer at the event that decides it, and a claim of absence at the end', async () => {
+  const { page, open, player } = await opened(1);
+  const [yes, no, never] = open.step.answers;
+  const cursor = markedAt(open.step, yes);
+  await runStep(page, { ...open, chosen: no });
+  expect(player.state.getState().seen).toBeLessThan(cursor);
+  expect((await page.engine.frame(cursor)).fates).toMatchObject([
+    { to: 1, summary: { type: 'PRE-PREPARE' } },
+  ]);
+  expect([markedAt(open.step, no), markedAt(open.step, never)]).toEqual([cursor, never.shot.to]);
+});
+
+it('opens the next step while one plays, and shows the end of a step that one comes back to', async () => {
+  const { page, open, now } = await opened(2);
+  const next = good(await openStep(page, placeOf(outline, 3), open));
+  expect(now().cursor).toBe(next.clip.from);
+  await openStep(page, placeOf(outline, 2), next);
+  expect([now().cursor, clipPlayerOf(page).state.getState().isPlaying]).toEqual([open.clip.to, false]);
+});
+
+it('lets a message travel that an act delivers in no time', async () => {
+  const { page, open, now } = await opened(3);
+  await runStep(page, open);
+  const shares = new Set<number>();
+  while ((await page.watch(null, 1)).length > 0) {
+    const flight = now().frame.inFlight.find(({ from, to }) => from === 1 && to === 2);
+    if (flight) shares.add(Math.round(10 * shareOf(flight, { time: page.clock.time(), stepped: false })));
+  }
+  expect(shares.size).toBeGreaterThan(8);
+});
+
+it('shows its turning points as stills with reduced motion', async () => {
+  const { page, open, player } = await opened(2);
+  player.showsStills = true;
+  const shown = await page.watch(player.replay());
+  const pictures = new Set(shown.map(({ cursor, at }) => `${cursor} ${at}`));
+  const { highlights, to } = open.step.shot;
+  expect(pictures.size).toBeLessThanOrEqual(2 * highlights.length + 1);
+  expect(shown.length).toBeGreaterThan(8 * (pictures.size - 1));
+  expect([...shown.map(({ cursor }) => cursor), to]).toEqual(expect.arrayContaining([...highlights]));
+});
+
+it('never shows more than a seat knows, neither in a picture nor by its pace', async () => {
+  const page = movingPage(400);
+  const viewers = new Set<number | undefined>();
+  page.store.subscribe(({ frame }) => frame && viewers.add(frame.viewer));
+  const { clip } = good(await openStep(page, placeOf(outline, 4)));
+  await page.watch(null);
+  expect([...viewers]).toEqual([1]);
+  const { keyframes } = await page.engine.pace({ from: clip.from, to: clip.to });
+  await page.engine.setLocalView(null, 0);
+  const frames = await Promise.all(keyframes.slice(1, -1).map(({ cursor }) => page.engine.frame(cursor)));
+  expect([...new Set(frames.map(({ line }) => line.where))]).toEqual([1]);
+});
