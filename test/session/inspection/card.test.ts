@@ -112,6 +112,14 @@ card: REPLY from R0`);
   expect(lines[0]?.rows[0]).toMatchObject({ isFalse: true, parts: compared[0]?.rows[0]?.parts });
 });
 
+it('has the rival of a liar in the tree while its proposal is on its way', async () => {
+  const { frame, card } = await scene(
+    'scenario: jolteon-proof-holds\nuntil: R3 sends PROPOSE\ncard: PROPOSE from R3',
+  );
+  const [rival, parent] = (await card()).lines.map(({ rows }) => rows[0].parts[0].digest);
+  expect(frame.board.blocks).toContainEqual(expect.objectContaining({ id: rival, parent, place: 4 }));
+});
+
 it('counts the receiver’s own vote among those that it compares, and marks no honest message', async () => {
   const { card } = await scene('scenario: first-light\nuntil: R1 gets PREPARE\ncard: PREPARE from R2 to R1');
   expect(rowsOf((await card()).compared)).toEqual([['123:A']]);
@@ -156,6 +164,16 @@ describe('the line card:', () => {
       'null both',
       'null both',
     ]);
+  });
+
+  it('puts its message into focus, and points at no cell of the board that it hides', async () => {
+    const [step] = await lesson('card: PRE-PREPARE to R2\nsay: R0 holds A.');
+    expect(step.shot.focus.marks).toMatchObject({
+      'message r0>2#1': true,
+      'endpoint 2': true,
+      'endpoint 3': false,
+    });
+    expect(Object.keys(step.shot.focus.marks).join()).not.toContain('cell');
   });
 
   it.each([

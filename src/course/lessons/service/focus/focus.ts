@@ -49,6 +49,7 @@ export async function focusOf(scene: Scene, source: FocusSource): Promise<StepFo
   const chosen = new Set(
     written?.length ? written : derived([...names, ...namedIn(question, picture)], refusals, claims, picture),
   );
+  for (const mark of cardMarks(scene, picture)) chosen.add(mark);
   const arrived = [...picture.arrived].filter(([mark]) => chosen.has(mark) || refusals.includes(mark));
   const words = [caption, question, context, line?.text].join(' ');
   // The words that tell what a step uses are English.
@@ -92,6 +93,13 @@ function sentencesOf(text: string, at = 0): { readonly text: string; readonly at
   while (/^(Its?|They|Their) /.test(rest)) [, rest] = headingAndRest(rest);
   const end = text.length - rest.length;
   return [{ text: text.slice(0, end), at }, ...(rest === '' ? [] : sentencesOf(rest, at + end))];
+}
+
+/** The message of the step's card, with its sender and its receiver. */
+function cardMarks({ card }: Scene, { marks, arrived }: Picture): PictureMark[] {
+  const message = card && [...marks, ...arrived.keys()].find(({ key }) => key === markKey.message(card.id));
+  const ends = message ? message.owners.map(markKey.endpoint) : [];
+  return message ? [message, ...marks.filter(({ key }) => ends.includes(key))] : [];
 }
 
 /** The last refusal of each replica, of the types that these texts name if they name any. */

@@ -5,6 +5,7 @@ import type { Scene } from '../../../script/service/scene.ts';
 import type { Answer, Step } from '../../model/lesson.ts';
 import type { PlayedStep, Shot } from '../../model/played.ts';
 import { focusOf } from './focus.ts';
+import { hasRing } from './marks.ts';
 
 type Told = Omit<Shot, 'focus'>;
 
@@ -15,7 +16,7 @@ export function stepFocus(
   shot: Told,
   question: PlayedStep['question'],
 ): Promise<StepFocus | null> {
-  return focusOf(scene, {
+  return focusOf(drawn(scene, shot), {
     caption: shot.caption.join(' '),
     question: question?.text,
     context: wordsOf(step),
@@ -26,13 +27,18 @@ export function stepFocus(
 }
 
 export function answerFocus(step: Step, answer: Answer, end: Scene, shot: Told): Promise<StepFocus | null> {
-  return focusOf(end, {
+  return focusOf(drawn(end, shot), {
     caption: shot.caption.join(' '),
     context: wordsOf(step),
     claims: claimsOf(answer.explain, answer.run),
     line: answer.focus,
     from: shot.from,
   });
+}
+
+/** A card takes the place of what stands beside the ring. */
+function drawn(scene: Scene, { show, card }: Told): Scene {
+  return { ...scene, show: card !== null && hasRing(show) ? 'ring' : show };
 }
 
 /** All that the learner can read before an answer. */
