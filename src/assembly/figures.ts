@@ -7,5 +7,6 @@ export const shownNames: readonly string[] = [
   'both',
   'votes',
   'ring and votes',
+  'diagram',
   ...labs.flatMap(({ figures = [] }) => figures),
 ];

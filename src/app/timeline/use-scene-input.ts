@@ -15,9 +15,9 @@ import { messageId } from './drawing/hit.ts';
 import type { ArrowStore } from './scene/arrow-store.ts';
 import { type Axis, type AxisKind, stepAxis, timeAxis } from './scene/axis.ts';
 import { erasOf } from './scene/eras.ts';
-import { geometryOf, lanesOf } from './scene/lanes.ts';
+import { figureGeometry, geometryOf, lanesOf } from './scene/lanes.ts';
 import { letterColumn, liveRows } from './scene/live-rows.ts';
-import { type RowRef, sieveOf, withinSlot } from './scene/scene.ts';
+import { type RowRef, type Scene, sieveOf, withinSlot } from './scene/scene.ts';
 import { timeMap } from './scene/time-map.ts';
 import { type DiagramData, useDiagramData } from './use-diagram-data.ts';
 
@@ -26,6 +26,7 @@ interface Given {
   readonly frame: Frame;
   readonly axis: AxisKind;
   readonly turned: boolean;
+  readonly figure?: Scene['figure'];
 }
 
 export function useSceneInput(
@@ -33,13 +34,15 @@ export function useSceneInput(
   size: Size | null,
   scrolled: number,
 ): RefObject<SceneInput | null> {
-  const { info, frame, turned } = given;
+  const { info, frame, turned, figure } = given;
   const hasSlot = useUi(({ filter }) => slotOf(filter) !== null);
   const { loop } = usePage();
   const pinned = useUi((state) => state.pinnedSlot);
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
-  const seen = useUi(({ lecture }) => shownUpTo(lecture, info.length, frame.cursor));
+  const seen = useUi(({ lecture }) =>
+    figure ? frame.cursor : shownUpTo(lecture, info.length, frame.cursor),
+  );
   const palette = useInkPalette();
   const [data, version] = useDiagramData(info);
   const { messages } = info.protocol;
@@ -53,7 +56,7 @@ export function useSceneInput(
   const axis = useAxis(given, data, version, live);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   const eras = useMemo(() => erasOf(info, frame, data.marks), [info, frame, data, version]);
-  const focus = focusSlot(frame, pinned);
+  const focus = figure ? (pinned ?? 0) : focusSlot(frame, pinned);
   const input = useRef<SceneInput | null>(null);
   const isSteps = given.axis === 'steps';
   input.current =
@@ -66,9 +69,12 @@ export function useSceneInput(
           story: info.marks,
           axis,
           lanes,
-          geometry: geometryOf(size.width, size.height, lanes.all.length, turned, isSteps, scrolled),
+          figure,
+          geometry: figure
+            ? figureGeometry(size.width, size.height, lanes.all.length, turned)
+            : geometryOf(size.width, size.height, lanes.all.length, turned, isSteps, scrolled),
           // The narrow lanes of a vertical diagram have room for one slot at a time.
-          sieve: turned && !hasSlot ? withinSlot(sieve, focus) : sieve,
+          sieve: turned && !hasSlot && !figure ? withinSlot(sieve, focus) : sieve,
           styles: messages,
           inputs: info.task?.values,
           values: frame,

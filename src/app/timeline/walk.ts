@@ -3,7 +3,7 @@
  * down change the lane.
  */
 import type { DiagramLayer } from './drawing/diagram-layer.ts';
-import { passes, type RowRef, type Scene } from './scene/scene.ts';
+import { horizonOf, passes, type RowRef, type Scene } from './scene/scene.ts';
 
 /** Most rows searched for a message on another lane. */
 const LOOKED = 50_000;
@@ -16,7 +16,7 @@ export function neighbour(scene: Scene, from: RowRef | null, by: 1 | -1): RowRef
 
 /** The first or the last message. */
 export function outermost(scene: Scene, _from: RowRef | null, by: 1 | -1): RowRef | null {
-  return next(scene, by > 0 ? scene.arrows.count : -1, by > 0 ? -1 : 1, () => true);
+  return next(scene, by > 0 ? shownRows(scene) : -1, by > 0 ? -1 : 1, () => true);
 }
 
 /** The nearest message that ends on the lane above or below. */
@@ -29,17 +29,19 @@ export function onOtherLane(scene: Scene, from: RowRef | null, by: 1 | -1): RowR
   return next(scene, start, -1, isThere) ?? next(scene, start, 1, isThere);
 }
 
+/** The keys do not reach what the diagram hides. */
+function shownRows(scene: Scene): number {
+  return scene.arrows.endedBy(horizonOf(scene));
+}
+
 function startOf({ arrows, cursor }: Scene, from: RowRef | null): number {
   return from === null || from.live ? arrows.endedBy(cursor) - 1 : from.row;
 }
 
 function next(scene: Scene, from: number, by: 1 | -1, wanted: (row: number) => boolean): RowRef | null {
   const { arrows, sieve } = scene;
-  for (
-    let row = from + by, looked = 0;
-    row >= 0 && row < arrows.count && looked < LOOKED;
-    row += by, looked += 1
-  )
+  const end = shownRows(scene);
+  for (let row = from + by, looked = 0; row >= 0 && row < end && looked < LOOKED; row += by, looked += 1)
     if (passes(sieve, arrows, row) && wanted(row)) return { live: false, row };
   return null;
 }

@@ -2,6 +2,7 @@
 
 import { counted } from '../format/names.ts';
 import { type Filter, partsOf } from '../store/state/filter.ts';
+import type { Phase } from './drawing/draw-phases.ts';
 import type { AxisKind } from './scene/axis.ts';
 import type { Sight } from './scene/scene.ts';
 
@@ -28,6 +29,17 @@ export function diagramWords({ lanes, events, level, axis, filter }: Drawn): str
     `Space-time diagram ${by}: ${size}, ${LEVELS[level]}${only}. ` +
     `Arrow keys walk the messages, Enter goes there. In words: the Story panel.`
   );
+}
+
+/** A screen reader hears so many phases of a figure, the latest ones. */
+const MAX_PHASES = 12;
+
+export function figureWords(phases: readonly Phase[]): string {
+  const named = phases
+    .slice(-MAX_PHASES)
+    .map(({ name, messages }) => `${name}, ${counted(messages, 'message')}`);
+  const shown = named.length === 0 ? 'No message yet' : `Its phases: ${named.join('; ')}`;
+  return `Space-time diagram. ${shown}. Arrow keys walk the messages, and Enter opens one.`;
 }
 
 /** A note such as "simplified: a broadcast is a fan"; null if every message is drawn. */

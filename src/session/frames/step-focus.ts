@@ -35,6 +35,8 @@ export interface CaptionName {
 export const markKey = {
   endpoint: (id: Endpoint): string => `endpoint ${id}`,
   message: (id: string): string => `message ${id}`,
+  /** All arrows of a type, in the diagram. */
+  type: (type: string): string => `type ${type}`,
   cell: (replica: ReplicaId, column: string): string => `cell ${replica} ${column}`,
   vote: (replica: ReplicaId, letter: string): string => `vote ${replica} ${letter}`,
   state: (replica: ReplicaId): string => `state ${replica}`,

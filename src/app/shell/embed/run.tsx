@@ -10,6 +10,7 @@ import { openAddress } from '../../screens/sandbox/open-address.ts';
 import { LiveSentence } from '../../stage/live-sentence.tsx';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { SENTENCES } from '../../store/state/circumstances.ts';
+import { DiagramFigure } from '../../timeline/lazy-figure.ts';
 import { Stages } from '../../tools/branches/stages.tsx';
 import { Loading } from '../../widgets/loading.tsx';
 import { useTitle } from '../../widgets/use-title.ts';
@@ -25,6 +26,7 @@ export function EmbeddedRun() {
   const opened = useOpened();
   const title = useUi((state) => state.info?.scenario.title ?? 'Run');
   const hasNote = useUi(({ info, cursor }) => info?.notes.some((note) => note.cursor === cursor) ?? false);
+  const isDiagram = useUi(({ swapped }) => swapped);
   useTitle(title);
   usePauseAtEnd();
   if (opened === null)
@@ -43,9 +45,7 @@ export function EmbeddedRun() {
     <main className="player embed-run">
       <h1 className="visually-hidden">{title}</h1>
       {hasNote ? <NoteStrip /> : <Caption />}
-      <div className="player-picture">
-        <Stages editable={false} />
-      </div>
+      <div className="player-picture">{isDiagram ? <DiagramFigure /> : <Stages editable={false} />}</div>
       <RunControls from={opened.from} />
       <LiveSentence />
     </main>

@@ -8,7 +8,7 @@ import type { Loop } from '../../widgets/canvas/loop.ts';
 import { type PrintScene, printable } from '../../widgets/canvas/printable.ts';
 import { laneMiddle } from '../scene/lanes.ts';
 import { inSight, type RowRef, type Scene, type Sight } from '../scene/scene.ts';
-import { followed, opening, panned, showing, type View, zoomed } from '../scene/view.ts';
+import { figureView, followed, opening, panned, showing, type View, zoomed } from '../scene/view.ts';
 import { columnScene } from './column-figure.ts';
 import { type Columns, columnsOf, drawDensity } from './columns.ts';
 import { drawArrows, spanOf } from './draw-arrows.ts';
@@ -54,7 +54,7 @@ interface Drawn {
 const COMFORTABLE = { time: 64, steps: 104 } as const;
 
 export function createDiagramLayer(
-  canvases: { readonly main: HTMLCanvasElement; readonly mini: HTMLCanvasElement },
+  canvases: { readonly main: HTMLCanvasElement; readonly mini: HTMLCanvasElement | null },
   loop: Loop,
   clock: Clock,
   input: () => SceneInput | null,
@@ -74,7 +74,9 @@ export function createDiagramLayer(
     const { axis, geometry } = given;
     const length = Math.max(axis.length, playhead);
     if (given.viewKey !== viewKey) [viewKey, touched, view] = [given.viewKey, false, null];
-    if (view === null || !touched) view = opening(length, playhead, geometry, COMFORTABLE[axis.kind]);
+    if (given.figure !== undefined)
+      view = figureView(axis.map?.position(given.figure.from) ?? 0, length, playhead, geometry);
+    else if (view === null || !touched) view = opening(length, playhead, geometry, COMFORTABLE[axis.kind]);
     else if (time !== lastTime) view = followed(view, playhead, length, geometry);
     lastTime = time;
     return { ...given, view, time, playhead };
@@ -97,7 +99,7 @@ export function createDiagramLayer(
       if (pointed !== null) emphasize(ink, scene, pointed, 2);
       if (brushed !== null) drawBrush(ink, scene, brushed);
     });
-    mini = drawMinimap(canvases.mini, scene, mini);
+    if (canvases.mini !== null) mini = drawMinimap(canvases.mini, scene, mini);
   }
 
   const change = (next: (view: View, length: number) => View): void => {

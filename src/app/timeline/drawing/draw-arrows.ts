@@ -3,15 +3,18 @@
  * arrows share one path, so that thousands need only a few strokes. Failures are always drawn singly.
  */
 
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { type ArrowStore, FATES } from '../scene/arrow-store.ts';
 import { laneMiddle } from '../scene/lanes.ts';
-import { isUnsure, type Scene, type Sight } from '../scene/scene.ts';
+import { type Figure, isUnsure, type Scene, type Sight } from '../scene/scene.ts';
 import { COLOURS, colouring, isLettered, letterOf } from './arrow-values.ts';
 import { FONT, type Ink } from './ink.ts';
 
 const HEAD = 8;
 /** Minimum distance between lanes that leaves room for arrowheads. */
 const HEADS_FROM = 12;
+/** The opacity of arrows that are out of focus. */
+const PALE = 0.4;
 const LATER_DASH = [3, 4];
 /** A sender only knows that it sent a message. Its arrow is a stub: px along, share of the way across. */
 const STUB = 14;
@@ -75,6 +78,10 @@ export function drawArrows(ink: Ink, scene: Scene, sight: Sight): void {
   drawFates(ink, scene, sight.rows);
 }
 
+function focusOfType({ figure }: Scene, type = ''): ReturnType<Figure['focusOf']> {
+  return figure?.focusOf(markKey.type(type));
+}
+
 interface Line extends Span {
   readonly share: number;
   readonly letter: string;
@@ -89,7 +96,8 @@ class Looks {
     const share = flown(scene, store, row);
     const ofSlot = slot.at(row) as number;
     const isOther = scene.focus !== 0 && ofSlot !== 0 && ofSlot !== scene.focus;
-    const look = isOther ? 2 : ofSlot === scene.focus && ofSlot !== 0 ? 1 : 0;
+    const named = focusOfType(scene, scene.styles[type.at(row) as number]?.type);
+    const look = isOther || named === 'out' ? 2 : named || (ofSlot === scene.focus && ofSlot !== 0) ? 1 : 0;
     const key =
       (type.at(row) as number) * 128 + colour * 16 + look * 4 + (share === 1 ? 0 : share === 0 ? 2 : 1);
     const letter = isLettered(scene, store, row) ? letterOf(number.at(row) as number, scene) : '';
@@ -103,6 +111,7 @@ class Looks {
     // Other slots come first and the focus slot last. Of a liar's messages, the first type is on top.
     const keys = [...this.batches.keys()].reverse().sort((a, b) => rank(a) - rank(b));
     for (const key of keys) this.drawBatch(ink, scene, key, this.batches.get(key) as Line[], crowded);
+    ink.pen.globalAlpha = 1;
     // Letters are drawn last, so that no arrow crosses them.
     const taken = new Set<number>();
     for (const key of keys.reverse()) drawLetters(ink, scene, this.batches.get(key) as Line[], taken);
@@ -115,7 +124,9 @@ class Looks {
     const [look, phase] = [(key >> 2) & 3, key & 3];
     const colour = palette[phase === 2 ? 'line' : (COLOURS[(key >> 4) & 7] ?? 'neutral')];
     pen.strokeStyle = colour;
-    pen.lineWidth = phase === 2 || look === 2 ? 1 : look === 1 ? 2 : 1.25;
+    const named = focusOfType(scene, style?.type);
+    pen.globalAlpha = named === 'out' ? PALE : 1;
+    pen.lineWidth = named === 'pointed' ? 3.5 : phase === 2 || look === 2 ? 1 : look === 1 ? 2 : 1.25;
     const dash = style?.hue === 'change' ? [6, 3] : style?.shape.startsWith('tag') === true ? [2, 3] : [];
     pen.setLineDash(phase === 2 && !crowded ? LATER_DASH : dash);
     pen.beginPath();

@@ -3,13 +3,14 @@
  * the axis.
  */
 import { ticks } from 'd3';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { inMs } from '../../format/names.ts';
-import { FATES } from '../scene/arrow-store.ts';
 import type { Era } from '../scene/eras.ts';
 import { laneMiddle } from '../scene/lanes.ts';
 import { firstAfter, firstFrom } from '../scene/mark-store.ts';
 import { horizonOf, type Scene, type Sight } from '../scene/scene.ts';
-import { FONT, type Ink, LINE, stacked, widthOf } from './ink.ts';
+import { drawPhases } from './draw-phases.ts';
+import { FONT, type Ink, widthOf } from './ink.ts';
 
 /** Minimum distance between two labels of the time axis, CSS px. */
 const TICK_ROOM = 84;
@@ -17,8 +18,10 @@ const TICK_ROOM = 84;
 export function drawGround(ink: Ink, scene: Scene, sight: Sight): void {
   drawBands(ink, scene);
   const folds = foldsInSight(ink, scene);
-  if (scene.axis.kind === 'steps') drawColumns(ink, scene, sight);
-  else drawTimes(ink, scene, folds);
+  const isSteps = scene.axis.kind === 'steps';
+  if (isSteps) drawColumns(ink, scene);
+  if (!isSteps && scene.figure === undefined) drawTimes(ink, scene, folds);
+  else if (sight.level !== 'columns') drawPhases(ink, scene, sight);
   drawLanes(ink, scene);
   drawFolds(ink, scene, folds);
 }
@@ -95,7 +98,9 @@ function drawLanes(ink: Ink, scene: Scene): void {
   pen.lineWidth = 1;
   for (const [lane, { end }] of lanes.all.entries()) {
     const across = laneMiddle(geometry, lane);
-    pen.strokeStyle = palette.line;
+    const focus = scene.figure?.focusOf(markKey.endpoint(end));
+    pen.lineWidth = focus === 'pointed' ? 3.5 : focus === 'in' ? 2 : 1;
+    pen.strokeStyle = pen.lineWidth > 1 ? palette.ink : palette.line;
     ink.stroke(geometry.head, across, geometry.along, across);
     for (const { from, to } of marks.downs.get(end) ?? []) {
       const a0 = Math.max(geometry.head, view.applyX(axis.moment(from)));
@@ -206,9 +211,8 @@ function drawTimes(
   }
 }
 
-/** One column per communication step, with the most frequent message type as its heading. */
-function drawColumns(ink: Ink, scene: Scene, sight: Sight): void {
-  const { geometry, view, palette, styles } = scene;
+/** One column per communication step. */
+function drawColumns(ink: Ink, { geometry, view, palette }: Scene): void {
   const { pen } = ink;
   if (view.k < 12) return;
   const first = Math.max(0, Math.ceil(view.invertX(geometry.head)));
@@ -220,38 +224,4 @@ function drawColumns(ink: Ink, scene: Scene, sight: Sight): void {
     const at = view.applyX(step);
     ink.stroke(at, geometry.top - 4, at, bottom);
   }
-  if (view.k < 40) return;
-  pen.font = FONT;
-  pen.fillStyle = palette.ink;
-  pen.textAlign = geometry.turned ? 'start' : 'center';
-  for (const [step, counts] of headings(scene, sight)) {
-    const type = counts.indexOf(Math.max(...counts));
-    const words = (styles[type]?.type ?? '').toLowerCase();
-    const at = view.applyX(step - 0.5);
-    // On a vertical axis the view's name takes the first line beside the lanes.
-    if (words === '' || at < geometry.head + (geometry.turned ? 30 : 8)) continue;
-    if (!geometry.turned && widthOf(pen, words) > view.k * 1.1) continue;
-    const lines = geometry.turned ? stacked(words) : [];
-    for (const [index, line] of lines.entries())
-      ink.text(line, at + 4 + (index - (lines.length - 1) / 2) * LINE, 2);
-    if (!geometry.turned) ink.text(words, at, 26);
-  }
-  pen.textAlign = 'start';
-}
-
-function headings({ arrows, live }: Scene, sight: Sight): Map<number, number[]> {
-  const steps = new Map<number, number[]>();
-  const count = (store: typeof arrows, row: number) => {
-    const { sentStep, endStep, type, fate } = store.columns;
-    const [sent, end] = [sentStep.at(row) as number, endStep.at(row) as number];
-    if (end !== sent + 1 && fate.at(row) !== FATES.indexOf('dropped')) return;
-    const counts = steps.get(sent + 1) ?? [];
-    const position = type.at(row) as number;
-    for (let index = counts.length; index <= position; index += 1) counts.push(0);
-    counts[position] = (counts[position] ?? 0) + 1;
-    steps.set(sent + 1, counts);
-  };
-  for (const row of sight.rows) count(arrows, row);
-  for (const row of sight.live) count(live, row);
-  return steps;
 }

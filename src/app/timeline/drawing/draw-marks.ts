@@ -110,6 +110,7 @@ function drawTimer(ink: Ink, scene: Scene, timer: Timer, offset: number): void {
   const across = laneMiddle(geometry, lanes.of(timer.lane)) + offset;
   const a0 = view.applyX(axis.moment(timer.from));
   const ended = timer.end !== null && timer.end.cursor <= scene.cursor ? timer.end : null;
+  if (scene.figure !== undefined && ended?.fired !== true) return;
   const deadline = axis.deadline(timer.until);
   const end = ended !== null ? axis.moment(ended) : deadline;
   const a1 = end === null ? geometry.along : view.applyX(end);

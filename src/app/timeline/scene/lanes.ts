@@ -78,6 +78,13 @@ export function geometryOf(
   return { along, across, turned, head, top, foot, pitch, scroll };
 }
 
+/** A figure has room above its lanes for the phases, and below them for the lengths of quiet stretches. */
+export function figureGeometry(width: number, height: number, lanes: number, turned: boolean): Geometry {
+  const { along, across, head, top } = geometryOf(width, height, lanes, turned, true, 0);
+  const foot = turned ? 8 : 16;
+  return { along, across, turned, head, top, foot, pitch: (across - top - foot) / lanes, scroll: 0 };
+}
+
 /** The middle of a lane, across the axis. */
 export function laneMiddle({ top, pitch, scroll }: Geometry, lane: number): number {
   return top + (lane + 0.5) * pitch - scroll;

@@ -65,10 +65,20 @@ export interface Scene {
   readonly focus: Slot;
   /** The views in the order in which they began. */
   readonly eras: readonly Era[];
+  /** Absent in the sandbox. */
+  readonly figure?: Figure | undefined;
   /** The replica whose knowledge is shown; absent for the true state. */
   readonly viewer?: number;
   /** In a local view: the slots of which it knows two values. */
   readonly lettered?: ReadonlySet<Slot>;
+}
+
+/** The diagram of a lesson or an embed. */
+export interface Figure {
+  /** It shows the run from this time on. */
+  readonly from: TimeUs;
+  /** Whether a mark is in the focus of the lesson, by its `markKey`. */
+  readonly focusOf: (key: string) => 'pointed' | 'in' | 'out' | undefined;
 }
 
 /** One message: a row of one of the two stores. */

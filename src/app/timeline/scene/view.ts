@@ -24,6 +24,8 @@ const CLOSEST = 400;
 const PLAYHEAD_AT = 0.75;
 /** Room before the first and after the last event, CSS px. */
 const MARGIN = 16;
+/** Room for the name of a state after the last event of a figure, CSS px. */
+const LAST_WORD = 28;
 
 /** Starts the visible part at `from` units. */
 export function viewFrom(from: number, scale: number, { head }: Geometry): View {
@@ -35,6 +37,19 @@ export function fitted(length: number, geometry: Geometry, widest: number): View
   const room = geometry.along - geometry.head - 2 * MARGIN;
   const scale = Math.min(widest, room / Math.max(1, length));
   return viewFrom(-MARGIN / scale, scale, geometry);
+}
+
+/** A figure shows at least and at most so many units. */
+const FIGURE_UNITS = { min: 5, max: 40 } as const;
+
+/**
+ * The stretch from `from` to the end fills the figure. Of a longer one, it shows what led to the playhead.
+ */
+export function figureView(from: number, length: number, playhead: number, geometry: Geometry): View {
+  const start = Math.max(0, Math.min(from, playhead), playhead - FIGURE_UNITS.max);
+  const units = Math.min(FIGURE_UNITS.max, Math.max(FIGURE_UNITS.min, length - start));
+  const scale = (geometry.along - geometry.head - MARGIN - LAST_WORD) / units;
+  return viewFrom(start - MARGIN / scale, scale, geometry);
 }
 
 /** The first view of a run: the last steps at a readable scale. */

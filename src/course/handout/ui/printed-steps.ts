@@ -1,7 +1,6 @@
 /** Plays all steps of a lesson, and draws the figure of each as the learner sees it before its question. */
 
 import { createElement } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
 import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { printOf } from '../../../app/studio/print.ts';
@@ -10,6 +9,7 @@ import type { Problem } from '../../../session/open/call.ts';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import type { PlayedStep } from '../../lessons/model/played.ts';
 import { playedStep } from '../../lessons/ui/lesson-actions.ts';
+import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 
 export interface PrintedStep extends PlayedStep {
   /** Counted from 1. */
@@ -34,7 +34,8 @@ export async function printedSteps(
       const { shot, slot, question } = step;
       const problem = await clipPlayerOf(page).open({ ...shot, from: shot.to });
       if (problem !== null) return problem;
-      await studio.show(createElement(Shown, { name: shot.show }), {
+      const title = place.outline.steps[number - 1]?.title;
+      await studio.show(createElement(StepPicture, { shot, beside: step.beside, title }), {
         isAsking: question !== null,
         pinnedSlot: slot,
         focus: shot.focus,

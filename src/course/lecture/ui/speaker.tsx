@@ -4,7 +4,6 @@
  */
 
 import { useEffect, useState } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
 import { ClipControls } from '../../../app/player/clip-controls.tsx';
 import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
@@ -16,6 +15,7 @@ import { answeredAt, cueAfter } from '../../lessons/model/cues.ts';
 import { shownOf, useStep } from '../../lessons/ui/lesson.tsx';
 import { choiceOf, type OpenStep, playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { Question } from '../../lessons/ui/question.tsx';
+import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 import { inBothWindows, useChannel } from './channel.ts';
 import { SpeakerClock } from './speaker-clock.tsx';
 import './speaker.css';
@@ -40,7 +40,8 @@ export function Speaker({ place, hall }: SpeakerProps) {
   const player = clipPlayerOf(usePage());
   useKeys(remoteKeys(walk));
   if (state === null) return <NotOpen door="learn" what="lecture" problem={problem} />;
-  const { caption, show } = shownOf(state, isMarked);
+  const shot = shownOf(state, isMarked);
+  const { caption } = shot;
   const { step, outline } = state.place;
   return (
     <main className="speaker" data-busy={busy}>
@@ -55,7 +56,7 @@ export function Speaker({ place, hall }: SpeakerProps) {
           <strong>{caption[0]}</strong> {caption[1]}
         </p>
         <div className="speaker-picture" inert>
-          <Shown name={show} />
+          <StepPicture shot={shot} beside={state.step.beside} title={outline.steps[step - 1]?.title} />
         </div>
         <Question
           open={state}

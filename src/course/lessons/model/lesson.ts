@@ -36,7 +36,7 @@ export interface Answer {
 
 const HEAD = ['says', 'minutes', 'chapter', 'number', 'protocol', 'cures', 'paper', 'licence', 'language'];
 const RUN = ['scenario', 'with', 'do', 'until', 'let', 'check', 'view', 'show', 'card'];
-const SINGLE = ['slot', 'note', 'terms', 'source'];
+const SINGLE = ['slot', 'beside', 'note', 'terms', 'source'];
 const ASIDE = [...SINGLE, 'notes'];
 
 export function readLesson(text: string): Lesson {

@@ -1,12 +1,15 @@
 /** A step of a lesson after the engine has played it: texts without blanks, and what each answer leads to. */
-
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 
 export interface PlayedStep {
   readonly shot: Shot;
   /** The slot that the ring shows; null follows the run. */
   readonly slot: number | null;
+  /** The picture of an earlier step, which stands beside this one's. */
+  readonly beside: Still | null;
   readonly note: string | null;
   /** The paragraphs for the speaker. */
   readonly notes: readonly string[];
@@ -14,6 +17,15 @@ export interface PlayedStep {
   /** Null if the step only tells. */
   readonly question: { readonly text: string; readonly isTask: boolean } | null;
   readonly answers: readonly PlayedAnswer[];
+}
+
+/** The last moment of a step, with all that its picture needs. */
+export interface Still {
+  readonly title: string;
+  readonly caption: string;
+  readonly focus: StepFocus | null;
+  readonly info: RunInfo;
+  readonly frame: Frame;
 }
 
 export interface PlayedAnswer {
@@ -36,6 +48,8 @@ export interface Shot {
   readonly highlights: readonly number[];
   readonly viewer: ReplicaId | null;
   readonly show: string;
+  /** A diagram begins at this time. */
+  readonly shownSince: TimeUs;
   /** The id of the message whose card is shown; null for none. */
   readonly card: string | null;
   /** A heading and the rest. */

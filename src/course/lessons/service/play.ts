@@ -17,6 +17,7 @@ import type { Variation } from '../../script/service/scenario.ts';
 import { holdsIn, playLines, type Scene, stretchOf, wordsIn } from '../../script/service/scene.ts';
 import { type Answer, checkLength, readLesson, type Step } from '../model/lesson.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
+import { type StepEnd, stillOf } from './beside.ts';
 import { answerFocus, stepFocus } from './focus/source.ts';
 import { decidedAt, highlightsOf } from './highlights.ts';
 
@@ -25,8 +26,9 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
   const { head, steps } = readLesson(text);
   await loadPack(single(head.lines, 'protocol')?.text);
   const variation = { ...asked, language: languageOf(head) };
-  let before: Scene | null = null;
+  const earlier: StepEnd[] = [];
   for (const step of steps) {
+    const before = earlier.at(-1)?.scene ?? null;
     const played: Scene | null = await playLines(
       step.scene,
       before && { ...before, since: 0, card: null },
@@ -40,8 +42,14 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
       throw new Mistake('expected an answer that the run makes right, found none', step.question.line);
     const [asides, answers] = [await asidesOf(step, played), ends.map(({ answer }) => answer)];
     const focus = await stepFocus(step, played, shot, asides.question);
-    yield { shot: { ...shot, focus }, ...asides, answers };
-    before = right?.end ?? played;
+    const beside = single(step.section.lines, 'beside');
+    const focused = { ...shot, focus };
+    yield { shot: focused, ...asides, answers, beside: beside ? stillOf(beside, earlier) : null };
+    earlier.push({
+      title: step.section.text,
+      scene: right?.end ?? played,
+      shot: right?.answer.shot ?? focused,
+    });
   }
 }
 
@@ -85,13 +93,13 @@ async function shotOf(
   line: Line,
   lines: readonly Line[],
 ): Promise<Omit<Shot, 'focus'>> {
-  const { run, cursor: to, viewer } = scene;
+  const { run, cursor: to, viewer, shownSince } = scene;
   const [show, card] = [scene.card?.withBoard ? 'board' : scene.show, scene.card?.id ?? null];
   const words = wordCount(line.text);
   if (words > limits.captionWords) throw expected(`at most ${limits.captionWords} words`, words, line.line);
   const caption = headingAndRest(await wordsIn(scene, line));
   const highlights = highlightsOf(scene, from, caption.join(' '), lines);
-  return { session: sessionFile(run.session), from, to, highlights, viewer, show, card, caption };
+  return { session: sessionFile(run.session), from, to, highlights, viewer, show, shownSince, card, caption };
 }
 
 async function asidesOf({ section: { lines }, notes, question }: Step, scene: Scene) {

@@ -1,7 +1,6 @@
 /** A lesson. In each step the learner predicts or acts, the run plays, and the caption explains. */
 
 import { type ReactNode, useLayoutEffect } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
 import { useHasSeen } from '../../../app/player/clip-controls.tsx';
 import { clipPlayerOf } from '../../../app/player/clip-player.ts';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
@@ -13,6 +12,7 @@ import { markedAt } from '../model/cues.ts';
 import type { PlayedAnswer, Shot } from '../model/played.ts';
 import { choiceOf, type OpenStep, openStep, runStep } from './lesson-actions.ts';
 import { Question } from './question.tsx';
+import { StepPicture } from './step-picture.tsx';
 import { walk } from './walk.ts';
 
 interface LessonProps {
@@ -26,7 +26,7 @@ export function Lesson({ place, tool }: LessonProps) {
   const { state, problem, busy, change, isMarked } = useStep(place);
   if (state === null) return <NotOpen door="learn" what="lesson" problem={problem} />;
   const { step, chosen, ran } = state;
-  const { caption, show } = shownOf(state, isMarked);
+  const shot = shownOf(state, isMarked);
   const { choose, run, again } = place.presenting ? inAddress(place, state) : inState(place, change);
   const before = place.step > 1 ? () => replacePlace({ ...place, step: place.step - 1 }) : null;
   // The label of the button must not tell early that an act fails.
@@ -35,7 +35,7 @@ export function Lesson({ place, tool }: LessonProps) {
   return (
     <LessonFrame
       place={{ ...place, cue: { step: place.step, choice: choiceOf(state, chosen), ran: ran !== null } }}
-      caption={caption}
+      caption={shot.caption}
       task={<Question open={state} isMarked={isMarked} onChoose={choose} />}
       back={ran === null ? before : again}
       main={
@@ -47,8 +47,10 @@ export function Lesson({ place, tool }: LessonProps) {
       tool={tool}
       busy={busy}
     >
-      <Shown
-        name={show}
+      <StepPicture
+        shot={shot}
+        beside={step.beside}
+        title={place.outline.steps[state.place.step - 1]?.title}
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }

@@ -1,6 +1,6 @@
 /** Plays the lines of a file that make and move a run. A scene is a value, so that answers can branch off. */
 import { shownNames } from '../../../assembly/figures.ts';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { limits as sessionLimits } from '../../../session/limits.ts';
 import { openingCursor } from '../../../session/playback/moves.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
@@ -28,6 +28,8 @@ export interface Scene extends Place, Context {
   readonly viewer: ReplicaId | null;
   /** `both`, `ring`, `board`, or a figure of a lab. */
   readonly show: string;
+  /** The time at which a diagram begins. */
+  readonly shownSince: TimeUs;
   /** It lasts until the end of its step, or of its run. */
   readonly card?: ShownCard | null;
 }
@@ -48,7 +50,10 @@ const effects: Readonly<Record<string, (text: string, scene: Scene) => Promise<P
     throw new Mistake(`expected that '${text}', found that it does not hold at this moment of the run`);
   },
   view: async (text, { run }) => ({ viewer: text === 'all' ? null : replicaIn(text, run) }),
-  show: async (text) => ({ show: oneOf('a picture', shownNames, text) }),
+  async show(text, { run, cursor }) {
+    if (text !== 'diagram from here') return { show: oneOf('a picture', shownNames, text), shownSince: 0 };
+    return { show: 'diagram', shownSince: run.recording.log.index.timeOf(Math.max(0, cursor - 1)) };
+  },
   card: async (text, scene) => ({ card: cardIn(text, scene, scene.viewer) }),
 };
 
@@ -103,7 +108,17 @@ async function opened(line: Line, withs: readonly Line[], variation: Variation, 
   await loadLabs(run);
   const cursor = await openingCursor(run);
   const { names = new Map(), show = 'both' } = before ?? {};
-  return { run, cursor, names, since: 0, opened: cursor, viewer: null, show, language: variation.language };
+  return {
+    run,
+    cursor,
+    names,
+    since: 0,
+    opened: cursor,
+    viewer: null,
+    show,
+    shownSince: 0,
+    language: variation.language,
+  };
 }
 
 function withsAfter(lines: readonly Line[], at: number): readonly Line[] {

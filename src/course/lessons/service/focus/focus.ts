@@ -6,6 +6,7 @@ import { expected } from '../../../script/model/mistake.ts';
 import { atLine } from '../../../script/service/at-line.ts';
 import { filled } from '../../../script/service/blanks.ts';
 import { type Scene, stretchOf } from '../../../script/service/scene.ts';
+import { diagramFocus } from './diagram.ts';
 import { marksOfLine } from './line.ts';
 import type { PictureMark } from './marks.ts';
 import type { ResolvedName } from './names.ts';
@@ -36,7 +37,7 @@ export async function focusOf(scene: Scene, source: FocusSource): Promise<StepFo
   const { caption, question = '', context, line } = source;
   if (line?.text === 'nothing' || run.session.scenario.hidden !== undefined) return null;
   if (!PICTURES.includes(show)) {
-    if (line === undefined) return null;
+    if (line === undefined) return show === 'diagram' ? diagramFocus(scene, caption) : null;
     throw expected('the ring, the board or the votes for "focus:"', show, line.line);
   }
   // A claim may say what the viewer cannot know, or who is the liar that the votes alone do not name.

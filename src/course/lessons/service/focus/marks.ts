@@ -45,17 +45,25 @@ export function hasRing(show: string): boolean {
 
 export function messageMark(flight: Flight, frame: Frame, styles: readonly MessageStyle[]): PictureMark {
   const { type, digest } = flight.summary;
-  const hue = styles.find((style) => style.type === type)?.hue.replace(/\d/, '');
   const letter = frame.contested.find((value) => value.digest === digest)?.letter;
-  const words = [type.toLowerCase(), hue === 'proposal' || hue === 'vote' ? hue : undefined, letter];
   return {
     key: markKey.message(flight.id),
     kind: 'message',
     owners: [flight.from, flight.to],
     label: type,
-    names: [type, ...words.filter((word) => word !== undefined), flight.idle ? 'heartbeat' : ON_ITS_WAY],
+    names: [
+      ...typeNames(type, styles),
+      ...(letter === undefined ? [] : [letter]),
+      flight.idle ? 'heartbeat' : ON_ITS_WAY,
+    ],
     isMinor: flight.idle,
   };
+}
+
+/** "PREPARE", "prepare" and "vote". */
+export function typeNames(type: string, styles: readonly MessageStyle[]): string[] {
+  const role = styles.find((style) => style.type === type)?.hue.replace(/\d/, '');
+  return [type, type.toLowerCase(), ...(role === 'proposal' || role === 'vote' ? [role] : [])];
 }
 
 function endpointMark(id: Endpoint, roles: readonly string[]): PictureMark {

@@ -1,0 +1,7 @@
+/** The figure of the papers, which loads when a lesson or an embed first shows it. */
+import { lazyPart } from '../widgets/lazy-part.tsx';
+
+export const DiagramFigure = lazyPart(
+  () => import('./figure.tsx'),
+  (module) => module.DiagramFigure,
+);

@@ -1,0 +1,84 @@
+/** Points at a message of the diagram, with the arrow keys or with the pointer. */
+import { type KeyboardEvent, useState } from 'react';
+import { laneMarkWords } from '../../session/history/text/marks.ts';
+import { onArrows } from '../widgets/arrows.ts';
+import type { DiagramLayer } from './drawing/diagram-layer.ts';
+import { type Hit, rowWords } from './drawing/hit.ts';
+import type { RowRef, Scene } from './scene/scene.ts';
+import { movesView, neighbour, onOtherLane, outermost } from './walk.ts';
+
+interface WalkerProps {
+  readonly layer: React.RefObject<DiagramLayer | null>;
+  readonly words: string;
+  readonly onEnter: (scene: Scene, row: number) => void;
+  readonly children: React.ReactNode;
+}
+
+/** The tab stop. The message reached with the keys is highlighted and announced. */
+export function Walker({ layer, words, onEnter, children }: WalkerProps) {
+  const [walk, setWalk] = useState<RowRef | null>(null);
+  const [said, setSaid] = useState('');
+  const walkTo = (find: typeof neighbour) => (by: 1 | -1) => {
+    const scene = layer.current?.current()?.scene;
+    const to = scene === undefined ? null : find(scene, walk, by);
+    if (scene === undefined || to === null) return;
+    setWalk(to);
+    setSaid(rowWords(scene, to));
+    layer.current?.reveal(to);
+    layer.current?.point(to);
+  };
+  const walkByKey = onArrows({ x: walkTo(neighbour), y: walkTo(onOtherLane), ends: walkTo(outermost) });
+  const onKeyDown = (event: KeyboardEvent) => {
+    walkByKey(event);
+    const scene = layer.current?.current()?.scene;
+    if (layer.current === null || scene === undefined || event.defaultPrevented) return;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === 'Enter' && walk !== null) onEnter(scene, walk.row);
+    else if (event.key === 'Escape' && walk !== null) {
+      setWalk(null);
+      setSaid('');
+      layer.current.point(null);
+    } else if (scene.figure !== undefined || !movesView(layer.current, event.key, scene.geometry.along))
+      return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      className="timeline-walk"
+      role="application"
+      aria-label={words}
+      data-arrows
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: keys walk it.
+      tabIndex={0}
+      onKeyDown={onKeyDown}
+      onBlur={() => layer.current?.point(null)}
+    >
+      {children}
+      <output className="visually-hidden" aria-live="polite" aria-label="Message in the diagram">
+        {said}
+      </output>
+    </div>
+  );
+}
+
+export function showTip(tip: HTMLOutputElement | null, layer: DiagramLayer, hit: Hit | null, zoom = 1): void {
+  const scene = layer.current()?.scene;
+  if (tip === null || scene === undefined) return;
+  layer.point(hit?.kind === 'row' ? hit.ref : null);
+  tip.hidden = hit === null;
+  if (hit === null) return;
+  tip.textContent =
+    hit.kind === 'row' ? rowWords(scene, hit.ref) : hit.kind === 'mark' ? laneMarkWords(hit.mark) : hit.words;
+  const { turned, along, across } = scene.geometry;
+  const onScreen = (a: number, c: number): readonly [number, number] =>
+    turned ? [c * zoom, a * zoom] : [a * zoom, c * zoom];
+  const [x, y] = onScreen(hit.along, hit.across);
+  const [width, height] = onScreen(along, across);
+  const onRight = x < width * 0.6;
+  tip.style.left = onRight ? `${x + 12}px` : '';
+  tip.style.right = onRight ? '' : `${width - x + 12}px`;
+  const above = y > height * 0.55;
+  tip.style.top = above ? '' : `${y + 14}px`;
+  tip.style.bottom = above ? `${height - y + 10}px` : '';
+}

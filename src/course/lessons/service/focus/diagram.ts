@@ -1,0 +1,48 @@
+/** The focus of a space-time diagram: the types of message and the lanes that the caption names. */
+import { markKey, type StepFocus } from '../../../../session/frames/step-focus.ts';
+import { frameAt } from '../../../script/service/reading.ts';
+import { type Scene, stretchOf } from '../../../script/service/scene.ts';
+import { marksOf, type PictureMark, typeNames } from './marks.ts';
+import { namesIn } from './names.ts';
+
+export function diagramFocus(scene: Scene, caption: string): StepFocus {
+  const { run, cursor, viewer } = scene;
+  const styles = run.assembly.manifest.messages;
+  const sent = new Set([...run.recording.log.work.sentUpTo(cursor)].map(({ type }) => type));
+  const types = styles.map(
+    ({ type }): PictureMark => ({
+      key: markKey.type(type),
+      kind: 'message',
+      owners: [],
+      label: type,
+      names: typeNames(type, styles),
+    }),
+  );
+  // One replica does not know who lies, or what the others have sent.
+  const lanes = marksOf(frameAt(stretchOf(scene)), viewer === null ? 'ring' : 'votes', styles).filter(
+    ({ kind }) => kind === 'endpoint',
+  );
+  const drawn = [...lanes, ...types.filter(({ label }) => viewer !== null || sent.has(label))];
+  const names = namesIn(
+    caption,
+    drawn,
+    styles.map(({ type }) => type),
+  ).map(({ at, text, name }) => ({
+    at,
+    text,
+    marks: drawn.filter((mark) => mark.names.includes(name)).map(({ key }) => key),
+  }));
+  const chosen = drawn.filter(({ key }) => names.some(({ marks }) => marks.includes(key)));
+  // A mark is pale only beside one of its kind that is in focus.
+  const compared = drawn.filter((mark) => chosen.some(({ kind }) => kind === mark.kind));
+  return {
+    cursor,
+    marks: Object.fromEntries(compared.map((mark) => [mark.key, chosen.includes(mark)])),
+    names,
+    words: chosen.length === 0 ? '' : `In focus: ${chosen.map(({ label }) => label).join(', ')}.`,
+    arrived: [],
+    columns: [],
+    part: null,
+    unused: [],
+  };
+}

@@ -1,0 +1,50 @@
+/** The lines `show: diagram` and `beside:`. */
+import { expect, it } from 'vitest';
+import { markKey } from '../../src/session/frames/step-focus.ts';
+import { played } from '../support/course.ts';
+
+const lesson = (...lines: string[]) => played(['# Figures', ...lines].join('\n'));
+const START = ['## First', 'scenario: first-light', 'until: R1 gets PRE-PREPARE'];
+
+it('a diagram begins with its run, or at its line', async () => {
+  const steps = await lesson(
+    ...[...START, 'show: diagram', 'say: All.'],
+    ...['## Later', 'show: diagram from here', 'until: c0 is answered', 'say: The rest.'],
+    ...['## Again', 'scenario: first-light', 'say: All.'],
+  );
+  expect(steps.map(({ shot }) => [shot.show, shot.shownSince])).toEqual([
+    ['diagram', 0],
+    ['diagram', 40_000],
+    ['diagram', 0],
+  ]);
+});
+
+it('a diagram has the types and the lines in focus that its caption names', async () => {
+  const [{ shot }] = await lesson(...START, 'show: diagram', 'say: R1 sends a PREPARE, and no COMMIT yet.');
+  const { type, endpoint } = markKey;
+  expect(shot.focus.marks).toMatchObject({
+    [type('PREPARE')]: true,
+    [type('PRE-PREPARE')]: false,
+    [endpoint(1)]: true,
+    [endpoint(0)]: false,
+  });
+  expect(shot.focus.marks).not.toHaveProperty([type('COMMIT')]);
+});
+
+it('an earlier step stands beside a later one, with its own run', async () => {
+  const [first, second] = await lesson(
+    ...[...START, 'say: PBFT.'],
+    ...['## Second', 'beside: First', 'scenario: first-light', 'with: 7 replicas', 'say: More.'],
+  );
+  expect(first.beside).toBeNull();
+  expect(second.beside).toMatchObject({
+    title: 'First',
+    info: { replicas: 4 },
+    frame: { cursor: first.shot.to },
+  });
+  expect(second.beside.frame.board.rows).not.toEqual([]);
+});
+
+it('refuses a step beside that does not come earlier, with its line', async () => {
+  await expect(lesson(...START, 'beside: First', 'say: PBFT.')).rejects.toThrow(/earlier step.*line 5/);
+});
