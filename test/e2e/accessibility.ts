@@ -9,7 +9,7 @@ import { launchBrowser } from '../../scripts/launch-browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { EDITION } from '../../src/core/scenario/edition.ts';
 import { labs } from '../../src/labs/labs.ts';
-import { layoutFaults } from './support/layout-faults.ts';
+import { lostText, SPACING } from './support/spacing.ts';
 
 const { values } = readFlags(
   `node scripts/run-ts.mjs test/e2e/accessibility.ts [--only PATTERN] [--pictures FOLDER]
@@ -32,9 +32,6 @@ const SCREENS = [
 ];
 const WINDOW = { width: 1280, height: 1024 };
 const MAX_STOPS = 30;
-/** The values of criterion 1.4.12. */
-const SPACING = `* { line-height: 1.5 !important; letter-spacing: 0.12em !important;
-  word-spacing: 0.16em !important } p { margin-bottom: 2em !important }`;
 
 const CHECKS: Readonly<Record<string, (page: Page, name: string) => Promise<readonly string[]>>> = {
   axe: (page) =>
@@ -77,11 +74,10 @@ const CHECKS: Readonly<Record<string, (page: Page, name: string) => Promise<read
   },
 };
 
-/** What can be scrolled to is not lost. */
 async function unreadable(page: Page): Promise<readonly string[]> {
   await page.evaluate(() => document.querySelector('.screen')?.scrollTo(0, 0));
   await page.waitForTimeout(300);
-  return (await layoutFaults(page)).filter((fault) => /^(cut off|overlap|scrolls sideways)/.test(fault));
+  return lostText(page);
 }
 
 /** Runs in the page. Null when the focus has left the screen. */
