@@ -77,6 +77,8 @@ async function bundled(entry) {
     // As the page's bundler does: the "main" file of jsonc-parser has `require` calls that no bundler
     // follows.
     resolve: { mainFields: ['module', 'main'] },
+    // Playwright reads its own files from where it is installed.
+    external: ['@playwright/test'],
     logLevel: 'warn',
     // The last two follow an `import()` that has the name of a lab in its path, as the page's bundler does.
     plugins: [

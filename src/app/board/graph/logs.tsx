@@ -1,6 +1,8 @@
 /** The graph unrolled: the end of a log as one line of blocks. Equal places stand below each other. */
+
 import { counted } from '../../../core/text/names.ts';
 import type { GraphBoard, GraphRow } from '../../../session/frames/board.ts';
+import { textWidth } from '../parts/measure.ts';
 import { endHead, endWidth, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
 import { type GraphLayout, LOG, WIDE, widthOf } from './layout.ts';
@@ -27,15 +29,18 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
     const y = logsTop + index * LOG * font + 0.75 * font;
     const isLast = index === rows.length - 1;
     const more = hidden > 0 && isLast && !shape.isNarrow ? ` (${counted(hidden, 'replica')} not shown)` : '';
+    const [name, note] = [`Log of ${standingWords(row)}`, row.log.length === 0 ? ': empty' : more];
+    const head = endHead(board.account, { isTight: shape.isNarrow });
+    const hasHead = textWidth(name, small, true) + textWidth(note + head, small) + small <= end;
     return (
       <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
         <text y={y} fontSize={small}>
-          <tspan className="board-strong">{`Log of ${standingWords(row)}`}</tspan>
-          {row.log.length === 0 ? ': empty' : more}
+          <tspan className="board-strong">{name}</tspan>
+          {note}
         </text>
-        {index === 0 && (
+        {index === 0 && hasHead && (
           <text x={end - 0.5 * small} y={y} fontSize={small} textAnchor="end" className="board-muted">
-            {endHead(board.account, { isTight: shape.isNarrow })}
+            {head}
           </text>
         )}
         <RowEndView row={row} x={end} y={y} font={small} {...shape} />

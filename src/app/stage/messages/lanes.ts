@@ -53,6 +53,12 @@ export function wagonsOf(flights: readonly Flight[]): ReadonlyMap<string, Wagon>
   );
 }
 
+/** On a link with a stack, all marks count as sent at once. So they stand in line, and not side by side. */
+export function asTrains(stacks: readonly (readonly [Flight, ...Flight[]])[]): readonly Flight[] {
+  const piled = new Set(stacks.filter(({ length }) => length > 1).map(([first]) => firstLink(first)));
+  return stacks.map(([first]) => (piled.has(firstLink(first)) ? { ...first, sentAt: 0 } : first));
+}
+
 function firstLink({ from, via, to }: Flight): string {
   return `${from}>${via?.[0]?.replica ?? to}`;
 }

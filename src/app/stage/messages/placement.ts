@@ -14,7 +14,7 @@ import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { bearers, type Track } from './bearers.ts';
 import { type Groups, groupsOf } from './groups.ts';
-import { lanesOf, wagonsOf } from './lanes.ts';
+import { asTrains, lanesOf, wagonsOf } from './lanes.ts';
 import type { Mark } from './mark.ts';
 import { spread } from './spread.ts';
 import { WAVE_SHARE, type Walker, type When, walk, walkerOf } from './walker.ts';
@@ -78,7 +78,7 @@ export function castOf(scene: Omit<Scene, keyof When>): Cast {
   const { stacks, waves: groups } = groupsOf(scene, ({ summary }) =>
     letterOfMessage(frame, scene.letters, summary),
   );
-  const single = stacks.map(([first]) => first);
+  const single = asTrains(stacks);
   const isUsualStack = usualCounts(stacks);
   const nextIn = counter();
   const gate = frame.inFlight[0]?.to;
