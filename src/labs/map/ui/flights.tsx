@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { useMessageColour } from '../../../app/parts/value-chip.tsx';
-import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { MessageMark } from '../../../app/widgets/marks.tsx';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
@@ -17,6 +17,7 @@ interface FlightsProps {
 
 export function Flights({ flights, atlas, tokens }: FlightsProps) {
   const { clock } = usePage();
+  const { select } = useActions();
   const layer = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const marks = layer.current?.querySelectorAll('span');
@@ -33,7 +34,7 @@ export function Flights({ flights, atlas, tokens }: FlightsProps) {
   return (
     <div ref={layer} aria-hidden="true">
       {flights.map(({ id, summary }) => (
-        <span key={id} className="map-flight">
+        <span key={id} className="map-flight" onPointerDown={() => select({ kind: 'message', id })}>
           <FlightMark summary={summary} />
         </span>
       ))}

@@ -1,5 +1,6 @@
 /** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
 import { useMemo } from 'react';
+import { PictureCard, useOpenCard } from '../../../app/card/open-card.ts';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
 import { RunControls } from '../../../app/player/player.tsx';
 import { usePlayed } from '../../../app/player/use-played.ts';
@@ -22,13 +23,15 @@ export function MapPlayer({ placement, run }: MapPlayerProps) {
   const isOpen = usePlayed({ source, at: run.cursor, autoplay: true, speed: speedOf(run) });
   const frame = useUi((state) => (isOpen ? state.frame : null));
   const done = stepsDone(run, frame?.at ?? -1);
+  const card = useOpenCard();
+  const standings = <Standings run={run} frame={frame} />;
   return (
     <section className="player" aria-label="Run">
       <NoticeFor control="scenario" />
       <p className="lab-caption">{momentWords(run, frame?.at ?? run.start)}</p>
       <div className="map-picture">
         <World {...{ placement, run, frame, done }} />
-        <Standings run={run} frame={frame} />
+        {card === null ? standings : <PictureCard id={card}>{standings}</PictureCard>}
       </div>
       <RunControls from={run.cursor} />
     </section>

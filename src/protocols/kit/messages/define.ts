@@ -70,6 +70,9 @@ export function defineMessages<T extends MessageType>(
     expectAmong(shapes, looks.shape, `a shape for ${type}`);
     expectAmong(hues, looks.hue, `a hue for ${type}`);
     invariant(looks.says && looks.text, `expected "says" and "text" for ${type}, found one missing`);
+    const templates = Object.values({ ...looks.card?.lines, ...looks.card?.rows });
+    const other = templates.find((template) => typeof template !== 'string');
+    invariant(other === undefined, `expected texts in the card of ${type}, found a ${typeof other}`);
   }
   const lacks = (name: string) => !types.some(({ type }) => type === name);
   const all = [
