@@ -126,7 +126,7 @@ function Part({ part, isBrief }: { readonly part: CardPart; readonly isBrief: bo
       {letter !== null && <ValueChip name={letter} />}
       {letter === null || isBlock
         ? ` ${words}`
-        : !isBrief && words && <span className="card-muted"> {words}</span>}
+        : !isBrief && words && <span className="card-muted"> ({words})</span>}
       {isForged && <strong className="card-tag">forged</strong>}
     </>
   );

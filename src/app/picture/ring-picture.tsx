@@ -35,7 +35,7 @@ export function RingPicture({ board, children, ...gestures }: RingPictureProps) 
           data-figure={board ? 'Ring and board' : undefined}
         >
           <div className="picture-ring">
-            <Stage isAlone={!board || card !== null} />
+            <Stage isAlone={!board} hasCard={card !== null} />
             {children}
           </div>
           {beside && <div className="picture-board">{beside}</div>}

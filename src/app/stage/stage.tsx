@@ -49,8 +49,12 @@ const MessageMenu = lazyPart(
   (module) => module.MessageMenu,
 );
 
-/** @param isAlone true if no board stands beside it */
-export function Stage({ isAlone }: { readonly isAlone: boolean }) {
+type StageProps = Pick<Telling, 'hasCard'> & {
+  /** True if no board stands beside it. */
+  readonly isAlone: boolean;
+};
+
+export function Stage(props: StageProps) {
   const frame = useShownFrame();
   const info = useUi((state) => state.info);
   const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
@@ -75,7 +79,9 @@ export function Stage({ isAlone }: { readonly isAlone: boolean }) {
   return (
     <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
       {isLoading && <Loading />}
-      {frame !== null && info !== null && layout !== null && <Drawn {...{ frame, info, layout, isAlone }} />}
+      {frame !== null && info !== null && layout !== null && (
+        <Drawn {...{ frame, info, layout }} {...props} />
+      )}
     </section>
   );
 }
@@ -93,7 +99,7 @@ function useShownFrame(): Frame | null {
   );
 }
 
-function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }) {
+function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) {
   const { frame, info, layout } = scene;
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
@@ -106,6 +112,7 @@ function Drawn({ isAlone, ...scene }: StageScene & { readonly isAlone: boolean }
     keepsVotes: pinned !== null || shownBroken(frame) !== null,
     // A local view needs all its words, also without a board.
     isAlone: isAlone && frame.viewer === undefined,
+    hasCard,
     yours,
     operators: info.operators,
     unused: useUnused(),

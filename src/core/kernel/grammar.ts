@@ -27,7 +27,7 @@ export interface MessageShape {
 /**
  * The words on the card of a message. In a template, `{slot}` shows a field, `{proposal.slot}` a field inside
  * it, `{value}` what the message speaks for, and `{signers}` all who signed a part of it.
- * `{accepted|nothing}` gives the words for an empty list or for null, and `{ok|refused|stored}` those for
+ * `{accepted|nothing}` gives the words for an empty list, null or 0, and `{ok|refused|stored}` those for
  * false and true.
  */
 export interface CardLayout {

@@ -21,6 +21,7 @@ test(
       await expect(card(page)).toHaveAccessibleName(/NEW-VIEW.*R1.*R2/);
       await expect(card(page).locator('.value-chip').first()).toHaveText('B');
       await expect(card(page).locator('.is-false, .is-honest, footer')).toHaveCount(0);
+      await expect(page.locator('.stage text', { hasText: 'executed' })).toHaveCount(1);
       await pressInLesson(page);
       await expect(card(page).locator('.is-false .value-chip')).toHaveText('B');
       await expect(card(page).locator('.is-honest .value-chip')).toHaveText('A');

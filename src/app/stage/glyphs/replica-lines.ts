@@ -27,6 +27,8 @@ export interface Telling {
   readonly keepsVotes: boolean;
   /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
+  /** True if a card hides the board. The ring then says who has executed the slot. */
+  readonly hasCard?: boolean;
   /** The details that a lesson's step leaves out. */
   readonly unused?: readonly string[];
   /** The replicas that the visitor plays. */
@@ -47,7 +49,7 @@ export function replicaLines(replica: ReplicaFrame, telling: Telling): Line[] {
     ...troubles,
     heard === undefined ? null : heardLine(heard),
     wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
-    balanceLine(replica, telling),
+    balanceLine(replica, telling) ?? executedLine(replica, telling),
     glyph && lockLine(glyph, telling),
     decidedLine(replica, telling.frame) ?? (voter && votesLine(voter, telling)),
     memberLine(replica, telling),
@@ -106,6 +108,17 @@ function balanceLine(
     forms: [`${board?.account}: ${balance}`, `${board?.account}:\n${balance}`, balance],
     tone: 'strong',
   };
+}
+
+/** "executed A" */
+function executedLine(
+  { id, glyph }: ReplicaFrame,
+  { frame: { board }, slot, hasCard }: Telling,
+): Line | null {
+  if (!hasCard || board?.kind !== 'logs' || (glyph?.executedSlot ?? 0) < slot) return null;
+  const column = board.columns.findIndex((each) => each.slot === slot);
+  const letter = board.rows.find((row) => row.replicas.includes(id))?.cells[column]?.letter;
+  return letter ? { forms: [`executed ${letter}`, `executed\n${letter}`], tone: 'strong' } : null;
 }
 
 /** True for a replica that is down while a running one still follows it, or that led by its own disk. */

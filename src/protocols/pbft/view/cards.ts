@@ -13,10 +13,10 @@ export const cards = {
   viewChange: {
     lines: {
       'It reports': '{prepared|nothing prepared}',
-      'Its checkpoint': 'after slot {stableSlot}',
+      'Stable up to slot': '{stableSlot|}',
       'Proof of that': '{checkpoints|}',
     },
     rows,
   },
-  newView: { lines: { 'It proposes': '{proposals|nothing again}', 'Its proof': '{changes}' }, rows },
+  newView: { lines: { 'It proposes': '{proposals|nothing}', 'Its proof': '{changes}' }, rows },
 };

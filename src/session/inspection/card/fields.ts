@@ -41,7 +41,7 @@ export function filled(reader: Reader, template: string, scope: Scope): readonly
 }
 
 export function isEmpty(value: unknown): boolean {
-  return value === null || value === false || (Array.isArray(value) && value.length === 0);
+  return Array.isArray(value) ? value.length === 0 : value === null || value === false || value === 0;
 }
 
 function blankParts(reader: Reader, scope: Scope, path: string): readonly CardPart[] {

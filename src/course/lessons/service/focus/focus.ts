@@ -1,5 +1,6 @@
 /** Derives the focus of a caption from its names, its blanks and its claims, or takes it from `focus:`. */
 import { markKey, type StepFocus } from '../../../../session/frames/step-focus.ts';
+import { messageAt } from '../../../../session/inspection/inspect-message.ts';
 import { headingAndRest } from '../../../script/model/caption.ts';
 import type { Line } from '../../../script/model/lines.ts';
 import { expected } from '../../../script/model/mistake.ts';
@@ -96,11 +97,14 @@ function sentencesOf(text: string, at = 0): { readonly text: string; readonly at
   return [{ text: text.slice(0, end), at }, ...(rest === '' ? [] : sentencesOf(rest, at + end))];
 }
 
-/** The message of the step's card, with its sender and its receiver. */
-function cardMarks({ card }: Scene, { marks, arrived }: Picture): PictureMark[] {
-  const message = card && [...marks, ...arrived.keys()].find(({ key }) => key === markKey.message(card.id));
-  const ends = message ? message.owners.map(markKey.endpoint) : [];
-  return message ? [message, ...marks.filter(({ key }) => ends.includes(key))] : [];
+/** The message of the step's card, its sender and its receiver, and the block that it is about. */
+function cardMarks({ card, run, cursor }: Scene, { marks, arrived }: Picture): PictureMark[] {
+  const found = card && messageAt(run, cursor, card.id);
+  if (!found) return [];
+  const { from, to, message } = found.envelope;
+  const block = markKey.block(run.assembly.manifest.summary(message).digest ?? '');
+  const keys = [markKey.message(card.id), markKey.endpoint(from), markKey.endpoint(to), block];
+  return [...marks, ...arrived.keys()].filter(({ key }) => keys.includes(key));
 }
 
 /** The last refusal of each replica, of the types that these texts name if they name any. */
