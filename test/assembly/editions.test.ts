@@ -3,9 +3,12 @@
  */
 
 import { describe, expect, it } from 'vitest';
+import { findScenario } from '../../src/assembly/catalogue/catalogue.ts';
+import { correctedSince } from '../../src/assembly/catalogue/editions.ts';
 import { known } from '../../src/assembly/known.ts';
 import { loadedFrom } from '../../src/cli/load-link.ts';
 import { EDITION } from '../../src/core/scenario/edition.ts';
+import type { Scenario } from '../../src/core/scenario/types.ts';
 import { parseFile } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { sim } from '../support/cli/fake-cli.ts';
@@ -118,4 +121,13 @@ it('the command line names corrections on standard error alone', async () => {
   const { out, err } = await sim(['run', 'old.json', '--json'], { 'old.json': file });
   expect(err).toContain('how it catches up');
   expect(JSON.parse(out)).toMatchObject({ scenario: 'long-crash' });
+});
+
+it('the reading of nested values concerns only rows from a JSON file', () => {
+  const run = findScenario('first-light', known) as Scenario;
+  const corrections = (source: string) =>
+    correctedSince(3, { ...run, workload: { ...run.workload, source } });
+  expect(['file:a.json', 'file:a.csv', 'inline'].map((source) => corrections(source).length)).toEqual([
+    1, 0, 0,
+  ]);
 });

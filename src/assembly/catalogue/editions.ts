@@ -216,6 +216,10 @@ const editions: readonly Edition[] = [
         what: 'that a run goes on until a lost leader is replaced',
         concerns: (run) => ['raft', 'paxos'].includes(run.protocol.id) && canLoseLeader(run),
       },
+      {
+        what: 'how objects and lists are read in a JSON file of rows',
+        concerns: ({ workload }) => /^file:.*\.json$/i.test(workload.source),
+      },
     ],
   },
 ];

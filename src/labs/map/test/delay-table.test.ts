@@ -173,3 +173,14 @@ it('reads 250 places', () => {
   const { ms, notices, cities: found } = read([['', ...names], ...rows].join('\n'));
   expect([found.length, ms(names[249] ?? '', names[1] ?? ''), notices]).toEqual([250, 275, {}]);
 });
+
+it('a list in a cell of a JSON matrix is no number with a comma', () => {
+  const matrix = (cell: unknown): string =>
+    JSON.stringify([
+      ['', 'Paris', 'Tokyo'],
+      ['Paris', 0, cell],
+      ['Tokyo', cell, 0],
+    ]);
+  expect(readDelayFile(matrix('225,5')).reading?.ok).toBe(true);
+  expect(readDelayFile(matrix([225, 5])).reading?.ok).toBe(false);
+});
