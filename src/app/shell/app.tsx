@@ -10,6 +10,7 @@ import { PageContext, type Pages, usePage } from '../store/hooks/use-store.ts';
 import { useApplyTheme } from '../store/hooks/use-theme.ts';
 import { Bar } from './bar/bar.tsx';
 import { SCREENS } from './screens.ts';
+import './low-window.css';
 export function App({ start, ...pages }: Pages & { readonly start?: ReactNode }) {
   const screen = screenOf(useHash());
   const page = screen === 'sandbox' ? pages.sandbox : pages.player;

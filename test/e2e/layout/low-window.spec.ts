@@ -1,0 +1,47 @@
+/** A phone on its side, and a laptop at a zoom of 200 %: every picture is seen whole, without scrolling. */
+import { expect, type Page } from '@playwright/test';
+import { labs } from '../../../src/labs/labs.ts';
+import { resize, stillBox, surplusWidth } from '../support/geometry.ts';
+import { journeyOnNewPage, test } from '../support/journey.ts';
+import { button } from '../support/page.ts';
+import { visit } from '../support/screens.ts';
+
+const WINDOWS = [
+  [750, 342],
+  [683, 340],
+  [844, 390],
+] as const;
+
+test.use({ hasTouch: true });
+
+async function expectWhole(page: Page, hash: string, figure: string, control?: string): Promise<void> {
+  await visit(page, hash);
+  for (const [width, height] of WINDOWS) {
+    await resize(page, width, height);
+    const where = `${hash} at ${width} x ${height}`;
+    expect((await stillBox(page.locator(figure))).height, where).toBeGreaterThanOrEqual(160);
+    await expect(page.locator(figure), where).toBeInViewport({ ratio: 0.99 });
+    if (control) await expect(page.locator(control), where).toBeInViewport({ ratio: 0.99 });
+    expect(await surplusWidth(page), where).toBe(0);
+  }
+}
+
+test(
+  'a low window',
+  journeyOnNewPage({
+    'the sandbox': async (page) => {
+      await expectWhole(page, '#/sandbox', '.picture', '.transport');
+      for (const name of ['Inspect', 'Tools', 'Deliver']) await expect(button(page, name)).toBeInViewport();
+    },
+    'a lesson and a challenge': async (page) => {
+      for (const hash of ['#/lesson/why-four/2', '#/challenge/fork-with-two'])
+        await expectWhole(page, hash, '.picture', '.course-buttons .primary');
+    },
+    'Home and the page of a protocol': async (page) => {
+      for (const hash of ['#/', '#/raft']) await expectWhole(page, hash, '.picture');
+    },
+    labs: async (page) => {
+      for (const { id } of labs) await expectWhole(page, `#/${id}`, '.lab-figure');
+    },
+  }),
+);
