@@ -1,0 +1,144 @@
+/**
+ * The journey that Firefox and WebKit share: Home, a lesson, a challenge, the sandbox and the labs. Motion is
+ * on.
+ */
+import { labs } from '../../../src/labs/labs.ts';
+import { expect, type Visitor } from './visitor.ts';
+
+/** The first lesson has fewer. */
+const MAX_PRESSES = 40;
+/** A step that jumps shows its two ends, and little else. */
+const MIN_PICTURES = 6;
+const MAIN_BUTTON = '.course-buttons .primary';
+
+type Step = (visitor: Visitor) => Promise<void>;
+
+export const JOURNEY: Readonly<Record<string, Step>> = {
+  async home(visitor) {
+    await visitor.see('[data-replica="0"]');
+    await expect.poll(() => cursorOf(visitor)).toBeGreaterThan(10);
+    expect(await visitor.evaluate(() => quorumscope.player.store.getState().info?.host)).toBe('workers');
+  },
+
+  async 'lesson-moves'(visitor) {
+    await visitor.press('a', 'Start');
+    await visitor.see('main.course [data-replica]');
+    await visitor.evaluate(watchPictures, String(MIN_PICTURES));
+    // The first steps may have no message to deliver.
+    for (let presses = 0; presses < 3; presses += 1) {
+      await visitor.see('body[data-motion]');
+      if ((await visitor.texts('body[data-motion=moves]')).length > 0) return;
+      await pressOn(visitor, presses);
+    }
+    throw new Error(`expected a step with ${MIN_PICTURES} different pictures, found only steps that jump`);
+  },
+
+  async 'lesson-ends'(visitor) {
+    for (let presses = 0; presses < MAX_PRESSES; presses += 1) {
+      await visitor.settle();
+      if (/^Next lesson/.test((await visitor.texts(MAIN_BUTTON)).join())) return;
+      await pressOn(visitor, presses);
+    }
+    throw new Error(`expected a lesson of at most ${MAX_PRESSES} presses`);
+  },
+
+  async challenge(visitor) {
+    await go(visitor, '#/challenge/fork-with-two?seed=5', '.course-challenges [data-replica]');
+    await visitor.press('button', 'Yes');
+    await visitor.press('[data-replica="2"] .ground');
+    await visitor.press('[role=dialog] button', 'Lie to R3');
+    await visitor.see('[data-replica="2"][aria-label*="liar"]');
+    // One liar cannot fork four replicas, so the judge must find that the try has failed.
+    await expect(async () => {
+      await visitor.settle();
+      if ((await visitor.texts('[data-outcome=failed]')).length > 0) return;
+      await visitor.press('button', 'Wait');
+      throw new Error('expected a judgement');
+    }).toPass({ timeout: 120_000 });
+  },
+
+  async sandbox(visitor) {
+    await go(visitor, '#/sandbox', '.sandbox [data-replica]');
+    await visitor.press('[data-replica="3"] .ground');
+    await visitor.press('[role=dialog] button', 'Crash');
+    await visitor.see('[data-replica="3"][aria-label*="down"]');
+    await visitor.press('.transport button', 'Play');
+    const executed = () =>
+      visitor.evaluate(() =>
+        quorumscope.store.getState().frame?.replicas.map(({ glyph }) => glyph?.executedSlot ?? 0),
+      );
+    await expect.poll(executed).toEqual([1, 1, 1, 0]);
+    await visitor.see('.board tspan');
+    expect(await visitor.evaluate(baselineOfKey)).toBe('central');
+    await visitor.press('.hdr button', 'Verdicts');
+    await visitor.see('.side-body section, .side-body li');
+    await visitor.settle();
+  },
+
+  ...Object.fromEntries(
+    labs.map(({ id }): [string, Step] => [`lab-${id}`, (visitor) => openLab(visitor, id)]),
+  ),
+};
+
+/** Waits for the lab's conclusion, and goes on with its run if it shows one. */
+async function openLab(visitor: Visitor, id: string): Promise<void> {
+  await visitor.press('.top-bar a', 'Labs');
+  await visitor.press(`a.card[href^="#/${id}"]`);
+  await visitor.see('.lab-conclusion');
+  await visitor.settle();
+  if (!(await visitor.texts('button')).some((text) => text.startsWith('Deliver'))) return;
+  const before = await cursorOf(visitor);
+  await visitor.press('button', 'Deliver');
+  await expect.poll(() => cursorOf(visitor)).not.toBe(before);
+}
+
+/** Presses the main button, and waits for other words. A task is tried with one answer after the other. */
+async function pressOn(visitor: Visitor, presses: number): Promise<void> {
+  const words = () => visitor.texts(`.course-caption, .course-task, ${MAIN_BUTTON}`);
+  if ((await visitor.texts(`${MAIN_BUTTON}[aria-disabled=true]`)).length > 0) {
+    const answers = await visitor.texts('.course-answers button:not(:disabled, [aria-disabled=true])');
+    // A try takes two presses.
+    const answer = answers[Math.floor(presses / 2) % answers.length];
+    if (answer !== undefined) await visitor.press('.course-answers button', answer.trim());
+  }
+  await visitor.see(`${MAIN_BUTTON}:not([aria-disabled=true])`);
+  const before = await words();
+  await visitor.press(MAIN_BUTTON);
+  await expect.poll(words).not.toEqual(before);
+}
+
+async function go(visitor: Visitor, hash: string, shown: string): Promise<void> {
+  await visitor.evaluate((address) => location.assign(address), hash);
+  await visitor.see(shown);
+  await visitor.settle();
+}
+
+function cursorOf(visitor: Visitor): Promise<number> {
+  return visitor.evaluate(() => quorumscope.player.store.getState().cursor);
+}
+
+/**
+ * Runs in the page. It compares the pictures on the ring's canvas since the last click, and writes its
+ * finding into `data-motion`: `moves`, or `rests` after many equal ones.
+ */
+function watchPictures(min: string): void {
+  const [seen, { dataset }] = [new Set<string | undefined>(), document.body];
+  let unchanged = 0;
+  document.addEventListener('click', () => {
+    seen.clear();
+    if (dataset.motion === 'rests') delete dataset.motion;
+  });
+  const look = (): void => {
+    const picture = document.querySelector<HTMLCanvasElement>('.picture-ring canvas')?.toDataURL();
+    unchanged = seen.has(picture) ? unchanged + 1 : 0;
+    if (seen.add(picture).size >= Number(min)) dataset.motion = 'moves';
+    else setTimeout(() => requestAnimationFrame(look), 100);
+    if (unchanged > 40) dataset.motion = 'rests';
+  };
+  look();
+}
+
+/** Runs in the page. In WebKit the letter of a key does not inherit its baseline (WebKit bug 297455). */
+function baselineOfKey(): string {
+  return getComputedStyle(document.querySelector('.board tspan') ?? document.body).dominantBaseline;
+}
