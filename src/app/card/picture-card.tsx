@@ -47,8 +47,7 @@ function FittedCard({ card }: { readonly card: Card }) {
       ref={box}
       className="card-box"
       aria-label="Open message"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a long card scrolls by keyboard.
-      tabIndex={0}
+      tabIndex={-1}
       onKeyDown={(press) => {
         if (press.key !== 'Escape') return;
         press.preventDefault();

@@ -5,13 +5,24 @@ import type { CommandEvent, Envelope, SimCommand } from '../../core/kernel/trace
 import { describeCommand } from '../../core/text/commands.ts';
 import { type NameOf, textOf } from '../../core/text/fill.ts';
 import { endpointName } from '../../core/text/names.ts';
-import { sentWords } from '../frames/text/explain.ts';
+import { sentWords, type Wording } from '../frames/text/explain.ts';
 import type { Recording } from '../history/recording.ts';
 import { alterWords } from './alter-words.ts';
 
 interface RecordedRun {
   readonly recording: Recording;
   readonly assembly: Assembly;
+}
+
+export function wordingOf(run: RecordedRun): Wording {
+  const { application, manifest } = run.assembly;
+  return {
+    manifest,
+    describeOperation: (operation) => application.describeOperation(operation),
+    messageOf: (event) => messageWords(run, event, namesAt(run, event.index)),
+    alterationOf: (event) => alterationOf(run, event),
+    readReceipt: (receipt) => application.readReceipt(receipt),
+  };
 }
 
 /** "R3's COMMIT v0 n1 to R0 is dropped" */
@@ -25,7 +36,7 @@ function describe({ application, manifest }: Assembly, command: SimCommand, abou
 }
 
 /** What the command `alter` has changed; null for any other, and for one that was refused. */
-export function alterationOf(run: RecordedRun, event: CommandEvent): string | null {
+function alterationOf(run: RecordedRun, event: CommandEvent): string | null {
   const [after] = event.sent;
   if (event.command.do !== 'alter' || after === undefined) return null;
   const before = known.get(event) ?? messageOf(run.recording, event);

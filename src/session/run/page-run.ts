@@ -29,7 +29,7 @@ import type { Checkpoint, Reading } from '../history/stretch.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
 import { versionAfter } from '../history/version-after.ts';
 import { type Keeping, limits } from '../limits.ts';
-import { alterationOf, messageOf, messageWords, namesAt } from './command-words.ts';
+import { messageOf, wordingOf } from './command-words.ts';
 import { clientsShown, decisionAt } from './inputs.ts';
 import { markOf } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
@@ -69,14 +69,7 @@ export class PageRun {
     this.assembly = assembly;
     this.recording = recording;
     this.workers = workers;
-    const { application, manifest } = assembly;
-    this.wording = {
-      manifest,
-      describeOperation: (operation) => application.describeOperation(operation),
-      messageOf: (event) => messageWords(this, event, namesAt(this, event.index)),
-      alterationOf: (event) => alterationOf(this, event),
-      readReceipt: (receipt) => application.readReceipt(receipt),
-    };
+    this.wording = wordingOf(this);
   }
 
   /**
