@@ -1,4 +1,6 @@
 /** Limits of a run that is kept in memory while the user looks at it. */
+import { limits as fileLimits } from '../core/scenario/limits.ts';
+
 export const limits = {
   /** The most replicas that get one worker each. More share the engine's thread. */
   workers: 32,
@@ -36,7 +38,7 @@ export const limits = {
   /** The most instants that are examined to take a delivery back. */
   instantsPerRoundBack: 200,
   /** The most branches of one session, the open one included. A further branch removes the oldest. */
-  branches: 8,
+  branches: fileLimits.branches,
   /** The most events that one look at another branch simulates there. */
   eventsBeside: 10_000,
   /** The most events that a comparison simulates so that both branches reach the same time. */

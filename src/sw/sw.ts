@@ -22,7 +22,9 @@ const PATIENCE_MS = 120_000;
 const FILES_AT_ONCE = 12;
 
 self.addEventListener('install', (event) => {
-  event.waitUntil(keepAll().then(() => self.skipWaiting()));
+  event.waitUntil(
+    Promise.all([keepAll(), noteLinks().catch(() => undefined)]).then(() => self.skipWaiting()),
+  );
 });
 
 self.addEventListener('activate', (event) => {
@@ -34,10 +36,9 @@ self.addEventListener('fetch', (event) => {
   const url = new URL(request.url);
   const isOurs = url.origin === home.origin && url.pathname.startsWith(home.pathname);
   if (request.method !== 'GET' || !isOurs) return;
-  const isPage = url.pathname === home.pathname || url.pathname === `${home.pathname}index.html`;
   // A link may open a file of the page, such as the manual of lesson files.
   if (request.mode === 'navigate' && !url.pathname.startsWith(`${home.pathname}assets/`)) {
-    if (!isPage) return;
+    if (!isPage(url)) return;
     event.waitUntil(unregisterIfGone());
     event.respondWith(kept(home.href, [name]).then((page) => (page ? direct(page) : fetch(request))));
   } else event.respondWith(fileOf(request));
@@ -65,6 +66,25 @@ async function keepAll(): Promise<void> {
     await caches.delete(name);
     throw error;
   }
+}
+
+/**
+ * Notes the links with which older versions of the page were opened, for src/app/shell/offline.ts. A client's
+ * `url` is its creation URL (Service Workers, section 4.2), so it has a link that the page has since
+ * replaced.
+ */
+async function noteLinks(): Promise<void> {
+  if (self.registration.active === null) return;
+  const links = (await self.clients.matchAll({ includeUncontrolled: true }))
+    .map(({ url }) => new URL(url))
+    .filter((url) => isPage(url) && url.hash.length > '#/'.length)
+    .map(({ hash }) => hash);
+  const cache = await caches.open(`quorumscope links ${home.pathname}`);
+  await cache.put(home, new Response(JSON.stringify(links)));
+}
+
+function isPage({ pathname }: URL): boolean {
+  return pathname === home.pathname || pathname === `${home.pathname}index.html`;
 }
 
 /** Keeps a few earlier versions for pages that are still open. */

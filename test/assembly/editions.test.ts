@@ -85,11 +85,11 @@ describe('an edition', () => {
   it.each(['fault-free', 'lie-twin'])('is today’s for a link to %s that was written by hand', async (id) => {
     const engine = createEngine();
     const link = { kind: 'catalogue', id, edition: 1 } as const;
-    const released = good(await engine.open(link, 'inline', 9));
+    const atMoment = good(await engine.open(link, 'inline', 9));
     const byHand = good(await engine.open(link, 'inline'));
     const again = good(await engine.open({ kind: 'json', value: byHand.info.session }, 'inline', 9));
-    expect([released, byHand, again].map((moved) => 'corrected' in moved)).toEqual([true, false, false]);
-    expect(again.frame.inFlight).toEqual(released.frame.inFlight);
+    expect([atMoment, byHand, again].map((moved) => 'corrected' in moved)).toEqual([false, false, false]);
+    expect(again.frame.inFlight).toEqual(atMoment.frame.inFlight);
   });
 
   it('of a newer page is refused in one sentence', async () => {

@@ -144,6 +144,11 @@ const session = {
   notes: [{ cursor: 1, text: 'Look.', cue: true }],
 };
 
+const branches = [
+  { id: 1, seen: 9, run: { scenario: 'first-light', seed: 2 } },
+  { id: 2, from: 1, cursor: 3, title: 'Another' },
+];
+
 export const samples: readonly Sample[] = [
   { file: least, at: [] },
   ...Object.entries(parts).map(([key, part]) => ({ file: { ...least, [key]: part }, at: [key] })),
@@ -155,6 +160,7 @@ export const samples: readonly Sample[] = [
     at: ['workload', 'commands'],
   })),
   { file: { version: 1, session: { scenario: 'fault-free', ...session }, $schema: 'x' }, at: [] },
+  { file: { version: 1, session: { scenario: 'fault-free', branches } }, at: ['session', 'branches'] },
   { file: { version: 1, session: { scenario: least } }, at: ['session'] },
 ];
 

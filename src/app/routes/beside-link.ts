@@ -39,7 +39,11 @@ export async function takeBeside(
   const { info, cursor, actions } = store.getState();
   if ('problem' in read || !isFolded(read.session) || info === null) return DAMAGED;
   const [shared, ...acts] = read.session;
-  const moved = await engine.keepBranch(cursor, [...actsOf(info).slice(0, shared), ...acts]);
+  const all = [...actsOf(info).slice(0, shared), ...acts];
+  const same = info.branches.find((branch) => !branch.current && isSameData(branch.acts, all));
+  if (same !== undefined) return actions.standBeside(same.id).then(() => null);
+  // The session in an older link has no branches.
+  const moved = await engine.keepBranch(cursor, all);
   if ('problem' in moved) return `The branch beside it could not be opened: ${moved.problem}.`;
   store.setState({ info: moved.info });
   const kept = moved.info.branches.at(-1);

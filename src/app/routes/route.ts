@@ -3,11 +3,13 @@
  * `/lesson/:lesson/:step?`. One valibot schema checks these parts together with the query.
  */
 import * as v from 'valibot';
-import { accept, type Checked, refuse, show } from '../../core/scenario/problem.ts';
+import { accept, type Checked, listed, refuse, show } from '../../core/scenario/problem.ts';
 
 export interface Route<Value, Key extends PropertyKey = never> {
   /** Null for the address of another route. */
   read(hash: string): Checked<Value> | null;
+  /** The first parameter that `read` has ignored, as "expected …, found …"; null if there is none. */
+  ignored?(hash: string): string | null;
   /** What is undefined is left out. */
   hash(parameters?: { readonly [Name in Key]?: string | number | undefined }): string;
 }
@@ -24,17 +26,22 @@ export function defineRoute<Schema extends v.GenericSchema<object, unknown>>(
   const [, first = '', ...rest] = pattern.split('/');
   const names = rest.map((part) => part.replace(/^:|\?$/g, ''));
   const required = rest.filter((part) => !part.endsWith('?')).length;
+  const textsIn = (hash: string): Texts | null => {
+    const [path = '', query] = hash.replace(/^#/, '').split('?');
+    const [before, name, ...parts] = path.replace(/\/$/, '').split('/');
+    if (before !== '' || name !== first || parts.length < required) return null;
+    // A part that the pattern does not name is an unknown key, which only a strict schema refuses.
+    const named = parts.map((part, index) => [names[index] ?? `/${part}`, part]);
+    const asked = [...new URLSearchParams(query)];
+    if (repeated === 'first') asked.reverse();
+    return Object.fromEntries([...asked, ...named]);
+  };
   return {
     read(hash) {
-      const [path = '', query] = hash.replace(/^#/, '').split('?');
-      const [before, name, ...parts] = path.replace(/\/$/, '').split('/');
-      if (before !== '' || name !== first || parts.length < required) return null;
-      // A part that the pattern does not name is an unknown key, which only a strict schema refuses.
-      const named = parts.map((part, index) => [names[index] ?? `/${part}`, part]);
-      const asked = [...new URLSearchParams(query)];
-      if (repeated === 'first') asked.reverse();
-      return parsed(schema, Object.fromEntries([...asked, ...named]));
+      const texts = textsIn(hash);
+      return texts && parsed(schema, texts);
     },
+    ignored: (hash) => ignoredOf(schema, textsIn(hash) ?? {}),
     hash(parameters = {}) {
       const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
       const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
@@ -53,6 +60,41 @@ function parsed<Value>(schema: v.GenericSchema<object, Value>, texts: object): C
   return refuse(`expected ${message}, found ${show(input)}${key}`);
 }
 
+type Texts = Readonly<Record<string, string>>;
+
+function ignoredOf(schema: object, texts: Texts): string | null {
+  // Only the schema of an object has entries.
+  const { entries } = schema as Partial<v.ObjectSchema<v.ObjectEntries, undefined>>;
+  if (entries === undefined) return null;
+  for (const [key, text] of Object.entries(texts)) {
+    const entry = Object.hasOwn(entries, key) ? entries[key] : undefined;
+    if (entry === undefined) return `expected one of ${listed(Object.keys(entries))}, found ${show(key)}`;
+    const { strict } = (
+      'wrapped' in entry && !('strict' in entry) ? entry.wrapped : entry
+    ) as Partial<Lenient>;
+    const [issue] = (strict && v.safeParse(strict, text).issues) ?? [];
+    if (issue !== undefined) return `expected ${issue.message}, found ${show(text)}, at ${show(key)}`;
+  }
+  return null;
+}
+
+interface Lenient {
+  readonly strict: v.GenericSchema;
+}
+
+/** A parameter that has the usual value if it is missing or wrong. The page says when it is wrong. */
+export function orUsual<const Schema extends v.GenericSchema, const Usual extends v.InferOutput<Schema>>(
+  strict: Schema,
+  usual: Usual,
+) {
+  return { ...v.fallback(strict, usual), strict };
+}
+
+/** One of a few words. */
+export function wordAmong<const Word extends string>(words: readonly Word[], usual: Word) {
+  return orUsual(v.picklist(words, `one of ${listed(words)}`), usual);
+}
+
 /** A text that fits a pattern. */
 export function matching(pattern: RegExp, expected: string) {
   return v.pipe(v.string(), v.regex(pattern, expected));
@@ -65,5 +107,6 @@ export function wholeNumber(digits: number) {
 
 /** One of a few numbers. Anything else reads as the usual one. */
 export function numberAmong<const Choice extends number>(choices: readonly Choice[], usual: Choice) {
-  return v.fallback(v.pipe(v.optional(v.string(), ''), v.transform(Number), v.picklist(choices)), usual);
+  const among = v.picklist(choices, `one of ${choices.join(', ')}`);
+  return orUsual(v.pipe(v.optional(v.string(), ''), v.transform(Number), among), usual);
 }

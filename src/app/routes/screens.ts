@@ -48,6 +48,17 @@ export function screenOf(hash: string): Screen {
   return protocolIn(hash) === null ? 'sandbox' : 'protocol';
 }
 
+/** The screens whose address has no parameters. */
+const BARE: readonly Screen[] = ['challenges', 'labs', 'teach'];
+
+/** The problem with an address that says more than its screen reads; null for any other. */
+export function surplusIn(hash: string): string | null {
+  const screen = screenOf(hash);
+  const rest = hash.slice(`#/${screen}`.length).replace(/^\/$/, '');
+  if (!BARE.includes(screen) || rest === '') return null;
+  return `expected nothing after "#/${screen}", found "${rest.slice(0, 40)}"`;
+}
+
 /** The link of the bar that is marked on a screen. */
 export function doorOf(screen: Screen): Door | null {
   const behind = {

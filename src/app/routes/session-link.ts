@@ -5,6 +5,8 @@
 
 import type { FindBase } from '../../assembly/catalogue/link-differences.ts';
 import { catalogueLink, readLink } from '../../core/scenario/links/link.ts';
+import type { SessionFile } from '../../core/scenario/types.ts';
+import type { RunInfo } from '../../session/open/run-info.ts';
 import type { CatalogueEntry, SessionSource } from '../../session/run/sources.ts';
 import { type Place, placeText, readPlace } from './place.ts';
 
@@ -22,6 +24,16 @@ export interface Linked {
   readonly session: unknown;
   readonly catalogue: readonly CatalogueEntry[];
   readonly place: Place;
+}
+
+/** The open session with all its branches, as the address, the browser and a saved file hold it. */
+export function fileOf({
+  session,
+  savedBranches: branches = [],
+}: Pick<RunInfo, 'session' | 'savedBranches'>): SessionFile {
+  // The engine has written this file.
+  const file = session as SessionFile;
+  return branches.length < 2 ? file : { ...file, session: { ...file.session, branches } };
 }
 
 /** The address's hash for a session; null if the session is too large for a link. */

@@ -1,6 +1,7 @@
 /** How a screen follows its address. */
 import { useState, useSyncExternalStore } from 'react';
 import { invariant } from '../../core/kernel/assert.ts';
+import { useMistake, useUnread } from './mistake.ts';
 import type { Route } from './route.ts';
 
 export interface Routed<Value> {
@@ -13,6 +14,8 @@ export function useRoute<Value>(route: Route<Value>): Routed<Value> {
   const hash = useHash();
   const [shown, show] = useState(() => followed(route, hash, { value: usualOf(route), problem: null }));
   if (hash !== shown.hash) show(followed(route, hash, shown));
+  useMistake(hash, shown.problem === null ? (route.ignored?.(hash) ?? null) : null);
+  useUnread(hash, shown.problem !== null);
   return shown;
 }
 

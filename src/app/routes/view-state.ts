@@ -11,7 +11,7 @@ import { isLabCover } from '../store/state/tools.ts';
 import { besideText } from './beside-link.ts';
 import { coversOf } from './labs.ts';
 import { NOWHERE, type Place } from './place.ts';
-import { hashOf } from './session-link.ts';
+import { fileOf, hashOf } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'cursor' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
   Partial<Pick<UiState, 'swapped' | 'beside' | 'cover'>>;
@@ -60,7 +60,7 @@ export async function hashNow(
 ): Promise<string | null> {
   const { info, catalogue } = state;
   const beside = await besideText({ info, beside: state.beside ?? null });
-  return hashOf({ session: info?.session, catalogue, place: { ...placeNow(state), beside } });
+  return hashOf({ session: info && fileOf(info), catalogue, place: { ...placeNow(state), beside } });
 }
 
 /** The complete link to this moment; null if the session is too large for a link. */

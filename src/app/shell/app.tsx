@@ -9,6 +9,7 @@ import { useHash } from '../routes/use-route.ts';
 import { PageContext, type Pages, usePage } from '../store/hooks/use-store.ts';
 import { useApplyTheme } from '../store/hooks/use-theme.ts';
 import { Bar } from './bar/bar.tsx';
+import { ScreenNotices } from './screen-notices.tsx';
 import { SCREENS } from './screens.ts';
 import './low-window.css';
 export function App({ start, ...pages }: Pages & { readonly start?: ReactNode }) {
@@ -24,7 +25,7 @@ export function App({ start, ...pages }: Pages & { readonly start?: ReactNode })
   return (
     <PageContext.Provider value={page}>
       <Bar screen={screen} pages={pages} start={start} />
-      <Shown key={screen} screen={screen} />
+      <Shown key={screen} screen={screen} above={<ScreenNotices screen={screen} />} />
     </PageContext.Provider>
   );
 }
@@ -33,15 +34,17 @@ interface ShownProps {
   readonly screen: Screen;
   /** Stands in the screen's place. */
   readonly instead?: ComponentType | undefined;
+  readonly above?: ReactNode;
 }
 
-export function Shown({ screen, instead }: ShownProps) {
+export function Shown({ screen, instead, above }: ShownProps) {
   const { store } = usePage();
   const Content = instead ?? SCREENS[screen];
   useApplyTheme();
   useEffect(() => () => store.getState().actions.pause(), [store]);
   return (
     <div className="screen" data-screen={screen}>
+      {above}
       <Content />
     </div>
   );

@@ -18,7 +18,7 @@ export async function followOwnProtocol(store: UiStore, version: string): Promis
       .then((answer) => answer.json())
       .catch(() => gone);
     if (news.version !== version) {
-      // If the old code could not open its run, the address now names another protocol.
+      // If the old code could not open its run, the address may name another protocol by now.
       if (store.getState().notices.address?.tone === 'problem') history.replaceState(null, '', news.home);
       return location.reload();
     }

@@ -14,7 +14,7 @@ export function BranchChip() {
   const other = branches.find(({ id }) => id === open.from) ?? branches.findLast(({ current }) => !current);
   return (
     <span className="chip">
-      <GitBranch size={14} aria-hidden="true" /> branch {open.id} of {branches.length}
+      <GitBranch size={14} aria-hidden="true" /> branch {open.id} of {branches.at(-1)?.id}
       {other !== undefined && (
         <button type="button" className="link" onClick={() => void standBeside(other.id)}>
           Side by side with branch {other.id}

@@ -1,23 +1,27 @@
 /**
- * Saves the open session in the browser's database. All acts, undos and branches belong to one entry. Opening
- * a saved session again continues its entry. If another tab has the session open, this tab starts an entry of
- * its own as soon as the session changes.
+ * Saves the open session in the browser's database. All acts, undos and branches belong to one entry, and a
+ * restart begins another one. Opening a saved session again continues its entry. If another tab has the
+ * session open, this tab starts an entry of its own as soon as the session changes.
  */
 
+import type { SessionFile } from '../../core/scenario/types.ts';
+import type { RunInfo } from '../../session/open/run-info.ts';
 import { counted, inMs } from '../format/names.ts';
+import { fileOf } from '../routes/session-link.ts';
 import { placeNow } from '../routes/view-state.ts';
 import { tellOnce } from '../store/state/circumstances.ts';
 import type { UiState, UiStore } from '../store/state/state.ts';
 import type { Claim } from './claims.ts';
 import type { Sessions, StorageTrouble } from './database.ts';
 import { limits } from './limits.ts';
+import { BLOCKED, fullText } from './local.ts';
 import { recordOf } from './record.ts';
 
 const INSTEAD = 'save a file or copy the link to keep this one.';
 
 export const TROUBLES: Readonly<Record<StorageTrouble, string>> = {
-  full: `This browser has no room left to keep sessions: ${INSTEAD}`,
-  blocked: `This browser keeps nothing for this page (a private window, or storage is blocked): ${INSTEAD}`,
+  full: `${fullText('sessions')}: delete some of the recent ones, or ${INSTEAD}`,
+  blocked: `${BLOCKED}: ${INSTEAD}`,
   newer: 'A newer version of this page keeps the sessions of this browser: reload to see them.',
 };
 
@@ -33,13 +37,22 @@ export interface Autosave {
   readonly now: () => number;
   readonly newId: () => string;
   readonly claim: Claim;
+  /** Called when something that the visitor made was saved. */
+  readonly persist?: () => void;
 }
 
 interface Entry {
   readonly id: string;
-  readonly run: string;
   /** The session file in this entry if another tab may have it open. Null if the entry is this tab's own. */
   readonly shared: string | null;
+}
+
+/** A session from its opening until another one takes its place. */
+interface Tracked {
+  readonly generation: number;
+  /** The session file as it was opened. An entry with this file is continued. */
+  readonly opened: string;
+  entry: Entry | null;
 }
 
 const savers = new WeakMap<UiStore, () => Promise<void>>();
@@ -49,98 +62,77 @@ export async function savePending(store: UiStore): Promise<void> {
   await savers.get(store)?.();
 }
 
-/** Saves after changes in the store. */
+/** Saves an act at once, and a move of the playhead after a moment. */
 export function startAutosave(options: Autosave): void {
-  const { store, sessions } = options;
-  let entry: Entry | null = null;
-  let waiting: UiState | null = null;
+  const { store } = options;
+  let tracked: Tracked | null = null;
+  let waiting: (() => Promise<void>) | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let saving: Promise<void> = Promise.resolve();
-  let gaveUp = false;
-
-  const entryOf = async (state: UiState, file: string): Promise<Entry> => {
-    const run = runOf(state.info);
-    const last = entry === null || isAnother(state, entry.run) ? null : entry;
-    if (last !== null && last.shared === null) return { ...last, run };
-    // A changed session has no entry yet. Searching would take time that a closing page does not have.
-    const found = last === null || last.shared === file ? await idOf(sessions, file) : null;
-    const id = found ?? options.newId();
-    const isOwn = (await options.claim(id)) || found === null;
-    return { id, run, shared: isOwn ? null : file };
-  };
-  const save = async (state: UiState): Promise<void> => {
-    if (gaveUp || state.info === null || !isWorthKeeping(state)) return;
-    const file = JSON.stringify(state.info.session);
-    entry = await entryOf(state, file);
-    const about = { id: entry.id, words: wordsOf(state), savedAt: options.now() };
-    const record = recordOf(state.info, placeNow(state), about);
-    if (record === null) return tellOnce(store, tooLargeText(state.info.scenario.title));
-    const kept = await sessions.put(record);
-    if (!('trouble' in kept)) return;
-    gaveUp = true;
-    tellOnce(store, TROUBLES[kept.trouble]);
-  };
-  const saveWaiting = (): void => {
+  const saveWaiting = (): Promise<void> => {
     clearTimeout(timer);
-    const state = waiting;
+    if (waiting !== null) saving = saving.then(waiting);
     waiting = null;
-    if (state !== null) saving = saving.then(() => save(state));
+    return saving;
   };
-  const changed = (state: UiState): void => {
-    // Saves the last changes of the old session before another one opens.
-    const last = waiting?.info ?? state.info;
-    if (state.info !== last && isAnother(state, runOf(last))) saveWaiting();
-    waiting = state;
-    clearTimeout(timer);
-    timer = setTimeout(saveWaiting, limits.restMs);
+  const changed = (state: UiState, before: UiState): void => {
+    const { info } = state;
+    if (info === null) return;
+    if (info.generation !== tracked?.generation) {
+      // The last changes of the old session go to its own entry.
+      void saveWaiting();
+      tracked = { generation: info.generation, opened: JSON.stringify(fileOf(info)), entry: null };
+    }
+    const session = tracked;
+    if (waiting === null) timer = setTimeout(saveWaiting, limits.restMs);
+    waiting = () => save(options, session, state);
+    if (info !== before.info && summaryOf(info) !== summaryOf(before.info)) void saveWaiting();
   };
   store.subscribe((state, before) => {
-    if (state.info !== before.info || state.cursor !== before.cursor) changed(state);
+    const isChanged = state.cursor !== before.cursor || !isSameSession(state.info, before.info);
+    if (isChanged) changed(state, before);
   });
   // This module loads after the first session has opened.
-  if (store.getState().info !== null) changed(store.getState());
-  savers.set(store, () => {
-    saveWaiting();
-    return saving;
-  });
+  changed(store.getState(), store.getState());
+  savers.set(store, saveWaiting);
 }
 
-/** True if a session has just been opened and is not that run. */
-function isAnother(state: UiState, run: string): boolean {
-  return isFresh(state) && runOf(state.info) !== run;
+function isSameSession(a: RunInfo | null, b: RunInfo | null): boolean {
+  if (a === b) return true;
+  return a?.generation === b?.generation && JSON.stringify(contentOf(a)) === JSON.stringify(contentOf(b));
 }
 
-/** True once the visitor has acted, added a note, changed a parameter or moved from the start. */
-function isWorthKeeping({ info, frame }: UiState): boolean {
-  const { scenario, commands, notes } = contentOf(info);
-  return commands.length + notes.length > 0 || typeof scenario !== 'string' || (frame?.at ?? 0) > 0;
+async function save(options: Autosave, session: Tracked, state: UiState): Promise<void> {
+  const { store, sessions } = options;
+  const { info, frame } = state;
+  if (info === null || !(isMade(info) || (frame?.at ?? 0) > 0)) return;
+  session.entry = await entryOf(options, session, JSON.stringify(fileOf(info)));
+  const words = `n = ${info.replicas}, ${summaryOf(info)}, t = ${inMs(frame?.at ?? 0)}`;
+  const record = recordOf(info, placeNow(state), { id: session.entry.id, words, savedAt: options.now() });
+  if (record === null) return tellOnce(store, tooLargeText(info.scenario.title));
+  const kept = await sessions.put(record);
+  if ('trouble' in kept) tellOnce(store, TROUBLES[kept.trouble]);
+  else if (isMade(info)) options.persist?.();
 }
 
-/** Reads the session file from the engine. */
-function contentOf(info: UiState['info']): {
-  readonly scenario: unknown;
-  readonly seed: unknown;
-  readonly commands: readonly unknown[];
-  readonly notes: readonly unknown[];
-} {
-  const { session } = (info?.session ?? {}) as { readonly session?: Readonly<Record<string, unknown>> };
-  return {
-    scenario: session?.scenario,
-    seed: session?.seed,
-    commands: Array.isArray(session?.commands) ? session.commands : [],
-    notes: Array.isArray(session?.notes) ? session.notes : [],
-  };
+async function entryOf(options: Autosave, { opened, entry }: Tracked, file: string): Promise<Entry> {
+  if (entry?.shared === null) return entry;
+  const found = entry === null || entry.shared === file ? await idOf(options.sessions, opened) : null;
+  if (found !== null && (await options.claim(found))) return { id: found, shared: null };
+  if (found !== null && file === opened) return { id: found, shared: file };
+  const id = options.newId();
+  await options.claim(id);
+  return { id, shared: null };
 }
 
-/** Identifies a run. Notes do not change it. */
-function runOf(info: UiState['info']): string {
-  const { scenario, seed, commands } = contentOf(info);
-  return JSON.stringify([scenario, seed, commands]);
+/** True once the visitor has acted, added a note or changed a parameter. */
+function isMade(info: RunInfo): boolean {
+  const { scenario, commands = [], notes = [], branches = [] } = contentOf(info);
+  return commands.length + notes.length + branches.length > 0 || typeof scenario !== 'string';
 }
 
-/** True for a session that was just opened: nothing to undo or redo, and no other branch. */
-function isFresh({ info }: UiState): boolean {
-  return info !== null && !info.canUndo && !info.canRedo && info.branches.length <= 1;
+function contentOf(info: RunInfo | null): Partial<SessionFile['session']> {
+  return info === null ? {} : fileOf(info).session;
 }
 
 /** The id of the entry with exactly this session. */
@@ -149,12 +141,12 @@ async function idOf(sessions: Sessions, file: string): Promise<string | null> {
   return 'value' in kept ? (kept.value.find((record) => record.file === file)?.id ?? null) : null;
 }
 
-function wordsOf({ info, frame }: UiState): string {
-  const { commands, notes } = contentOf(info);
+/** "2 interventions, 3 branches" */
+function summaryOf(info: RunInfo | null): string {
+  const { commands = [], notes = [], branches = [] } = contentOf(info);
   return [
-    `n = ${info?.replicas}`,
-    commands.length === 0 ? 'nothing done' : counted(commands.length, 'intervention'),
+    commands.length + branches.length === 0 ? 'nothing done' : counted(commands.length, 'intervention'),
+    ...(branches.length === 0 ? [] : [counted(branches.length, 'branch', 'branches')]),
     ...(notes.length === 0 ? [] : [counted(notes.length, 'note')]),
-    `t = ${inMs(frame?.at ?? 0)}`,
   ].join(', ');
 }

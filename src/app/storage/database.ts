@@ -14,7 +14,7 @@ export type Kept<T> = { readonly value: T } | { readonly trouble: StorageTrouble
 export interface Sessions {
   /** The newest first. Unreadable entries are left out. */
   list(): Promise<Kept<readonly SessionRecord[]>>;
-  /** Saves a session under its id and deletes the oldest beyond the limit. */
+  /** Saves a session under its id and deletes the oldest beyond the limit. A lack of room deletes none. */
   put(record: SessionRecord): Promise<Kept<null>>;
   remove(id: string): Promise<Kept<null>>;
   clear(): Promise<Kept<null>>;
@@ -42,15 +42,7 @@ export function createSessions(): Sessions {
   };
   return {
     list: () => withDatabase(listed),
-    put: async (record) => {
-      const kept = await withDatabase((database) => put(database, record));
-      if (!('trouble' in kept) || kept.trouble !== 'full') return kept;
-      // Deletes the older half and tries once more.
-      return withDatabase(async (database) => {
-        await dropOldest(database, Math.ceil((await database.count('sessions')) / 2));
-        return put(database, record);
-      });
-    },
+    put: (record) => withDatabase((database) => put(database, record)),
     remove: (id) => withDatabase((database) => database.delete('sessions', id).then(() => null)),
     clear: () => withDatabase((database) => database.clear('sessions').then(() => null)),
   };

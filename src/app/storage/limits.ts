@@ -4,6 +4,6 @@ export const limits = {
   sessions: 50,
   /** Characters of one session. A larger one can only be saved as a file. */
   characters: 4_194_304,
-  /** Delay in ms between the last change and saving. */
+  /** Delay in ms between a move of the playhead and saving. */
   restMs: 1_000,
 } as const;

@@ -1,12 +1,14 @@
 /** The list of saved sessions: open one, delete one, or delete all. */
 import { Trash2 } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
+import { fileOf } from '../routes/session-link.ts';
 import { applyPlace } from '../routes/view-state.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import type { UiStore } from '../store/state/state.ts';
 import { savePending, TROUBLES } from './autosave.ts';
 import { createSessions, type Kept } from './database.ts';
 import { limits } from './limits.ts';
+import { deletionText, useMayBeDeleted } from './persistence.ts';
 import { type SessionRecord, sourceOf } from './record.ts';
 
 const sessions = createSessions();
@@ -25,7 +27,8 @@ export function RecentList({ before, onOpened }: RecentProps) {
     setKept(await sessions.list());
   }, [store]);
   useEffect(() => void list(), [list]);
-  const open = useUi((state) => JSON.stringify(state.info?.session));
+  const open = useUi(({ info }) => info && JSON.stringify(fileOf(info)));
+  const mayBeDeleted = useMayBeDeleted();
   const onOpen = async (record: SessionRecord) => {
     await before();
     if (await openRecord(store, record)) onOpened();
@@ -39,6 +42,7 @@ export function RecentList({ before, onOpened }: RecentProps) {
         {kept.value.length === 0
           ? 'None yet: a session is kept as soon as something happens in it.'
           : `Kept in this browser alone, the last ${limits.sessions}.`}
+        {kept.value.length > 0 && mayBeDeleted && ` ${deletionText('them')} Save what matters as a file.`}
       </p>
       <ul className="menu-sessions">
         {kept.value.map((record) => (

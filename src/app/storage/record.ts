@@ -6,6 +6,7 @@
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { SessionSource } from '../../session/run/sources.ts';
 import { type Place, placeText, readPlace } from '../routes/place.ts';
+import { fileOf } from '../routes/session-link.ts';
 import { limits } from './limits.ts';
 export interface SessionRecord {
   readonly version: 1;
@@ -22,11 +23,11 @@ export interface SessionRecord {
 
 /** Null if the session is too large. */
 export function recordOf(
-  info: Pick<RunInfo, 'session' | 'scenario'>,
+  info: Pick<RunInfo, 'session' | 'savedBranches' | 'scenario'>,
   place: Place,
   { id, words, savedAt }: Pick<SessionRecord, 'id' | 'words' | 'savedAt'>,
 ): SessionRecord | null {
-  const file = JSON.stringify(info.session);
+  const file = JSON.stringify(fileOf(info));
   if (file.length > limits.characters) return null;
   return { version: 1, id, title: info.scenario.title, words, savedAt, file, place: placeText(place) };
 }

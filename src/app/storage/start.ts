@@ -3,6 +3,7 @@ import type { UiStore } from '../store/state/state.ts';
 import { savePending, startAutosave } from './autosave.ts';
 import { claimWith } from './claims.ts';
 import { createSessions } from './database.ts';
+import { askToPersist } from './persistence.ts';
 
 export function keepSessions(store: UiStore): void {
   startAutosave({
@@ -11,7 +12,9 @@ export function keepSessions(store: UiStore): void {
     now: () => Date.now(),
     newId: () => `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`,
     claim: claimWith(navigator.locks),
+    persist: askToPersist,
   });
   // A hidden page may be discarded without further notice.
   addEventListener('pagehide', () => void savePending(store));
+  document.addEventListener('visibilitychange', () => void savePending(store));
 }

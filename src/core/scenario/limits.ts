@@ -32,6 +32,8 @@ export const limits = {
   /** Notes of a session, and characters of one. */
   notes: 200,
   noteCharacters: 2000,
+  /** Branches of a session, the open one included. */
+  branches: 8,
   /** Playhead position of a note, in events. */
   cursor: 1_000_000_000,
   /** Characters of a value that a refusal quotes. */

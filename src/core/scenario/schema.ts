@@ -247,22 +247,41 @@ function buildSchemas(application: Declaration) {
     ...commentaryEntries,
     $schema,
   });
+  return { row, command, scenario, session: sessionSchemaOf(commands) };
+}
+
+function sessionSchemaOf<Commands extends v.GenericSchema>(commands: Commands) {
   /** A scenario inside a session is checked separately. */
-  const session = object({
+  const scenario = v.union(
+    [matching(name, 'a name'), record(v.string(), v.unknown())],
+    'the id of a scenario or a scenario',
+  );
+  const run = {
+    seed: v.exactOptional(integer(0, Number.MAX_SAFE_INTEGER, 'Overrides the seed of the scenario.')),
+    commands,
+    notes: v.exactOptional(notesSchema),
+    edition: v.exactOptional(editionSchema),
+  };
+  const branch = object({
+    id: integer(1, limits.cursor, 'The number of the branch.'),
+    from: v.exactOptional(integer(1, limits.cursor, 'The number of the branch that it leaves.')),
+    cursor: v.exactOptional(integer(0, limits.cursor, 'The number of events before it leaves that branch.')),
+    seen: v.exactOptional(integer(0, limits.cursor, 'The number of its events that were shown.')),
+    title: v.exactOptional(text(limits.noteCharacters, 'What it is, if it runs another scenario.')),
+    run: v.exactOptional(
+      object({ scenario: v.exactOptional(scenario), ...run }, 'Absent in the branch that is open.'),
+    ),
+  });
+  const branches = list(
+    branch,
+    limits.branches,
+    'All branches, if there are several. Only the page reads them.',
+  );
+  return object({
     version: unquoted(v.literal(1, '1')),
-    session: object({
-      scenario: v.union(
-        [matching(name, 'a name'), record(v.string(), v.unknown())],
-        'the id of a scenario or a scenario',
-      ),
-      seed: v.exactOptional(integer(0, Number.MAX_SAFE_INTEGER, 'Overrides the seed of the scenario.')),
-      commands,
-      notes: v.exactOptional(notesSchema),
-      edition: v.exactOptional(editionSchema),
-    }),
+    session: object({ scenario, ...run, branches: v.exactOptional(branches) }),
     $schema,
   });
-  return { row, command, scenario, session };
 }
 
 type Schemas = ReturnType<typeof buildSchemas>;

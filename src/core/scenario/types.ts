@@ -238,7 +238,26 @@ export interface SessionFile {
     readonly notes?: readonly Note[];
     /** The edition with which the session was made (editions.ts). Absent: the first. */
     readonly edition?: number;
+    /** Absent: there is only one. */
+    readonly branches?: readonly SavedBranch[];
   };
+}
+
+/** One branch of a session file. */
+export interface SavedBranch {
+  readonly id: number;
+  /** The branch that it leaves, and the number of events before that. Absent in the first one. */
+  readonly from?: number;
+  readonly cursor?: number;
+  /** The number of its events that were shown. */
+  readonly seen?: number;
+  /** What it is, if it runs another scenario than the branch that it leaves. */
+  readonly title?: string;
+  /**
+   * Its commands and notes, and the other keys in which it differs from the session. They are checked against
+   * the scenario when the page opens them. Absent in the open branch, whose run is the session itself.
+   */
+  readonly run?: object;
 }
 
 /** What a file can name. This folder imports neither the protocols nor the application. */

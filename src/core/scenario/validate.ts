@@ -96,13 +96,14 @@ function judgeScenario(value: unknown, known: Known): Judged<Scenario> {
 function judgeSession(value: unknown, known: Known): Judged<SessionFile> {
   const checked = check(schemasOf(known.application).session, value);
   if ('fault' in checked) return checked;
-  const { scenario: given, seed, commands: written, notes = [], edition } = checked.value.session;
+  const { scenario: given, seed, commands: written, notes = [], edition, branches } = checked.value.session;
   const commands = resolveCommands(written);
   const rest = {
     ...(seed !== undefined && { seed }),
     commands,
     ...(notes.length > 0 && { notes: sortedNotes(notes) }),
     ...(edition !== undefined && { edition }),
+    ...(branches !== undefined && { branches }),
   };
   if (typeof given === 'string') return { value: { version: 1, session: { scenario: given, ...rest } } };
   const inner = judgeScenario(given, known);

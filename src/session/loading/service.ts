@@ -4,7 +4,6 @@ import { EDITION } from '../../core/scenario/edition.ts';
 import type { Note, Scenario } from '../../core/scenario/types.ts';
 import { actsInSession } from '../branches/carried.ts';
 import { movedTo } from '../local-view/shown.ts';
-import type { Visit } from '../open/branches.ts';
 import { call, type Problem } from '../open/call.ts';
 import type { Moved } from '../open/moved.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -18,6 +17,7 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.
 /** They bring the checks and the catalogue, which a checked scenario does not need. */
 const reading = () => import('../run/page-session.ts');
 const loading = () => import('./load-session.ts');
+const restoring = () => import('../branches/restore.ts');
 
 export const loadingService = (session: OpenSession) => ({
   /** With an id, only the entries of that scenario or protocol. The whole catalogue loads all protocols. */
@@ -36,11 +36,16 @@ export const loadingService = (session: OpenSession) => ({
       const read =
         source.kind === 'checked' ? untouched(source.scenario) : await (await loading()).loadSession(source);
       if ('problem' in read) return read;
-      const isBare = source.kind === 'catalogue' && source.edition === 1 && cursor === undefined;
-      const opened = isBare ? (await reading()).asSeenToday(read) : read;
+      const isBare = source.kind === 'catalogue' && source.edition === 1;
+      const { branches: saved, ...opened } = isBare ? (await reading()).asSeenToday(read) : read;
+      const branches = saved && (await (await restoring()).readBranches(opened, saved));
+      if (branches && 'problem' in branches) return branches;
       session.host = host;
       const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
-      return { ...(await startOver(session, opened, cursor)), ...(corrected.length > 0 && { corrected }) };
+      const [run, at] = await begunAt(session, opened, cursor);
+      session.branches.startOver(run, await actsInSession(run));
+      if (branches) await (await restoring()).restoreBranches(session, branches);
+      return { ...(await firstShown(session, at)), ...(corrected.length > 0 && { corrected }) };
     },
     local: 'same',
   }),
@@ -52,7 +57,13 @@ export const loadingService = (session: OpenSession) => ({
       if ('problem' in next) return next;
       const act = { first: restartWords(changes), parts: 1 };
       const visit = { session: before, cursor: session.within(cursor), act, branch: null };
-      return startOver(session, next, undefined, [...session.branches.current.past, visit]);
+      const [run, at] = await begunAt(session, next, undefined);
+      session.branches.startOver(
+        run,
+        [...session.branches.current.past, visit],
+        changes.insert !== undefined,
+      );
+      return firstShown(session, at);
     },
     local: 'same',
   }),
@@ -75,15 +86,9 @@ function untouched(scenario: Scenario): PageSession {
   return { scenario, fromCatalogue: false, rows, seed, ...unchanged, ringOnly: true };
 }
 
-/** @param past the acts that undo can take back; absent: those in the session */
-async function startOver(
-  session: OpenSession,
-  next: PageSession,
-  cursor: number | undefined,
-  past?: readonly Visit[],
-): Promise<Moved> {
-  const [run, at] = await begunAt(session, next, cursor);
-  session.branches.startOver(run, past ?? (await actsInSession(run)));
+/** The first moment that the page shows of a session. */
+async function firstShown(session: OpenSession, at: number): Promise<Moved> {
+  const { run } = session;
   session.viewFrom(null);
   await session.told?.settle(at);
   // A link's cursor beyond the end is not reported here but where links are read.

@@ -7,6 +7,7 @@ import { invariant } from '../../core/kernel/assert.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
+import { isSameRun } from '../run/session-data.ts';
 import type { Done } from './text/acts.ts';
 
 /** One act: the state to which undo or redo returns. */
@@ -37,6 +38,10 @@ export class Branches {
   private kept: KeptBranch[] = [];
   private open: KeptBranch | null = null;
   private count = 0;
+  /** Rises when another session takes the place of the open one: it is opened, restarted, or returned to. */
+  generation = 0;
+  /** What was seen of the open branch before the last move. */
+  private seenBefore = 0;
 
   get current(): KeptBranch {
     invariant(this.open !== null, 'expected an open run, found none');
@@ -51,16 +56,34 @@ export class Branches {
     return this.kept.find((branch) => branch.id === id) ?? null;
   }
 
-  /** Opens another session. Only the acts in `past` are kept from the old one. */
-  startOver(run: PageRun, past: readonly Visit[]): void {
+  /**
+   * Opens another session. Only the acts in `past` are kept from the old one.
+   * @param continues true if the new session holds all that the open branch of the old one held
+   */
+  startOver(run: PageRun, past: readonly Visit[], continues = false): void {
+    if (!continues || this.kept.length > 1) this.generation += 1;
     for (const branch of this.kept) branch.run.close();
     this.kept = [];
     this.count = 0;
     this.add(run, { forkedCursor: 0, from: null, past: past.slice(-limits.undoDepth) });
   }
 
+  /** Takes the branches of a file. One of them has the open run. */
+  restore(branches: readonly KeptBranch[]): void {
+    const { run } = this.current;
+    this.kept = [...branches];
+    this.open = branches.find((branch) => branch.run === run) ?? null;
+    this.count = branches.at(-1)?.id ?? 0;
+  }
+
   see(cursor: number): void {
+    this.seenBefore = this.current.seen;
     this.current.seen = Math.max(this.current.seen, cursor);
+  }
+
+  /** The page has shown the last move only up to `cursor`. */
+  stopAt(cursor: number): void {
+    this.current.seen = Math.max(this.seenBefore, cursor);
   }
 
   /** Continues with `run` from `visit.cursor`. If later events were already seen, this makes a branch. */
@@ -128,6 +151,7 @@ export class Branches {
   }
 
   private replace(run: PageRun, history: Pick<KeptBranch, 'past' | 'future'>, seen: number): void {
+    if (!isSameRun(this.current.run.session, run.session)) this.generation += 1;
     this.current.run.close();
     Object.assign(this.current, { run, seen, ...history });
   }

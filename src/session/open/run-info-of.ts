@@ -19,13 +19,13 @@ import { startOf } from '../run/run-start.ts';
 import { isSameRun, sessionFile } from '../run/session-data.ts';
 import type { Branches, KeptBranch, Visit } from './branches.ts';
 import type { Branch, RunInfo, Sayable } from './run-info.ts';
+import { savedBranches } from './saved-branches.ts';
 import { branchWords, doneWords } from './text/acts.ts';
 
 export function runInfo(run: PageRun, branches: Branches): RunInfo {
   const { session, assembly, recording } = run;
   const { scenario, seed } = session;
   const { manifest, plan, engine } = assembly;
-  const { past, future } = branches.current;
   const { delayMs, lossRate, duplicateRate, regions, topology, bandwidthMbps } = scenario.network;
   const tooSmall = shortfallOf(manifest.cluster, firstMembers(plan), plan.faults);
   return {
@@ -73,11 +73,21 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     marks: recording.log.marks,
     firstView: run.firstView,
     ...roundsOf(run),
+    ...historyOf(branches),
+  };
+}
+
+/** What the user has done: the branches, and the acts to undo and redo. */
+function historyOf(branches: Branches) {
+  const { past, future } = branches.current;
+  return {
     canUndo: past.length > 0,
     canRedo: future.length > 0,
     undoes: actIn(past),
     redoes: actIn(future),
     branches: branches.all.map((branch) => branchOf(branch, branches.current)),
+    savedBranches: savedBranches(branches),
+    generation: branches.generation,
   };
 }
 

@@ -8,7 +8,7 @@ import type { ChartGraph, MessageStyle } from '../../core/kernel/present.ts';
 import type { ProblemName } from '../../core/kernel/spec.ts';
 import type { Neighbours, Topology } from '../../core/kernel/topology.ts';
 import type { NotPromised } from '../../core/kernel/verdicts/property.ts';
-import type { Note, Operator, Region, ReplicaBug } from '../../core/scenario/types.ts';
+import type { Note, Operator, Region, ReplicaBug, SavedBranch } from '../../core/scenario/types.ts';
 import type { Ended } from '../frames/stop.ts';
 import type { Task } from '../frames/task.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
@@ -113,8 +113,12 @@ export interface RunInfo {
   readonly accounts: readonly number[];
   /** The ids of the modules that the ledger has besides payments. */
   readonly ledgerModules?: readonly string[];
-  /** The session as a file, as the address, a link and a saved file hold it. */
+  /** The open branch as a session file. */
   readonly session: unknown;
+  /** The address and a saved file add these to it, if there are several. */
+  readonly savedBranches?: readonly SavedBranch[];
+  /** Changes when another session is opened or the run restarts, but not with acts or branches. */
+  readonly generation: number;
   readonly notes: readonly Note[];
   /** The replica whose local view is shown; absent: everything is shown. */
   readonly viewer?: ReplicaId;

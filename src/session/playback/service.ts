@@ -33,6 +33,14 @@ export const playbackService = (session: OpenSession) => ({
     full: (cursor: number, move: Move) => movePlayhead(session, session.within(cursor), move),
     local: 'same',
   }),
+  /** The page was paused on the way of the last move, so the user has not seen the rest of it. */
+  pausedAt: call({
+    full(cursor: number): null {
+      session.branches.stopAt(session.within(cursor));
+      return null;
+    },
+    local: 'same',
+  }),
   /** The moment at a cursor. Nothing more is simulated. */
   frame: call({ full: (cursor: number) => frameAt(session, session.within(cursor)), local: 'same' }),
   /** The hash of the open run up to a cursor. It tells only whether two runs are equal. */

@@ -13,7 +13,7 @@ import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import { accept, type Checked, listed } from '../../core/scenario/problem.ts';
 import { workloadFile } from '../../core/scenario/rows/workload.ts';
-import type { Note, Row, Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
+import type { Note, Row, SavedBranch, Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import {
   checkCommands,
   checkNotes,
@@ -40,6 +40,8 @@ export interface PageSession {
   readonly edition: number;
   /** What this protocol could not play of another one's script; absent: the script is its own. */
   readonly unplayed?: Unplayed;
+  /** The branches in the file that it was read from, until it is opened. */
+  readonly branches?: readonly SavedBranch[];
   /** Its frames have no board, so the code of the boards does not load. */
   readonly ringOnly?: true;
 }
@@ -71,8 +73,8 @@ export function correctionsFor(session: PageSession, cursor: number | undefined)
 }
 
 /**
- * The session of a link that names neither an edition nor a moment. Its reader sees today's rules. The links
- * that the page writes from it must say so, or they would be told of corrections.
+ * The session of a link that names no edition and has no acts. Its reader sees today's rules. The links that
+ * the page writes from it must say so, or they would be told of corrections.
  */
 export function asSeenToday(session: PageSession): PageSession {
   return correctionsFor(session, 0).length > 0 ? inCurrentEdition(session) : session;
@@ -233,12 +235,12 @@ function openScenario(value: unknown, rows: RowsFile | undefined): PageSession |
 function openFile(value: unknown, rows?: RowsFile): PageSession | Problem {
   const checked = validateSession(value, known);
   if (!checked.ok) return { problem: checked.problem };
-  const { scenario: given, seed, commands, notes = [], edition = 1 } = checked.value.session;
+  const { scenario: given, seed, commands, notes = [], edition = 1, branches } = checked.value.session;
   const scenario = typeof given === 'string' ? findScenario(given, known, edition) : given;
   if (scenario === null) return { problem: noSuchScenario(String(given), ', at /session/scenario') };
   const opened = sessionOf(scenario, typeof given === 'string', seed ?? scenario.seed, rows);
   const acted = 'problem' in opened ? opened : withInterventions(opened, commands);
-  return 'problem' in acted ? acted : { ...acted, notes, edition };
+  return 'problem' in acted ? acted : { ...acted, notes, edition, ...(branches && { branches }) };
 }
 
 /** @param brought the rows file that the scenario names, if it names one and the user provided it */

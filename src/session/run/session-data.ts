@@ -1,6 +1,7 @@
 /**
  * What a running session needs of its data. Reading and checking are in page-session.ts, which loads later.
  */
+import type { SessionFile } from '../../core/scenario/types.ts';
 import type { PageSession } from './page-session.ts';
 
 /** True when two sessions differ only in the user's acts and notes. */
@@ -8,8 +9,8 @@ export function isSameRun(a: PageSession, b: PageSession): boolean {
   return a.scenario === b.scenario && a.rows === b.rows && a.seed === b.seed;
 }
 
-/** The session as a file, as the address, a link and a saved file hold it. */
-export function sessionFile(session: PageSession): unknown {
+/** The session as a file, without the other branches of the page. */
+export function sessionFile(session: PageSession): SessionFile {
   const { scenario, fromCatalogue, seed, interventions, notes, edition } = session;
   return {
     version: 1,

@@ -1,6 +1,8 @@
 /** The table of routes. */
 import fc from 'fast-check';
+import * as v from 'valibot';
 import { expect, it } from 'vitest';
+import { defineRoute, numberAmong, wordAmong } from '../../../src/app/routes/route.ts';
 import { routes } from '../../../src/app/routes/routes.ts';
 
 it.each([
@@ -31,6 +33,21 @@ it.each([
 ] as const)('a wrong address of a %s names the wrong part: %s', (name, hash, named) =>
   expect(routes[name].read(hash)).toEqual({ ok: false, problem: expect.stringMatching(named) }),
 );
+
+it.each([
+  ['#/lab?size=7&side=left&race=2', null],
+  ['#/lab?size=5', /4, 7.*"5".*"size"/],
+  ['#/lab?side=up', /"up".*"side"/],
+  ['#/lab?race=x', /"x".*"race"/],
+  ['#/lab?sise=7', /size.*"sise"/],
+  ['#/lab/more', /more/],
+])('a route with usual values opens %s, and names what it ignores', (hash, named) => {
+  const race = v.optional(numberAmong([1, 2], 1));
+  const schema = v.object({ size: numberAmong([4, 7], 4), side: wordAmong(['left', 'right'], 'left'), race });
+  const route = defineRoute('/lab', schema);
+  expect(route.read(hash)).toMatchObject({ ok: true, value: { side: 'left' } });
+  expect(route.ignored?.(hash)).toEqual(named && expect.stringMatching(named));
+});
 
 it('never throws', () => {
   fc.assert(fc.property(fc.string(), (text) => void routes.lesson.read(`#/lesson/${text}`)));

@@ -172,6 +172,7 @@ describe('autosave', () => {
   it('says that one session is too large, and keeps the next one', async () => {
     const { actions, store, records } = page();
     await actions.open(first, 14);
+    await rest();
     const { info } = store.getState();
     const notes = [{ cursor: 1, text: 'x'.repeat(5_000_000) }];
     const session = { version: 1, session: { scenario: 'first-light', notes } };
@@ -185,9 +186,9 @@ describe('autosave', () => {
   });
 
   it.each(['full', 'blocked', 'newer'] as const)(
-    'says once that storage is %s, and goes on',
+    'says once that storage is %s, goes on, and saves when it can again',
     async (trouble) => {
-      const { actions, store, state } = page();
+      const { actions, store, state, records } = page();
       state.trouble = trouble;
       await actions.open(first, 14);
       await rest();
@@ -196,8 +197,11 @@ describe('autosave', () => {
       await actions.open(first, 20);
       await rest();
       expect(store.getState().notices.page).toBeUndefined();
-      expect(state.puts).toBe(1);
       expect(store.getState().cursor).toBe(20);
+      state.trouble = null;
+      await actions.intervene({ do: 'crash', replica: 2 });
+      await rest();
+      expect(records.size).toBe(1);
     },
   );
 });

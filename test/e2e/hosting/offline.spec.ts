@@ -49,6 +49,29 @@ test('the page is kept, renewed, and works without a network', async ({ page, si
   });
 });
 
+test('a link that the copy cannot read opens in the new version', async ({ page, site }) => {
+  cpSync(fromRoot('dist'), site.folder, { recursive: true });
+  await visit(page, site.address);
+  await page.goto('about:blank');
+  await publishSmall(site, 'Second edition');
+  await page.goto(`${site.address}#/new-protocol/its-scenario?at=4`);
+  await afterUpdate(page, () => expect(page).toHaveTitle('Second edition', { timeout: 5_000 }));
+  expect(new URL(page.url()).hash).toBe('#/new-protocol/its-scenario?at=4');
+});
+
+test('a link that a released copy has replaced opens with the next reload', async ({ page, site }) => {
+  await publishSmall(site, 'Released', "history.replaceState(null, '', '#/pbft/first-light?edition=3');");
+  await visit(page, site.address);
+  await page.goto('about:blank');
+  cpSync(fromRoot('dist'), site.folder, { recursive: true });
+  await page.goto(`${site.address}#/lesson/why-four/1`);
+  await expect(page).toHaveURL(/first-light/);
+  await afterUpdate(page, () => expect(page.locator('html')).toHaveClass('outdated', { timeout: 5_000 }));
+  await page.reload();
+  await rested(page);
+  await expect(page).toHaveURL(/#\/lesson\/why-four\/1$/);
+});
+
 test('the copy waits while a run plays', async ({ page, site }) => {
   await publishSmall(site, 'First edition');
   await page.addInitScript(() => {
@@ -162,11 +185,17 @@ async function stopIdleWorker(page: Page): Promise<void> {
   await debug.detach();
 }
 
-async function expectNewVersion(page: Page): Promise<void> {
+function expectNewVersion(page: Page): Promise<void> {
+  const notice = page.getByText('A newer version of this page is ready');
+  return afterUpdate(page, () => expect(notice).toBeVisible({ timeout: 5_000 }));
+}
+
+/** Repeats a check until the new version has taken over. */
+async function afterUpdate(page: Page, check: () => Promise<void>): Promise<void> {
   const isWaiting = () => page.evaluate(async () => !!(await navigator.serviceWorker.ready).waiting);
   await expect(async () => {
     if (await isWaiting()) await stopIdleWorker(page);
-    await expect(page.getByText('A newer version of this page is ready')).toBeVisible({ timeout: 5_000 });
+    await check();
   }).toPass({ timeout: 120_000 });
 }
 
@@ -206,9 +235,10 @@ async function visit(page: Page, address: string): Promise<void> {
 }
 
 /** In place of all there is: a page of two files, which the real service worker keeps in no time. */
-async function publishSmall({ folder }: Site, title: string): Promise<void> {
+async function publishSmall({ folder }: Site, title: string, more = ''): Promise<void> {
   for (const file of readdirSync(folder)) rmSync(join(folder, file), { recursive: true });
-  const start = `document.body.textContent = '${title}';
+  const start = `document.body.textContent = '${title}'; ${more}
+    navigator.serviceWorker.oncontrollerchange = () => document.documentElement.classList.add('outdated');
     navigator.serviceWorker.register('./sw.js', { updateViaCache: 'none' });`;
   writeFileSync(join(folder, 'start.js'), start);
   writeFileSync(join(folder, 'index.html'), `<title>${title}</title><body><script src="start.js"></script>`);

@@ -49,6 +49,24 @@ test(
       await expect(page.getByText('The link is damaged')).toBeVisible();
       await expectCursor(page, at);
     },
+    'the bad link keeps its text, and its entry in the history when the visitor goes on': async (page) => {
+      await round(page);
+      await expect(page).toHaveURL(/#3\./);
+      await page.goBack();
+      await expect(page).toHaveURL(/#1\.broken$/);
+    },
+    'a mistake in the address of another screen gets a sentence, and keeps its text': async (page) => {
+      for (const [hash, found] of [
+        ['#/learn/99', '99'],
+        ['#/labs/x', '/x'],
+        ['#/terms/nonsense', 'nonsense'],
+      ] as const) {
+        await page.evaluate((next) => location.assign(next), hash);
+        await expect(page.getByRole('alert')).toContainText(`found "${found}"`);
+        expect(new URL(page.url()).hash).toBe(hash);
+      }
+      await openPage(page);
+    },
     'another good link opens in place': async (page) => {
       await follow(page, '#/primary-crash?at=40');
       await expectCursor(page, 40);

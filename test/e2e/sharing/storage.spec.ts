@@ -1,9 +1,23 @@
 /** The browser's own list of sessions, and a browser that keeps nothing. */
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
+import { mainButton, rested } from '../support/course.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { crash, cursor, expectCursor, fromMenu, replica, round, traceHash } from '../support/page.ts';
+import {
+  button,
+  crash,
+  cursor,
+  expectCursor,
+  fromMenu,
+  replica,
+  restartWith,
+  round,
+  savedBy,
+  textOf,
+  traceHash,
+} from '../support/page.ts';
+import { keptSessions } from '../support/sessions.ts';
 
 test(
   'recent sessions',
@@ -69,6 +83,7 @@ test(
       await expectCursor(page, 40);
     },
     'a full database is one sentence, and the page goes on': async (page) => {
+      const before = await keptFiles(page);
       await page.evaluate(() => {
         IDBObjectStore.prototype.put = () => {
           throw new DOMException('full', 'QuotaExceededError');
@@ -76,11 +91,82 @@ test(
       });
       await page.keyboard.press('Escape');
       await expectToGoOn(page, 'no room left to keep sessions');
+      expect(await keptFiles(page)).toEqual(before);
     },
   }),
 );
 
-test('storage that is forbidden is one sentence, and the page goes on', async ({ page }) => {
+test(
+  'nothing that was made is lost',
+  journeyOnNewPage({
+    'the browser is asked to keep it, and the list says that it will not': async (page) => {
+      await page.addInitScript(() => {
+        if (!isSecureContext) return;
+        StorageManager.prototype.persisted = async () => false;
+        StorageManager.prototype.persist = async () => {
+          document.documentElement.dataset.asked = 'yes';
+          return false;
+        };
+      });
+      await openPage(page, '#/pbft/fault-free?at=30');
+      await expect.poll(() => keptPlaces(page)).toHaveLength(1);
+      await expect(page.locator('html')).not.toHaveAttribute('data-asked');
+      await crash(page, 3);
+      await expect(page.locator('html')).toHaveAttribute('data-asked');
+      await fromMenu(page, 'Recent sessions');
+      await expect(page.getByRole('dialog')).toContainText('may delete');
+      await page.keyboard.press('Escape');
+    },
+    'branches are in the address, the list and the file': async (page) => {
+      await button(page, 'To the start').click();
+      await crash(page, 2);
+      await expect.poll(() => keptFiles(page)).toEqual([expect.stringContaining('"branches"')]);
+      await page.reload();
+      await expect(page.getByText('branch 2 of 2')).toBeVisible();
+      await button(page, 'Menu').click();
+      const file = await textOf(await savedBy(button(page, 'Save the session as a file')));
+      expect((await keptFiles(page)).map((text) => JSON.parse(text))).toEqual([JSON.parse(file)]);
+    },
+    'the run before a change of settings stays in the list, and Back returns to it': async (page) => {
+      const [before] = await keptFiles(page);
+      const address = page.url();
+      await restartWith(page, { 'n, replicas': '7' });
+      await expect.poll(() => keptFiles(page)).toEqual([before, expect.stringContaining('"replicas":7')]);
+      await expect(page).not.toHaveURL(address);
+      await page.goBack();
+      await expect(page.getByText('branch 2 of 2')).toBeVisible();
+      await expect(replica(page, 2)).toHaveAccessibleName(/^R2, down/);
+    },
+    'a lesson asks too, and Learn says the answer': async (page) => {
+      await page.goto('about:blank');
+      await page.goto('./#/lesson/why-four/1');
+      await rested(page);
+      await expect(page.locator('html')).not.toHaveAttribute('data-asked');
+      await goTo(page, '#/lesson/why-four/2');
+      await expect(page.getByRole('complementary', { name: 'Storage' })).toHaveCount(0);
+      await page.locator('.course-answers button:enabled').first().click();
+      await mainButton(page).click();
+      await expect(page.locator('html')).toHaveAttribute('data-asked');
+      await goTo(page, '#/learn');
+      await expect(page.locator('.learn-foot')).toContainText('may delete');
+    },
+    'storage that fills up in a lesson is named at once': async (page) => {
+      await page.evaluate(() => {
+        const { setItem } = Storage.prototype;
+        Storage.prototype.setItem = function (key, text) {
+          if (key.includes('lessons')) throw new DOMException('full', 'QuotaExceededError');
+          setItem.call(this, key, text);
+        };
+      });
+      await goTo(page, '#/lesson/why-four/1');
+      await expect(page.getByRole('complementary', { name: 'Storage' })).toContainText('no room');
+    },
+  }),
+);
+
+test('storage that is forbidden is one sentence on each screen that saves, and the page goes on', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const deny = () => {
       throw new DOMException('denied', 'SecurityError');
@@ -90,6 +176,24 @@ test('storage that is forbidden is one sentence, and the page goes on', async ({
   });
   await openPage(page, '#/pbft/fault-free');
   await expectToGoOn(page, 'This browser keeps nothing for this page');
+  await page.keyboard.press('Escape');
+  const warning = page.getByRole('complementary', { name: 'Storage' });
+  for (const hash of [
+    '#/lesson/why-four/1',
+    '#/challenges',
+    '#/challenge/x',
+    '#/course',
+    '#/write',
+    '#/learn',
+  ]) {
+    await goTo(page, hash);
+    await expect(page.locator('.screen')).toHaveAttribute('data-screen', /^#\/(\w+)/.exec(hash)?.[1] ?? '');
+    await expect(warning).toContainText('keeps nothing');
+  }
+  await expect(page.locator('.learn-foot')).toContainText('lasts only until');
+  await expectNoAxeViolations(warning);
+  await goTo(page, '#/labs');
+  await expect(warning).toHaveCount(0);
 });
 
 async function expectToGoOn(page: Page, words: string): Promise<void> {
@@ -100,20 +204,15 @@ async function expectToGoOn(page: Page, words: string): Promise<void> {
   await expect(page.getByRole('dialog', { name: 'Recent sessions' })).toBeVisible();
 }
 
-/** The place of each session in the browser's database. */
-function keptPlaces(page: Page): Promise<string[]> {
-  return page.evaluate(async () => {
-    // Opening it here first would make an empty one.
-    if (!(await indexedDB.databases()).some(({ name }) => name === 'quorumscope')) return [];
-    return new Promise<string[]>((resolve) => {
-      const opening = indexedDB.open('quorumscope');
-      opening.onsuccess = () => {
-        const reading = opening.result.transaction('sessions').objectStore('sessions').getAll();
-        reading.onsuccess = () => {
-          opening.result.close();
-          resolve(reading.result.map(({ place }) => place));
-        };
-      };
-    });
-  });
+async function keptPlaces(page: Page): Promise<string[]> {
+  return (await keptSessions(page)).map(({ place }) => place);
+}
+
+async function keptFiles(page: Page): Promise<string[]> {
+  return (await keptSessions(page)).map(({ file }) => file).sort();
+}
+
+/** Follows a link to another screen, without loading the page. */
+async function goTo(page: Page, hash: string): Promise<void> {
+  await page.evaluate((next) => location.assign(next), hash);
 }

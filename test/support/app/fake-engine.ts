@@ -28,6 +28,7 @@ export function createFakeEngine(): FakeEngine {
   let down: { readonly at: number; readonly replica: ReplicaId }[] = [];
   let undone: typeof down = [];
   let reached = 0;
+  let generation = 0;
   const frame = (cursor: number) =>
     scriptedFrame(
       cursor,
@@ -35,7 +36,7 @@ export function createFakeEngine(): FakeEngine {
     );
   const moved = (cursor: number): Moved => {
     reached = Math.max(reached, cursor);
-    const info = infoOf(reached, down, undone);
+    const info = { ...infoOf(reached, down, undone), generation };
     return { frame: frame(cursor), info, stopped: null };
   };
   const problem: Problem = { problem: 'the fake engine does not know this' };
@@ -50,6 +51,7 @@ export function createFakeEngine(): FakeEngine {
         return { problem: `expected a catalogue id, found "${source.id}"` };
       }
       down = [];
+      generation += 1;
       return moved(Math.min(cursor ?? 0, LENGTH));
     },
     restart: async () => moved(0),
@@ -97,6 +99,8 @@ export function createFakeEngine(): FakeEngine {
       return moved(reached);
     },
     switchBranch: async () => problem,
+    entry: async () => null,
+    pausedAt: async () => null,
     prepare: async () => null,
     dismissWorkers: async () => null,
     ruleBook: async () => ({ idea: [], listings: [] }),
@@ -198,6 +202,7 @@ function infoOf(
     application: declaration,
     accounts: [0, 1, 2],
     session: { version: 1, session: { scenario: 'first-light', seed: 42, commands: down } },
+    generation: 0,
     notes: [],
     interventions: down.map(({ at, replica }) => ({
       at: scriptedFrame(at).at,

@@ -1,20 +1,28 @@
 /**
  * Keeps the address and the session in step. Opens what the address names, and updates the address whenever
- * the playhead rests. Another scenario gets an entry of its own in the browser's history, so that Back
- * returns to the one before. The code that reads and writes addresses loads after the first picture.
+ * the playhead rests. Another session or a restart gets an entry of its own in the browser's history, so that
+ * Back returns to the run before. An address with a mistake keeps its text, and its entry.
  */
 
+import { markUnread } from '../../routes/mistake.ts';
 import { SANDBOX, screenOf } from '../../routes/screens.ts';
 import type { Page } from '../../store/hooks/use-store.ts';
 import { SENTENCES, tellOnce } from '../../store/state/circumstances.ts';
 import { OPENING } from '../../store/state/opening.ts';
 import type { UiState, UiStore } from '../../store/state/state.ts';
 
-/** Delay after the last change, ms. Browsers refuse more than a few hundred changes in half a minute. */
+/** Delay after the last move, ms. Browsers refuse more than a few hundred changes in half a minute. */
 const WRITE_AFTER_MS = 300;
 
 /** The address of each store's open session. Coming back to it opens nothing. */
 const written = new WeakMap<UiStore, string>();
+
+/** The entry of the browser's history that was last followed or written. */
+interface Entry {
+  hash: string;
+  /** If the address has a mistake: the address of what is shown in its place. Otherwise null. */
+  instead: Promise<string | undefined> | null;
+}
 
 /** Returns a function that stops it. */
 export function followAddress(page: Page): () => void {
@@ -22,33 +30,36 @@ export function followAddress(page: Page): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** The number of addresses that are being opened. Meanwhile the store still holds the session before. */
   let opening = 0;
-  /** Addresses open one after the other, so that the last one stays. */
-  let opened = Promise.resolve();
-  /** The address that was last followed. The browser tells of a new one only a moment after it is there. */
-  let followed = location.hash;
-  const isSettled = () => opening === 0 && location.hash === (written.get(store) ?? followed);
-  const writeIn = (ms: number) => {
+  /** Addresses are opened and written one after the other, so that the last one stays. */
+  let queue = Promise.resolve();
+  let entry: Entry = { hash: location.hash, instead: null };
+  const writeNow = (state = store.getState(), isNew = false) => {
     clearTimeout(timer);
-    timer = setTimeout(() => void write(store, isSettled), ms);
+    const wanted = entry;
+    queue = queue.then(() => write(store, state, wanted, isNew));
   };
   const follow = async () => {
-    const { hash } = location;
-    followed = hash;
-    if (!isHere() || (hash === written.get(store) && hash !== SANDBOX)) return;
-    written.delete(store);
+    const followed: Entry = { hash: location.hash, instead: null };
+    entry = followed;
+    if (!isHere() || (followed.hash === written.get(store) && followed.hash !== SANDBOX)) return;
+    clearTimeout(timer);
     opening += 1;
-    opened = opened.then(() => open(page, hash)).catch(() => tellOnce(store, SENTENCES.notLoaded));
-    await opened;
+    queue = queue.then(() => open(page, followed)).catch(() => tellOnce(store, SENTENCES.notLoaded));
+    await queue;
     opening -= 1;
-    writeIn(0);
+    if (opening === 0) writeNow();
   };
   const stop = store.subscribe((state, before) => {
     if (state.info === null || opening > 0) return;
     const rests = state.mode !== 'playing' && state.mode !== 'moving' && !state.busy;
-    if (state.info.scenario.id !== before.info?.scenario.id) {
-      setAddress('pushState', location.hash);
-      writeIn(0);
-    } else if (rests && isElsewhere(state, before)) writeIn(WRITE_AFTER_MS);
+    if (before.info !== null && state.info.generation !== before.info.generation) {
+      writeNow(before);
+      writeNow(state, true);
+    } else if (actsOf(state) !== actsOf(before)) writeNow();
+    else if (rests && isElsewhere(state, before)) {
+      clearTimeout(timer);
+      timer = setTimeout(() => writeNow(), WRITE_AFTER_MS);
+    }
   });
   void follow();
   window.addEventListener('hashchange', follow);
@@ -59,38 +70,56 @@ export function followAddress(page: Page): () => void {
   };
 }
 
-async function open(page: Page, hash: string): Promise<void> {
-  if (hash !== SANDBOX) await (await import('./open-address.ts')).openAddress(page, hash);
-  else if (page.store.getState().info === null) await page.store.getState().actions.open(OPENING);
+async function open(page: Page, entry: Entry): Promise<void> {
+  const { store } = page;
+  const { info, actions } = store.getState();
+  if (entry.hash === SANDBOX) return void (info === null && (await actions.open(OPENING)));
+  // Until the address has opened whole, it must not be replaced.
+  entry.instead = addressOf(store.getState());
+  await (await import('./open-address.ts')).openAddress(page, entry.hash);
+  if (store.getState().info?.generation !== info?.generation) written.delete(store);
+  const isUnread = store.getState().notices.address !== undefined;
+  entry.instead = isUnread ? addressOf(store.getState()) : null;
+  if (isUnread) markUnread(entry.hash);
 }
 
 function isHere(): boolean {
   return screenOf(location.hash) === 'sandbox';
 }
 
-async function write(store: UiStore, isWanted: () => boolean): Promise<void> {
-  const state = store.getState();
-  const hash = await import('../../routes/view-state.ts')
-    .then(({ hashNow }) => hashNow(state))
+/**
+ * `SANDBOX` for a session that is too large for a link: the old address would open another one after a
+ * reload. Undefined without a session, or if the code that writes links could not be loaded.
+ */
+async function addressOf(state: UiState): Promise<string | undefined> {
+  if (state.info === null) return undefined;
+  return import('../../routes/view-state.ts')
+    .then(async ({ hashNow }) => (await hashNow(state)) ?? SANDBOX)
     .catch(() => undefined);
-  // The code that writes links could not be loaded. The next change tries again.
-  if (hash === undefined || state.info === null) return;
-  // Encoding takes a moment. A newer change writes its own address, and so does another screen, of which
-  // the address tells before the store does.
-  if (store.getState().info !== state.info || !isHere() || !isWanted()) return;
-  // If the session is too large for a link, the address is emptied; the old one would open another session
-  // after a reload.
-  if (hash === null) tellOnce(store, SENTENCES.tooLarge);
-  written.set(store, hash ?? SANDBOX);
-  setAddress('replaceState', hash ?? SANDBOX);
 }
 
-function setAddress(how: 'pushState' | 'replaceState', hash: string): void {
+/** @param isNew true for a new entry of the history after this one */
+async function write(store: UiStore, state: UiState, entry: Entry, isNew: boolean): Promise<void> {
+  const hash = await addressOf(state);
+  if (hash === undefined || hash === (await entry.instead)) return;
+  // The visitor has gone on to another address. The browser tells of that only a moment later.
+  if (location.hash !== entry.hash || !isHere()) return;
+  if (hash === SANDBOX) tellOnce(store, SENTENCES.tooLarge);
+  const pushes = entry.instead !== null || (isNew && hash !== entry.hash);
   try {
-    history[how](null, '', hash);
+    history[pushes ? 'pushState' : 'replaceState'](null, '', hash);
   } catch {
     // The browser refuses frequent changes, or changes inside a frame. The next change tries again.
+    return;
   }
+  written.set(store, hash);
+  Object.assign(entry, { hash: location.hash, instead: null });
+}
+
+/** Changes with an act, a note or another branch. They are written at once, so that a reload has them. */
+function actsOf({ info }: UiState): string {
+  const { id, acts } = info?.branches.find(({ current }) => current) ?? {};
+  return [id, acts?.length, info?.undoes, info?.branches.length, info?.notes.length].join();
 }
 
 const KEPT = [

@@ -2,12 +2,16 @@
 import { momentOf } from '../../../course/doors/ui/moments.ts';
 import { type GlossaryTerm, SENSES, termHash } from '../../format/glossary.ts';
 import { Crumbs } from '../../parts/crumbs.tsx';
+import { useMistake } from '../../routes/mistake.ts';
 import { abouts } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
 import './terms.css';
 
 export function TermsScreen() {
   const hash = useHash();
+  const asked = hash.replace(/^#\/terms\/?/, '');
+  const isKnown = asked === '' || [...SENSES.keys()].some((title) => termHash(title) === hash);
+  useMistake(hash, isKnown ? null : `expected a word of the glossary, found "${asked.slice(0, 40)}"`);
   return (
     <main className="reading">
       <header>

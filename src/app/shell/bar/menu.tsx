@@ -6,6 +6,7 @@ import { Popover } from 'radix-ui';
 import { type RefObject, useRef, useState } from 'react';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { screenOf } from '../../routes/screens.ts';
+import { fileOf } from '../../routes/session-link.ts';
 import { RecentList } from '../../storage/recent.tsx';
 import { type Page, PageContext, useActions, useUi } from '../../store/hooks/use-store.ts';
 import { download, fileName } from '../../widgets/download.ts';
@@ -120,7 +121,7 @@ function Themes() {
   );
 }
 
-function save({ scenario, seed, session }: RunInfo): void {
-  const name = fileName(scenario.id, `seed ${seed}`);
-  download(`${name}.json`, `${JSON.stringify(session, null, 2)}\n`, 'application/json');
+function save(info: RunInfo): void {
+  const name = fileName(info.scenario.id, `seed ${info.seed}`);
+  download(`${name}.json`, `${JSON.stringify(fileOf(info), null, 2)}\n`, 'application/json');
 }

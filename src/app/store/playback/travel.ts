@@ -163,6 +163,7 @@ export class Travel {
     if (way !== null && !(await this.playback.run(way.frames, way.lasting))) {
       const { frame: landed } = this.store.getState();
       this.store.setState({ info: moved.info, landed, displayTime: this.dependencies.clock.time() });
+      await this.dependencies.engine.pausedAt(this.store.getState().cursor);
       return false;
     }
     const goal = move === 'play' ? playedAs(moved) : move;
@@ -214,7 +215,8 @@ export class Travel {
       if (moved === null) return this.send('pause');
       if (fastest) await pause(loop, 0);
       else if (reducedMotion()) await pause(loop, roundPause(speed));
-      if (!this.isPlaying || !(await this.show(moved, 'play'))) return;
+      if (!this.isPlaying) return void (await engine.pausedAt(cursor));
+      if (!(await this.show(moved, 'play'))) return;
       if (moved.info.ended !== null || (moved.stopped !== null && brokenHere(moved.frame) !== null))
         this.settle(moved);
       else if (moved.frame.cursor === cursor) this.send('pause');

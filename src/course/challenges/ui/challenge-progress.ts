@@ -1,6 +1,6 @@
 /**
  * Remembers which challenges were solved in this browser, the best score of each, and its open game. If
- * storage is absent, full or forbidden, they last only for this visit, without a message.
+ * storage is absent, full or forbidden, they last only for this visit.
  */
 import * as v from 'valibot';
 import { load, save } from '../../path/ui/stored.ts';
@@ -75,7 +75,8 @@ function merge(more: Progress): void {
   }
   const solved = [...new Set([...before.solved, ...more.solved])].slice(-MAX_CHALLENGES);
   const all = { solved, games: [...games.values()].slice(-MAX_CHALLENGES) };
-  unsaved = save(SOLVED, all.solved) && save(GAMES, all.games) ? null : all;
+  const hasMove = more.games.some(({ game }) => game.turns.length > 0);
+  unsaved = save(SOLVED, all.solved, hasMove) && save(GAMES, all.games, hasMove) ? null : all;
 }
 
 /** Keeps only the valid entries of whatever was stored. */

@@ -2,6 +2,7 @@
 import { Check } from 'lucide-react';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
+import { KeptWhere } from '../../../app/storage/kept-where.tsx';
 import { useTitle } from '../../../app/widgets/use-title.ts';
 import { player } from '../../challenges/ui/student.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
@@ -58,7 +59,8 @@ function FirstPage({ title, says, paragraphs, licence, stops }: CoursePage) {
         </ol>
       </section>
       <p className="hint">
-        {player.site === null && 'Your progress stays in this browser.'} {licence && `Licence: ${licence}`}
+        {player.site === null && <KeptWhere what="Your progress" isMade={count > 0} />}{' '}
+        {licence && `Licence: ${licence}`}
       </p>
     </main>
   );

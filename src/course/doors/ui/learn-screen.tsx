@@ -7,8 +7,12 @@ import { Figure } from '../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { ProtocolCards } from '../../../app/parts/protocol-entries.tsx';
 import { type LabEntry, labEntries } from '../../../app/routes/lab-entries.ts';
+import { useMistake } from '../../../app/routes/mistake.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
+import { KeptWhere } from '../../../app/storage/kept-where.tsx';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { challengeProgress } from '../../challenges/ui/challenge-progress.ts';
+import { lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { type Chapter, chapterEntries, type LessonEntry, leftOff, summaryOf } from './course.ts';
 import { OpenFile } from './open-button.tsx';
 import { saveProgress } from './open-file.ts';
@@ -18,6 +22,10 @@ export function LearnScreen() {
   // An import changes what is done.
   useUi((state) => state.notices.progress);
   const chapters = chapterEntries();
+  const hash = useHash();
+  const asked = hash.replace(/^#\/learn\/?/, '');
+  const isKnown = asked === '' || chapters.some((chapter) => chapter.hash === hash);
+  useMistake(hash, isKnown ? null : `expected the number of a chapter, found "${asked.slice(0, 40)}"`);
   const lessons = chapters.flatMap((chapter) => chapter.lessons);
   const left = leftOff();
   const next = left ?? lessons.find(({ done }) => !done);
@@ -44,11 +52,15 @@ export function LearnScreen() {
 }
 
 function Foot() {
+  const hasProgress = Object.keys(lessonProgress()).length + challengeProgress().games.length > 0;
   return (
     <div className="learn-foot">
       <section>
         <h2>Your progress</h2>
-        <p>It stays in this browser. A file takes it to another one, where it is added.</p>
+        <p>
+          <KeptWhere what="It" isMade={hasProgress} /> A file keeps it, and takes it to another browser, where
+          it is added.
+        </p>
         <OpenFile label="Import" kind="progress">
           <button type="button" className="button large" onClick={saveProgress}>
             Export

@@ -1,5 +1,6 @@
 /** The drafts in this browser. Each has a key of its own, so two tabs can write different ones. */
 import { routes } from '../../../app/routes/routes.ts';
+import { saveLocal } from '../../../app/storage/local.ts';
 import { linesOf } from '../../path/model/own-file.ts';
 import type { CourseFile } from '../../path/model/path.ts';
 
@@ -17,14 +18,10 @@ export function allDrafts(): readonly CourseFile[] {
 
 /** @returns false if storage is absent, full or forbidden */
 export function saveDraft({ id, text }: CourseFile): boolean {
-  try {
-    localStorage.setItem(PREFIX + id, text);
-    unsaved.delete(id);
-    return true;
-  } catch {
-    unsaved.set(id, text);
-    return false;
-  }
+  const isSaved = saveLocal(PREFIX + id, text);
+  if (isSaved) unsaved.delete(id);
+  else unsaved.set(id, text);
+  return isSaved;
 }
 
 export function isKept(id: string): boolean {

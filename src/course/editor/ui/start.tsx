@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Crumbs } from '../../../app/parts/crumbs.tsx';
 import { routes } from '../../../app/routes/routes.ts';
 import { SANDBOX } from '../../../app/routes/screens.ts';
+import { KeptWhere } from '../../../app/storage/kept-where.tsx';
 import { sentenceCase, wholeSentence } from '../../../core/text/names.ts';
 import { kindOfDraft, titleOf } from '../model/places.ts';
 import { builtInChoices, Choose } from './choose.tsx';
@@ -67,6 +68,9 @@ function Drafts() {
     drafts.length > 0 && (
       <section>
         <h2>Your drafts in this browser</h2>
+        <p className="hint">
+          <KeptWhere what="A draft" isMade /> Save what matters as a file.
+        </p>
         <ul className="write-drafts">
           {drafts.map(({ id, text }) => (
             <li key={id}>

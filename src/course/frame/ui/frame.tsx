@@ -7,7 +7,9 @@ import type { ReactNode } from 'react';
 import { Crumbs } from '../../../app/parts/crumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
 import { ClipControls } from '../../../app/player/clip-controls.tsx';
+import { useUnread } from '../../../app/routes/mistake.ts';
 import { DOORS, type Door } from '../../../app/routes/screens.ts';
+import { useHash } from '../../../app/routes/use-route.ts';
 import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
@@ -92,6 +94,7 @@ interface NotOpenProps {
 }
 
 export function NotOpen({ door, what, problem }: NotOpenProps) {
+  useUnread(useHash(), problem !== null);
   return (
     <main className="reading" data-busy={problem === null}>
       <h1 className={problem === null ? 'visually-hidden' : undefined}>

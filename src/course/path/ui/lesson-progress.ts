@@ -1,6 +1,6 @@
 /**
  * Remembers the visitor's progress in the lessons in this browser. If storage is absent, full or forbidden,
- * it lasts only for this visit, without a message.
+ * it lasts only for this visit.
  */
 import type { LessonRef } from '../model/path.ts';
 import { merged, type Progress, readProgress, type Steps } from '../model/progress.ts';
@@ -33,7 +33,8 @@ export function noteOutcome(ref: LessonRef, step: number, correct: boolean | nul
 
 export function mergeLessonProgress(more: Progress): void {
   const all = merged(lessonProgress(), more);
-  unsaved = save(KEY, all) ? null : all;
+  const hasAnswer = Object.values(more).some((steps) => Object.values(steps).some((step) => step !== 'seen'));
+  unsaved = save(KEY, all, hasAnswer) ? null : all;
 }
 
 /** The first of so many steps that has no outcome; null if all have one. */

@@ -3,27 +3,36 @@
  * and `at` its moment. What cannot be read has its default.
  */
 import * as v from 'valibot';
-import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
+import { defineRoute, numberAmong, orUsual } from '../../../app/routes/route.ts';
 import { type Cut, cutReplicas } from '../model/cut.ts';
 
 export const durations = [5, 20, 60] as const;
 
+const SOME = `some of the replicas ${cutReplicas.join(', ')}, but not all`;
+const WHOLE = 'a whole number';
+
 const right = v.pipe(
   v.string(),
   v.transform((text) => cutReplicas.filter((replica) => text.split(',').includes(String(replica)))),
-  v.minLength(1),
-  v.maxLength(cutReplicas.length - 1),
+  v.minLength(1, SOME),
+  v.maxLength(cutReplicas.length - 1, SOME),
 );
-const whole = v.pipe(v.string(), v.nonEmpty(), v.transform(Number), v.safeInteger(), v.minValue(0));
+const whole = v.pipe(
+  v.string(),
+  v.nonEmpty(WHOLE),
+  v.transform(Number),
+  v.safeInteger(WHOLE),
+  v.minValue(0, WHOLE),
+);
 
 export const route = defineRoute(
   '/cut',
   v.object({
-    right: v.fallback(right, [3]),
+    right: orUsual(right, [3]),
     seconds: numberAmong(durations, 20),
-    seed: v.fallback(whole, 42),
+    seed: orUsual(whole, 42),
     protocol: v.optional(v.string()),
-    at: v.fallback(v.optional(whole), undefined),
+    at: orUsual(v.optional(whole), undefined),
   }),
 );
 

@@ -82,7 +82,7 @@ const written = defineRoute(
 );
 
 export const route: Route<Placement> = {
-  hash: written.hash,
+  ...written,
   read(hash) {
     const read = written.read(hash);
     return read?.ok ? withLinkedTable({ ...read.value, table: null }, read.value.table) : read;

@@ -5,7 +5,7 @@ import { Choice } from '../../../app/lab/choice.tsx';
 import { Fold } from '../../../app/lab/fold.tsx';
 import { Conclusion, LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
-import { defineRoute, numberAmong } from '../../../app/routes/route.ts';
+import { defineRoute, numberAmong, wordAmong } from '../../../app/routes/route.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
@@ -18,8 +18,8 @@ import { Worlds } from './worlds.tsx';
 const route = defineRoute(
   '/worlds',
   v.object({
-    army: v.fallback(v.picklist(armies), 'three'),
-    tie: v.fallback(v.picklist(ties), 'retreat'),
+    army: wordAmong(armies, 'three'),
+    tie: wordAmong(ties, 'retreat'),
     play: numberAmong([0, 1, 2, 3], 0),
   }),
 );

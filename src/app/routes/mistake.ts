@@ -1,0 +1,36 @@
+/**
+ * An address that the page cannot read. It stays as it is, because it may be right and the page too old: an
+ * offline copy opens first, and fetches the newer version meanwhile (../shell/offline.ts).
+ */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+
+interface Mistakes {
+  /** The last address that could not be read. */
+  readonly unread: string | null;
+  /** What the page says about it above the screen. Null if the screen says it. */
+  readonly sentence: string | null;
+}
+
+export const useMistakes = create<Mistakes>(() => ({ unread: null, sentence: null }));
+
+export function markUnread(hash: string, sentence: string | null = null): void {
+  useMistakes.setState({ unread: hash, sentence });
+}
+
+/** For a screen that says itself why it cannot open its address. */
+export function useUnread(hash: string, isUnread: boolean): void {
+  useEffect(() => {
+    if (isUnread) markUnread(hash);
+  }, [hash, isUnread]);
+}
+
+/**
+ * For a screen that opens although a part of its address is wrong.
+ * @param problem "expected …, found …"
+ */
+export function useMistake(hash: string, problem: string | null): void {
+  useEffect(() => {
+    if (problem !== null) markUnread(hash, `A part of the address is ignored: ${problem}.`);
+  }, [hash, problem]);
+}

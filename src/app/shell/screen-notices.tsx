@@ -1,0 +1,66 @@
+/**
+ * The lines above a screen: a mistake in its address, and storage that does not keep what the screen saves.
+ */
+import { X } from 'lucide-react';
+import { useState } from 'react';
+import { isKeptInBrowser } from '../../course/path/ui/stored.ts';
+import { useMistake, useMistakes } from '../routes/mistake.ts';
+import { type Screen, surplusIn } from '../routes/screens.ts';
+import { useHash } from '../routes/use-route.ts';
+import { BLOCKED, fullText, useLocalTrouble } from '../storage/local.ts';
+
+interface Saved {
+  readonly what: string;
+  readonly advice: string;
+}
+
+const PROGRESS: Saved = { what: 'your progress', advice: 'export your progress in Learn before you leave.' };
+
+/** What each screen saves. The sandbox saves in the database, and has a notice of its own. */
+const SAVED: Partial<Record<Screen, Saved>> = {
+  learn: { ...PROGRESS, advice: 'export your progress below before you leave.' },
+  lesson: PROGRESS,
+  challenges: PROGRESS,
+  challenge: PROGRESS,
+  course: PROGRESS,
+  write: { what: 'drafts', advice: 'save your draft as a file before you leave.' },
+};
+
+export function ScreenNotices({ screen }: { readonly screen: Screen }) {
+  const hash = useHash();
+  useMistake(hash, surplusIn(hash));
+  const mistake = useMistakes(({ unread, sentence }) => (unread === hash ? sentence : null));
+  const saved = isKeptInBrowser() ? SAVED[screen] : undefined;
+  return (
+    <>
+      {mistake !== null && <Line key={hash} role="alert" text={mistake} />}
+      {saved !== undefined && <StorageWarning {...saved} />}
+    </>
+  );
+}
+
+function StorageWarning({ what, advice }: Saved) {
+  const trouble = useLocalTrouble();
+  return (
+    trouble && <Line role="status" text={`${trouble === 'full' ? fullText(what) : BLOCKED}: ${advice}`} />
+  );
+}
+
+function Line({ role, text }: { readonly role: 'alert' | 'status'; readonly text: string }) {
+  const [isShown, setShown] = useState(true);
+  return (
+    isShown && (
+      <aside className="screen-notice" aria-label={role === 'alert' ? 'Address' : 'Storage'}>
+        <p role={role}>{text}</p>
+        <button
+          type="button"
+          className="button quiet icon"
+          aria-label="Dismiss this message"
+          onClick={() => setShown(false)}
+        >
+          <X size={14} aria-hidden="true" />
+        </button>
+      </aside>
+    )
+  );
+}

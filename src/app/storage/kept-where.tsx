@@ -1,0 +1,17 @@
+/** Says where the visitor's work is kept, and for how long. */
+import { useLocalTrouble } from './local.ts';
+import { deletionText, useMayBeDeleted } from './persistence.ts';
+
+interface KeptWhereProps {
+  /** The subject of the sentence: "Your progress". */
+  readonly what: string;
+  /** False while there is nothing to lose. The browser has then not been asked to keep it. */
+  readonly isMade: boolean;
+}
+
+export function KeptWhere({ what, isMade }: KeptWhereProps) {
+  const trouble = useLocalTrouble();
+  const mayBeDeleted = useMayBeDeleted();
+  if (trouble !== null) return `${what} lasts only until you close or reload this page.`;
+  return `${what} stays in this browser.${isMade && mayBeDeleted ? ` ${deletionText('it')}` : ''}`;
+}

@@ -1,0 +1,49 @@
+/** Writes to the browser's `localStorage`, and remembers why it refused, so that a screen can say so. */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import { askToPersist } from './persistence.ts';
+
+export type LocalTrouble = 'full' | 'blocked';
+
+export const BLOCKED = 'This browser keeps nothing for this page (a private window, or storage is blocked)';
+
+export function fullText(what: string): string {
+  return `This browser has no room left to keep ${what}`;
+}
+
+/** The result of the last write of each key; null if it succeeded. */
+const useWrites = create<Readonly<Record<string, LocalTrouble | null>>>(() => ({}));
+
+const PROBE = 'quorumscope.probe';
+
+/**
+ * Returns false if storage is absent, forbidden or full.
+ * @param isMade false if the visitor has only looked so far, which is no reason to ask the browser
+ */
+export function saveLocal(key: string, text: string, isMade = true): boolean {
+  const isSaved = attempt(key, () => localStorage.setItem(key, text));
+  if (isSaved && isMade) askToPersist();
+  return isSaved;
+}
+
+/** Why the storage refuses; null if it does not. It tries a write, so that it knows before work is lost. */
+export function useLocalTrouble(): LocalTrouble | null {
+  useEffect(() => {
+    attempt(PROBE, () => {
+      localStorage.setItem(PROBE, PROBE);
+      localStorage.removeItem(PROBE);
+    });
+  }, []);
+  return useWrites((writes) => Object.values(writes).find((trouble) => trouble !== null) ?? null);
+}
+
+function attempt(key: string, write: () => void): boolean {
+  let trouble: LocalTrouble | null = null;
+  try {
+    write();
+  } catch (error) {
+    trouble = error instanceof DOMException && error.name === 'QuotaExceededError' ? 'full' : 'blocked';
+  }
+  useWrites.setState({ [key]: trouble });
+  return trouble === null;
+}

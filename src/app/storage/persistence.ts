@@ -1,0 +1,39 @@
+/**
+ * Asks the browser not to delete this page's storage (persistent storage, Storage Standard, section 5).
+ * Without that promise, a browser may delete it when the disk is full, and Safari after seven days without a
+ * visit.
+ */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+
+/** Null until the browser has answered. */
+const usePersisted = create<boolean | null>(() => null);
+
+let hasAsked = false;
+
+/** Call it when the visitor has made something. It asks once in a visit, because Firefox asks the visitor. */
+export function askToPersist(): void {
+  if (hasAsked) return;
+  hasAsked = true;
+  void note('persist');
+}
+
+/** True if the browser has not promised to keep the storage. */
+export function useMayBeDeleted(): boolean {
+  useEffect(() => void note('persisted'), []);
+  return usePersisted() === false;
+}
+
+async function note(question: 'persist' | 'persisted'): Promise<void> {
+  try {
+    usePersisted.setState(await navigator.storage[question]());
+  } catch {
+    // Plain HTTP has no `navigator.storage`, and so no promise.
+    usePersisted.setState(false);
+  }
+}
+
+/** @param what "it" or "them" */
+export function deletionText(what: string): string {
+  return `The browser may delete ${what} when it needs room, or after a week without a visit.`;
+}
