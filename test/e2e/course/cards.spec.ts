@@ -40,6 +40,19 @@ test(
       await expect(card(page)).toHaveCount(0);
       await expect(page.locator('[role=application] :focus')).toHaveCount(1);
     },
+    'a diagram names its phases, hides what is to come, and opens a message': async (page) => {
+      await openCourse(page, '#/lesson/why-commit/1');
+      const diagram = page.getByRole('application', { name: /^Space-time diagram/ });
+      await expect(diagram).toHaveAccessibleName(/pre-prepare, 3 messages/);
+      await expect(diagram).not.toHaveAccessibleName(/reply/);
+      await pressInLesson(page);
+      await expect(diagram).toHaveAccessibleName(/reply, 4 messages/);
+      await diagram.press('ArrowLeft');
+      await diagram.press('Enter');
+      await expect(card(page)).toHaveAccessibleName(/REPLY/);
+      await expectNoAxeViolations(page);
+      await openCourse(page, '#/lesson/one-decision/2');
+    },
     'a click opens it on a phone, and all of it is in view': async (page) => {
       await page.setViewportSize({ width: 390, height: 844 });
       await expect(page.locator('.picture-parts')).toHaveClass(/is-narrow/);

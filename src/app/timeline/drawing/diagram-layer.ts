@@ -201,12 +201,12 @@ function clip(ink: Ink, { geometry }: Scene): void {
   ink.pen.clip();
 }
 
-function drawPlayhead(ink: Ink, { view, playhead, geometry, palette }: Scene): void {
+function drawPlayhead(ink: Ink, { view, playhead, geometry, palette, figure }: Scene): void {
   const at = view.applyX(playhead);
   if (at > geometry.along) return;
-  ink.pen.strokeStyle = palette.proposal;
-  ink.pen.lineWidth = 2;
-  ink.stroke(at, geometry.turned ? geometry.top : 0, at, geometry.across);
+  ink.pen.strokeStyle = figure ? palette.line : palette.proposal;
+  ink.pen.lineWidth = figure ? 1 : 2;
+  ink.stroke(at, geometry.turned || figure ? geometry.top : 0, at, geometry.across);
 }
 
 function drawBrush(ink: Ink, { geometry, palette }: Scene, [from, to]: readonly [number, number]): void {

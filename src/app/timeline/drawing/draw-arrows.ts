@@ -14,7 +14,7 @@ const HEAD = 8;
 /** Minimum distance between lanes that leaves room for arrowheads. */
 const HEADS_FROM = 12;
 /** The opacity of arrows that are out of focus. */
-const PALE = 0.4;
+const PALE = 0.7;
 const LATER_DASH = [3, 4];
 /** A sender only knows that it sent a message. Its arrow is a stub: px along, share of the way across. */
 const STUB = 14;

@@ -70,7 +70,7 @@ export function drawViewNames(ink: Ink, scene: Scene): void {
     if (end < geometry.head || from > geometry.along || from < free) continue;
     const room = geometry.turned ? 14 : widthOf(ink.pen, era.name) + 8;
     // The short rest of a view at the edge must not displace the next name.
-    if (end - from < room && next !== undefined) continue;
+    if (end - from < room && (next !== undefined || scene.figure !== undefined)) continue;
     ink.pen.strokeStyle = palette.paper;
     ink.pen.lineWidth = 4;
     if (geometry.turned) ink.haloed(era.name.replace(' · ', ' '), from + 12, 2);

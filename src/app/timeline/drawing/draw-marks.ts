@@ -157,7 +157,9 @@ const BOLT: readonly (readonly [number, number])[] = [
 ];
 
 function drawFaults(ink: Ink, scene: Scene): void {
-  for (const mark of marksInSight(scene, scene.marks.faults)) drawBolt(ink, scene, mark);
+  // In a figure, the names of the phases take the room above the lanes.
+  for (const mark of marksInSight(scene, scene.marks.faults))
+    if (mark.lane !== null || scene.figure === undefined) drawBolt(ink, scene, mark);
 }
 
 function drawBolt(ink: Ink, scene: Scene, mark: LaneMark): void {
@@ -184,7 +186,8 @@ function drawStory(ink: Ink, scene: Scene): void {
   const { pen } = ink;
   let free = Number.NEGATIVE_INFINITY;
   for (const mark of storyInSight(scene)) {
-    if (mark.kind !== 'commit' && mark.kind !== 'violation') continue;
+    if (mark.kind !== 'violation' && (mark.kind !== 'commit' || scene.figure !== undefined)) continue;
+    if (mark.cursor > horizonOf(scene)) break;
     const along = view.applyX(axis.moment(arrows.momentOf(mark)));
     if (along < geometry.head || along > geometry.along) continue;
     if (mark.kind === 'violation') drawViolation(ink, scene, along);
