@@ -75,7 +75,7 @@ export function startAutosave(options: Autosave): void {
     waiting = null;
     return saving;
   };
-  const changed = (state: UiState, before: UiState): void => {
+  const changed = (state: UiState): void => {
     const { info } = state;
     if (info === null) return;
     if (info.generation !== tracked?.generation) {
@@ -86,14 +86,14 @@ export function startAutosave(options: Autosave): void {
     const session = tracked;
     if (waiting === null) timer = setTimeout(saveWaiting, limits.restMs);
     waiting = () => save(options, session, state);
-    if (info !== before.info && summaryOf(info) !== summaryOf(before.info)) void saveWaiting();
   };
   store.subscribe((state, before) => {
-    const isChanged = state.cursor !== before.cursor || !isSameSession(state.info, before.info);
-    if (isChanged) changed(state, before);
+    const isSame = isSameSession(state.info, before.info);
+    if (!isSame || state.cursor !== before.cursor) changed(state);
+    if (!isSame) void saveWaiting();
   });
   // This module loads after the first session has opened.
-  changed(store.getState(), store.getState());
+  changed(store.getState());
   savers.set(store, saveWaiting);
 }
 
@@ -142,7 +142,7 @@ async function idOf(sessions: Sessions, file: string): Promise<string | null> {
 }
 
 /** "2 interventions, 3 branches" */
-function summaryOf(info: RunInfo | null): string {
+function summaryOf(info: RunInfo): string {
   const { commands = [], notes = [], branches = [] } = contentOf(info);
   return [
     commands.length + branches.length === 0 ? 'nothing done' : counted(commands.length, 'intervention'),

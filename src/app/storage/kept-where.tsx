@@ -1,6 +1,6 @@
 /** Says where the visitor's work is kept, and for how long. */
 import { useLocalTrouble } from './local.ts';
-import { deletionText, useMayBeDeleted } from './persistence.ts';
+import { useMayBeDeleted, WHEN_DELETED } from './persistence.ts';
 
 interface KeptWhereProps {
   /** The subject of the sentence: "Your progress". */
@@ -13,5 +13,5 @@ export function KeptWhere({ what, isMade }: KeptWhereProps) {
   const trouble = useLocalTrouble();
   const mayBeDeleted = useMayBeDeleted();
   if (trouble !== null) return `${what} lasts only until you close or reload this page.`;
-  return `${what} stays in this browser.${isMade && mayBeDeleted ? ` ${deletionText('it')}` : ''}`;
+  return `${what} stays in this browser${isMade && mayBeDeleted ? `, which may delete it ${WHEN_DELETED}` : ''}.`;
 }

@@ -33,7 +33,4 @@ async function note(question: 'persist' | 'persisted'): Promise<void> {
   }
 }
 
-/** @param what "it" or "them" */
-export function deletionText(what: string): string {
-  return `The browser may delete ${what} when it needs room, or after a week without a visit.`;
-}
+export const WHEN_DELETED = 'when it needs room, or after a week without a visit';

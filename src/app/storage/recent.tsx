@@ -8,7 +8,7 @@ import type { UiStore } from '../store/state/state.ts';
 import { savePending, TROUBLES } from './autosave.ts';
 import { createSessions, type Kept } from './database.ts';
 import { limits } from './limits.ts';
-import { deletionText, useMayBeDeleted } from './persistence.ts';
+import { useMayBeDeleted, WHEN_DELETED } from './persistence.ts';
 import { type SessionRecord, sourceOf } from './record.ts';
 
 const sessions = createSessions();
@@ -42,7 +42,9 @@ export function RecentList({ before, onOpened }: RecentProps) {
         {kept.value.length === 0
           ? 'None yet: a session is kept as soon as something happens in it.'
           : `Kept in this browser alone, the last ${limits.sessions}.`}
-        {kept.value.length > 0 && mayBeDeleted && ` ${deletionText('them')} Save what matters as a file.`}
+        {kept.value.length > 0 &&
+          mayBeDeleted &&
+          ` It may delete them ${WHEN_DELETED}. Save what matters as a file.`}
       </p>
       <ul className="menu-sessions">
         {kept.value.map((record) => (

@@ -154,6 +154,8 @@ export class Branches {
     if (!isSameRun(this.current.run.session, run.session)) this.generation += 1;
     this.current.run.close();
     Object.assign(this.current, { run, seen, ...history });
+    // It now has acts of its own, which those of another branch must not replace.
+    delete this.current.plays;
   }
 
   private add(run: PageRun, fork: Pick<KeptBranch, 'forkedCursor' | 'from' | 'past'>): void {

@@ -22,8 +22,8 @@ export function savedBranches({ all, current }: Branches): readonly SavedBranch[
 }
 
 /** True for a branch that only repeats the open one under another protocol. A link names it in `beside`. */
-function isComparison({ plays, past }: KeptBranch, open: PageSession): boolean {
-  return plays !== undefined && past.length <= 1 && isSameRun(plays, open);
+function isComparison({ plays }: KeptBranch, open: PageSession): boolean {
+  return plays !== undefined && isSameRun(plays, open);
 }
 
 function differences(session: PageSession, open: PageSession): object {

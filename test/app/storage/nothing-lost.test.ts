@@ -105,6 +105,17 @@ describe('branches', () => {
     expect(there.info().protocol.id).toBe('pbft');
   });
 
+  it('keep their own acts beside a run of another protocol', async () => {
+    const { actions, info } = visit();
+    await actions.open(FIRST);
+    await actions.compareProtocol('raft');
+    await actions.switchBranch(2);
+    await actions.intervene({ do: 'crash', replica: 1 });
+    await actions.switchBranch(1);
+    await actions.intervene({ do: 'pause', replica: 2 });
+    expect(info().savedBranches?.[1]?.run).toMatchObject({ commands: [{ do: 'crash', replica: 1 }] });
+  });
+
   it.each([
     [[{ id: 1 }, { id: 2 }], 'one branch without "run", found 2'],
     [[{ id: 2 }, { id: 2, run: {} }], 'an id above 2'],

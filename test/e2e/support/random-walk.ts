@@ -69,7 +69,10 @@ const DECK = Object.entries(CONTROLS).flatMap((entry) =>
   Array.from({ length: entry[1].weight }, () => entry),
 );
 
-/** Begins in an open sandbox. @param log receives each press */
+/**
+ * Begins in an open sandbox.
+ * @param log receives each press
+ */
 export async function randomWalk(page: Page, seed: number, steps: number, log: string[]): Promise<void> {
   let draws = 0;
   const draw = (count: number) => integerBetween(drawAt(streamKey(seed, 'walk'), draws++), 0, count - 1);

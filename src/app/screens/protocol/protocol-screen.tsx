@@ -8,6 +8,7 @@ import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { byKind, shortTitle } from '../../controls/header/shelves.ts';
 import { Crumbs } from '../../parts/crumbs.tsx';
 import { Player } from '../../player/player.tsx';
+import { useUnread } from '../../routes/mistake.ts';
 import { type ProtocolPlace, protocolIn } from '../../routes/protocol-place.ts';
 import { abouts } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
@@ -27,6 +28,8 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
   const runs = useCatalogue(true, place.id) ?? [];
   const isOpen = useUi((state) => state.info?.protocol.id === place.id);
   const chosen = (runs.find(({ id }) => id === place.run) ?? runs[0])?.id;
+  const isUnknown = chosen !== undefined && place.run !== undefined && place.run !== chosen;
+  useUnread(useHash(), isUnknown);
   const source = useMemo(() => chosen && ({ kind: 'catalogue', id: chosen } as const), [chosen]);
   return (
     <main className="protocol" aria-busy={!isOpen}>
@@ -38,9 +41,9 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
           <h1>{about.title}</h1>
           <p className="lead">{about.says}</p>
         </header>
-        {chosen && place.run !== undefined && place.run !== chosen && (
+        {isUnknown && (
           <p role="alert">
-            {about.title} has no run “{place.run.slice(0, 40)}”, so this is its first one.
+            {about.title} has no run “{place.run?.slice(0, 40)}”, so this is its first one.
           </p>
         )}
         {source ? <Player source={source} autoplay={place.part === undefined} /> : <Loading />}

@@ -89,12 +89,10 @@ function useReview(writing: Writing) {
 function Help({ text, from, isKept }: Writing & { readonly isKept: boolean }) {
   const { key } = lineAt(text, from);
   const meaning = key && meaningOf(partAt(text, from).kind, key);
-  if (!isKept)
-    return <p className="write-help problem">This browser does not keep the draft. Save the file.</p>;
   return (
     <p className="write-help">
       {meaning && <b>{key}: </b>}
-      {meaning || 'Click into a line to see what it means. This browser keeps your draft.'}
+      {meaning || `Click into a line to see what it means.${isKept ? ' This browser keeps your draft.' : ''}`}
     </p>
   );
 }

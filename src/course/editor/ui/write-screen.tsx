@@ -1,5 +1,6 @@
 /** The address `#/write`: a draft in the editor, or else the ways to begin one. */
 import { useEffect } from 'react';
+import { useUnread } from '../../../app/routes/mistake.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { textInLink } from '../../path/model/file-link.ts';
@@ -12,17 +13,19 @@ import '../../../app/widgets/controls.css';
 import './editor.css';
 
 export function WriteScreen() {
-  const read = routes.write.read(useHash());
+  const hash = useHash();
+  const read = routes.write.read(hash);
   const { draft: id, file, example } = read?.ok ? read.value : {};
   const linked = file === undefined ? null : textInLink(file);
   const text = linked?.ok ? linked.value : example && exampleOf(example);
+  const refused = [read, linked].find((one) => one?.ok === false);
+  useUnread(hash, refused !== undefined);
   useEffect(() => {
     if (text !== undefined) location.replace(draftHash(text));
   }, [text]);
   if (text !== undefined) return null;
   const draft = allDrafts().find((one) => one.id === id);
   if (draft !== undefined) return <Editor key={id} draft={draft} />;
-  const refused = [read, linked].find((one) => one?.ok === false);
   const gone = id === undefined ? null : `this browser has no draft ${id}`;
   return <Start problem={refused?.problem ?? gone} />;
 }

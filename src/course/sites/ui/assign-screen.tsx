@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { readUserText } from '../../../app/controls/files/file-kind.ts';
 import { Crumbs } from '../../../app/parts/crumbs.tsx';
+import { useUnread } from '../../../app/routes/mistake.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
@@ -32,6 +33,7 @@ export function AssignScreen() {
     chosenIn(engine, hash, own).catch(problemOf),
   );
   const { value: material, problem, loading } = asked;
+  useUnread(hash, own === null && !loading && problem !== null);
   const open = async (file: File) => {
     const read = await readUserText(file);
     setOpened(read.kind === 'problem' ? { hash, problem: read.text } : { hash, text: read.text });
