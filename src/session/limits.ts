@@ -23,6 +23,11 @@ export const limits = {
   versionsApart: 8,
   /** The most events of an open run on the page. */
   eventsOnPage: 1_000_000,
+  /** The most rows that a longer load adds to those of a scenario. */
+  addedRows: 1_000,
+  /** The search for a payment that can be paid: the most candidates, and open requests of each client. */
+  paymentsTried: 200,
+  requestsAhead: 200,
   /** The most acts that undo remembers. */
   undoDepth: 100,
   /** The most events that one forward move simulates before it stops with a message. */
@@ -33,6 +38,8 @@ export const limits = {
   eventsInReach: 20_000,
   /** The simulated microseconds in which a lagging replica may catch up with routine messages alone. */
   catchUpTime: 10_000_000,
+  /** The request timeouts that the copies of a liar get to cause something, after all is answered. */
+  timeoutsOfTwins: 2,
   /** The most events that one count of rounds examines. */
   eventsPerRoundCount: 20_000,
   /** The most instants that are examined to take a delivery back. */

@@ -17,7 +17,14 @@ export const benOr = defineProtocol({
   solves: 'decision',
   assumes: ['reliable-links'],
   values,
-  cluster: { ...crashCluster, quorum: (replicas, faults) => replicas - faults },
+  cluster: {
+    ...crashCluster,
+    quorum: (replicas, faults) => replicas - faults,
+    limit: {
+      mostFaults: (replicas) => Math.max(0, replicas - 2),
+      why: 'a replica that waits only for itself would go through rounds for ever',
+    },
+  },
   idea: [
     'Fewer than half of the replicas crash, and nobody lies. There is no leader, and no clock.',
     'A silent replica may be down or slow. So each step waits for n − f messages, and no more.',

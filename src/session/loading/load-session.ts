@@ -35,9 +35,13 @@ export function loadNamedIn(file: unknown): Promise<void> {
   return loadPack((scenario as Unchecked | null)?.protocol?.id);
 }
 
-export async function loadRestart(open: PageSession, changes: RestartWith): Promise<PageSession | Problem> {
+export async function loadRestart(
+  open: PageSession,
+  changes: RestartWith,
+  accounts: readonly number[],
+): Promise<PageSession | Problem> {
   if (changes.file !== undefined) await loadRowParser();
-  return restartSession(open, changes);
+  return restartSession(open, changes, accounts);
 }
 
 /**

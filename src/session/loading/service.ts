@@ -8,6 +8,7 @@ import { call, type Problem } from '../open/call.ts';
 import type { Moved } from '../open/moved.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { HostKind } from '../open/run-info.ts';
+import { accountsOf } from '../open/run-info-of.ts';
 import { restartWords } from '../open/text/acts.ts';
 import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -53,7 +54,7 @@ export const loadingService = (session: OpenSession) => ({
   restart: call({
     async full(changes: RestartWith, cursor: number = 0): Promise<Moved | Problem> {
       const before = session.run.session;
-      const next = await (await loading()).loadRestart(before, changes);
+      const next = await (await loading()).loadRestart(before, changes, accountsOf(session.run));
       if ('problem' in next) return next;
       const act = { first: restartWords(changes), parts: 1 };
       const visit = { session: before, cursor: session.within(cursor), act, branch: null };

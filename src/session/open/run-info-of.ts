@@ -186,7 +186,7 @@ function plannedOf({ assembly: { plan } }: PageRun): Pick<RunInfo, 'planned'> {
 }
 
 /** The accounts that can pay and be paid: all accounts of the genesis except the custody gateway. */
-function accountsOf({ assembly }: PageRun): readonly number[] {
+export function accountsOf({ assembly }: PageRun): readonly number[] {
   const { application } = assembly;
   const { tables } = application.describe(application.genesis);
   const accounts = tables.find(({ name }) => name === 'account')?.records ?? [];

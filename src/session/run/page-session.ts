@@ -23,6 +23,8 @@ import {
 } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
+import { amongFewer } from './fewer-replicas.ts';
+import { longerLoad } from './longer-load.ts';
 import type { Problem } from './problem.ts';
 import type { RestartWith, RowsFile, SessionSource } from './sources.ts';
 
@@ -89,7 +91,11 @@ export function inCurrentEdition(session: PageSession): PageSession {
 }
 
 /** The open scenario with other parameters. The user's acts stay only if just the rules change. */
-export function restartSession(open: PageSession, changes: RestartWith): PageSession | Problem {
+export function restartSession(
+  open: PageSession,
+  changes: RestartWith,
+  accounts: readonly number[] = [],
+): PageSession | Problem {
   const session = inCurrentEdition(open);
   const { scenario } = session;
   const { replicas, faults, seed, delayMs, count, everyMs, bugs, applicationBugs, file, insert } = changes;
@@ -100,12 +106,14 @@ export function restartSession(open: PageSession, changes: RestartWith): PageSes
   const f = faults === undefined ? before : faults;
   const inline = rows === null ? {} : { source: 'inline', commands: rows.value, count: rows.value.length };
   const kept = _count === undefined ? {} : { count: _count };
+  const { commands, links } = amongFewer(scenario, replicas ?? protocol.replicas);
   const checked = validateScenario(
     {
       ...withoutCommentary(scenario),
       ...(applicationBugs !== undefined && { applicationBugs }),
       ...(file !== undefined &&
         rows !== null && { story: storyWith(file.name, rows.value.length, scenario) }),
+      ...(count !== undefined && withAnyCount(scenario, count)),
       seed: seed ?? session.seed,
       protocol: {
         ...protocol,
@@ -119,12 +127,16 @@ export function restartSession(open: PageSession, changes: RestartWith): PageSes
         }),
         bugs: bugs ?? scenario.protocol.bugs,
       },
-      network: { ...scenario.network, delayMs: delayMs ?? scenario.network.delayMs },
+      commands,
+      network: { ...scenario.network, links, delayMs: delayMs ?? scenario.network.delayMs },
       workload: {
         ...workload,
         ...kept,
         ...inline,
-        ...(count !== undefined && { count }),
+        ...(count !== undefined && {
+          ...(rows === null && longerLoad(scenario.workload, accounts, count)),
+          count,
+        }),
         ...(everyMs !== undefined && { everyMs }),
       },
     },
@@ -137,6 +149,15 @@ export function restartSession(open: PageSession, changes: RestartWith): PageSes
   const acts = (bugs ?? applicationBugs ?? insert) === undefined ? [] : session.interventions;
   const begun = sessionOf(next, same && session.fromCatalogue, checked.value.seed);
   return 'problem' in begun ? begun : { ...begun, interventions: acts };
+}
+
+/** With another load, the scenario no longer knows the number of its commits, nor how long they take. */
+function withAnyCount({ until, expect, workload }: Scenario, count: number) {
+  const before = workload.count ?? workload.commands.length;
+  if (count === before) return {};
+  const { commits: _expected, ...expected } = expect;
+  const { commits: _last, ms, ...end } = until;
+  return { expect: expected, until: { ...end, ...(count < before && ms !== undefined && { ms }) } };
 }
 
 function withInputs(options: Scenario['protocol']['options'], inputs: RestartWith['inputs']) {
