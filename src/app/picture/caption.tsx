@@ -2,24 +2,32 @@
  * The sentences above the picture. They follow the frame on display, so they change when the messages arrive.
  * While a caption is on the screen, moves stop at the scenario's turning points.
  */
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
 import { Told } from '../parts/term.tsx';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/reading.ts';
 import { fitInto } from './caption/fit.ts';
+import type { Rest } from './caption/rest.ts';
 import { saidAt } from './caption/said.ts';
 import { type CaptionWords, captionWords } from './caption/words.ts';
 import './caption/caption.css';
 
-export function Caption() {
+interface CaptionProps {
+  /** Offers a way on when the run rests after a fault. Absent: the visitor cannot act here. */
+  readonly Offer?: ComponentType<{ readonly rest: Rest }>;
+}
+
+export function Caption({ Offer }: CaptionProps) {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (state.playing ? readingTime(state) : 0));
+  const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
   useCaptioned();
-  const said = frame && info && saidAt(frame, info);
+  const said = frame && info && saidAt(frame, info, stopped);
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
       {said && <Words {...captionWords(said, frame, info)} />}
+      {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />
       )}
@@ -39,9 +47,11 @@ function Words({ headline, rest }: CaptionWords) {
     return () => observer.disconnect();
   }, [headline, rest]);
   return (
-    <p ref={ref}>
-      <strong>{headline}</strong> <Told text={rest} />
-    </p>
+    <div className="caption-words">
+      <p ref={ref}>
+        <strong>{headline}</strong> <Told text={rest} />
+      </p>
+    </div>
   );
 }
 

@@ -8,14 +8,18 @@ import type { OpenSession } from '../open/open-session.ts';
 import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
+import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
+import { movedBeforeStart } from './at-start.ts';
 import { forkRun } from './fork.ts';
 import { type Intervention, isBefore, lastAct, placed, settled } from './intervention.ts';
+import { nextPayment } from './next-payment.ts';
 
 export const actsService = (session: OpenSession) => ({
   /**
    * Acts at the playhead. A future that was already seen or planned is kept as a branch. With `joins`, the
-   * act belongs to the one before it, and undo takes back both.
+   * act belongs to the one before it, and undo takes back both. A `submit` without a row sends the next
+   * payment.
    */
   intervene: call({
     full: (cursor: number, intervention: Intervention, joins: boolean = false) =>
@@ -23,6 +27,12 @@ export const actsService = (session: OpenSession) => ({
     // The result of a lie would tell whether its replica was the hidden liar.
     local: ({ hidesLiar }, full, _cursor, intervention) =>
       hidesLiar && ['behave', 'alter', 'say'].includes(intervention.do) ? LIAR_HIDDEN : full(),
+  }),
+  /** A payment that the ledger would accept if it were asked for at this cursor; null without accounts. */
+  nextPayment: call({
+    full: (cursor: number) => nextPayment(session.run, session.within(cursor)),
+    // No replica knows which requests are still to come.
+    local: () => null,
   }),
   undo: call({ full: () => undo(session), local: 'same' }),
   redo: call({ full: () => redo(session), local: 'same' }),
@@ -36,17 +46,21 @@ async function intervene(
 ): Promise<Moved | Problem> {
   const { run, branches } = session;
   const { interventions } = run.session;
-  const command = placed(run.recording, cursor, intervention);
+  const needsRow = intervention.do === 'submit' && intervention.row === undefined;
+  const row = needsRow && { row: nextPayment(run, cursor) };
+  const command = placed(run.recording, cursor, { ...intervention, ...row });
   const kept = interventions.filter((other) => isBefore(other, command));
   const losesFuture = cursor < branches.current.seen || kept.length < interventions.length;
   const isPart = joins && !losesFuture && kept.at(-1)?.atMs === command.atMs;
-  const changed = withInterventions(run.session, [...kept, isPart ? { ...command, joins: true } : command]);
+  const acts = [...kept, isPart ? { ...command, joins: true as const } : command];
+  const early = await movedBeforeStart(run, cursor, acts);
+  const changed = withInterventions(run.session, early ?? acts);
   if ('problem' in changed) return changed;
   const next = await forkRun(session, forkedAt(changed, cursor), cursor);
   const visit = { session: run.session, cursor, act: { first: lastAct(next, cursor), parts: 1 } };
   if (isPart) branches.join(next, visit);
   else branches.act(next, visit, losesFuture);
-  return movedTo(session, await settled(next, cursor));
+  return movedTo(session, await (early ? openingCursor(next) : settled(next, cursor)));
 }
 
 async function undo(session: OpenSession): Promise<Moved | Problem> {
@@ -56,7 +70,7 @@ async function undo(session: OpenSession): Promise<Moved | Problem> {
   if (last === undefined) return { problem: 'nothing is left to undo' };
   if (!branches.undoFork(last)) branches.undo(await forkRun(session, last.session, last.cursor), last);
   if (isSameRun(left, last.session)) carryNotes(session.run, left.notes, last.cursor);
-  return movedTo(session, session.within(last.cursor));
+  return movedTo(session, last.cursor === 0 ? await openingCursor(session.run) : session.within(last.cursor));
 }
 
 async function redo(session: OpenSession): Promise<Moved | Problem> {
@@ -68,7 +82,8 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   // A repeated restart begins where any run opens.
   if (!isSameRun(left, next.session)) return movedTo(session, await openingCursor(session.run));
   carryNotes(session.run, left.notes, next.cursor);
-  return movedTo(session, await settled(session.run, next.cursor));
+  const isEarly = next.session.interventions.every(isBeforeStart);
+  return movedTo(session, await (isEarly ? openingCursor(session.run) : settled(session.run, next.cursor)));
 }
 
 /** Copies the notes about the common part, up to `cursor`, to the run that is open now. */

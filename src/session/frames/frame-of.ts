@@ -54,6 +54,7 @@ export interface FrameSource {
   readonly dropped?: Envelope;
   /** The latest violation up to the cursor; absent: none. */
   readonly broken?: Broken;
+  readonly violated?: string;
 }
 
 export function frameOf(picture: Picture, source: FrameSource): Frame {
@@ -86,6 +87,7 @@ export function frameOf(picture: Picture, source: FrameSource): Frame {
     line: last === null ? null : explain(last, source.wording),
     blocked: task || clients.some(isWaiting) ? blockedOf(replicas, inFlight) : [],
     ...(source.broken && { broken: source.broken }),
+    ...(source.violated && { violated: source.violated }),
   };
 }
 

@@ -62,6 +62,10 @@ export interface Frame {
   readonly blocked: readonly ReplicaId[];
   /** The latest violation at or before this moment; absent: none. */
   readonly broken?: Broken;
+  /** The first property that was violated without an alarm, as a step of the proof is; absent: none. */
+  readonly violated?: string;
+  /** The user's act that has just ended, in sentences. Absent: there is none, or `line` tells all of it. */
+  readonly act?: string;
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */

@@ -22,6 +22,8 @@ export interface TimelineMark {
   readonly warning?: string;
   /** The promise that a violation broke. */
   readonly broken?: Broken;
+  /** The property of a violation that raises no alarm. */
+  readonly violated?: string;
 }
 
 /** The view at the start of a run, which no mark reports. */

@@ -20,7 +20,7 @@ export interface LocalKnowledge {
 export function localFrame(frame: Frame, { viewer, heard, sent, convicted }: LocalKnowledge): Frame {
   const own = frame.replicas[viewer];
   // A single replica cannot know whether a property of the whole cluster is violated.
-  const { broken: _, members: _members, ...seen } = frame;
+  const { broken: _, violated: _violated, members: _members, ...seen } = frame;
   return {
     ...seen,
     viewer,

@@ -12,6 +12,7 @@ import type { Moved } from '../open/moved.ts';
 import type { LocalView, OpenSession } from '../open/open-session.ts';
 import type { RunInfo } from '../open/run-info.ts';
 import { runInfo } from '../open/run-info-of.ts';
+import { actAt } from '../run/last-act.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { localKnowledge } from './knowledge.ts';
 import { localFrame } from './local-frame.ts';
@@ -19,7 +20,8 @@ import { unknownHere } from './text/unknown.ts';
 
 export function frameAt({ run, view, told }: OpenSession, cursor: number): Frame {
   const frame = run.frame(cursor);
-  return view === null ? { ...run.withBoard(frame), ...told?.toldAt(frame) } : seenIn(view, frame);
+  if (view !== null) return seenIn(view, frame);
+  return { ...run.withBoard(frame), ...told?.toldAt(frame), ...actAt(run, frame) };
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */

@@ -14,6 +14,11 @@ export interface Move {
   readonly looked?: number;
   /** A `round` also ends at a turning point of the scenario, so that no caption is skipped. */
   readonly toCaption?: boolean;
+  /**
+   * A `round` as lesson files count them: it also waits for the messages of a paused replica, and it goes on
+   * as long as any replica talks.
+   */
+  readonly asInFiles?: boolean;
 }
 
 /**

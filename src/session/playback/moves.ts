@@ -15,7 +15,7 @@ import { startOf } from '../run/run-start.ts';
 import { alarmAt } from './broken-on-the-way.ts';
 import type { Move } from './move.ts';
 import { isSpent } from './move-limit.ts';
-import { type Outlook, outlookOf } from './outlook.ts';
+import { isSettled, type Outlook, outlookOf } from './outlook.ts';
 import { anyActivity, lastExecution, roundBack, watchRound } from './round.ts';
 
 export interface Arrival {
@@ -41,7 +41,7 @@ export async function moveFrom(run: PageRun, cursor: number, move: Move): Promis
     case 'step':
       return seek(search, () => true);
     case 'round':
-      return round(run, cursor);
+      return round(run, cursor, move);
     case 'commit':
       return seekNews(search, (index) => isMarked(run, index, 'commit'));
     case 'view-change':
@@ -175,11 +175,11 @@ function isMarked({ recording }: PageRun, index: number, kind: 'commit' | 'view'
   return mark?.cursor === index + 1 && mark.kind === kind;
 }
 
-async function round(run: PageRun, cursor: number): Promise<Arrival> {
-  const watch = watchRound(run, cursor);
+async function round(run: PageRun, cursor: number, { asInFiles = false }: Move): Promise<Arrival> {
+  const watch = watchRound(run, cursor, undefined, { waitsForPaused: asInFiles });
   const search = searchOf(run, cursor, { kind: 'round' });
   const isOver: WantedAt = (index) => watch.isOverBefore(run.recording.event(index) as TraceEvent);
-  const missed = await seekNews(search, isOver);
+  const missed = await seek(search, isOver, outlookOf(run, asInFiles));
   // The last message of the round may also cause a violation.
   if (watch.isClosed()) return { cursor: watch.last(), stopped: alarmAt(run, watch.last() - 1) };
   // When a run has ended, its last round contains whatever was left.
@@ -225,11 +225,13 @@ async function untilQuiet(search: Search): Promise<Arrival> {
     while (broken === null && next < run.length) broken = search.brokenBy(next++);
     return broken !== null;
   };
-  const isOver = () => (engine.atRest && engine.isQuiet) || search.isSpent() || isPartOver();
-  if (!isBroken() && run.length > from && engine.isQuiet) return { cursor: run.length, stopped: null };
+  const isQuiet = (): boolean => engine.isQuiet || isSettled(run);
+  const isOver = () => (engine.atRest && isQuiet()) || search.isSpent() || isPartOver();
+  if (!isBroken() && run.length > from && isQuiet()) return { cursor: run.length, stopped: null };
   await run.extend(() => isBroken() || isOver());
   if (isBroken()) return { cursor: next, stopped: broken };
-  if (engine.isQuiet) return { cursor: run.length, stopped: null };
+  if (isQuiet())
+    return run.length > search.start ? { cursor: run.length, stopped: null } : missed(search, true);
   if (isPartOver() && !search.isSpent() && run.ended === null) {
     return { cursor: run.length, stopped: null, unfinished: true };
   }

@@ -1,5 +1,10 @@
 /** Detects that only routine events are left, so that forward moves give up instead of simulating on. */
-import { isIdle } from '../../core/sim/quiet.ts';
+
+import type { Manifest } from '../../core/kernel/protocol.ts';
+import { isBusy } from '../../core/sim/clients.ts';
+import { awaitsElection } from '../../core/sim/elections.ts';
+import { isCatchingUp, isIdle } from '../../core/sim/quiet.ts';
+import type { ReplicaWorld } from '../../core/sim/state.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 
@@ -8,11 +13,13 @@ export interface Outlook {
   isDone(): boolean;
 }
 
-export function outlookOf(run: PageRun): Outlook {
+/** @param isPatient the run is not done as long as any replica talks */
+export function outlookOf(run: PageRun, isPatient = false): Outlook {
   const { engine } = run.assembly;
   let since: number | null = null;
   return {
     isDone() {
+      if (!isPatient && isSettled(run)) return true;
       if (!isIdleForGood(run)) {
         since = null;
         return false;
@@ -23,14 +30,38 @@ export function outlookOf(run: PageRun): Outlook {
   };
 }
 
+/**
+ * Some faults keep a run busy for ever: a replica that is cut off times out again and again, a paused one
+ * keeps its messages, and the copies of a liar talk to each other. Such a run has settled when every client
+ * has its answer, and nothing has been executed for some time. A scenario without acts of the user keeps its
+ * own end.
+ */
+export function isSettled({ assembly: { engine, plan, manifest }, session }: PageRun): boolean {
+  const { now, nextCommand, clients, replicas, monitor } = engine.state;
+  const { changedAt, settledAt, spec } = monitor.world;
+  if (session.interventions.length === 0 || spec.solves !== 'log' || !engine.atRest) return false;
+  if (nextCommand < plan.commands.length || clients.some(isBusy)) return false;
+  const liars = replicas.filter(({ status, behaviour }) => status === 'up' && behaviour !== 'honest');
+  const isTwin = ({ behaviour }: ReplicaWorld): boolean => TWINS.includes(behaviour);
+  // Any other liar with a timer may still carry out its plan.
+  if (!liars.every((liar) => isTwin(liar) || hasOnlyIdleTimers(liar, manifest))) return false;
+  const wait = plan.options.requestTimeout * (liars.some(isTwin) ? limits.timeoutsOfTwins : 1);
+  if (now - Math.max(changedAt, settledAt) <= wait + 2 * monitor.world.longestDelay()) return false;
+  return !isCatchingUp(engine.state) && !awaitsElection(engine);
+}
+
+/** The lies that run two copies of a replica. */
+const TWINS = ['twin', 'collude'];
+
 /** No request or command is left, no message that matters is in flight, and only idle timers run. */
 function isIdleForGood({ assembly }: PageRun): boolean {
   const { engine, plan, manifest } = assembly;
   const { state } = engine;
   if (!engine.atRest || state.nextCommand < plan.commands.length || !isIdle(engine)) return false;
   // A liar's timers also count, because they may still cause something.
-  return state.replicas.every(
-    ({ status, timers }) =>
-      status !== 'up' || [...timers.keys()].every((name) => manifest.idleTimers.includes(name)),
-  );
+  return state.replicas.every((replica) => replica.status !== 'up' || hasOnlyIdleTimers(replica, manifest));
+}
+
+function hasOnlyIdleTimers({ timers }: ReplicaWorld, { idleTimers }: Pick<Manifest, 'idleTimers'>): boolean {
+  return [...timers.keys()].every((name) => idleTimers.includes(name));
 }

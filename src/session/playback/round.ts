@@ -1,10 +1,10 @@
 /**
  * Finds the end of a delivery, the move of the button Deliver. It ends when all messages that were in flight
  * at its start have been received, or earlier when a timer fires. The instant in which this happens is
- * completed. A delivery does not wait for messages that the user holds back.
+ * completed. A delivery does not wait for messages that the user holds back, or that a paused replica keeps.
  */
 import { roundTimer } from '../../core/kernel/spec.ts';
-import { envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
+import { type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
 import type { Picture } from '../frames/picture.ts';
 import { takenIn as takenEnvelope } from '../history/taken-in.ts';
 import { limits } from '../limits.ts';
@@ -22,10 +22,17 @@ export interface RoundWatch {
 export function watchRound(
   run: PageRun,
   start: number,
-  { flights, held }: Pick<Picture, 'flights' | 'held'> = run.recording.pictureAt(start),
+  { flights, held, replicas }: Pick<Picture, 'flights' | 'held' | 'replicas'> = run.recording.pictureAt(
+    start,
+  ),
+  { waitsForPaused = false } = {},
 ): RoundWatch {
   const { idleTypes, idleTimers } = run.assembly.manifest;
-  const busy = [...flights.values()].filter(({ message }) => !idleTypes.includes(message.type));
+  const isKept = ({ to }: Envelope): boolean =>
+    !waitsForPaused && typeof to === 'number' && replicas[to]?.status === 'paused';
+  const busy = [...flights.values()].filter(
+    (flight) => !idleTypes.includes(flight.message.type) && !isKept(flight),
+  );
   const isHeld = (id: string): boolean => held.has(id) || flights.get(id)?.held === true;
   const waiting = new Set(busy.map(envelopeId).filter((id) => !isHeld(id)));
   const any = waiting.size > 0;
@@ -90,7 +97,11 @@ export function lastExecution(
   cursor: number,
 ): { cursor: number; stopped: null } | null {
   const events = recording.slice(cursor, cursor + limits.activitySearch);
-  const last = events.findLast((event) => event.kind === 'replica' && event.root !== null);
+  const last = events.findLast(
+    (event) =>
+      event.kind === 'replica' &&
+      (event.root !== null || event.effects.some(({ kind }) => kind === 'commit')),
+  );
   return last === undefined ? null : { cursor: recording.log.index.cursorAt(last.at), stopped: null };
 }
 

@@ -37,7 +37,8 @@ export function markOf(
   const violated = isNews ? violationAt(event.index, assembly) : null;
   if (violated !== null) {
     const text = markWords({ violated: violated.property });
-    if (!isAlarm(violated, assembly)) return { ...head, kind: 'violation', text };
+    if (!isAlarm(violated, assembly))
+      return { ...head, kind: 'violation', text, violated: violated.property };
     return { ...head, kind: 'violation', text, broken: brokenBy(event, violated, assembly) };
   }
   switch (event.kind) {

@@ -257,11 +257,14 @@ export class PageRun {
     return dropped === null ? {} : { dropped };
   }
 
-  private brokenAt(cursor: number): Pick<FrameSource, 'broken'> {
+  private brokenAt(cursor: number): Pick<FrameSource, 'broken' | 'violated'> {
     if (this.assembly.engine.state.monitor.firstViolation() === null) return {};
     const { marks } = this.recording.log;
     const broken = marks.findLast((mark) => mark.broken !== undefined && mark.cursor <= cursor)?.broken;
-    if (broken === undefined) return {};
+    if (broken === undefined) {
+      const violated = marks.find((mark) => mark.violated !== undefined && mark.cursor <= cursor)?.violated;
+      return violated === undefined ? {} : { violated };
+    }
     return { broken: this.narrators.reduce((alarm, { explain }) => explain(this, cursor, alarm), broken) };
   }
 }

@@ -4,7 +4,8 @@ import { weakQuorum } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { halvesOf, weightOf } from '../../../core/kernel/members.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
-import type { Frame } from '../../../session/frames/frame.ts';
+import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 
 /** All others in two groups. With weights, the heaviest replica that is left joins the lighter group. */
 export function sidesAgainst(liars: readonly ReplicaId[], { replicas, faulty }: Frame) {
@@ -25,6 +26,31 @@ export function collusion(liars: readonly ReplicaId[], frame: Frame): readonly I
     with: liars.filter((other) => other !== replica),
     ...sides,
   }));
+}
+
+/** Liars cannot make up a payment, and a fork needs two different ones. Clients ask for those that lack. */
+export function missingPayments({ clients }: Frame, { load }: RunInfo): readonly Intervention[] {
+  const count = (pick: (client: ClientFrame) => number): number =>
+    clients.reduce((sum, client) => sum + pick(client), 0);
+  const asked = Math.max(
+    load?.count ?? 0,
+    count(({ submitted }) => submitted),
+  );
+  const open = asked - count(({ accepted }) => accepted);
+  return Array.from({ length: Math.max(0, 2 - open) }, () => ({ do: 'submit' }));
+}
+
+/** Cuts the links between the two groups that the liars tell different things, and asks for two payments. */
+export function splitAndPay(frame: Frame): readonly Intervention[] {
+  const liars = frame.replicas.filter(({ behaviour }) => behaviour !== 'honest').map(({ id }) => id);
+  const { a, b } = sidesAgainst(liars, frame);
+  const cuts = a.flatMap((from) =>
+    b.flatMap((to) => [
+      { do: 'cut', from, to },
+      { do: 'cut', from: to, to: from },
+    ]),
+  );
+  return [...cuts, { do: 'submit' }, { do: 'submit' }];
 }
 
 /** The first of these replicas that are a quorum with either group; all of them if none are. */

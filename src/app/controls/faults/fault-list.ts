@@ -9,7 +9,7 @@ import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName, endpointNames } from '../../format/names.ts';
-import { collusion, enoughToFork, sidesAgainst } from './collusion.ts';
+import { collusion, enoughToFork, missingPayments, sidesAgainst } from './collusion.ts';
 import { isolated, neighboursOf, rejoined } from './links.ts';
 
 /** The form that must be filled in before the fault can be sent. */
@@ -190,7 +190,7 @@ function lies(replica: ReplicaFrame, frame: Frame, info: RunInfo): FaultItem[] {
     if (form === null) return item(lie, title, { do: 'behave', replica: id, as: lie }, told);
     return { ...item(lie, `${title}…`, null, down), form };
   });
-  const together = declared.includes('collude') ? [conspiracy(replica, frame, down)] : [];
+  const together = declared.includes('collude') ? [conspiracy(replica, frame, info, down)] : [];
   const honest = behaviour === 'honest' ? `${endpointName(id)} is honest.` : down;
   const back = 'Behave honestly from now on (it stays untrusted)';
   const toHonest = item('honest', back, { do: 'behave', replica: id, as: 'honest' }, honest);
@@ -204,14 +204,14 @@ function lies(replica: ReplicaFrame, frame: Frame, info: RunInfo): FaultItem[] {
  * A group of liars that can break agreement, as one item. Replicas that already lie are chosen first, then
  * the leader.
  */
-function conspiracy({ id }: ReplicaFrame, frame: Frame, down: string | null): FaultItem {
+function conspiracy({ id }: ReplicaFrame, frame: Frame, info: RunInfo, down: string | null): FaultItem {
   const { replicas } = frame;
   const leaders = replicas[id]?.glyph?.leaders ?? [];
   const rank = (one: ReplicaFrame) => (one.behaviour !== 'honest' ? 2 : leaders.includes(one.id) ? 1 : 0);
   const others = replicas.filter((one) => one.id !== id && one.status === 'up');
   const all = enoughToFork([id, ...others.toSorted((a, b) => rank(b) - rank(a)).map((one) => one.id)], frame);
   const fellows = all.slice(1);
-  const runs = collusion(all, frame);
+  const runs = [...missingPayments(frame, info), ...collusion(all, frame)];
   const refused =
     down ??
     (sidesAgainst(all, frame).b.length === 0

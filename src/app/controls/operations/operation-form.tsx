@@ -3,7 +3,8 @@ import { useState } from 'react';
 import type { Row } from '../../../core/kernel/operation.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
-import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useAsk } from '../../store/hooks/use-ask.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { OneOf } from '../../widgets/fields/choices.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { OperationControls } from './operation-controls.tsx';
@@ -28,10 +29,21 @@ interface OperationFormProps {
 
 export function OperationForm(props: OperationFormProps) {
   const info = useUi((state) => state.info);
-  return info === null ? null : <Form key={info.scenario.id} info={info} {...props} />;
+  // The form in the Inspector stays open, so the preset follows the acts and not every move.
+  const { store } = usePage();
+  const asked =
+    props.row === undefined && info !== null ? `${info.scenario.id} ${info.interventions.length}` : null;
+  const preset = useAsk(asked, (engine) => engine.nextPayment(store.getState().cursor)).value;
+  return info === null ? null : <Form key={info.scenario.id} {...{ info, preset }} {...props} />;
 }
 
-function Form({ info, row, send, onSent }: OperationFormProps & { readonly info: RunInfo }) {
+interface FormProps extends OperationFormProps {
+  readonly info: RunInfo;
+  /** A payment that the ledger will accept; null until it is known. */
+  readonly preset: Row | null;
+}
+
+function Form({ info, preset, row, send, onSent }: FormProps) {
   const { intervene } = useActions();
   const offered = operationsToSend(info);
   const [operation, setOperation] = useState(offered.find(({ name }) => name === row?.kind) ?? offered[0]);
@@ -40,7 +52,8 @@ function Form({ info, row, send, onSent }: OperationFormProps & { readonly info:
   );
   const [problems, setProblems] = useState({});
   const fields = operation === undefined ? [] : askedFields(operation);
-  const values = { ...firstValues(fields, info), ...changed };
+  const payable = preset !== null && preset.kind === operation?.name && valuesOf(preset, fields);
+  const values = { ...firstValues(fields, info), ...payable, ...changed };
   const onSubmit = useSubmit(async () => {
     const found = problemsIn(fields, values, info);
     setProblems(found);

@@ -6,9 +6,11 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import type { Broken, Flight, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { Stop } from '../../../session/frames/stop.ts';
 import { type WhyTimer, whyAt } from '../../../session/frames/why.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { isAllDone, isOver } from '../../store/playback/move-shown.ts';
+import { isStill, type Rest, restOf } from './rest.ts';
 
 export type Said =
   /** `own`: what the scenario says about it; null for nothing. */
@@ -20,6 +22,8 @@ export type Said =
   | { readonly kind: 'act'; readonly sentence: string }
   | { readonly kind: 'start' }
   | { readonly kind: 'done' }
+  /** Nothing more happens after a fault. `act`: what the user did last, if nothing has happened since. */
+  | { readonly kind: 'rests'; readonly rest: Rest; readonly act: string | null }
   /** The most frequent type on its way. `isNew`: no client has an answer yet. */
   | {
       readonly kind: 'messages';
@@ -35,7 +39,8 @@ interface Waits {
   readonly waiting: Waiting;
 }
 
-export function saidAt(frame: Frame, info: RunInfo): Said {
+/** @param stopped why the move to this frame missed its goal */
+export function saidAt(frame: Frame, info: RunInfo, stopped: Stop | null = null): Said {
   const { broken, caption, viewer, replicas } = frame;
   const replica = viewer === undefined ? undefined : replicas[viewer];
   if (replica !== undefined) return { kind: 'local', replica };
@@ -46,15 +51,20 @@ export function saidAt(frame: Frame, info: RunInfo): Said {
   }
   if (caption !== undefined && (conclusion === undefined || caption.from === frame.cursor))
     return { kind: 'own', text: caption.text };
-  return conclusion === undefined ? generalAt(frame, info) : { kind: 'conclusion', text: conclusion };
+  return conclusion === undefined
+    ? generalAt(frame, info, stopped)
+    : { kind: 'conclusion', text: conclusion };
 }
 
-function generalAt(frame: Frame, info: RunInfo): Said {
+function generalAt(frame: Frame, info: RunInfo, stopped: Stop | null): Said {
   const { line, at, clients, replicas } = frame;
-  if (line?.where === 'session') return { kind: 'act', sentence: line.sentence };
+  const act = frame.act ?? (line?.where === 'session' ? line.sentence : null);
+  const rest = isStill(frame, info, stopped) ? restOf(frame) : null;
+  if (rest !== null) return { kind: 'rests', rest, act };
+  if (act !== null) return { kind: 'act', sentence: act };
   if (at === 0) return { kind: 'start' };
   if (isAllDone(frame, info)) return { kind: 'done' };
-  const most = mostFrequent(frame.inFlight, info.protocol.messages);
+  const most = mostFrequent(frame, info.protocol.messages);
   if (most !== null)
     return { kind: 'messages', ...most, isNew: clients.every(({ accepted }) => accepted === 0) };
   const [waits = null] = replicas.flatMap(({ id, status, behaviour, waiting }) =>
@@ -65,8 +75,9 @@ function generalAt(frame: Frame, info: RunInfo): Said {
 }
 
 /** Types that only pass messages on count only if nothing else is on its way. */
-function mostFrequent(flights: readonly Flight[], styles: readonly MessageStyle[]) {
-  const moving = flights.filter(({ idle, atSender }) => !idle && atSender !== true);
+function mostFrequent({ inFlight, replicas }: Frame, styles: readonly MessageStyle[]) {
+  const isKept = ({ to }: Flight): boolean => typeof to === 'number' && replicas[to]?.status === 'paused';
+  const moving = inFlight.filter((flight) => !flight.idle && flight.atSender !== true && !isKept(flight));
   const counted = styles
     .map((style) => ({ style, count: moving.filter(({ summary }) => summary.type === style.type).length }))
     .filter(({ count }) => count > 0);

@@ -16,11 +16,13 @@ import {
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
-import { decisionWords, undecidedIn } from '../../../session/frames/text/decisions.ts';
+import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
+import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import { brokenWords } from '../../../session/frames/text/verdicts.ts';
 import type { WhyTimer } from '../../../session/frames/why.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import type { Rest } from './rest.ts';
 import type { Said } from './said.ts';
 
 export interface CaptionWords {
@@ -51,7 +53,9 @@ function sentencesOf(said: Said, frame: Frame, info: RunInfo): readonly string[]
     case 'start':
       return startWords(frame, info);
     case 'done':
-      return [...doneWords(frame), ...faultWords(frame), 'No promise is broken.'];
+      return [...doneWords(frame), ...faultWords(frame), verdictWords(frame)];
+    case 'rests':
+      return restWords(said, frame);
     case 'messages':
       return messageWords(said);
     case 'waiting':
@@ -102,15 +106,46 @@ function taskWords({ sender, values, inputs }: NonNullable<RunInfo['task']>): st
 
 function doneWords(frame: Frame): readonly string[] {
   const { clients, task } = frame;
-  if (task)
-    return [
-      wholeSentence(decisionWords(frame)),
-      undecidedIn(frame).length > 0 ? 'Nothing more can happen.' : '',
-    ];
+  if (task) return [wholeSentence(decisionWords(frame))];
   const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
   if (answers > 1) return [`All ${grouped(answers)} requests are answered.`];
   const outcome = clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '';
   return ['The client has its answer.', wholeSentence(outcome)];
+}
+
+/** A violation that a user of the system would notice has an alarm, and never gets here. */
+function verdictWords({ violated }: Frame): string {
+  if (violated === undefined) return 'No promise is broken.';
+  return `Agreement holds, but “${nameOfProperty(violated).title}” is violated.`;
+}
+
+function restWords({ rest, act }: Of<'rests'>, frame: Frame): readonly string[] {
+  const [outcome = ''] = doneWords(frame);
+  const happened = act === null ? [outcome, ...faultWords(frame)] : [act];
+  return [...happened, reasonWords(rest, frame), verdictWords(frame)];
+}
+
+function reasonWords(rest: Rest, { task }: Frame): string {
+  switch (rest.kind) {
+    case 'decided':
+      return 'Nothing more happens: a decision is final.';
+    case 'no-sender':
+      return `The others wait for the value of R${task?.sender}, and no timer ends that wait.`;
+    case 'stuck':
+      return 'Nothing more happens: the messages that they wait for do not come.';
+    case 'needs-split':
+      return 'A fork also needs a split: the honest replicas still hear each other.';
+    case 'needs-payments':
+      return 'A fork also needs payments that the two halves order differently.';
+    case 'no-quorum':
+      return 'No request waits, and too few replicas are left to decide one.';
+    case 'leader-not-missed':
+      return 'Nobody misses the leader until a request waits.';
+    case 'no-request':
+      return 'Nothing more happens until a request waits.';
+    case 'led':
+      return `R${rest.leader.id} leads ${rest.leader.glyph ? viewName(rest.leader.glyph) : 'on'}, and no request waits.`;
+  }
 }
 
 function messageWords({ style, count, isNew }: Of<'messages'>): readonly string[] {
@@ -120,7 +155,10 @@ function messageWords({ style, count, isNew }: Of<'messages'>): readonly string[
 }
 
 function waitingWords({ waits, timer }: Of<'waiting'>, frame: Frame, info: RunInfo): readonly string[] {
-  const faults = [...faultWords(frame), frame.cuts.length > 0 ? 'Some links are cut.' : ''];
+  const faults = [
+    ...faultWords(frame),
+    frame.cuts.length > 0 && !isCutOff(frame) ? 'Some links are cut.' : '',
+  ];
   if (info.cluster.byWork) return ['The miners search for the next block.', ...faults];
   const waiting = waits === null ? '' : `R${waits.replica} waits: ${needWords(waits.waiting)}.`;
   const trouble = waits === null ? '' : troubleWords(frame);
@@ -150,11 +188,17 @@ function timerWords({ who, name }: WhyTimer): string {
   return `R${who}’s ${timerName(name)} runs out`;
 }
 
+/** True if some replicas are cut off from the majority. An even split has no such side. */
+function isCutOff({ replicas }: Frame): boolean {
+  return replicas.some(({ away }) => away === true) && replicas.some(({ away }) => away !== true);
+}
+
 /** With more replicas than this, a sentence gives only their number. */
 const NAMED = 4;
 
 /** "R2 and R3 are down.", "R0 lies." */
-function faultWords({ replicas }: Frame): readonly string[] {
+function faultWords(frame: Frame): readonly string[] {
+  const { replicas } = frame;
   const those = (who: readonly ReplicaFrame[], one: string, many: string): string => {
     const names =
       who.length > NAMED ? counted(who.length, 'replica') : endpointNames(who.map(({ id }) => id));
@@ -162,5 +206,12 @@ function faultWords({ replicas }: Frame): readonly string[] {
   };
   const down = replicas.filter(({ status }) => status === 'crashed');
   const liars = replicas.filter(({ status, behaviour }) => status !== 'crashed' && behaviour !== 'honest');
-  return [those(down, 'is down', 'are down'), those(liars, 'lies', 'lie')];
+  const paused = replicas.filter(({ status }) => status === 'paused');
+  const away = replicas.filter(({ status, away }) => status === 'up' && away === true);
+  return [
+    those(down, 'is down', 'are down'),
+    those(paused, 'is paused', 'are paused'),
+    those(isCutOff(frame) ? away : [], 'is cut off', 'are cut off'),
+    those(liars, 'lies', 'lie'),
+  ];
 }

@@ -39,6 +39,10 @@ const FaultMenu = lazyPart(
   () => import('../../controls/faults/faults.tsx'),
   (module) => module.FaultMenu,
 );
+const PayAgain = lazyPart(
+  () => import('./pay-again.tsx'),
+  (module) => module.PayAgain,
+);
 const SidePanel = lazyPart(
   () => import('./side-panel.tsx'),
   (module) => module.SidePanel,
@@ -109,7 +113,7 @@ function Laboratory() {
       <NoticeArea />
       <div className="sandbox-body">
         <div className="sandbox-stage" id={STAGE_ID} tabIndex={-1}>
-          {hasNote ? <NoteStrip /> : <Caption />}
+          {hasNote ? <NoteStrip /> : <Caption Offer={PayAgain} />}
           <VerdictBar />
           <div className="stage-place">
             <PartBoundary>{swapped ? <LargeDiagram /> : <Covered />}</PartBoundary>

@@ -215,7 +215,7 @@ async function act(
       const kept = keptWords(now.branches, known);
       hint = before === null ? null : actWords({ before, after }, kept);
       told.push(actSpoken({ frame: after }));
-      return { spoken: [partsSpoken(told), hint ?? ''].join(' ').trim() };
+      return { spoken: [after.act ?? partsSpoken(told), hint ?? ''].join(' ').trim() };
     });
     if (!done) return false;
   }

@@ -11,10 +11,11 @@ export function useEnding(): string {
   return value === null ? '' : endingSentence(value);
 }
 
-/** Identifies a finished run. Null before the end, or if the alarm reports what the visitor broke. */
+/** Identifies a finished run. Null before the end, or if the caption reports what the visitor broke. */
 function endOf(state: UiState): string | null {
   const { landed, info } = state;
-  if (landed?.broken !== undefined && (info?.interventions.length ?? 0) > 0) return null;
+  if ((landed?.broken ?? landed?.violated) !== undefined && (info?.interventions.length ?? 0) > 0)
+    return null;
   if (landed === null || info === null) return null;
   return isOver(landed, info) ? `${info.scenario.id} ${info.traceHash}` : null;
 }

@@ -19,7 +19,7 @@ export async function delivered(run: PageRun, from: number, latest: TimeUs, last
   const isIdle = [...picture.flights.values()].every(({ message }) =>
     assembly.manifest.idleTypes.includes(message.type),
   );
-  const watch = watchRound(run, from, picture);
+  const watch = watchRound(run, from, picture, { waitsForPaused: true });
   let [cursor, now] = [from, latest];
   const isOver = (): boolean => {
     for (let event = recording.event(cursor); event !== undefined; event = recording.event(++cursor)) {

@@ -91,7 +91,7 @@ function cursorOf({ recording }: PageRun, at: TimeUs, done = 0): number {
 async function waitLines({ run, cursor: from }: Scene, at: TimeUs): Promise<readonly string[]> {
   let [cursor, count] = [from, 0];
   while (count < limits.deliveries) {
-    const { cursor: next } = await moveFrom(run, cursor, { kind: 'round' });
+    const { cursor: next } = await moveFrom(run, cursor, { kind: 'round', asInFiles: true });
     if (next === cursor || timeAt({ run, cursor: next }) > at) break;
     [cursor, count] = [next, count + 1];
   }

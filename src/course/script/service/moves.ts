@@ -54,7 +54,7 @@ async function afterDeliveries(run: PageRun, from: number, count: number): Promi
   let cursor = from;
   for (let done = 0; done < count; done++) {
     const before = cursor;
-    ({ cursor } = await moveFrom(run, cursor, { kind: 'round' }));
+    ({ cursor } = await moveFrom(run, cursor, { kind: 'round', asInFiles: true }));
     if (cursor === before) throw expected(`${count} deliveries until nothing is left`, done);
   }
   return cursor;

@@ -117,7 +117,7 @@ function blockedWords({ blocked, replicas }: Frame): readonly string[] {
 
 /** After an act or an undo: the sentence of the last event. */
 export function actSpoken({ frame }: { readonly frame: Frame | null }): string {
-  return frame?.line?.sentence ?? 'At the start.';
+  return frame?.act ?? frame?.line?.sentence ?? 'At the start.';
 }
 
 /** The sentences of one act; after the first three only the number of the others. */

@@ -1,0 +1,21 @@
+/** The way on from a run that rests after a fault: one more payment, which the replicas must order. */
+
+import { splitAndPay } from '../../controls/faults/collusion.ts';
+import type { Rest } from '../../picture/caption/rest.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+
+export function PayAgain({ rest }: { readonly rest: Rest }) {
+  const { interveneAll, play } = useActions();
+  const frame = useUi((state) => state.frame);
+  const canPay = useUi(({ info }) => info?.task === undefined && (info?.accounts.length ?? 0) > 0);
+  if (frame === null || !canPay) return null;
+  const splits = rest.kind === 'needs-split';
+  const send = async (): Promise<void> => {
+    if (await interveneAll(splits ? splitAndPay(frame) : [{ do: 'submit' }])) play();
+  };
+  return (
+    <button type="button" className="button caption-offer" onClick={() => void send()}>
+      {splits ? 'Split them, and pay again' : 'Send one more payment'}
+    </button>
+  );
+}

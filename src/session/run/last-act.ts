@@ -1,0 +1,69 @@
+/** Tells an act of the user as a whole, where the sentence of the last event would tell only a part of it. */
+import type { CommandEvent, SimCommand } from '../../core/kernel/trace.ts';
+import { microseconds } from '../../core/scenario/types.ts';
+import { counted, endpointName, endpointNames, inList, plural } from '../../core/text/names.ts';
+import type { Frame } from '../frames/frame.ts';
+import { explain } from '../frames/text/explain.ts';
+import type { PageRun } from './page-run.ts';
+import { isBeforeStart, startOf } from './run-start.ts';
+
+/** A sentence names at most so many links, or parts of an act. */
+const NAMED = 3;
+
+/** The act that has just ended, if it has several parts or took place before the start. */
+export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
+  const acts = run.session.interventions.filter(({ atMs }) => microseconds(atMs) === frame.at);
+  if (acts.length === 0) return {};
+  const instant = run.recording.log.index.cursorAt(frame.at - 1);
+  const isEarly = acts.every(isBeforeStart);
+  const done = isEarly ? acts : acts.filter(({ after = 0 }) => instant + after < frame.cursor);
+  const first = done.findLastIndex(({ joins }) => joins !== true);
+  const parts = done.slice(Math.max(0, first));
+  const events = run.recording.log.commands
+    .slice()
+    .filter(({ index }) => index < frame.cursor)
+    .slice(-parts.length);
+  const hasEnded = isEarly
+    ? frame.cursor === startOf(run)
+    : parts.length > 1 && events.at(-1)?.index === frame.cursor - 1;
+  return hasEnded && events.length > 0 ? { act: actWords(run, frame, events) } : {};
+}
+
+function actWords(run: PageRun, frame: Frame, events: readonly CommandEvent[]): string {
+  const commands = events.map(({ command }) => command);
+  const whole = events.length > 1 && (linkWords(commands, frame) ?? collusionWords(commands));
+  if (whole) return whole;
+  const named = events.slice(0, NAMED).map((event) => explain(event, run.wording).sentence);
+  return [...named, ...(events.length > NAMED ? [`And ${events.length - NAMED} more.`] : [])].join(' ');
+}
+
+/** "R0 is cut off from all other replicas.", "2 links are cut: R0 ↔ R1." */
+function linkWords(commands: readonly SimCommand[], { replicas, cuts }: Frame): string | null {
+  const verb = commands[0]?.do === 'cut' ? 'cut' : 'mend';
+  const links = commands.flatMap((command) => (command.do === verb ? command : []));
+  if (links.length < commands.length) return null;
+  const count = `${counted(links.length, 'link')} are ${verb === 'cut' ? 'cut' : 'mended'}`;
+  const isAlone = (id: number): boolean =>
+    links.every(({ from, to }) => from === id || to === id) &&
+    cuts.filter((ends) => ends.includes(id) && ends.every(Number.isInteger)).length ===
+      2 * (replicas.length - 1);
+  const alone = [...replicas.keys()].find(isAlone);
+  if (alone !== undefined) return `R${alone} is cut off from all other replicas: ${count}.`;
+  const names = links.flatMap(({ from, to }) => {
+    const [a, b] = [endpointName(from), endpointName(to)];
+    if (!links.some((back) => back.from === to && back.to === from)) return `${a} → ${b}`;
+    return a < b ? `${a} ↔ ${b}` : [];
+  });
+  return names.length > NAMED ? `${count}.` : `${count}: ${inList(names)}.`;
+}
+
+function collusionWords(commands: readonly SimCommand[]): string | null {
+  const liars = commands.flatMap((command) =>
+    command.do === 'behave' && command.as === 'collude' ? command.replica : [],
+  );
+  const payments = commands.filter((command) => command.do === 'submit').length;
+  if (liars.length === 0 || liars.length + payments < commands.length) return null;
+  const who = `${endpointNames(liars)} ${plural(liars.length, 'lies', 'lie together')}`;
+  const more = ` That takes two payments, so a client asks for ${payments === 1 ? 'another' : 'two'}.`;
+  return `${who}: two halves hear different things.${payments === 0 ? '' : more}`;
+}

@@ -1,0 +1,76 @@
+/**
+ * Every setting and every preset that the sandbox offers can be run, in the first scenario of each protocol.
+ */
+import { describe, expect, it } from 'vitest';
+import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { bounds } from '../../../src/app/widgets/fields/bounds.ts';
+import type { RunInfo } from '../../../src/session/open/run-info.ts';
+import type { RestartWith } from '../../../src/session/run/sources.ts';
+import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { good } from '../../support/pages.ts';
+
+/** The ends of each field of Settings, and a value between them. */
+function settingsOf({ cluster, task, counts = [], switches = [] }: RunInfo): readonly RestartWith[] {
+  const load = [{ count: 1 }, { count: 1_100 }, { everyMs: 0 }, { everyMs: bounds.maxDelayMs }];
+  return [
+    ...[1, 2, 3, 7].filter((n) => n >= (cluster.smallest ?? 1)).map((replicas) => ({ replicas })),
+    ...(cluster.byWork ? [] : [{ faults: 0 }, { replicas: 5, faults: 2 }]),
+    { seed: 0 },
+    { seed: Number.MAX_SAFE_INTEGER },
+    ...[bounds.minDelayMs, bounds.maxDelayMs].map((max) => ({
+      delayMs: { min: bounds.minDelayMs, max },
+    })),
+    ...(task ? [] : load),
+    ...counts.flatMap(({ name, least, most }) => [least, most].map((value) => ({ own: { [name]: value } }))),
+    ...switches.map(({ name, isOn }) => ({ own: { [name]: !isOn } })),
+  ];
+}
+
+describe.each(firstScenarios)('%s', (id) => {
+  it('restarts with every setting', async () => {
+    for (const changes of settingsOf((await sandbox(id)).now().info)) {
+      const page = await sandbox(id);
+      const restarted = await page.engine.restart(changes, 0);
+      expect.soft('problem' in restarted && restarted.problem, JSON.stringify(changes)).toBe(false);
+      if ('problem' in restarted) continue;
+      const { info } = await page.engine.move(restarted.frame.cursor, { kind: 'step' });
+      expect.soft(info.ended?.kind, JSON.stringify(changes)).not.toBe('failed');
+    }
+  });
+
+  it('takes every lie as its form opens', async () => {
+    const page = await sandbox(id);
+    const { frame, info } = page.now();
+    const lies =
+      replicaFaults(frame, info, 0)
+        .at(-1)
+        ?.items.filter(({ form }) => form === 'lie') ?? [];
+    expect(lies.length).toBeGreaterThan(0);
+    for (const lie of lies) {
+      await page.act(page.menu(0, lie.id));
+      expect(page.now().frame.replicas[0]?.behaviour).toBe(lie.id);
+      await page.press(page.engine.undo());
+    }
+  });
+
+  it('pays 20 requests, and the preset of Transfer before and after them', async ({ skip }) => {
+    const page = await sandbox(id);
+    if (page.now().info.task !== undefined) return skip('it has no ledger');
+    await page.press(page.engine.restart({ count: 20 }, 0));
+    for (const _time of ['before', 'after']) {
+      const row = await page.engine.nextPayment(page.now().frame.cursor);
+      await page.act([{ do: 'submit', row }]);
+      await page.press(page.engine.move(page.now().frame.cursor, { kind: 'quiet' }));
+    }
+    const { frame, info } = page.now();
+    const sum = (name: 'accepted' | 'rejected'): number =>
+      frame.clients.reduce((all, client) => all + client[name], 0);
+    expect([info.load?.count, sum('accepted'), sum('rejected')]).toEqual([
+      20,
+      20 + info.interventions.length,
+      0,
+    ]);
+    expect(await page.engine.ending()).toEqual([]);
+    good(await page.engine.open({ kind: 'json', value: info.session }, 'inline'));
+  });
+});

@@ -1,0 +1,22 @@
+/** A fault always gets an answer: the caption says why a run rests, and its button leads on. */
+import { expect } from '@playwright/test';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { button, caption, crash, moreMoves } from '../support/page.ts';
+
+test(
+  'a leader that crashes at rest',
+  journey({
+    'is not missed, and the caption says so': async (page) => {
+      await openPage(page, '#/pbft/first-light?at=30');
+      await crash(page, 0);
+      await (await moreMoves(page)).getByRole('slider', { name: 'Speed' }).fill('9');
+      await button(page, 'Play').click();
+      await expect(caption(page)).toHaveAttribute('data-says', 'rests');
+    },
+    'is replaced when one more payment waits': async (page) => {
+      await button(page, 'Send one more payment').click();
+      await expect(caption(page)).toContainText('All 2 requests');
+    },
+  }),
+);

@@ -1,0 +1,70 @@
+/**
+ * The sandbox without a browser: the calls that its controls make to the engine, and what its caption says.
+ */
+import { parametersOf, replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { chosenValues, firstValues } from '../../../src/app/controls/lies/parameters.ts';
+import { saidAt } from '../../../src/app/picture/caption/said.ts';
+import { captionWords } from '../../../src/app/picture/caption/words.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
+import * as registry from '../../../src/protocols/registry.ts';
+import type { Intervention } from '../../../src/session/branches/intervention.ts';
+import type { Moved } from '../../../src/session/open/moved.ts';
+import { good } from '../pages.ts';
+
+/** The scenario that the address of each protocol opens. */
+export const firstScenarios: readonly string[] = Object.values(registry).flatMap(
+  ({ scenarios }) => scenarios[0]?.id ?? [],
+);
+
+/** No Play of these tests takes more deliveries. */
+const MAX_DELIVERIES = 400;
+
+export async function sandbox(id: string, cursor?: number) {
+  const engine = createEngine();
+  let now: Moved = good(await engine.open({ kind: 'catalogue', id }, 'inline', cursor));
+  const deliver = async (): Promise<boolean> => {
+    const before = now.frame.cursor;
+    now = await engine.move(before, { kind: 'round', toCaption: true });
+    return now.frame.cursor > before && now.stopped?.kind !== 'broken';
+  };
+  return {
+    engine,
+    now: () => now,
+    /** Makes the call that a control makes, and shows its answer. */
+    async press(call: Promise<Moved | { problem: string }>): Promise<void> {
+      now = good(await call);
+    },
+    async act(parts: readonly Intervention[]): Promise<void> {
+      for (const [index, part] of parts.entries())
+        now = good(await engine.intervene(now.frame.cursor, part, index > 0));
+    },
+    /** Delivers until Play would stop, or so many times. Returns the number of deliveries. */
+    async play(max?: number): Promise<number> {
+      for (let done = 0; done < (max ?? MAX_DELIVERIES); done++) if (!(await deliver())) return done;
+      if (max === undefined) throw new Error(`expected Play to stop, found ${MAX_DELIVERIES} deliveries`);
+      return max;
+    },
+    /** What an entry of a replica's menu does. The form of a lie is sent as it opens. */
+    menu(replica: number, entry: string): readonly Intervention[] {
+      const { frame, info } = now;
+      const items = replicaFaults(frame, info, replica).flatMap((group) => group.items);
+      const item = items.find((candidate) => candidate.id === entry);
+      if (item?.refused !== null) throw new Error(`expected ${entry} in the menu, found ${item?.refused}`);
+      if (item.form !== 'lie') return item.runs;
+      const parameters = parametersOf(info, entry);
+      const values = chosenValues(firstValues(parameters, replica, info), parameters, info);
+      return [{ do: 'behave', replica, as: entry, ...values }];
+    },
+    caption() {
+      const said = saidAt(now.frame, now.info, now.stopped);
+      return {
+        said,
+        words: Object.values(captionWords(said, now.frame, now.info))
+          .join(' ')
+          .trim(),
+      };
+    },
+  };
+}
+
+export type Sandbox = Awaited<ReturnType<typeof sandbox>>;
