@@ -49,7 +49,11 @@ function cellsIn(html: string): readonly { readonly name: string; readonly visib
         depth += tag === '<g' ? 1 : -1;
         return depth === 0;
       });
-      const visible = rest.slice(rest.indexOf('>') + 1, end?.index).replace(/<[^>]*>/g, '');
+      const visible = rest
+        .slice(rest.indexOf('>') + 1, end?.index)
+        // Axe trims each text element, so only a space between two of them parts their words.
+        .replace(/ *<\/text>/g, '')
+        .replace(/<[^>]*>/g, '');
       return { name: plain(/aria-label="([^"]*)"/.exec(rest)?.[1] ?? ''), visible: plain(visible) };
     });
 }

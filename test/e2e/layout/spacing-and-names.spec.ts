@@ -26,7 +26,8 @@ test('wider spacing loses no text, and names hold the visible words', async ({ p
   await page.setViewportSize({ width: 1280, height: 1024 });
   for (const screen of SCREENS) {
     await visit(page, `#/${screen}`);
-    await expectNoAxeViolations(page, ['label-content-name-mismatch']);
+    const names = expectNoAxeViolations(page, ['label-content-name-mismatch']);
+    await expect.soft(names, `#/${screen}`).resolves.toBeUndefined();
     const style = await page.addStyleTag({ content: SPACING });
     await expect.soft.poll(() => lostText(page), { message: `#/${screen}` }).toEqual([]);
     await style.evaluate((element) => element.remove());

@@ -30,7 +30,7 @@ export function cellFit({ cell, box, font, isTall }: CellTextProps) {
   return { words, size, lock, head };
 }
 
-/** The spaces at the ends of its texts keep the words apart for programs. */
+/** The spaces between its texts keep the words apart for programs. */
 export function CellText(props: CellTextProps) {
   const { cell, box, font } = props;
   const { form, letter = '', isLock } = cell;
@@ -50,14 +50,14 @@ export function CellText(props: CellTextProps) {
       {isLock && <Padlock x={left + 0.42 * font} y={y - shift} size={font} />}
       {letter && (
         <text x={left + lock} y={y - shift} fontSize={font} className="board-strong">
-          {`${letter} `}
+          {letter}
         </text>
-      )}
+      )}{' '}
       {beside && (
         <text x={left + head} y={y - shift} fontSize={size}>
-          {`${beside} `}
+          {beside}
         </text>
-      )}
+      )}{' '}
       {below && (
         <text
           x={middle}

@@ -84,10 +84,10 @@ function BlockMark({ mark, font }: { readonly mark: Mark; readonly font: number 
         <g className="block-tab is-letter">
           <rect {...grown({ ...box, width: tab + 3 }, -2)} rx={2} />
           <text x={x + 1.5 + tab / 2} y={y + height / 2} fontSize={font} className="board-strong">
-            {`${letter} `}
+            {letter}
           </text>
         </g>
-      )}
+      )}{' '}
       <text x={x + (tab + width) / 2} y={y + height / 2} fontSize={weight.length > 1 ? 0.86 * font : font}>
         {weight}
       </text>

@@ -29,8 +29,8 @@ export function ItemView({ item, tree }: ItemProps) {
       {isFold ? (
         <g className="board-muted" fontSize={small} textAnchor="middle">
           <text x={x} y={y - 0.6 * small}>
-            {`${label} more `}
-          </text>
+            {`${label} more`}
+          </text>{' '}
           <text x={x} y={y + 0.6 * small}>
             {label === '1' ? 'block' : 'blocks'}
           </text>
@@ -48,10 +48,10 @@ export function ItemView({ item, tree }: ItemProps) {
                 textAnchor="middle"
                 className="board-strong"
               >
-                {`${carries} `}
+                {carries}
               </text>
             </g>
-          )}
+          )}{' '}
           <text x={x + tab / 2} y={y} fontSize={font} textAnchor="middle" className="board-strong">
             {label}
           </text>

@@ -8,6 +8,7 @@ import { drawWords } from '../../widgets/canvas/draw-words.ts';
 import { ASCENT, around, type Box, meets } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { addedWidth } from '../../widgets/text-spacing.ts';
 import type { Mark } from './mark.ts';
 
 type Pen = CanvasRenderingContext2D;
@@ -143,12 +144,14 @@ const widthsByPen = new WeakMap<Pen, Map<string, number>>();
 export function widthOf(pen: Pen, text: string): number {
   const widths = widthsByPen.get(pen) ?? new Map<string, number>();
   widthsByPen.set(pen, widths);
-  const known = widths.get(text);
+  // Chromium gives a canvas the reader's text spacing too.
+  const key = `${addedWidth(' ', 1)} ${text}`;
+  const known = widths.get(key);
   if (known !== undefined) return known;
   if (widths.size >= MAX_WIDTHS) widths.clear();
   pen.font = '12px system-ui, sans-serif';
   const { width } = pen.measureText(text);
-  widths.set(text, width);
+  widths.set(key, width);
   return width;
 }
 

@@ -1,10 +1,12 @@
 /** In real runs, a value has one colour on messages, replicas and the board, and no colour tells a secret. */
-import { describe, expect, it } from 'vitest';
+
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { valueColour } from '../../../src/app/format/value-colours.ts';
 import { lettersOf } from '../../../src/app/format/values.ts';
 import { heldColour } from '../../../src/app/stage/glyphs/replica-lines.ts';
 import type { Mark } from '../../../src/app/stage/messages/mark.ts';
 import { busyLinks } from '../../../src/app/stage/messages/traffic.tsx';
+import { veiled } from '../../../src/app/store/hooks/veil.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine, type Engine } from '../../../src/engine/engine.ts';
@@ -12,6 +14,8 @@ import type { Board } from '../../../src/session/frames/board.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
 import { tellingOf } from '../../support/app/ring-words.ts';
+import { loadFiles, template, unload } from '../../support/cli/own-protocols.ts';
+import { lessons, played } from '../../support/course.ts';
 import { good, opened } from '../../support/pages.ts';
 
 function layoutOf(frame: Frame) {
@@ -123,3 +127,40 @@ it('all to all colours every link, and a proposal only those of its leader', asy
   expect(Math.max(...linksOf('PRE-PREPARE'))).toBe(9);
   expect(Math.max(...linksOf('PREPARE'))).toBeGreaterThan(60);
 });
+
+it('a user’s protocol, which names no views, colours its proposals and votes', async () => {
+  const { id } = await loadFiles({ 'my-protocol.ts': template });
+  onTestFinished(unload);
+  const frames = await framesOf((await opened(`${id}-first`)).engine, 40);
+  const seen = new Set(frames.flatMap(marksOf).map(({ name, colour }) => `${name} ${colour}`));
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['PROPOSE valueA', 'VOTE valueA', 'VOTE valueB', 'REQUEST neutral']),
+  );
+  expect(frames.flatMap((frame) => coloursIn(frame).replicas)).toContain('valueA');
+});
+
+it.each(lessons.filter(({ number }) => /^[1-4]\.[13]$/.test(number)))(
+  'an open question of $id has the same colours before and after its answer is known',
+  async ({ text }) => {
+    const asked = (await played(text)).filter(({ question }) => question !== null);
+    expect(asked).not.toEqual([]);
+    for (const { shot } of asked) {
+      const engine = createEngine();
+      good(await engine.open({ kind: 'json', value: shot.session }, 'inline'));
+      await engine.move(0, { kind: 'event', target: shot.to });
+      const frame = good(await engine.setLocalView(shot.viewer, shot.to));
+      // The run is known beyond the question, as it is after Back.
+      await engine.move(shot.to, { kind: 'event', target: shot.to + 20 });
+      expect(coloursIn(good(await engine.frame(shot.to)))).toEqual(coloursIn(frame));
+      // A replica's colour repeats what the board says while it asks.
+      const { board, contested } = frame;
+      const shown = [
+        ...lettersOn(board && veiled(board)),
+        ...[...(board?.key ?? []), ...contested].map(({ letter }) => letter),
+      ];
+      expect(shown.map((letter) => valueColour(frame, letter))).toEqual(
+        expect.arrayContaining(coloursIn(frame).replicas),
+      );
+    }
+  },
+);
