@@ -4,6 +4,11 @@ import { limits as fileLimits } from '../core/scenario/limits.ts';
 export const limits = {
   /** The most replicas that get one worker each. More share the engine's thread. */
   workers: 32,
+  /**
+   * A run goes on without workers from this event. Each holds a second copy of its replica, which in some
+   * protocols has every block of the run.
+   */
+  eventsOnWorkers: 100_000,
   /** The smallest distance between two checkpoints, in events. Resuming replays about as many. */
   eventsPerCheckpoint: 500,
   /** The distance grows to four times the number of messages in flight, but at most to this. */
@@ -83,6 +88,8 @@ export const limits = {
 
 /** How much of a run is held, and how finely, in events. Tests use smaller values. */
 export interface Keeping {
+  /** Absent: the limit above. */
+  readonly eventsOnWorkers?: number;
   readonly eventsInMemory: number;
   readonly eventsInMemoryOfLong: number;
   readonly eventsPerSegment: number;

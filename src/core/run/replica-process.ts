@@ -8,6 +8,7 @@ import type { Authenticator } from '../kernel/crypto/authenticator.ts';
 import type { ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
 import type { Input } from '../kernel/input.ts';
 import type { Manifest } from '../kernel/protocol.ts';
+import { SharedMap } from '../kernel/shared-map.ts';
 import { effectsDigest } from '../replica/effects-digest.ts';
 import {
   createReplica,
@@ -32,7 +33,17 @@ export interface HostParts {
   readonly hashes: boolean;
 }
 
-/** The stored state of a process. Plain data, so it can be posted to a worker. */
+/**
+ * The most records of a disk that is copied whole. Some protocols never delete a block, and a whole copy in
+ * each checkpoint would make memory grow with the square of the run's length.
+ */
+const PLAIN_DISK = 512;
+
+function copyOf(disk: ReadonlyMap<string, unknown>): Map<string, unknown> {
+  return disk instanceof SharedMap ? disk.fork() : new Map(disk);
+}
+
+/** The stored state of a process. It is plain data, except that a large disk is a `SharedMap`. */
 export interface SavedProcess {
   readonly state: ReplicaState | null;
   readonly disk: ReadonlyMap<string, unknown>;
@@ -92,13 +103,14 @@ export class ReplicaProcess {
 
   /** The current state of the process, with a copy of the disk. */
   get saved(): SavedProcess {
-    return { state: this.state, disk: new Map(this.disk), behaviour: this.behaviour };
+    if (this.disk.size > PLAIN_DISK && this.disk instanceof Map) this.disk = SharedMap.of(this.disk);
+    return { state: this.state, disk: copyOf(this.disk), behaviour: this.behaviour };
   }
 
   set saved({ state, disk, behaviour }: SavedProcess) {
     this.state = state;
     this.isNew = false;
-    this.disk = new Map(disk);
+    this.disk = copyOf(disk);
     this.behaviour = behaviour;
   }
 

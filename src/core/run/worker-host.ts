@@ -109,7 +109,9 @@ export class WorkerHost {
     }
     // Replicas do not need the workload. They see requests only as messages.
     const plan = { ...this.plan, clients: [], commands: [] };
-    const answer = await this.ask(replica, { kind: 'begin', plan, self: replica, saved });
+    // Only a plain map can be posted.
+    const plain = { ...saved, disk: new Map(saved.disk) };
+    const answer = await this.ask(replica, { kind: 'begin', plan, self: replica, saved: plain });
     this.absent ||= answer.kind === 'absent';
   }
 

@@ -118,9 +118,10 @@ export function withBlock(graph: Graph, block: Block, committee: Committee): Gra
   };
   const { size, byAuthor, decision, batch } = layerAt(graph, round);
   const rivals = blocksBy(graph, replica, round);
+  // Every block stays in memory, and a spread would reserve room for sixteen more in each array.
   const newest = graph.newest.with(replica, Math.max(round, graph.newest[replica] ?? 0));
   return withLayer({ ...graph, held: vertex.arrival, newest }, round, {
-    byAuthor: (size > 0 ? byAuthor : newest.map(() => none)).with(replica, [...rivals, vertex]),
+    byAuthor: (size > 0 ? byAuthor : newest.map(() => none)).with(replica, rivals.concat(vertex)),
     size: size + (rivals.length === 0 ? 1 : 0),
     decision,
     batch,

@@ -60,7 +60,8 @@ function parentsFor(graph: Graph, round: Round, self: ReplicaId): readonly Refer
     else if (parent.round === round - 1 || parent.round > (graph.ordered[author] ?? 0))
       parents.push(referenceTo(parent.block));
   }
-  return parents;
+  // The block stays for ever, and a copy has no spare room.
+  return parents.slice();
 }
 
 /** R1 carries the requests of c0, R2 those of c1, and so on. If one fails, the next replica steps in. */

@@ -80,13 +80,13 @@ export class ValueLog {
     const known = this.seen(slot);
     if (known?.some((value) => value.digest === digest)) return;
     const page = this.ownPage(slot, cursor);
-    const seen = page.slots.get(slot) ?? [];
-    page.slots.set(slot, seen);
     page.last = cursor;
     const requests = carried();
     const isEmpty = hollow || /^0{64}$/.test(digest);
     const value = { digest, cursor, requests: requests.length > 0 || isEmpty ? requests : null };
-    seen.push(value);
+    // Most slots have one value, and `push` would reserve room for sixteen more.
+    const seen = (page.slots.get(slot) ?? []).concat(value);
+    page.slots.set(slot, seen);
     if (seen.length === 2) this.contested.push(slot);
     // Empty values are many, and need a letter only beside a rival.
     if (seen.length > 1) for (const one of seen) this.names.add(one, cursor);

@@ -3,7 +3,7 @@
  * moment so far. It can start again from a checkpoint with other commands, which makes a branch.
  */
 
-import { type Assembly, assemble, assembleAgain, canExecute, isRefusal } from '../../assembly/assemble.ts';
+import { type Assembly, assemble, assembleAgain, canExecute } from '../../assembly/assemble.ts';
 import type { EffectKind } from '../../core/kernel/effect.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
@@ -12,25 +12,22 @@ import { effectsDigest } from '../../core/replica/effects-digest.ts';
 import { drive } from '../../core/run/drive.ts';
 import { PairedHost } from '../../core/run/paired-host.ts';
 import type { WorkerHost } from '../../core/run/worker-host.ts';
-import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import type { Host } from '../../core/sim/host.ts';
 import { membersNow } from '../../core/sim/world/membership.ts';
 import { noteLosses } from '../board/losses.ts';
 import type { Frame } from '../frames/frame.ts';
 import { type FrameSource, frameOf } from '../frames/frame-of.ts';
 import { lettersIn } from '../frames/letters.ts';
-import { firstPicture } from '../frames/picture.ts';
 import type { Ended } from '../frames/stop.ts';
 import type { Wording } from '../frames/text/explain.ts';
-import { Recording, type Remaking } from '../history/recording.ts';
-import { RunLog } from '../history/run-log.ts';
-import { createAgain } from '../history/simulate-again.ts';
-import type { Checkpoint, Reading } from '../history/stretch.ts';
+import type { Recording } from '../history/recording.ts';
+import type { Checkpoint } from '../history/stretch.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
 import { versionAfter } from '../history/version-after.ts';
 import { type Keeping, limits } from '../limits.ts';
 import { messageOf, wordingOf } from './command-words.ts';
-import { clientsShown, decisionAt } from './inputs.ts';
+import { checkpointOf, firstRecording, remakingOf } from './first-recording.ts';
+import { decisionAt } from './inputs.ts';
 import { markOf } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
 import type { Narrator } from './narrator.ts';
@@ -105,7 +102,11 @@ export class PageRun {
   }
 
   get isLive(): boolean {
-    return this.workers !== null && !this.workers.isAbsent;
+    return this.workers !== null && !this.workers.isAbsent && !this.isTooLongForWorkers;
+  }
+
+  private get isTooLongForWorkers(): boolean {
+    return this.length >= (this.recording.keeping.eventsOnWorkers ?? limits.eventsOnWorkers);
   }
 
   /** Before the first event, all replicas are in the same view. */
@@ -178,6 +179,10 @@ export class PageRun {
     const { workers } = this;
     const { host, plan } = this.assembly;
     if (workers === null || !this.hasWorkers) return host;
+    if (this.isTooLongForWorkers) {
+      workers.close();
+      return host;
+    }
     if (!workers.executes(plan)) void workers.load(plan, host.mark());
     await workers.loaded;
     return new PairedHost(host, workers);
@@ -267,32 +272,4 @@ export class PageRun {
     }
     return { broken: this.narrators.reduce((alarm, { explain }) => explain(this, cursor, alarm), broken) };
   }
-}
-
-function checkpointOf({ engine, host }: Assembly, cursor: number): Checkpoint {
-  return { cursor, engine: engine.mark(), processes: host.mark() };
-}
-
-function remakingOf(assembly: Assembly, commands: readonly ScenarioCommand[], keeping: Keeping): Remaking {
-  const { application, host, engine } = assembly;
-  const reading: Reading = {
-    isRefusal: (receipt) => isRefusal(application, receipt),
-    stepAgain: (before, event) => host.stepAgain(before, event),
-  };
-  const simulateAgain = createAgain(assembly, commands, reading, keeping.eventsPerCheckpoint);
-  return { ...reading, keeping, simulateAgain, traceHash: () => engine.traceHash };
-}
-
-function firstRecording(assembly: Assembly, remaking: Remaking): Recording {
-  const { plan, manifest, engine } = assembly;
-  const cut = plan.network.links
-    .filter((link) => link.cut === true)
-    .map(({ from, to }) => [from, to] as const);
-  const links = plan.network.links.filter(
-    ({ delay, lossRate, duplicateRate }) => (delay ?? lossRate ?? duplicateRate) !== undefined,
-  );
-  const log = new RunLog(manifest, plan.replicas);
-  log.verdicts.begin(engine.state.monitor);
-  const picture = firstPicture(plan.replicas, clientsShown(assembly), cut, links);
-  return Recording.begin(log, checkpointOf(assembly, 0), picture, remaking);
 }

@@ -3,7 +3,7 @@
  * for. The page runs no code made from text, and says what to do when it is opened from a disk.
  */
 import { pathToFileURL } from 'node:url';
-import { expect, type Page, type Worker } from '@playwright/test';
+import { expect, type Page, type Route, type Worker } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
@@ -73,6 +73,40 @@ test(
     },
   }),
 );
+
+test(
+  'a page that waits for its files',
+  journeyOnNewPage({
+    'a figure is drawn before the first script has run': (page) =>
+      expectFigureWithout(page, '#/sandbox', /\/assets\/.*\.js$/),
+    'the sandbox draws it until its engine answers': (page) =>
+      expectFigureWithout(page, '#/pbft/primary-crash?at=40', /\/checks-[^/]*\.js$/),
+    'a lesson draws it while its screen loads': (page) =>
+      expectFigureWithout(page, '#/lesson/one-decision', /\/lesson-screen-[^/]*\.js$/),
+    'a lesson draws it while its text loads': (page) =>
+      expectFigureWithout(page, '#/lesson/one-decision', /\/one-decision[^/]*\.js$/),
+    'a challenge draws it until its engine answers': (page) =>
+      expectFigureWithout(page, '#/challenge/fork-with-two', /\/checks-[^/]*\.js$/),
+  }),
+);
+
+/** Holds these files back until the figure is seen. Then the run takes its place. */
+async function expectFigureWithout(page: Page, hash: string, files: RegExp): Promise<void> {
+  await page.goto('about:blank');
+  const held: Route[] = [];
+  let isHeld = true;
+  await page.route(files, (route) => (isHeld ? held.push(route) : route.continue()));
+  await page.goto(`./${hash}`, { waitUntil: 'commit' });
+  await expect.poll(() => held.length).toBeGreaterThan(0);
+  const figure = page.getByRole('progressbar', { name: 'Loading' });
+  await expect(figure.locator('svg')).toBeInViewport({ ratio: 1 });
+  await expect(figure).toHaveCSS('opacity', '1');
+  isHeld = false;
+  await Promise.all(held.map((route) => route.continue()));
+  await expect(replica(page, 0)).toBeVisible();
+  await expect(figure).toHaveCount(0);
+  await page.unrouteAll();
+}
 
 function replicaWorkers(page: Page): readonly Worker[] {
   return page.workers().filter((worker) => worker.url().includes('replica.worker'));

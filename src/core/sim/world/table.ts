@@ -8,12 +8,24 @@
 /** A token that allows its holder to change nodes in place. A clone and its original each get a new one. */
 export type Owner = object;
 
-export interface Table<V> {
+export type Table<V> = Node<V> | Single<V>;
+
+/**
+ * A table with one entry. Where each view has one slot, there is such a table for every vote, and a path of
+ * nodes to its large key would take twenty times the memory.
+ */
+interface Single<V> {
+  readonly height: null;
+  readonly key: number;
+  readonly value: V;
+}
+
+interface Node<V> {
   readonly owner: Owner;
   /** 0 for a leaf; a node of height h has keys below 32 ** (h + 1). */
   readonly height: number;
   /** Values in a leaf; above the leaves, tables of the next lower height. */
-  readonly items: (V | Table<V> | undefined)[];
+  readonly items: (V | Node<V> | undefined)[];
 }
 
 /** The value of `key`, or undefined, also for keys that no table can hold, such as −1 or NaN. */
@@ -21,22 +33,32 @@ export function lookUp<V>(table: Table<V> | undefined, key: number): V | undefin
   if (table === undefined) return undefined;
   // Most tables are by replica, phase or view, and have one leaf.
   if (table.height === 0) return key === (key & 31) ? (table.items[key] as V | undefined) : undefined;
+  if (table.height === null) return key === table.key ? table.value : undefined;
   if (!(key < capacityOf(table))) return undefined;
   let node = table;
   while (node.height > 0) {
     const next = node.items[digit(key, node.height)];
     if (next === undefined) return undefined;
-    node = next as Table<V>; // items of a node above the leaves are tables
+    node = next as Node<V>; // items of a node above the leaves are tables
   }
   return node.items[digit(key, 0)] as V | undefined; // items of a leaf are values
 }
 
 /**
- * The table with `value` for `key`, a safe integer ≥ 0. It is the same object if `owner` owns it. The node
- * that holds it then belongs to `owner` too and need not be written again.
+ * The table with `value` for `key`, a safe integer ≥ 0. If it is the same object, the node that holds
+ * it belongs to `owner` too and need not be written again.
  */
 export function store<V>(table: Table<V> | undefined, key: number, value: V, owner: Owner): Table<V> {
-  let root = table ?? { owner, height: 0, items: [] };
+  if (table === undefined || (table.height === null && table.key === key))
+    return { height: null, key, value };
+  const root =
+    table.height === null ? grown({ owner, height: 0, items: [] }, table.key, table.value, owner) : table;
+  return grown(root, key, value, owner);
+}
+
+/** Puts a value into a tree, which first gets as high as the key needs. */
+function grown<V>(tree: Node<V>, key: number, value: V, owner: Owner): Node<V> {
+  let root = tree;
   while (key >= capacityOf(root)) root = { owner, height: root.height + 1, items: [root] };
   return put(root, key, value, owner);
 }
@@ -44,6 +66,7 @@ export function store<V>(table: Table<V> | undefined, key: number, value: V, own
 /** All values, in the order of their keys. */
 export function valuesOf<V>(table: Table<V> | undefined): V[] {
   if (table === undefined) return [];
+  if (table.height === null) return table.value === undefined ? [] : [table.value];
   if (table.height === 0) return (table.items as (V | undefined)[]).filter((item) => item !== undefined);
   return (table.items as (Table<V> | undefined)[]).flatMap((below) => valuesOf(below));
 }
@@ -54,23 +77,27 @@ export function mapped<V>(
   change: (value: V) => V | undefined,
   owner: Owner,
 ): Table<V> {
+  if (table?.height === null) {
+    const value = table.value === undefined ? undefined : change(table.value);
+    return value === undefined ? { owner, height: 0, items: [] } : { ...table, value };
+  }
   const { height, items } = table ?? { height: 0, items: [] };
   const next = items.map((item) => {
     if (item === undefined) return undefined;
     // Items of a leaf are values, and those of a node above are tables.
-    return height === 0 ? change(item as V) : mapped(item as Table<V>, change, owner);
+    return height === 0 ? change(item as V) : (mapped(item as Node<V>, change, owner) as Node<V>);
   });
   return { owner, height, items: next };
 }
 
-function put<V>(node: Table<V>, key: number, value: V, owner: Owner): Table<V> {
+function put<V>(node: Node<V>, key: number, value: V, owner: Owner): Node<V> {
   const own = node.owner === owner ? node : { owner, height: node.height, items: node.items.slice() };
   const at = digit(key, own.height);
   if (own.height === 0) {
     own.items[at] = value;
     return own;
   }
-  const below = own.items[at] as Table<V> | undefined; // items of a node above the leaves are tables
+  const below = own.items[at] as Node<V> | undefined; // items of a node above the leaves are tables
   own.items[at] = put(below ?? { owner, height: own.height - 1, items: [] }, key, value, owner);
   return own;
 }
@@ -78,7 +105,7 @@ function put<V>(node: Table<V>, key: number, value: V, owner: Owner): Table<V> {
 /** The exact powers of 32. Keys are safe integers, so height 10 is the last. */
 const powers = Array.from({ length: 12 }, (_, exponent) => 32 ** exponent);
 
-function capacityOf(table: Table<unknown>): number {
+function capacityOf(table: Node<unknown>): number {
   return powers[table.height + 1] as number;
 }
 

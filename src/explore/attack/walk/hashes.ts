@@ -2,7 +2,9 @@
  * Gives equal values equal numbers, several times faster than the interner. Two values can get one number. A
  * walk may then take a wrong step, which does no harm, because the engine checks every attack.
  */
+
 import { streamKey } from '../../../core/kernel/random.ts';
+import { SharedMap } from '../../../core/kernel/shared-map.ts';
 
 export class Hashes {
   /** States are immutable and share most of their parts. */
@@ -16,7 +18,9 @@ export class Hashes {
       if (Array.isArray(value) || value instanceof Set)
         for (const one of value) hash = mixed(hash, this.of(one));
       else
-        for (const [name, one] of value instanceof Map ? value : Object.entries(value))
+        for (const [name, one] of value instanceof Map || value instanceof SharedMap
+          ? value
+          : Object.entries(value))
           hash = (hash + mixed(this.of(name), this.of(one))) | 0;
       this.known.set(value, hash);
     }

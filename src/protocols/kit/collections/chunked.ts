@@ -1,9 +1,23 @@
 /**
- * A dense immutable list in chunks of sixteen. A change copies one chunk and the array of chunks, so a vote
- * costs the same in a log of a thousand slots as in one of eight.
+ * A dense immutable list in chunks. A change copies one chunk and the array of chunks, so a vote costs the
+ * same in a log of a thousand slots as in one of eight. Beyond that, chunks are larger, so their array stays
+ * short.
  */
-const bits = 4;
-const size = 1 << bits;
+const small = 16;
+const large = 256;
+/** The number of members in small chunks. */
+const inSmall = 1024;
+
+function rowOf(index: number): number {
+  return index < inSmall
+    ? Math.floor(index / small)
+    : inSmall / small + Math.floor((index - inSmall) / large);
+}
+
+/** The size of the chunk that holds this index. Its first index is a multiple of that. */
+function sizeAt(index: number): number {
+  return index < inSmall ? small : large;
+}
 
 /** A long list. A copy with one change costs as little as that of a short one. */
 export interface Chunked<T> {
@@ -16,15 +30,15 @@ export const emptyList: Chunked<never> = { length: 0, chunks: [] };
 
 /** The member at `index`, from 0; undefined beyond the end. */
 export function at<T>(list: Chunked<T>, index: number): T | undefined {
-  return index < 0 ? undefined : list.chunks[index >>> bits]?.[index & (size - 1)];
+  return index < 0 ? undefined : list.chunks[rowOf(index)]?.[index % sizeAt(index)];
 }
 
 /** Replaces the member at `index`, or adds one at the end when `index` is the length. */
 export function withMember<T>(list: Chunked<T>, index: number, member: T): Chunked<T> {
-  const row = index >>> bits;
+  const row = rowOf(index);
   const chunks = list.chunks.slice();
   const chunk = chunks[row]?.slice() ?? [];
-  chunk[index & (size - 1)] = member;
+  chunk[index % sizeAt(index)] = member;
   chunks[row] = chunk;
   return { length: Math.max(list.length, index + 1), chunks };
 }
@@ -32,7 +46,7 @@ export function withMember<T>(list: Chunked<T>, index: number, member: T): Chunk
 /** Makes a `Chunked` from an array. */
 export function listOf<T>(members: readonly T[]): Chunked<T> {
   const chunks: T[][] = [];
-  for (let i = 0; i < members.length; i += size) chunks.push(members.slice(i, i + size));
+  for (let i = 0; i < members.length; i += sizeAt(i)) chunks.push(members.slice(i, i + sizeAt(i)));
   return { length: members.length, chunks };
 }
 

@@ -112,7 +112,8 @@ function tableOf(
       statements.push(statement);
       if (isVote(statement)) votes.push(statement);
     }
-    return { statements, votes };
+    // They stay as long as the message does. A copy has no spare room, which would be most of their size.
+    return { statements: statements.slice(), votes: votes.slice() };
   });
   const summary = (message: Message): MessageSummary => {
     if (isReply(message)) return replySummary(message);

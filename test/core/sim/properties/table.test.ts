@@ -63,7 +63,7 @@ describe('a table', () => {
 
   it('writes in place for its owner and copies for anyone else', () => {
     const owner = {};
-    const table = store<number>(undefined, 3, 7, owner);
+    const table = store(store<number>(undefined, 2, 6, owner), 3, 7, owner);
     expect(store(table, 4, 8, owner)).toBe(table);
     const other = store(table, 4, 9, {});
     expect(other).not.toBe(table);

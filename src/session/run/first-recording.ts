@@ -1,0 +1,42 @@
+/** Makes what the recording of a run needs from the run's parts. */
+import { type Assembly, isRefusal } from '../../assembly/assemble.ts';
+import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import { firstPicture } from '../frames/picture.ts';
+import { Recording, type Remaking } from '../history/recording.ts';
+import { RunLog } from '../history/run-log.ts';
+import { createAgain } from '../history/simulate-again.ts';
+import type { Checkpoint, Reading } from '../history/stretch.ts';
+import type { Keeping } from '../limits.ts';
+import { clientsShown } from './inputs.ts';
+
+export function checkpointOf({ engine, host }: Assembly, cursor: number): Checkpoint {
+  return { cursor, engine: engine.mark(), processes: host.mark() };
+}
+
+export function remakingOf(
+  assembly: Assembly,
+  commands: readonly ScenarioCommand[],
+  keeping: Keeping,
+): Remaking {
+  const { application, host, engine } = assembly;
+  const reading: Reading = {
+    isRefusal: (receipt) => isRefusal(application, receipt),
+    stepAgain: (before, event) => host.stepAgain(before, event),
+  };
+  const simulateAgain = createAgain(assembly, commands, reading, keeping.eventsPerCheckpoint);
+  return { ...reading, keeping, simulateAgain, traceHash: () => engine.traceHash };
+}
+
+export function firstRecording(assembly: Assembly, remaking: Remaking): Recording {
+  const { plan, manifest, engine } = assembly;
+  const cut = plan.network.links
+    .filter((link) => link.cut === true)
+    .map(({ from, to }) => [from, to] as const);
+  const links = plan.network.links.filter(
+    ({ delay, lossRate, duplicateRate }) => (delay ?? lossRate ?? duplicateRate) !== undefined,
+  );
+  const log = new RunLog(manifest, plan.replicas);
+  log.verdicts.begin(engine.state.monitor);
+  const picture = firstPicture(plan.replicas, clientsShown(assembly), cut, links);
+  return Recording.begin(log, checkpointOf(assembly, 0), picture, remaking);
+}
