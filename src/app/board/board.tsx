@@ -9,14 +9,20 @@ import { lazyPart } from '../widgets/lazy-part.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
-import { GraphView } from './graph/graph-view.tsx';
 import { BRACKETS, fitOf, footOf, HEAD, rowHeightOf, withoutColumns, withRowsFor } from './grid/fit.ts';
 import { GridView } from './grid/grid-view.tsx';
 import { FOOT_LINE, Foot, type FootWords, placeFoot } from './parts/foot.tsx';
 import { MIN_FONT, type Room, smaller, textWidth } from './parts/measure.ts';
-import { TreeView } from './tree/tree-view.tsx';
 import './board.css';
 
+const TreeView = lazyPart(
+  () => import('./tree/tree-view.tsx'),
+  (module) => module.TreeView,
+);
+const GraphView = lazyPart(
+  () => import('./graph/graph-view.tsx'),
+  (module) => module.GraphView,
+);
 const SlotsView = lazyPart(
   () => import('./slots/slots-view.tsx'),
   (module) => module.SlotsView,

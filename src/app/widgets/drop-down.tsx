@@ -1,6 +1,11 @@
-/** A button of the header with a panel below it. The panel is not modal; Escape closes it. */
-import { Popover } from 'radix-ui';
-import type { ReactNode } from 'react';
+/** A button of the header with a panel below it. The code of the panel loads when it is first opened. */
+import { type ReactNode, useRef, useState } from 'react';
+import { lazyPart } from './lazy-part.tsx';
+
+const Panel = lazyPart(
+  () => import('./drop-down-panel.tsx'),
+  (module) => module.DropDownPanel,
+);
 
 interface DropDownProps {
   /** The button's accessible name, its tooltip and its content. */
@@ -12,6 +17,8 @@ interface DropDownProps {
   readonly className?: string;
   readonly align?: 'start' | 'end';
   readonly disabled?: boolean;
+  /** True while the content of the panel is on its way. */
+  readonly busy?: boolean;
   /** Absent: the panel keeps its own state. */
   readonly open?: boolean;
   readonly onOpenChange?: (open: boolean) => void;
@@ -21,31 +28,36 @@ interface DropDownProps {
 }
 
 export function DropDown({ button, look = 'quiet icon', ...props }: DropDownProps) {
-  const { label, className = '', align = 'end', disabled = false, open, onOpenChange, children } = props;
-  const held = open === undefined ? {} : { open };
-  const { onOpenAutoFocus } = props;
+  const { label, className = '', align = 'end', disabled = false, onOpenAutoFocus, children } = props;
+  const anchor = useRef<HTMLButtonElement>(null);
+  const [ownOpen, setOwnOpen] = useState(false);
+  const open = props.open ?? ownOpen;
+  const setOpen = (next: boolean) => {
+    setOwnOpen(next);
+    props.onOpenChange?.(next);
+  };
   return (
-    <Popover.Root {...held} {...(onOpenChange && { onOpenChange })}>
-      <Popover.Trigger
+    <>
+      <button
+        ref={anchor}
+        type="button"
         className={`button ${look}`}
         aria-label={button.label}
+        aria-haspopup="dialog"
+        aria-expanded={open}
+        aria-busy={props.busy}
+        data-state={open ? 'open' : 'closed'}
         title={button.title}
         disabled={disabled}
+        onClick={() => setOpen(!open)}
       >
         {button.face}
-      </Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Content
-          className={`pop ${className}`}
-          align={align}
-          sideOffset={4}
-          collisionPadding={8}
-          aria-label={label}
-          {...(onOpenAutoFocus && { onOpenAutoFocus })}
-        >
+      </button>
+      {open && (
+        <Panel {...{ anchor, label, className, align, onOpenAutoFocus }} onClose={() => setOpen(false)}>
           {children}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+        </Panel>
+      )}
+    </>
   );
 }

@@ -1,76 +1,43 @@
-/** Shows the protocol. Opens the first scenario of another one, or runs it beside the open run. */
-
+/** The button that shows the protocol. Its menu needs all protocols, so it loads at the first press. */
 import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
-import { useState } from 'react';
-import type { CatalogueEntry } from '../../../session/run/sources.ts';
-import { CLASSICS } from '../../routes/protocols.ts';
+import { type ComponentProps, useState } from 'react';
 import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
-import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 
-const BESIDE = 'The same run and faults, side by side with';
+const ProtocolMenu = lazyPart(
+  () => import('./protocol-menu.tsx'),
+  (module) => module.ProtocolMenu,
+  <ProtocolButton aria-busy />,
+);
 
 export function ProtocolPicker() {
-  const [isOpen, setOpen] = useState(false);
-  const catalogue = useCatalogue(isOpen);
+  const [isWanted, setWanted] = useState(false);
+  const catalogue = useCatalogue(isWanted);
+  if (catalogue !== null)
+    return (
+      <ProtocolMenu catalogue={catalogue}>
+        <ProtocolButton />
+      </ProtocolMenu>
+    );
+  return (
+    <ProtocolButton
+      aria-haspopup="menu"
+      aria-expanded={false}
+      aria-busy={isWanted}
+      onClick={() => setWanted(true)}
+      onKeyDown={({ key }) => key === 'ArrowDown' && setWanted(true)}
+    />
+  );
+}
+
+function ProtocolButton(props: ComponentProps<'button'>) {
   const protocol = useUi((state) => state.info?.protocol ?? null);
-  const { open, compareProtocol } = useActions();
   if (protocol === null) return null;
-  const firsts = firstOfEach(catalogue ?? []);
-  const classics = firsts.filter(({ solves = 'log' }) => solves !== 'log');
-  const alike = firsts.filter(
-    (entry) => entry.protocol !== protocol.id && (entry.solves ?? 'log') === (protocol.solves ?? 'log'),
-  );
+  const { title, paper } = protocol;
   return (
-    <DropdownMenu.Root modal={false} open={isOpen && catalogue !== null} onOpenChange={setOpen}>
-      <DropdownMenu.Trigger
-        className="button"
-        aria-label={`Protocol: ${protocol.title}`}
-        title={protocol.paper}
-      >
-        <span>{protocol.title}</span> <ChevronDown size={16} aria-hidden="true" />
-      </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className="pop hdr-protocols" align="start" sideOffset={4} collisionPadding={8}>
-          <DropdownMenu.RadioGroup
-            value={protocol.id}
-            onValueChange={(id) => {
-              const first = firsts.find((entry) => entry.protocol === id);
-              if (first !== undefined && id !== protocol.id) void open({ kind: 'catalogue', id: first.id });
-            }}
-          >
-            {firsts.filter((entry) => !classics.includes(entry)).map(choiceOf)}
-            {classics.length > 0 && (
-              <DropdownMenu.Label className="hdr-beside">{CLASSICS}</DropdownMenu.Label>
-            )}
-            {classics.map(choiceOf)}
-          </DropdownMenu.RadioGroup>
-          <DropdownMenu.Group>
-            {alike.length > 0 && <DropdownMenu.Label className="hdr-beside">{BESIDE}</DropdownMenu.Label>}
-            {alike.map((entry) => (
-              <DropdownMenu.Item key={entry.protocol} onSelect={() => void compareProtocol(entry.protocol)}>
-                {entry.protocolTitle ?? entry.protocol}
-              </DropdownMenu.Item>
-            ))}
-          </DropdownMenu.Group>
-          <DropdownMenu.Label className="hdr-beside hint">{protocol.paper}</DropdownMenu.Label>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
-  );
-}
-
-function choiceOf({ protocol, protocolTitle = protocol, title }: CatalogueEntry) {
-  return (
-    <DropdownMenu.RadioItem key={protocol} value={protocol} title={`Opens “${title}”`}>
-      <strong>{protocolTitle}</strong>
-    </DropdownMenu.RadioItem>
-  );
-}
-
-/** The first scenario of each protocol, in the catalogue's order. */
-function firstOfEach(catalogue: readonly CatalogueEntry[]): readonly CatalogueEntry[] {
-  return catalogue.filter(
-    (entry, index) => catalogue.findIndex(({ protocol }) => protocol === entry.protocol) === index,
+    <button type="button" className="button" aria-label={`Protocol: ${title}`} title={paper} {...props}>
+      <span>{title}</span> <ChevronDown size={16} aria-hidden="true" />
+    </button>
   );
 }

@@ -29,6 +29,7 @@ export function ScenarioPicker() {
       className="scenarios"
       align="start"
       open={open && entries !== null}
+      busy={open && entries === null}
       onOpenChange={setOpen}
       onOpenAutoFocus={withoutKeyboard}
     >
