@@ -1,6 +1,6 @@
 /**
  * Weighs first visits: every file that a real browser asks for, for the page and its workers, each compressed
- * with gzip as a host would do. Fails if Home is over its limit before its first replica is seen.
+ * with gzip as a host would do. Fails if Home, a link into the sandbox or the first lesson is over its limit.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -13,14 +13,21 @@ import { fromRoot } from './run.mjs';
 
 const LIMIT = { bytes: 310_000, files: 20 };
 
-/** A link into the sandbox, and the first lesson. They are reported, and have no limit. */
-const OTHERS = ['#/pbft/primary-crash?at=40', '#/lesson/one-decision'];
+/**
+ * The most bytes of a link into the sandbox, and of the first lesson. What they load after the first replica
+ * counts too, so that nothing is only put off.
+ */
+const WHOLE_LIMITS = new Map([
+  ['#/pbft/primary-crash?at=40', 475_000],
+  ['#/lesson/one-decision', 485_000],
+]);
+const OTHERS = [...WHOLE_LIMITS.keys()];
 
 /** How long the visitor watches after the first replica. */
 const STAYS_MS = 3000;
 
 const HELP = `node scripts/size.mjs [--root FOLDER] [--files] [HASH …]
-    Says what first visits of the built page load in a browser, and fails if Home loads too much.
+    Says what first visits of the built page load in a browser, and fails if one is over its limit.
     --root FOLDER   another build than dist
     --files         names each file
     HASH            the addresses to report besides Home, in place of ${OTHERS.join(' and ')}`;
@@ -53,10 +60,18 @@ const [{ first = [], copiesEarly = false } = {}] = visits;
 process.stdout.write(`First visit: ${weight(first)}; at most ${kilobytes(LIMIT.bytes)} in ${LIMIT.files}\n`);
 if (sum(first) > LIMIT.bytes || first.length > LIMIT.files) fail('load something later, with `import()`');
 if (copiesEarly) fail('the offline copy must wait for the first replica');
+for (const [index, visited] of visits.entries()) {
+  const hash = hashes[index] ?? '';
+  const limit = WHOLE_LIMITS.get(hash);
+  if (limit === undefined) continue;
+  const whole = [...visited.first, ...visited.later];
+  process.stdout.write(`${hash}, in all: ${weight(whole)}; at most ${kilobytes(limit)}\n`);
+  if (sum(whole) > limit) fail(`\`--files\` shows what ${hash} loads and does not need`);
+}
 
 /** @param {string} advice */
 function fail(advice) {
-  process.stderr.write(`size: the first visit is over its limit; ${advice}.\n`);
+  process.stderr.write(`size: a first visit is over its limit; ${advice}.\n`);
   process.exitCode = 1;
 }
 

@@ -14,9 +14,16 @@ import { abouts } from '../../routes/protocols.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
+import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { Loading } from '../../widgets/loading.tsx';
-import { Reading } from './reading.tsx';
 import './protocol.css';
+
+// Its cards need the texts of all lessons and challenges. The run does not wait for them.
+const Reading = lazyPart(
+  () => import('./reading.tsx'),
+  (module) => module.Reading,
+  <div aria-busy />,
+);
 
 export function ProtocolScreen() {
   const place = protocolIn(useHash());
