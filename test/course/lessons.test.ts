@@ -1,18 +1,44 @@
 /** Plays every step of every built-in lesson with every answer, and checks what all lessons promise. */
-import { describe, expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fromRoot } from '../../scripts/run.mjs';
 import { readLesson } from '../../src/course/lessons/model/lesson.ts';
+import type { PlayedStep } from '../../src/course/lessons/model/played.ts';
 import { FIRST_LESSON } from '../../src/course/path/model/first-lesson.ts';
-import { lessons, played } from '../support/course.ts';
+import { chosenLessons, lessons, played } from '../support/course.ts';
+import { gapsOf, sharesOf } from '../support/focus-gaps.ts';
 
 /** Digits that are part of a name or a formula. All others must come from the run. */
 const NAMES =
   /\{[^}]*\}|\b[Rc]\d+\b|\b(account|oracle|slot|world|Figure)s? \d+( and \d+)?|§\S+|\b\d?f( \+ 1)?\b/gi;
 
-describe.each(lessons)('$id', ({ text, minutes, licence, chapter, says }) => {
-  const { head, steps } = readLesson(text);
+/** The names that a picture is known not to show. Most speak of a thing that is still to come, or absent. */
+const KNOWN_GAPS = readFileSync(fromRoot('test/course/focus-gaps.txt'), 'utf8').split('\n');
+const shares: number[] = [];
 
-  it('plays, and each question has a wrong answer that the run refutes', async () => {
-    const asked = (await played(text)).filter(({ question }) => question !== null);
+afterAll(() => {
+  if (shares.length === 0) return;
+  const mean = Math.round((100 * shares.reduce((sum, share) => sum + share, 0)) / shares.length);
+  const above = shares.filter((share) => share > 1 / 3).length;
+  console.log(
+    `In focus: ${mean} % of the marks on average, more than a third in ${above} of ${shares.length} pictures`,
+  );
+});
+
+describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says }) => {
+  const { head, steps } = readLesson(text);
+  let all: PlayedStep[];
+  beforeAll(async () => {
+    all = await played(text);
+  }, 300_000);
+
+  it('draws what its captions name, and has it in focus', () => {
+    shares.push(...sharesOf(all));
+    expect(gapsOf(id, text, all)).toEqual(KNOWN_GAPS.filter((gap) => gap.startsWith(`${id}/`)));
+  });
+
+  it('plays, and each question has a wrong answer that the run refutes', () => {
+    const asked = all.filter(({ question }) => question !== null);
     for (const { question, answers } of asked) {
       const right = answers.filter(({ isRight }) => isRight);
       const wrong = answers.filter(({ isRight }) => !isRight);

@@ -8,6 +8,12 @@ import { problemOf } from '../../src/course/script/model/mistake.ts';
 
 export const lessons = pathOf(courseFiles(ROOT, 'lesson'));
 
+/** `LESSONS=2,4.1` before a command chooses chapters and lessons by their numbers. */
+export const chosenLessons = lessons.filter(
+  ({ number }) =>
+    process.env.LESSONS?.split(',').some((chosen) => `${number}.`.startsWith(`${chosen}.`)) ?? true,
+);
+
 /** A mistake is thrown as its sentence. */
 export async function played(text: string, variation = {}): Promise<PlayedStep[]> {
   const steps: PlayedStep[] = [];

@@ -2,8 +2,11 @@
  * The card of a message inside a picture. Its text is as large as its box allows. A card that the visitor has
  * opened takes the focus, and gives it back when it closes.
  */
+
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import { markKey } from '../../session/frames/step-focus.ts';
 import type { Card } from '../../session/inspection/card/card.ts';
+import { useMarks } from '../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { CloseButton } from '../widgets/close-button.tsx';
 import { leastTextOf } from '../widgets/least-text.ts';
@@ -34,6 +37,7 @@ function FittedCard({ card }: { readonly card: Card }) {
   const isSelected = useUi(({ selection }) => selection?.kind === 'message');
   const box = useRef<HTMLElement>(null);
   const size = useSize(box);
+  const mark = useMarks();
   // biome-ignore lint/correctness/useExhaustiveDependencies: they change what has to fit.
   useLayoutEffect(() => void (box.current && fitText(box.current)), [card, size]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another message takes the focus again.
@@ -48,6 +52,7 @@ function FittedCard({ card }: { readonly card: Card }) {
       className="card-box"
       aria-label="Open message"
       tabIndex={-1}
+      {...(!isSelected && mark(markKey.card))}
       onKeyDown={(press) => {
         if (press.key !== 'Escape') return;
         press.preventDefault();

@@ -8,6 +8,8 @@ import type { Fate } from './frame.ts';
 export interface StepFocus {
   /** The moment that the caption describes. At any other, no mark is pale. */
   readonly cursor: number;
+  /** The replica from whose view it does so. Absent: everything is shown. */
+  readonly viewer?: ReplicaId;
   /** By key: whether a mark is in focus. Empty if the step points at nothing. */
   readonly marks: Readonly<Record<string, boolean>>;
   /** The names in the caption, in their order. */
@@ -41,4 +43,5 @@ export const markKey = {
   vote: (replica: ReplicaId, letter: string): string => `vote ${replica} ${letter}`,
   state: (replica: ReplicaId): string => `state ${replica}`,
   block: (id: Digest): string => `block ${id}`,
+  card: 'card',
 };

@@ -90,6 +90,20 @@ test(
       await page.keyboard.press('Escape');
       await expect(page.getByRole('banner')).toBeVisible();
     },
+    'a name in the caption and its things in the picture mark each other': async (page) => {
+      await openCourse(page, '#/lesson/one-liar/4');
+      const [name, pointed] = [page.locator('.caption-name', { hasText: /^B$/ }), '[data-focus=pointed]'];
+      await expect(page.getByRole('status', { name: 'Focus' })).toContainText('slot 1 at R1, R2 and R3');
+      await expect(page.locator('[role=gridcell][aria-current]')).toHaveCount(3);
+      await name.hover();
+      await expect(page.locator(`[role=gridcell]${pointed}`)).toHaveAccessibleName(/^slot 1: B/);
+      await page
+        .getByRole('gridcell', { name: /^slot 1: A/ })
+        .last()
+        .hover();
+      await expect(page.locator(`.caption-name${pointed}`)).toHaveText('A');
+      await expectNoAxeViolations(page);
+    },
     'a released address opens, and a wrong one gets a sentence': async (page) => {
       await page.goto('./#/lesson/one-decision/99');
       await expect(page.getByRole('alert')).toContainText('99');

@@ -1,14 +1,16 @@
 /**
  * Takes the whole course as a student on a train would: on a phone, offline, and with the keyboard alone.
  * It fails like the walk of all screens, and if a step has more than twelve controls. With a size such as
- * `WALK=1366x650` before the command, it takes that window and runs every answer.
+ * `WALK=1366x650` before the command, it takes that window, runs every answer and checks the focus.
+ * `LESSONS=2,4.1` takes only these chapters and lessons.
  */
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
-import { lessons } from '../../support/course.ts';
+import { chosenLessons, lessons } from '../../support/course.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
 import { rested } from '../support/course.ts';
+import { focusFaults } from '../support/focus-faults.ts';
 import { withoutErrors } from '../support/journey.ts';
 import { expectReadable } from '../support/layout-faults.ts';
 import { hasten } from '../support/open.ts';
@@ -40,10 +42,13 @@ test('the whole course, on a phone, offline and by keyboard', async ({ page }) =
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { polling: 100 });
   await close();
   await withoutErrors(page, async () => {
-    await page.goto(`${address}#/lesson/${lessons[0].id}`);
+    await page.goto(`${address}#/lesson/${chosenLessons[0].id}`);
     await page.reload();
-    for (const lesson of lessons) await test.step(lesson.id, () => take(page, lesson));
-    await expect(page).toHaveURL(/\/challenges$/);
+    for (const lesson of chosenLessons) {
+      if (chosenLessons.length < lessons.length) await page.goto(`${address}#/lesson/${lesson.id}`);
+      await test.step(lesson.id, () => take(page, lesson));
+    }
+    if (chosenLessons.length === lessons.length) await expect(page).toHaveURL(/\/challenges$/);
   });
 });
 
@@ -108,6 +113,7 @@ async function shows(page: Page, caption: string): Promise<void> {
 async function look(page: Page, caption: string, where: string): Promise<void> {
   await shows(page, caption);
   await expectReadable(page, where);
+  if (ALL) expect.soft(await focusFaults(page), where).toEqual([]);
   const controls = await page.evaluate(
     (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility()).length,
     CONTROLS,

@@ -2,6 +2,8 @@
 
 import { counted } from '../../../core/text/names.ts';
 import type { GraphBoard, GraphRow } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { textWidth } from '../parts/measure.ts';
 import { endHead, endWidth, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
@@ -18,6 +20,7 @@ interface LogsProps {
 const AFTER_FORK = 5;
 
 export function Logs({ board, layout: { rows, font, small, logsTop }, width }: LogsProps) {
+  const mark = useMarks();
   const size = 1.4 * font;
   const places = placesOf(rows, size, width);
   const hidden = board.rows
@@ -48,7 +51,9 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
           const at = places.get(entry.place);
           return (
             at && (
-              <BlockMark key={entry.place} block={entry} box={{ ...at, y: y + 1.2 * font, height: size }} />
+              <g key={entry.place} {...mark(markKey.block(entry.id))}>
+                <BlockMark block={entry} box={{ ...at, y: y + 1.2 * font, height: size }} />
+              </g>
             )
           );
         })}

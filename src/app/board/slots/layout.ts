@@ -2,7 +2,9 @@
  * Lays out a tree whose blocks belong to slots of a clock. From the top: arcs between checkpoints, the
  * epochs, a lane for each branch, and the rows. In a low room the text shrinks, and then the rows give way.
  */
+
 import type { BoardBlock, BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import type { Box } from '../parts/cell-box.tsx';
 import { MIN_FONT, type Room, textWidth } from '../parts/measure.ts';
 import { type Branch, branchesOf } from '../tree/branches.ts';
@@ -155,7 +157,7 @@ function linesOf(
       );
     const avoided = wish.mayCross ? lines : [...lines, ...trunks];
     const line = tries.find((one) => isClear(one, avoided)) ?? tries.find((one) => isClear(one, lines));
-    if (line !== undefined) lines.push(line);
+    if (line !== undefined) lines.push({ ...line, marks: wish.marks ?? [markKey.block(wish.block.id)] });
   }
   return lines;
 }

@@ -1,10 +1,13 @@
 /** The words below the blocks of a board with epochs, and which blocks they name. */
+
 import type { BoardBlock, BoardEpochs } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { type Note, reasonWords, standingWords, weightWords } from '../tree/notes.ts';
 
 export interface Wish {
   readonly block: BoardBlock;
   readonly look: Note['look'];
+  readonly marks?: readonly string[];
   /** The longest first. The first one that has room is drawn. */
   readonly texts: readonly string[];
   /** It says why a head is here, which matters more than a clear line to the branch below. */
@@ -29,7 +32,14 @@ export function wishesOf(blocks: readonly BoardBlock[], epochs: BoardEpochs): re
         const who = standingWords(standing);
         const reasons = standing.why ? reasonWords(standing.why) : [];
         const told = reasons.map((why) => `head of ${who}: ${why}`);
-        return { block, look: 'tip', texts: [...told, `head of ${who}`, who], mayCross: told.length > 0 };
+        const marks = standing.replicas.map(markKey.endpoint);
+        return {
+          block,
+          look: 'tip',
+          marks,
+          texts: [...told, `head of ${who}`, who],
+          mayCross: told.length > 0,
+        };
       }),
   );
   // Across a cut, nobody compares the two branches.

@@ -1,8 +1,10 @@
 /** The words on a block and below it. */
+
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { HeadReason } from '../../../core/kernel/shown/epochs.ts';
 import { counted, shortDigest } from '../../../core/text/names.ts';
 import type { BoardBlock, BoardEpochs, Offence, Standing, TreeBoard } from '../../../session/frames/board.ts';
+import { markKey } from '../../../session/frames/step-focus.ts';
 import { textWidth } from '../parts/measure.ts';
 import { isTold } from './branches.ts';
 
@@ -19,6 +21,8 @@ export interface Note {
     | 'lock'
     | 'signed'
     | 'checkpoint';
+  /** The keys of the marks whose focus it shares. */
+  readonly marks?: readonly string[];
 }
 
 /** 2: everything. 1: only the payments of the story have words. 0: no states and no brackets either. */
@@ -47,10 +51,12 @@ export function notesOf(block: BoardBlock, detail: Detail): readonly Note[] {
   }
   for (const [word, replicas] of Object.entries(detail > 0 ? (block.signed ?? {}) : {}))
     notes.push({ text: `${word}: ${namesOf(replicas).replaceAll(' ', '\u00a0')}`, look: 'signed' });
-  if (lockOf) notes.push({ text: namesOf(lockOf), look: 'lock' });
-  const tips = tipOf.map(standingWords);
-  const lines = detail === 0 && tips.length > 1 ? [tips.join(', ')] : tips;
-  return [...notes, ...lines.map((text): Note => ({ text, look: 'tip' }))];
+  if (lockOf) notes.push({ text: namesOf(lockOf), look: 'lock', marks: lockOf.map(markKey.endpoint) });
+  for (const tips of detail === 0 && tipOf.length > 1 ? [tipOf] : tipOf.map((tip) => [tip])) {
+    const marks = tips.flatMap(({ replicas }) => replicas.map(markKey.endpoint));
+    notes.push({ text: tips.map(standingWords).join(', '), look: 'tip', marks });
+  }
+  return notes.map((note) => ({ marks: [markKey.block(block.id)], ...note }));
 }
 
 /** A sentence for each block, the newest first. Hashes tell blocks with the same number apart. */

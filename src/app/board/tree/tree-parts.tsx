@@ -1,5 +1,7 @@
 /** The marks of a block tree: blocks and folds, their arrows, brackets, and the lines below a block. */
+
 import { useValueColour } from '../../parts/value-chip.tsx';
+import { useMarks } from '../../store/hooks/use-focus.ts';
 import { CellBox, grown, Padlock } from '../parts/cell-box.tsx';
 import { type Item, tabWidth } from './items.ts';
 import { BLOCK, type Line, type PlacedBracket, SIGN, type TreeLayout, trunkOf } from './layout.ts';
@@ -95,11 +97,12 @@ export function Bracket({ bracket, tree }: { readonly bracket: PlacedBracket; re
 }
 
 export function NoteLine({ line, font }: { readonly line: Line; readonly font: number }) {
-  const { x, y, width, text, look, hasSign } = line;
+  const { x, y, width, text, look, hasSign, marks = [] } = line;
+  const mark = useMarks();
   const left = x - width / 2;
   const isStruck = look === 'struck' || look === 'undone-payment';
   return (
-    <g className={`block-note is-${look}`}>
+    <g className={`block-note is-${look}`} {...mark(...marks)}>
       {hasSign && look === 'lock' && <Padlock x={left + 0.4 * font} y={y} size={font} />}
       {hasSign && look === 'tip' && (
         <path d={`M${left} ${y + 0.35 * font}h${0.8 * font}l${-0.4 * font} ${-0.7 * font}z`} />

@@ -48,6 +48,7 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         tabIndex={tabbable ? 0 : -1}
         aria-pressed={selected}
         aria-label={said}
+        aria-current={mark?.['aria-current']}
         data-replica={id}
         data-colour={heldColour(replica, telling)}
       >

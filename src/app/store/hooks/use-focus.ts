@@ -7,13 +7,16 @@ import { useUi } from './use-store.ts';
  * pointer.
  */
 export interface MarkAttributes {
+  readonly 'aria-current'?: true | undefined;
   readonly 'data-marks'?: string;
   readonly 'data-focus'?: 'pointed' | 'in' | 'out' | undefined;
 }
 
 /** Null outside a lesson, and while its run is at another moment than its caption. */
 export function useFocus(): StepFocus | null {
-  return useUi(({ focus, cursor }) => (focus?.cursor === cursor ? focus : null));
+  return useUi(({ focus, cursor, frame }) =>
+    focus?.cursor === cursor && focus.viewer === frame?.viewer ? focus : null,
+  );
 }
 
 export function useMarks(): (...keys: readonly string[]) => MarkAttributes {
@@ -24,7 +27,11 @@ export function useMarks(): (...keys: readonly string[]) => MarkAttributes {
     const states = keys.map((key) => focus.marks[key]);
     const state = states.includes(true) ? 'in' : states.includes(false) ? 'out' : undefined;
     const isPointed = keys.some((key) => pointed.includes(key));
-    return { 'data-marks': keys.join('|'), 'data-focus': isPointed ? 'pointed' : state };
+    return {
+      'aria-current': state === 'in' || undefined,
+      'data-marks': keys.join('|'),
+      'data-focus': isPointed ? 'pointed' : state,
+    };
   };
 }
 

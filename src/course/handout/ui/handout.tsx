@@ -61,7 +61,7 @@ function Step({ step }: { readonly step: PrintedStep }) {
       <div
         className="handout-figure"
         role="img"
-        aria-label={`The run at step ${number}`}
+        aria-label={`The run at step ${number}. ${shot.focus?.words ?? ''}`.trim()}
         ref={(box) => box?.replaceChildren(figure)}
       />
       {note !== null && <p className="handout-small">{note}</p>}

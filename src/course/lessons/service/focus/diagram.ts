@@ -37,6 +37,7 @@ export function diagramFocus(scene: Scene, caption: string): StepFocus {
   const compared = drawn.filter((mark) => chosen.some(({ kind }) => kind === mark.kind));
   return {
     cursor,
+    ...(viewer !== null && { viewer }),
     marks: Object.fromEntries(compared.map((mark) => [mark.key, chosen.includes(mark)])),
     names,
     words: chosen.length === 0 ? '' : `In focus: ${chosen.map(({ label }) => label).join(', ')}.`,

@@ -1,12 +1,12 @@
 /** Derives the focus of a caption from its names, its blanks and its claims, or takes it from `focus:`. */
 import { markKey, type StepFocus } from '../../../../session/frames/step-focus.ts';
 import { messageAt } from '../../../../session/inspection/inspect-message.ts';
-import { headingAndRest } from '../../../script/model/caption.ts';
 import type { Line } from '../../../script/model/lines.ts';
 import { expected } from '../../../script/model/mistake.ts';
 import { atLine } from '../../../script/service/at-line.ts';
 import { filled } from '../../../script/service/blanks.ts';
 import { type Scene, stretchOf } from '../../../script/service/scene.ts';
+import { captionNames, derivedMarks, refusalsIn } from './derive.ts';
 import { diagramFocus } from './diagram.ts';
 import { marksOfLine } from './line.ts';
 import type { PictureMark } from './marks.ts';
@@ -43,31 +43,34 @@ export async function focusOf(scene: Scene, source: FocusSource): Promise<StepFo
   }
   // A claim may say what the viewer cannot know, or who is the liar that the votes alone do not name.
   const claims = viewer === null && show !== 'votes' ? source.claims : [];
-  const picture = pictureOf(scene, source.from);
+  const whole = pictureOf(scene, source.from);
+  // The words that tell what a step uses are English.
+  const words = [caption, question, context, line?.text].join(' ');
+  const unused = language ? [] : unusedIn(whole.frame, words, run.firstView.number);
+  const picture = { ...whole, marks: whole.marks.filter(({ label }) => !unused.includes(label)) };
   const names = captionNames(caption, picture);
+  const asked = namedIn(question, picture).map((name) => ({ ...name, isOptional: !name.isExact }));
   const refusals = /refus/i.test(caption) || language ? refusalsIn(picture, [caption, ...claims]) : [];
   const written =
     line && (await atLine(line, () => marksOfLine(filled(line.text, scene, stretchOf(scene)), picture)));
-  const chosen = new Set(
-    written?.length ? written : derived([...names, ...namedIn(question, picture)], refusals, claims, picture),
-  );
+  const chosen = written?.length
+    ? new Set(written)
+    : derivedMarks([...names, ...asked], refusals, claims, picture);
   for (const mark of cardMarks(scene, picture)) chosen.add(mark);
   const arrived = [...picture.arrived].filter(([mark]) => chosen.has(mark) || refusals.includes(mark));
-  const words = [caption, question, context, line?.text].join(' ');
-  // The words that tell what a step uses are English.
-  const unused = language ? [] : unusedIn(picture.frame, words, run.firstView.number);
-  const kept = picture.marks.filter(({ kind, label }) => kind !== 'cell' || !unused.includes(label));
-  const drawn = new Set([...kept, ...arrived.map(([mark]) => mark)]);
-  const inFocus = [...drawn].filter((mark) => chosen.has(mark));
+  const drawn = [...picture.marks, ...arrived.map(([mark]) => mark)];
+  const inFocus = drawn.filter((mark) => chosen.has(mark));
   return {
     cursor,
-    marks: Object.fromEntries(
-      inFocus.length === 0 ? [] : [...drawn].map((mark) => [mark.key, chosen.has(mark)]),
-    ),
-    names: names.flatMap(({ at, text, marks, isExact }) => {
-      const keys = marks.filter((mark) => drawn.has(mark)).map(({ key }) => key);
-      return isExact || keys.length > 0 ? [{ at, text, marks: keys }] : [];
-    }),
+    ...(viewer !== null && { viewer }),
+    marks: Object.fromEntries(chosen.size === 0 ? [] : drawn.map((mark) => [mark.key, chosen.has(mark)])),
+    names: names
+      .filter(({ isExact, marks }) => isExact || marks.some((mark) => chosen.has(mark)))
+      .map(({ at, text, marks }) => ({
+        at,
+        text,
+        marks: marks.filter((mark) => drawn.includes(mark)).map(({ key }) => key),
+      })),
     words: focusWords(inFocus),
     arrived: arrived.map(([, fate]) => fate),
     ...roomFor(inFocus, names),
@@ -75,86 +78,29 @@ export async function focusOf(scene: Scene, source: FocusSource): Promise<StepFo
   };
 }
 
-/**
- * A later sentence often states a rule. So its ordinary words, such as "vote", count only if it also names a
- * replica or a client.
- */
-function captionNames(caption: string, picture: Picture): ResolvedName[] {
-  return sentencesOf(caption).flatMap(({ text, at }) => {
-    const names = namedIn(text, picture);
-    const isConcrete = at === 0 || names.some(({ marks }) => marks[0]?.kind === 'endpoint');
-    return names
-      .filter(({ isExact }) => isExact || isConcrete)
-      .map((name) => ({ ...name, at: at + name.at }));
-  });
-}
-
-/** A sentence that begins with a pronoun goes with the one before. */
-function sentencesOf(text: string, at = 0): { readonly text: string; readonly at: number }[] {
-  let [, rest] = headingAndRest(text);
-  while (/^(Its?|They|Their) /.test(rest)) [, rest] = headingAndRest(rest);
-  const end = text.length - rest.length;
-  return [{ text: text.slice(0, end), at }, ...(rest === '' ? [] : sentencesOf(rest, at + end))];
-}
-
-/** The message of the step's card, its sender and its receiver, and the block that it is about. */
+/** The step's card, its message with sender and receiver, and the block that it is about. */
 function cardMarks({ card, run, cursor }: Scene, { marks, arrived }: Picture): PictureMark[] {
   const found = card && messageAt(run, cursor, card.id);
   if (!found) return [];
   const { from, to, message } = found.envelope;
   const block = markKey.block(run.assembly.manifest.summary(message).digest ?? '');
-  const keys = [markKey.message(card.id), markKey.endpoint(from), markKey.endpoint(to), block];
+  const keys = [markKey.card, markKey.message(card.id), markKey.endpoint(from), markKey.endpoint(to), block];
   return [...marks, ...arrived.keys()].filter(({ key }) => keys.includes(key));
 }
 
-/** The last refusal of each replica, of the types that these texts name if they name any. */
-function refusalsIn({ refused }: Picture, texts: readonly string[]): PictureMark[] {
-  const words = texts.join(' ').split(/[^\w-]/);
-  const named = refused.filter(({ label }) => words.includes(label));
-  const oldestFirst = (named.length > 0 ? named : refused).toReversed();
-  return [...new Map(oldestFirst.map((mark) => [mark.owners[1], mark])).values()];
-}
-
-function derived(
-  names: readonly ResolvedName[],
-  refusals: readonly PictureMark[],
-  claims: readonly string[],
-  picture: Picture,
-): PictureMark[] {
-  const marksIn = (texts: readonly string[]): PictureMark[] =>
-    texts.flatMap((text) => namedIn(text, picture)).flatMap(({ marks }) => marks);
-  const blanks = marksIn(claims.filter((claim) => /^\{.* (at|of) R\d/.test(claim)));
-  const said = [...names.flatMap(({ marks }) => marks), ...blanks.filter(({ kind }) => kind !== 'endpoint')];
-  const marks = said.length + refusals.length > 0 ? said : marksIn(claims.flatMap(aboutReplicas));
-  const named = new Set(marks.flatMap(({ kind, owners }) => (kind === 'endpoint' ? owners : [])));
-  const own = refusals.filter(({ owners }) => named.has(owners[1] ?? -1));
-  const refused = own.length > 0 ? own : refusals;
-  const refusers = refused.map(({ owners }) => markKey.endpoint(owners[1] ?? -1));
-  const all = [...marks, ...refused, ...picture.marks.filter(({ key }) => refusers.includes(key))];
-  if (all.some(({ kind }) => kind !== 'endpoint')) return all;
-  // Replicas that are named alone bring what they send and hold.
-  return picture.marks.filter(
-    ({ kind, owners, isMinor }) =>
-      !isMinor && (kind === 'message' ? owners.slice(0, 1) : owners).some((end) => named.has(end)),
-  );
-}
-
-/** The parts of a claim that say what a replica does or has. */
-function aboutReplicas(claim: string): string[] {
-  return claim.split(/ (?:and|or) /).filter((part) => !/^(not|nobody|c\d+|a client) /.test(part));
-}
-
-/** A column that the caption calls by its name is the last to go. */
+/** A column is the last to go if a name points at no other. */
 function roomFor(
   marks: readonly PictureMark[],
   names: readonly ResolvedName[],
 ): Pick<StepFocus, 'columns' | 'part'> {
-  const columns = marks.filter(({ kind }) => kind === 'cell').map(({ label }) => label);
-  const called = names.toSorted((a, b) => Number(b.isExact) - Number(a.isExact)).map(({ name }) => name);
+  const columnsOf = (some: readonly PictureMark[]): string[] => [
+    ...new Set(some.filter((mark) => mark.kind === 'cell' && marks.includes(mark)).map(({ label }) => label)),
+  ];
+  const named = names.map((name) => columnsOf(name.marks)).sort((a, b) => a.length - b.length);
   const hasMessages = marks.some(({ kind }) => kind === 'message');
-  const hasBoard = marks.some(({ kind }) => kind === 'cell' || kind === 'block');
+  const hasBoard = marks.some(({ kind }) => kind === 'cell' || kind === 'block' || kind === 'card');
   return {
-    columns: [...new Set([...called.filter((name) => columns.includes(name)), ...columns])],
+    columns: [...new Set([...named.flat(), ...columnsOf(marks)])],
     part: hasMessages === hasBoard ? null : hasMessages ? 'ring' : 'board',
   };
 }

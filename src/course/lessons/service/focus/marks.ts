@@ -1,14 +1,16 @@
 /** Lists the marks of a picture, each with the names that can point at it. It reads only what is shown. */
+
 import type { Endpoint } from '../../../../core/kernel/ids.ts';
 import type { MessageStyle } from '../../../../core/kernel/present.ts';
 import { endpointName } from '../../../../core/text/names.ts';
 import type { Board, GraphBoard, GridBoard, TreeBoard } from '../../../../session/frames/board.ts';
 import type { Flight, Frame } from '../../../../session/frames/frame.ts';
 import { markKey } from '../../../../session/frames/step-focus.ts';
+import type { Card } from '../../../../session/inspection/card/card.ts';
 
 export interface PictureMark {
   readonly key: string;
-  readonly kind: 'endpoint' | 'message' | 'cell' | 'state' | 'block';
+  readonly kind: 'endpoint' | 'message' | 'cell' | 'state' | 'block' | 'card';
   /** Whose it is. For a message: its sender, then its receiver. */
   readonly owners: readonly Endpoint[];
   /** For a screen reader: "PREPARE", "slot 1", "block A". */
@@ -45,7 +47,8 @@ export function hasRing(show: string): boolean {
 
 export function messageMark(flight: Flight, frame: Frame, styles: readonly MessageStyle[]): PictureMark {
   const { type, digest } = flight.summary;
-  const letter = frame.contested.find((value) => value.digest === digest)?.letter;
+  const letter =
+    frame.letters?.[digest ?? ''] || frame.contested.find((value) => value.digest === digest)?.letter;
   return {
     key: markKey.message(flight.id),
     kind: 'message',
@@ -64,6 +67,24 @@ export function messageMark(flight: Flight, frame: Frame, styles: readonly Messa
 export function typeNames(type: string, styles: readonly MessageStyle[]): string[] {
   const role = styles.find((style) => style.type === type)?.hue.replace(/\d/, '');
   return [type, type.toLowerCase(), ...(role === 'proposal' || role === 'vote' ? [role] : [])];
+}
+
+/** A card is one mark. Its names are the letters, types and slots that it shows. */
+export function cardMark({ type, lines, compared }: Card): PictureMark {
+  const texts = [...lines, ...compared].flatMap(({ label, rows }) => [
+    label,
+    ...rows.flatMap(({ parts }) =>
+      parts.map((part) => ('text' in part ? part.text : 'letter' in part ? part.letter : '')),
+    ),
+  ]);
+  const names = texts.join(', ').match(/\b[Ss]lot \d+|\b[A-Z][A-Z-]*(?=s?\b)/g) ?? [];
+  return {
+    key: markKey.card,
+    kind: 'card',
+    owners: [],
+    label: `the card of ${type}`,
+    names: [type, ...names.map((name) => name.replace(/^Slot/, 'slot'))],
+  };
 }
 
 function endpointMark(id: Endpoint, roles: readonly string[]): PictureMark {
@@ -146,18 +167,33 @@ function treeMarks({ blocks, axis }: TreeBoard): PictureMark[] {
   }));
 }
 
-function graphMarks({ blocks, leaders, focus }: GraphBoard): PictureMark[] {
+function graphMarks({ blocks, leaders, focus, rows }: GraphBoard): PictureMark[] {
   const { votes = [], certificates = [], path = [] } = leaders.find(({ round }) => round === focus) ?? {};
   const roles = Object.entries({ vote: votes.flat(), certificate: certificates, anchor: path.slice(0, 1) });
-  return blocks.map(({ id, author, round, letter }, index) => ({
-    key: markKey.block(id),
-    kind: 'block',
-    owners: [author],
-    label: letter ? `block ${letter}` : `the block in round ${round}`,
-    names: [
-      `round ${round}`,
-      ...(letter ? [letter] : []),
-      ...roles.flatMap(([role, indices]) => (indices.includes(index) ? [role] : [])),
-    ],
-  }));
+  const entries = new Map(rows.flatMap(({ log }) => log).map((entry) => [entry.id, entry]));
+  const older = [...entries.values()]
+    .filter(({ id, letter }) => letter && blocks.every((block) => block.id !== id))
+    .map(
+      ({ id, letter = '' }): PictureMark => ({
+        key: markKey.block(id),
+        kind: 'block',
+        owners: [],
+        label: `block ${letter}`,
+        names: [letter],
+      }),
+    );
+  const drawn = blocks.map(
+    ({ id, author, round, letter }, index): PictureMark => ({
+      key: markKey.block(id),
+      kind: 'block',
+      owners: [author],
+      label: letter ? `block ${letter}` : `the block in round ${round}`,
+      names: [
+        `round ${round}`,
+        ...(letter ? [letter] : []),
+        ...roles.flatMap(([role, indices]) => (indices.includes(index) ? [role] : [])),
+      ],
+    }),
+  );
+  return [...drawn, ...older];
 }

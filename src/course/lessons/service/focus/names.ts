@@ -102,14 +102,17 @@ export function resolve(
   return named.map((name) => {
     const byKind = [...new Set(name.marks.map(({ kind }) => kind))].map((kind) => {
       const all = name.marks.filter((mark) => mark.kind === kind);
-      if (kind === 'endpoint') return all;
+      if (kind === 'endpoint' || kind === 'card') return all;
       const own = all.filter(belongs);
       const received = all.filter((mark) => kind === 'message' && isAmong(owners, mark.owners[1]));
       // An ordinary word points only at what the sentence's replicas have.
       const fallback = isStrict ? [] : received.length > 0 || !name.isExact ? received : all;
       return sharedWith(named, own.length > 0 ? own : fallback);
     });
-    return { ...name, marks: byKind.flat() };
+    // A value is where it is held. Only while nobody holds it, it is in the messages.
+    const held = byKind.flat().filter(({ kind }) => kind !== 'message');
+    const isValue = /^[A-Z]$/.test(name.name) && held.length > 0;
+    return { ...name, marks: isValue ? held : byKind.flat() };
   });
 }
 

@@ -2,16 +2,19 @@
  * What a caption can point at: the marks of the picture as its viewer sees it, and the messages that have
  * arrived. A frame shows only what its last event did to a message, but a caption speaks of the whole step.
  */
+
 import { refusalOf } from '../../../../core/kernel/effect.ts';
 import { withBoard } from '../../../../session/board/board-of.ts';
+import { sourceOf } from '../../../../session/board/source.ts';
 import type { Fate, Frame } from '../../../../session/frames/frame.ts';
 import { flightOf } from '../../../../session/frames/frame-of.ts';
 import { endOf } from '../../../../session/history/arrows.ts';
+import { cardOf } from '../../../../session/inspection/card/card-of.ts';
 import { localKnowledge } from '../../../../session/local-view/knowledge.ts';
 import { localFrame } from '../../../../session/local-view/local-frame.ts';
 import { frameAt } from '../../../script/service/reading.ts';
 import { type Scene, stretchOf } from '../../../script/service/scene.ts';
-import { hasRing, marksOf, messageMark, type PictureMark } from './marks.ts';
+import { cardMark, hasRing, marksOf, messageMark, type PictureMark } from './marks.ts';
 import { namesIn, type ResolvedName, resolve } from './names.ts';
 
 export interface Picture {
@@ -37,7 +40,8 @@ export function pictureOf(scene: Scene, from: number): Picture {
   const seen = viewer === null ? whole : localFrame(whole, localKnowledge(run, cursor, viewer));
   const frame = seen.board && viewer === null ? seen : withBoard(run, seen);
   const styles = run.assembly.manifest.messages;
-  const marks = marksOf(frame, show, styles);
+  const card = scene.card && cardOf(sourceOf(run, frame), scene.card.id, true);
+  const marks = [...marksOf(frame, show, styles), ...(card && 'lines' in card ? [cardMark(card)] : [])];
   const drawn = new Map(marks.map((mark) => [mark.key, mark]));
   const all = (hasRing(show) ? arrivedIn(scene, from) : []).map((fate) => {
     const mark = messageMark(fate, frame, styles);

@@ -14,5 +14,5 @@ function groupWords(group: readonly PictureMark[]): string {
     endpointNames([...new Set(group.flatMap(({ owners }) => owners[index] ?? []))].sort());
   if (kind === 'endpoint') return inList(group.map((mark) => mark.label));
   if (kind === 'message') return `${counted(group.length, `${label} message`)} from ${ends(0)} to ${ends(1)}`;
-  return kind === 'block' ? label : `${label} at ${ends(0)}`;
+  return kind === 'block' || kind === 'card' ? label : `${label} at ${ends(0)}`;
 }

@@ -1,0 +1,56 @@
+/**
+ * Finds where the picture of a lesson fails its focus: a name of the caption whose things are not drawn or
+ * not in focus, and a message that covers a label. It needs no second play of the step.
+ */
+import type { Page } from '@playwright/test';
+
+export function focusFaults(page: Page): Promise<string[]> {
+  return page.evaluate(faultsInPage);
+}
+
+/**
+ * Runs in the page, after the canvas is painted. Messages are drawn from the frame, which the tests in Node
+ * read.
+ */
+async function faultsInPage(): Promise<string[]> {
+  await new Promise(requestAnimationFrame);
+  const { focus } = quorumscope.player.store.getState();
+  const isInView = (element: Element): boolean => {
+    const { top, bottom, width } = element.getBoundingClientRect();
+    const room = element.closest('.board, .picture')?.getBoundingClientRect();
+    return (
+      width > 0 && room !== undefined && (top + bottom) / 2 > room.top && (top + bottom) / 2 < room.bottom
+    );
+  };
+  const strong = [...document.querySelectorAll('.picture [data-focus]:not([data-focus=out])')]
+    .filter(isInView)
+    .flatMap((element) => element.getAttribute('data-marks')?.split('|') ?? []);
+  const missing = (focus?.names ?? []).filter(({ marks }) => {
+    const wanted = marks.filter((key) => focus.marks[key]);
+    return wanted.length > 0 && !wanted.some((key) => key.startsWith('message') || strong.includes(key));
+  });
+  const canvas = document.querySelector<HTMLCanvasElement>('.picture .stage-canvas');
+  /** A mark is a painted square of this many px. Arrows, arcs and letters are thinner. */
+  const SOLID = 6;
+  const isCovered = (label: Element): boolean => {
+    if (canvas === null) return false;
+    const [box, all] = [label.getBoundingClientRect(), canvas.getBoundingClientRect()];
+    const scale = canvas.width / all.width;
+    // The box of a line is higher than its letters.
+    const area = [box.left - all.left, box.top - all.top + box.height / 5, box.width, 0.6 * box.height];
+    const [x, y, width, height] = area.map((length) => Math.max(1, Math.round(length * scale)));
+    const { data } = canvas.getContext('2d').getImageData(x, y, width, height);
+    const sides: number[] = [];
+    for (let at = 0; at < width * height; at++) {
+      const before =
+        at % width === 0 ? [0] : [sides[at - 1], sides[at - width] ?? 0, sides[at - width - 1] ?? 0];
+      sides.push(data[4 * at + 3] > 50 ? 1 + Math.min(...before) : 0);
+    }
+    return sides.some((side) => side >= SOLID * scale);
+  };
+  const covered = [...document.querySelectorAll('.picture .stage text')].filter(isCovered);
+  return [
+    ...missing.map(({ text }) => `not drawn in focus: ${text}`),
+    ...covered.map(({ textContent }) => `covered by a mark: ${textContent}`),
+  ];
+}
