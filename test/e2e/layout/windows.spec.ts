@@ -77,6 +77,38 @@ test(
       for (const name of ['Step', 'Deliver', 'Play'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
     },
+    'Escape closes what is open, and so does a press beside what lies over the picture': async (page) => {
+      await openPage(page);
+      const notes = page.locator('.simplified ul');
+      for (const close of [() => page.keyboard.press('Escape'), () => button(page, 'Deliver').click()]) {
+        await page.getByText('What is simplified').click();
+        await expect(notes).toBeVisible();
+        await close();
+        await expect(notes).toBeHidden();
+      }
+      await button(page, 'Timeline').click();
+      await page.keyboard.press('Escape');
+      await expect(button(page, 'Timeline')).toHaveAttribute('aria-expanded', 'false');
+    },
+    'without popovers, as in Safari 16, a term is explained below its word': async (page) => {
+      // With a fault, the line below the picture explains f.
+      await openPage(page, '#/pbft/primary-crash?at=222');
+      const original = await page.evaluateHandle(() => {
+        const { showPopover } = HTMLElement.prototype;
+        Reflect.deleteProperty(HTMLElement.prototype, 'showPopover');
+        return showPopover;
+      });
+      const style = await page.addStyleTag({ content: '[popover] { display: block !important }' });
+      await page.locator('.term').first().click();
+      const [word, meaning] = [
+        await stillBox(page.locator('.term').first()),
+        await stillBox(page.getByRole('tooltip')),
+      ];
+      expect(meaning.x).toBeCloseTo(word.x, 0);
+      expect(meaning.y).toBeCloseTo(word.y + word.height, 0);
+      await original.evaluate((showPopover) => void Object.assign(HTMLElement.prototype, { showPopover }));
+      await style.evaluate((tag: Element) => tag.remove());
+    },
     'at a zoom of 400 % the bar is whole': async (page) => {
       await resize(page, 320, 256);
       await expect(page.getByRole('link', { name: 'Quorumscope' })).toBeInViewport({ ratio: 0.9 });
