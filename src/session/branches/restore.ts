@@ -70,12 +70,13 @@ export async function restoreBranches(session: OpenSession, read: readonly ReadB
 
 /** The acts of a branch since its fork. Undoing the first one returns to the parent. */
 async function pastOf(run: PageRun, saved: SavedBranch, parent?: KeptBranch): Promise<readonly Visit[]> {
-  const { cursor = 0, title = 'Another scenario runs' } = saved;
+  const { cursor = 0, title } = saved;
   const acts = await actsInSession(run);
   if (parent === undefined) return acts;
   const toParent = { session: parent.run.session, branch: parent.id };
-  if (!isSameRun(parent.run.session, run.session))
-    return [{ ...toParent, cursor, act: { first: title, parts: 1 } }, ...acts];
+  if (title !== undefined) return [{ ...toParent, cursor, act: { first: title, parts: 1 } }, ...acts];
+  // The parent has since undone a restart.
+  if (!isSameRun(parent.run.session, run.session)) return acts;
   const [first, ...later] = acts.filter((visit) => visit.cursor >= cursor);
   return first === undefined ? [] : [{ ...first, ...toParent }, ...later];
 }

@@ -105,6 +105,22 @@ describe('branches', () => {
     expect(there.info().protocol.id).toBe('pbft');
   });
 
+  it('come back after their first one has undone a restart', async () => {
+    const here = visit();
+    const { actions } = here;
+    await actions.open(FIRST);
+    await actions.restart({ seed: 7 });
+    await actions.move({ kind: 'round' });
+    await actions.move({ kind: 'start' });
+    await actions.intervene({ do: 'crash', replica: 1 });
+    await actions.switchBranch(1);
+    await actions.undo();
+    const there = visit();
+    await there.actions.open({ kind: 'json', value: JSON.parse(here.file()) });
+    expect(there.info().branches).toHaveLength(2);
+    expect(there.file()).toBe(here.file());
+  });
+
   it('keep their own acts beside a run of another protocol', async () => {
     const { actions, info } = visit();
     await actions.open(FIRST);
