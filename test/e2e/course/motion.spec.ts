@@ -49,7 +49,7 @@ async function open(page: Page, hash: string): Promise<void> {
 
 /** Presses the main button, and counts the different pictures of a part until there are enough. */
 async function picturesOf(page: Page, part: string, ms: number): Promise<number> {
-  const clip = await page.locator(part).boundingBox();
+  const clip = await page.locator(part).first().boundingBox();
   const pictures = new Set<string>();
   await mainButton(page).click();
   for (let frames = 0; frames < MAX_FRAMES && pictures.size < MIN_PICTURES; frames++) {
