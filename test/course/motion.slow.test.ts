@@ -9,7 +9,7 @@ import { lessons } from '../support/course.ts';
 
 const TICK_MS = 400;
 /** No step takes longer than this. */
-const MAX_MS = 28_000;
+const MAX_MS = 24_000;
 
 it.each(lessons)('$id', async (lesson) => {
   const page = movingPage(TICK_MS);

@@ -54,7 +54,7 @@ const INSTANT_MS = 450;
 const IDLE_SHARE = 0.3;
 /** A run hurries if it would take longer than the first. It never takes longer than the second. */
 const UNHURRIED_MS = 6000;
-const MAX_MS = 14_000;
+const MAX_MS = 10_000;
 
 /** The way from one keyframe to the next, which ends with `event`. */
 interface Segment {

@@ -35,7 +35,9 @@ export async function* playLesson(text: string, asked: Variation): AsyncGenerato
       variation,
     );
     if (played === null) throw expected('"scenario:" in the first step', undefined, step.section.line);
-    const shot = await shotOf(played, played.opened ?? before?.cursor ?? 0, step.say, step.scene);
+    // Before a question, the claims only set the scene, and the learner should not wait for them.
+    const claims = step.question === undefined ? step.scene : [];
+    const shot = await shotOf(played, played.opened ?? before?.cursor ?? 0, step.say, claims);
     const ends = await playAnswers(step, played, variation);
     const right = ends.find(({ answer }) => answer.isRight);
     if (step.question !== undefined && right === undefined)
