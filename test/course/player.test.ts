@@ -8,6 +8,7 @@ import { markedAt } from '../../src/course/lessons/model/cues.ts';
 import { openStep, runStep } from '../../src/course/lessons/ui/lesson-actions.ts';
 import { outlineOf } from '../../src/course/path/model/path.ts';
 import { good, movingPage, placeOf } from '../support/app/course.ts';
+import { played } from '../support/course.ts';
 
 const text = `# T
 ## Predict
@@ -121,6 +122,11 @@ it('marks an answer at the event that decides it, and a claim of absence at the 
     { to: 1, summary: { type: 'PRE-PREPARE' } },
   ]);
   expect([markedAt(open.step, no), markedAt(open.step, never)]).toEqual([cursor, never.shot.to]);
+});
+
+it('does not slow down for time that only passes', async () => {
+  const [{ shot }] = await played('# T\n## S\nscenario: first-light\nuntil: 900 ms pass\nsay: Nothing.');
+  expect(shot.highlights).toEqual([]);
 });
 
 it('opens the next step while one plays, and shows the end of a step that one comes back to', async () => {

@@ -12,6 +12,8 @@ import { type Scene, stretchOf } from '../../script/service/scene.ts';
 
 /** With more, a run would be slow throughout. */
 const MAX_HIGHLIGHTS = 6;
+/** A claim that something has not happened. A list after `who` also says who is missing. */
+const ABSENCE = /\b(not|nobody)\b|<|(^|and |or )who /;
 const CLAIMS = ['until', 'check', 'right if'];
 
 /** @param lines the lines that led to the scene. Their claims back the caption's words. */
@@ -20,6 +22,7 @@ export function highlightsOf(scene: Scene, from: number, caption: string, lines:
   const claims = lines.filter(({ key }) => CLAIMS.includes(key)).map(({ text }) => text);
   const turns = claims
     .flatMap((text) => text.split(/ (?:and|or) /))
+    .filter((claim) => !claim.endsWith(' ms pass'))
     .flatMap((claim) => turnOf(claim, { ...scene, since: from }, from)?.cursor ?? []);
   const cursors = [...arrivalsNamed([caption, ...claims].join(' '), scene, from), ...turns];
   // One event stands for its instant.
@@ -34,7 +37,7 @@ export function highlightsOf(scene: Scene, from: number, caption: string, lines:
 /** Where the claim of an answer turns. That something does not happen is known only at the end. */
 export function decidedAt(scene: Scene, from: number, { text }: Line): number {
   const turn = turnOf(text, scene, from);
-  const canTurnBack = turn?.holds ? /\b(not|nobody)\b|[<=]/.test(text) : / or /.test(text);
+  const canTurnBack = turn?.holds ? ABSENCE.test(text) : / or /.test(text);
   return turn === null || canTurnBack ? scene.cursor : turn.cursor;
 }
 
