@@ -18,6 +18,7 @@ import {
   startAgain,
   take,
   undo,
+  untold,
 } from '../../src/course/challenges/ui/game.ts';
 import { coursePage, good } from '../support/app/course.ts';
 import { challenge, graded } from '../support/challenges.ts';
@@ -56,6 +57,14 @@ it('shows each turn, takes it back, and survives an impossible one', async () =>
   });
   expect(scoreOf(await play('Undo', 'Undo')).moves).toBe(0);
   expect([now().frame.at, now().frame.replicas[1].status]).toEqual([0, 'up']);
+});
+
+it('plays a turn, and tells its result only afterwards', async () => {
+  const page = coursePage();
+  const start = good(await begin(page, challenge('stop-progress')));
+  const game = await take(page, start, 'Wait');
+  expect(page.store.getState().cursor).toBe(start.standing.cursor);
+  expect([untold(game).standing.ms, game.standing.ms > 0]).toEqual([0, true]);
 });
 
 it('keeps the tries that count over a new start and a restart, and counts no try twice', async () => {

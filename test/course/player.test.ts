@@ -137,6 +137,13 @@ it('opens the next step while one plays, and shows the end of a step that one co
   expect([now().cursor, clipPlayerOf(page).state.getState().isPlaying]).toEqual([open.clip.to, false]);
 });
 
+it('shows a step again after a press forwards that was taken back at once', async () => {
+  const { page, open, now } = await opened(2);
+  await openStep(page, placeOf(outline, 3), open);
+  await openStep(page, placeOf(outline, 2), open);
+  expect(now().cursor).toBe(open.clip.to);
+});
+
 it('lets a message travel that an act delivers in no time', async () => {
   const { page, open, now } = await opened(3);
   await runStep(page, open);

@@ -82,7 +82,7 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
       door="challenges"
       here={challenge.title}
       up={course?.up}
-      aside={<Scores game={game} />}
+      aside={<Scores game={played} isSolved={outcome === 'solved'} />}
       head={<Head game={game} />}
       task={
         <Task game={game} onPredict={(possible) => change(async (_, now) => predicted(now, possible))}>
@@ -112,7 +112,8 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
   );
 }
 
-function Scores({ game }: { readonly game: Game }) {
+/** A hand-in has the whole game, also while its last turn still plays. */
+function Scores({ game, isSolved }: { readonly game: Game; readonly isSolved: boolean }) {
   const { id, par } = game.challenge;
   const best = keptOf(id)?.best;
   return (
@@ -122,7 +123,7 @@ function Scores({ game }: { readonly game: Game }) {
         <span>par: {scoreWords(par)}</span>
         {best !== undefined && <span className="challenge-best">your best: {scoreWords(best)}</span>}
       </span>
-      {game.standing.outcome !== 'solved' && <HandInButton game={game} />}
+      {!isSolved && <HandInButton game={game} />}
     </div>
   );
 }

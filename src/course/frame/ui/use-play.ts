@@ -54,7 +54,8 @@ export function usePlay<State extends object>(
     running = running.then(async () => {
       if (signal.aborted) return;
       const next = await change(signal).catch(() => ({ problem: NOT_LOADED }));
-      if (signal.aborted) return;
+      // The change may have started a clip that nobody waits for any more.
+      if (signal.aborted) return clipPlayerOf(page).close();
       if ('problem' in next) return show({ state: null, problem: next.problem, busy: false });
       kept.set(place, { key, state: next });
       show({ state: next, problem: null, busy: false });

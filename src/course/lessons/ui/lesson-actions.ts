@@ -39,9 +39,10 @@ export async function openStep(
   if (step.question === null || ran !== null) noteOutcome(place.ref, place.step, chosen?.isRight ?? null);
   const clip = ran?.shot ?? (step.question ? { ...step.shot, maxMs: BEFORE_QUESTION_MS } : step.shot);
   const open = { place, step, chosen, ran, clip };
-  // A choice, or the start of presenting, changes only the address.
-  if (from?.place.step === place.step && isSameData(from.clip, clip)) return { ...open, clip: from.clip };
   const player = clipPlayerOf(page);
+  // A choice, or the start of presenting, changes only the address.
+  const isShown = from?.clip === player.state.getState().clip && from.place.step === place.step;
+  if (isShown && isSameData(from.clip, clip)) return { ...open, clip: from.clip };
   // With reduced motion, nothing plays before the learner has pressed something.
   const showsEnd = from === null ? player.showsStills : isBack(open, from);
   return (await (showsEnd ? player.open(clip, END) : player.start(clip))) ?? open;
