@@ -92,7 +92,7 @@ export function plain(value: string): string {
   if (reference !== undefined) return `url(#${reference})`;
   const rgb = /^rgb\((\d+),\s*(\d+),\s*(\d+)\)$/.exec(value);
   // A mixed colour has shares from 0 to 1.
-  const mixed = /^color\(srgb ([\d.]+) ([\d.]+) ([\d.]+)\)$/.exec(value);
+  const mixed = /^color\(srgb\s([\d.]+)\s([\d.]+)\s([\d.]+)\)$/.exec(value);
   const channels = (rgb ?? mixed)?.slice(1).map((part) => Math.round(Number(part) * (rgb ? 1 : 255)));
   if (channels) return `#${channels.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
   return value.replace(/(\d)px\b/g, '$1').replaceAll('"', "'");
