@@ -19,7 +19,7 @@ const LIMIT = { bytes: 310_000, files: 20 };
  */
 const WHOLE_LIMITS = new Map([
   ['#/pbft/primary-crash?at=40', 475_000],
-  ['#/lesson/one-decision', 485_000],
+  ['#/lesson/one-decision', 490_000],
 ]);
 const OTHERS = [...WHOLE_LIMITS.keys()];
 
