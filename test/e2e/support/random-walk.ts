@@ -205,6 +205,11 @@ async function playAndPause(walk: Walk): Promise<void> {
   await walk.page.evaluate(async () => void (await quorumscope.engine.frame(0)));
   // A run that rests has paused by itself.
   await pressAny(walk, '.transport-play', 'Pause');
+  // Playing ends a moment later, and the next press would wait behind it. So does this move, which stays put.
+  await walk.page.evaluate(async () => {
+    const { actions, cursor } = quorumscope.store.getState();
+    await actions.move({ kind: 'event', target: cursor });
+  });
 }
 
 async function fault(walk: Walk): Promise<void> {
