@@ -15,7 +15,7 @@ import { messageId } from './drawing/hit.ts';
 import type { ArrowStore } from './scene/arrow-store.ts';
 import { type Axis, type AxisKind, stepAxis, timeAxis } from './scene/axis.ts';
 import { erasOf } from './scene/eras.ts';
-import { figureGeometry, geometryOf, lanesOf } from './scene/lanes.ts';
+import { figureGeometry, type Geometry, geometryOf, lanesOf } from './scene/lanes.ts';
 import { letterColumn, liveRows } from './scene/live-rows.ts';
 import { type RowRef, type Scene, sieveOf, withinSlot } from './scene/scene.ts';
 import { timeMap } from './scene/time-map.ts';
@@ -40,9 +40,7 @@ export function useSceneInput(
   const pinned = useUi((state) => state.pinnedSlot);
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
-  const seen = useUi(({ lecture }) =>
-    figure ? frame.cursor : shownUpTo(lecture, info.length, frame.cursor),
-  );
+  const seen = useUi(({ lecture }) => shownUpTo(lecture, figure ? frame.cursor : info.length, frame.cursor));
   const palette = useInkPalette();
   const [data, version] = useDiagramData(info);
   const { messages } = info.protocol;
@@ -58,7 +56,6 @@ export function useSceneInput(
   const eras = useMemo(() => erasOf(info, frame, data.marks), [info, frame, data, version]);
   const focus = figure ? (pinned ?? 0) : focusSlot(frame, pinned);
   const input = useRef<SceneInput | null>(null);
-  const isSteps = given.axis === 'steps';
   input.current =
     size === null
       ? null
@@ -70,9 +67,7 @@ export function useSceneInput(
           axis,
           lanes,
           figure,
-          geometry: figure
-            ? figureGeometry(size.width, size.height, lanes.all.length, turned)
-            : geometryOf(size.width, size.height, lanes.all.length, turned, isSteps, scrolled),
+          geometry: geometryFor(given, size, lanes.all.length, scrolled),
           // The narrow lanes of a vertical diagram have room for one slot at a time.
           sieve: turned && !hasSlot && !figure ? withinSlot(sieve, focus) : sieve,
           styles: messages,
@@ -94,6 +89,16 @@ export function useSceneInput(
         };
   useEffect(() => loop.invalidate());
   return input;
+}
+
+function geometryFor(
+  { figure, turned, axis }: Given,
+  { width, height }: Size,
+  lanes: number,
+  scrolled: number,
+): Geometry {
+  if (figure !== undefined) return figureGeometry(width, height, lanes, turned);
+  return geometryOf(width, height, lanes, turned, axis === 'steps', scrolled);
 }
 
 const NONE: readonly number[] = [];

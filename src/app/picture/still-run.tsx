@@ -1,0 +1,35 @@
+/**
+ * Lets its children draw one moment of another run than the open one. They are inert, because the engine
+ * answers questions only about the open run.
+ */
+import { type ReactNode, useMemo } from 'react';
+import { createStore } from 'zustand/vanilla';
+import type { Frame } from '../../session/frames/frame.ts';
+import { PageContext, usePage, useUi } from '../store/hooks/use-store.ts';
+import { createClock } from '../store/state/clock.ts';
+import type { UiState } from '../store/state/state.ts';
+
+interface StillRunProps extends Pick<UiState, 'info' | 'focus'> {
+  readonly frame: Frame;
+  readonly children: ReactNode;
+}
+
+const CALM = { selection: null, card: null, pinnedSlot: null, pointed: [], playing: false } as const;
+
+export function StillRun({ info, frame, focus, children }: StillRunProps) {
+  const page = usePage();
+  const theme = useUi((state) => state.theme);
+  const lecture = useUi((state) => state.lecture);
+  const still = useMemo(() => {
+    const clock = createClock();
+    clock.set(frame.at);
+    const moment = { info, frame, focus, landed: frame, cursor: frame.cursor, displayTime: frame.at };
+    const state = { ...page.store.getState(), ...CALM, ...moment, theme, lecture };
+    return { ...page, clock, store: createStore(() => state) };
+  }, [page, info, frame, focus, theme, lecture]);
+  return (
+    <div className="still-run" inert>
+      <PageContext.Provider value={still}>{children}</PageContext.Provider>
+    </div>
+  );
+}
