@@ -3,6 +3,7 @@
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import { awaitsElection } from '../../core/sim/elections.ts';
+import { type Item, isEnvelope } from '../../core/sim/instant.ts';
 import { isCatchingUp, isIdle } from '../../core/sim/quiet.ts';
 import type { ReplicaWorld } from '../../core/sim/state.ts';
 import { limits } from '../limits.ts';
@@ -37,7 +38,7 @@ export function outlookOf(run: PageRun, isPatient = false): Outlook {
  * own end.
  */
 export function isSettled({ assembly: { engine, plan, manifest }, session }: PageRun): boolean {
-  const { now, nextCommand, clients, replicas, monitor } = engine.state;
+  const { now, nextCommand, clients, replicas, monitor, agenda } = engine.state;
   const { changedAt, settledAt, spec } = monitor.world;
   if (session.interventions.length === 0 || spec.solves !== 'log' || !engine.atRest) return false;
   if (nextCommand < plan.commands.length || clients.some(isBusy)) return false;
@@ -47,6 +48,9 @@ export function isSettled({ assembly: { engine, plan, manifest }, session }: Pag
   if (!liars.every((liar) => isTwin(liar) || hasOnlyIdleTimers(liar, manifest))) return false;
   const wait = plan.options.requestTimeout * (liars.some(isTwin) ? limits.timeoutsOfTwins : 1);
   if (now - Math.max(changedAt, settledAt) <= wait + 2 * monitor.world.longestDelay()) return false;
+  const matters = (item: Item): boolean =>
+    isEnvelope(item) && !manifest.idleTypes.includes(item.message.type);
+  if (!liars.some(isTwin) && agenda.find(matters) !== undefined) return false;
   return !isCatchingUp(engine.state) && !awaitsElection(engine);
 }
 

@@ -34,6 +34,9 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   if (said.kind === 'broken') return `broken ${told}`;
   if (said.kind !== 'rests') throw new Error(`expected the reason for the rest, found: ${words}`);
   expect(words.split(' ').length, words).toBeLessThanOrEqual(CAPTION_WORDS);
+  const { inFlight, replicas } = frame;
+  const moving = inFlight.filter(({ idle, to }) => !idle && replicas[Number(to)]?.status !== 'paused');
+  if (replicas.every(({ behaviour }) => behaviour !== 'collude')) expect(moving, words).toEqual([]);
   if (frame.task === undefined) expect(answers(frame)).toBeGreaterThanOrEqual(info.load?.count ?? 1);
   else if (said.rest.kind !== 'no-sender') expect(said.rest.kind, words).toBe('decided');
   return `rests ${said.rest.kind}`;

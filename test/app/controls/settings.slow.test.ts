@@ -6,7 +6,7 @@ import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
 import { bounds } from '../../../src/app/widgets/fields/bounds.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import type { RestartWith } from '../../../src/session/run/sources.ts';
-import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 
 /** The ends of each field of Settings, and a value between them. */
@@ -25,6 +25,11 @@ function settingsOf({ cluster, task, counts = [], switches = [] }: RunInfo): rea
     ...switches.map(({ name, isOn }) => ({ own: { [name]: !isOn } })),
   ];
 }
+
+const untilQuiet = (page: Sandbox): Promise<void> =>
+  page.press(page.engine.move(page.now().frame.cursor, { kind: 'quiet' }));
+const sum = (page: Sandbox, name: 'accepted' | 'rejected'): number =>
+  page.now().frame.clients.reduce((all, client) => all + client[name], 0);
 
 describe.each(firstScenarios)('%s', (id) => {
   it('restarts with every setting', async () => {
@@ -53,24 +58,28 @@ describe.each(firstScenarios)('%s', (id) => {
     }
   });
 
-  it('pays 20 requests, and the preset of Transfer before and after them', async ({ skip }) => {
+  it('answers a load of 20 requests, and opens it again', async ({ skip }) => {
     const page = await sandbox(id);
     if (page.now().info.task !== undefined) return skip('it has no ledger');
     await page.press(page.engine.restart({ count: 20 }, 0));
-    for (const _time of ['before', 'after']) {
-      const row = await page.engine.nextPayment(page.now().frame.cursor);
-      await page.act([{ do: 'submit', row }]);
-      await page.press(page.engine.move(page.now().frame.cursor, { kind: 'quiet' }));
+    await untilQuiet(page);
+    const { info } = page.now();
+    expect([info.load?.count, sum(page, 'accepted')]).toEqual([20, 20 + info.interventions.length]);
+    expect((await page.engine.ending()) ?? []).toEqual([]);
+    good(await page.engine.open({ kind: 'json', value: info.session }, 'inline'));
+  });
+
+  it('pays the preset of Transfer, at the start and at rest', async ({ skip }) => {
+    const page = await sandbox(id);
+    if (page.now().info.task !== undefined) return skip('it has no ledger');
+    for (let presets = 0; presets < 2; presets++) {
+      await page.act([{ do: 'submit', row: await page.engine.nextPayment(page.now().frame.cursor) }]);
+      await untilQuiet(page);
     }
-    const { frame, info } = page.now();
-    const sum = (name: 'accepted' | 'rejected'): number =>
-      frame.clients.reduce((all, client) => all + client[name], 0);
-    expect([info.load?.count, sum('accepted'), sum('rejected')]).toEqual([
-      20,
-      20 + info.interventions.length,
+    const { load, interventions } = page.now().info;
+    expect([sum(page, 'accepted'), sum(page, 'rejected')]).toEqual([
+      (load?.count ?? 0) + interventions.length,
       0,
     ]);
-    expect(await page.engine.ending()).toEqual([]);
-    good(await page.engine.open({ kind: 'json', value: info.session }, 'inline'));
   });
 });

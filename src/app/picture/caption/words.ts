@@ -45,11 +45,11 @@ function sentencesOf(said: Said, frame: Frame, info: RunInfo): readonly string[]
     }
     case 'own':
     case 'conclusion':
-      return said.text.trim().split(/(?<=[.!?])\s+/);
+      return split(said.text);
     case 'local':
       return localWords(said.replica);
     case 'act':
-      return [said.sentence, frame.faulty.beyond === undefined ? '' : faultyNow(frame.faulty)];
+      return [...split(said.sentence), frame.faulty.beyond === undefined ? '' : faultyNow(frame.faulty)];
     case 'start':
       return startWords(frame, info);
     case 'done':
@@ -61,6 +61,10 @@ function sentencesOf(said: Said, frame: Frame, info: RunInfo): readonly string[]
     case 'waiting':
       return waitingWords(said, frame, info);
   }
+}
+
+function split(text: string): readonly string[] {
+  return text.trim().split(/(?<=[.!?])\s+/);
 }
 
 function localWords({ id, glyph, waiting }: ReplicaFrame): readonly string[] {
@@ -121,7 +125,7 @@ function verdictWords({ violated }: Frame): string {
 
 function restWords({ rest, act }: Of<'rests'>, frame: Frame): readonly string[] {
   const [outcome = ''] = doneWords(frame);
-  const happened = act === null ? [outcome, ...faultWords(frame)] : [act];
+  const happened = act === null ? [outcome, ...faultWords(frame)] : split(act);
   return [...happened, reasonWords(rest, frame), verdictWords(frame)];
 }
 

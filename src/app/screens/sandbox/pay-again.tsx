@@ -14,7 +14,7 @@ export function PayAgain({ rest }: { readonly rest: Rest }) {
     if (await interveneAll(splits ? splitAndPay(frame) : [{ do: 'submit' }])) play();
   };
   return (
-    <button type="button" className="button caption-offer" onClick={() => void send()}>
+    <button type="button" className="button primary caption-offer" onClick={() => void send()}>
       {splits ? 'Split them, and pay again' : 'Send one more payment'}
     </button>
   );
