@@ -9,6 +9,7 @@ import { findScenario, findSource, loadedIds } from '../../assembly/on-demand/ca
 import { known } from '../../assembly/on-demand/known.ts';
 import { rowsIn, withFileRows, workloadRows } from '../../assembly/workload.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
+import { limits } from '../../core/scenario/limits.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
 import { accept, type Checked, listed } from '../../core/scenario/problem.ts';
@@ -151,13 +152,14 @@ export function restartSession(
   return 'problem' in begun ? begun : { ...begun, interventions: acts };
 }
 
-/** With another load, the scenario no longer knows the number of its commits, nor how long they take. */
+/** With another load, the scenario no longer knows the number of its commits, and may take longer. */
 function withAnyCount({ until, expect, workload }: Scenario, count: number) {
   const before = workload.count ?? workload.commands.length;
   if (count === before) return {};
   const { commits: _expected, ...expected } = expect;
   const { commits: _last, ms, ...end } = until;
-  return { expect: expected, until: { ...end, ...(count < before && ms !== undefined && { ms }) } };
+  const longer = ms && { ms: Math.min(limits.untilMs, ms * Math.ceil(count / Math.max(1, before))) };
+  return { expect: expected, until: { ...end, ...longer } };
 }
 
 function withInputs(options: Scenario['protocol']['options'], inputs: RestartWith['inputs']) {
