@@ -191,7 +191,7 @@ describe('a problem', () => {
       { replicas: 129 },
       { seed: -1 },
       { delayMs: { min: 5, max: 1 } },
-      { count: 0 },
+      { count: -1 },
     ]) {
       expect(await engine.restart(changes)).toHaveProperty('problem');
     }

@@ -19,7 +19,7 @@ it('a checked scenario runs as its file does, without a board, and ends as it ex
   };
   const checked = await played({ kind: 'checked', scenario: HOME_SCENARIO });
   const file = await played({ kind: 'json', value: HOME_SCENARIO });
-  const { board, letters: _, ...ring } = file.frame;
+  const { board, ...ring } = file.frame;
   expect(board).toBeDefined();
   expect(checked).toEqual({ ...file, frame: ring });
   expect(checked.ending).toEqual([]);

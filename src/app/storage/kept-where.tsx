@@ -13,5 +13,6 @@ export function KeptWhere({ what, isMade }: KeptWhereProps) {
   const trouble = useLocalTrouble();
   const mayBeDeleted = useMayBeDeleted();
   if (trouble !== null) return `${what} lasts only until you close or reload this page.`;
-  return `${what} stays in this browser${isMade && mayBeDeleted ? `, which may delete it ${WHEN_DELETED}` : ''}.`;
+  const risk = isMade && mayBeDeleted ? `, which may delete it ${WHEN_DELETED}` : '';
+  return `${what} stays in this browser${risk}.`;
 }

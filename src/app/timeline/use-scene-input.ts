@@ -43,13 +43,12 @@ export function useSceneInput(
   const seen = useUi(({ lecture }) => shownUpTo(lecture, figure ? frame.cursor : info.length, frame.cursor));
   const palette = useInkPalette();
   const [data, version] = useDiagramData(info);
-  const { messages } = info.protocol;
   const lanes = useMemo(() => lanesOf(info.clients, info.replicas), [info.clients, info.replicas]);
   const sieve = useSieve(info, found);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   const live = useMemo(
-    () => liveRows(frame.inFlight, messages, data.arrows, frame.cursor, letterColumn(frame)),
-    [frame, messages, data, version],
+    () => liveRows(frame.inFlight, info.protocol.messages, data.arrows, frame.cursor, letterColumn(frame)),
+    [frame, info.protocol.messages, data, version],
   );
   const axis = useAxis(given, data, version, live);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
@@ -70,7 +69,7 @@ export function useSceneInput(
           geometry: geometryFor(given, size, lanes.all.length, scrolled),
           // The narrow lanes of a vertical diagram have room for one slot at a time.
           sieve: turned && !hasSlot && !figure ? withinSlot(sieve, focus) : sieve,
-          styles: messages,
+          styles: info.protocol.messages,
           inputs: info.task?.values,
           values: frame,
           palette,

@@ -42,7 +42,7 @@ const RELAY = unsigned(
     shape: 'disc',
     hue: 'vote1',
     says: 'A lieutenant reports what it was told, and by whom. Nothing proves the report.',
-    why: 'A lying commander could give different orders. Lieutenants that compare them all get the same list.',
+    why: 'A lying commander could give different orders. Lieutenants that compare them all get one list.',
     text: 'RELAY {value}',
     card: { lines: { 'It reports': '{order}, as told by {path}' } },
     value: ({ order }) => digestOfValue(order),

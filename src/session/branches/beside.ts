@@ -24,6 +24,9 @@ export async function wayBeside(
   given = 0,
 ): Promise<WayBeside> {
   const at = Math.max(given, timeAt(open, to));
+  // Only the next event, or the engine's rest, tells whether the instant at `to` is complete.
+  const isKnown = (): boolean => open.length > to || open.assembly.engine.atRest;
+  if (!isKnown()) await open.extend(isKnown);
   const begun = other.length;
   const isFar = (): boolean => other.assembly.engine.state.now > at;
   await other.extend(() => isFar() || other.length - begun >= limits.eventsBeside);

@@ -83,7 +83,6 @@ export async function openingCursor(run: PageRun): Promise<number> {
   return (await untilTime(run, { kind: 'time', target: 0 })).cursor;
 }
 
-type Wanted = (event: TraceEvent) => boolean;
 /** A condition that the log of the run can decide without the event itself. */
 type WantedAt = (index: number) => boolean;
 
@@ -128,12 +127,6 @@ export function searchOf(run: PageRun, cursor: number, move: Move): Search {
     isPartOver: (next) => atMost !== undefined && next - from >= atMost,
     waited: () => engine.state.now - begunAt,
   };
-}
-
-/** The cursor just after the next event that satisfies `wanted`. */
-export async function forwards(search: Search, wanted: Wanted): Promise<Arrival> {
-  const { recording } = search.run;
-  return seek(search, (index) => wanted(recording.event(index) as TraceEvent));
 }
 
 /** Searches for an event that happens only while there is work, and gives up when everything is done. */

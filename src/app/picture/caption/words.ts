@@ -147,8 +147,10 @@ function reasonWords(rest: Rest, { task }: Frame): string {
       return 'Nobody misses the leader until a request waits.';
     case 'no-request':
       return 'Nothing more happens until a request waits.';
-    case 'led':
-      return `R${rest.leader.id} leads ${rest.leader.glyph ? viewName(rest.leader.glyph) : 'on'}, and no request waits.`;
+    case 'led': {
+      const { id, glyph } = rest.leader;
+      return `R${id} leads ${glyph ? viewName(glyph) : 'on'}, and no request waits.`;
+    }
   }
 }
 
