@@ -82,7 +82,13 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
       door="challenges"
       here={challenge.title}
       up={course?.up}
-      aside={<Scores game={played} isSolved={outcome === 'solved'} />}
+      aside={
+        <Scores
+          game={played}
+          isSolved={outcome === 'solved'}
+          isPending={outcome !== played.standing.outcome}
+        />
+      }
       head={<Head game={game} />}
       task={
         <Task game={game} onPredict={(possible) => change(async (_, now) => predicted(now, possible))}>
@@ -112,10 +118,17 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
   );
 }
 
+interface ScoresProps {
+  readonly game: Game;
+  readonly isSolved: boolean;
+  /** The last turn still plays. A new best score would tell its outcome early. */
+  readonly isPending: boolean;
+}
+
 /** A hand-in has the whole game, also while its last turn still plays. */
-function Scores({ game, isSolved }: { readonly game: Game; readonly isSolved: boolean }) {
+function Scores({ game, isSolved, isPending }: ScoresProps) {
   const { id, par } = game.challenge;
-  const best = keptOf(id)?.best;
+  const best = isPending ? undefined : keptOf(id)?.best;
   return (
     <div className="course-aside">
       <span className="challenge-scores">

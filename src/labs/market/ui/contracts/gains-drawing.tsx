@@ -19,7 +19,8 @@ interface GainsDrawingProps {
 }
 
 export function GainsDrawing({ reckoning, size, price }: GainsDrawingProps) {
-  const { width } = size;
+  // In a narrower box the prices would run from right to left.
+  const width = Math.max(size.width, 2 * (margins.left + margins.right));
   const foot = size.height - coverHeight - 1;
   const height = foot - axis;
   const { prices, gainAt, spot, escrow, clearing } = reckoning;
