@@ -166,7 +166,7 @@ function createCasting() {
     at(scene: LayerView, split: string | null): Cast {
       if (cast === null || cast.split !== split || !isSameCast(cast.of, scene))
         cast = { of: scene, split, value: castOf({ ...scene, split }) };
-      moveCast(cast.value, scene);
+      moveCast(cast.value, scene, scene.reserved);
       return cast.value;
     },
     marks: (): readonly Mark[] => cast?.value.marks ?? [],

@@ -10,6 +10,7 @@ import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import { withPayments } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { type Letters, letterOfMessage, rankOf, valueKey } from '../../format/values.ts';
+import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { bearers, type Track } from './bearers.ts';
@@ -143,14 +144,18 @@ function trackIn({ at, nextAt }: Frame): (walker: Walker) => Track {
 }
 
 /** Moves every mark and every line to its position at a time. */
-export function moveCast(cast: Cast, when: When & Pick<Scene, 'layout'>): void {
+export function moveCast(
+  cast: Cast,
+  when: When & Pick<Scene, 'layout'>,
+  reserved: readonly Box[] = [],
+): void {
   for (const { mark, walker } of cast.actors) {
     walk(walker, when, mark);
     if (!mark.duplicate) continue;
     mark.x += COPY_ASIDE;
     mark.y += COPY_ASIDE;
   }
-  spread(cast.marks, when.layout);
+  spread(cast.marks, when.layout, reserved);
   for (const { front, walkers } of cast.waves) {
     for (const [index, walker] of walkers.entries()) {
       const point = front.points[index];

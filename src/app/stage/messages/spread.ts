@@ -30,9 +30,11 @@ interface Obstacles {
   readonly boxes: readonly Box[];
 }
 
-export function spread(marks: readonly Mark[], layout: Layout): void {
+/** @param reserved the room of other words that stand on the stage */
+export function spread(marks: readonly Mark[], layout: Layout, reserved: readonly Box[] = []): void {
   if (marks.length > MAX_SPREAD) return;
-  const obstacles = obstaclesOf(layout);
+  const { circles, boxes } = obstaclesOf(layout);
+  const obstacles = { circles, boxes: [...boxes, ...reserved] };
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     let moved = 0;
     for (const [index, mark] of marks.entries()) {

@@ -58,6 +58,8 @@ function drawBands(ink: Ink, scene: Scene): void {
 /** Each view's name where it begins. The name at the left edge stays visible. */
 export function drawViewNames(ink: Ink, scene: Scene): void {
   const { view, geometry, axis, palette, arrows } = scene;
+  // Beside the lanes of an upright figure, there is room only for the names of the phases.
+  if (geometry.turned && scene.figure !== undefined) return;
   ink.pen.fillStyle = palette.muted;
   ink.pen.font = FONT;
   const eras = erasInSight(scene);
