@@ -10,12 +10,13 @@ const BESIDE = 'The same run and faults, side by side with';
 
 interface ProtocolMenuProps {
   readonly catalogue: readonly CatalogueEntry[];
+  readonly open: boolean;
+  readonly onOpenChange: (open: boolean) => void;
   /** Its button. */
   readonly children: ReactNode;
 }
 
-/** It is open at first, because a press on the button has loaded it. */
-export function ProtocolMenu({ catalogue, children }: ProtocolMenuProps) {
+export function ProtocolMenu({ catalogue, children, ...openness }: ProtocolMenuProps) {
   const protocol = useUi((state) => state.info?.protocol ?? null);
   const { open, compareProtocol } = useActions();
   if (protocol === null) return null;
@@ -25,7 +26,7 @@ export function ProtocolMenu({ catalogue, children }: ProtocolMenuProps) {
     (entry) => entry.protocol !== protocol.id && (entry.solves ?? 'log') === (protocol.solves ?? 'log'),
   );
   return (
-    <DropdownMenu.Root modal={false} defaultOpen>
+    <DropdownMenu.Root modal={false} {...openness}>
       <DropdownMenu.Trigger asChild>{children}</DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content className="pop hdr-protocols" align="start" sideOffset={4} collisionPadding={8}>

@@ -13,10 +13,15 @@ const ProtocolMenu = lazyPart(
 
 export function ProtocolPicker() {
   const [isWanted, setWanted] = useState(false);
+  const [isOpen, setOpen] = useState(false);
   const catalogue = useCatalogue(isWanted);
-  if (catalogue !== null)
+  const want = () => {
+    setWanted(true);
+    setOpen(true);
+  };
+  if (isWanted && catalogue !== null)
     return (
-      <ProtocolMenu catalogue={catalogue}>
+      <ProtocolMenu catalogue={catalogue} open={isOpen} onOpenChange={setOpen}>
         <ProtocolButton />
       </ProtocolMenu>
     );
@@ -25,8 +30,8 @@ export function ProtocolPicker() {
       aria-haspopup="menu"
       aria-expanded={false}
       aria-busy={isWanted}
-      onClick={() => setWanted(true)}
-      onKeyDown={({ key }) => key === 'ArrowDown' && setWanted(true)}
+      onClick={want}
+      onKeyDown={({ key }) => key === 'ArrowDown' && want()}
     />
   );
 }

@@ -54,7 +54,7 @@ export function Lanes({ run: { payments, mended }, end, onGo, children }: LanesP
                 className={`is-${state}`}
                 style={{ flexGrow: (parts[i + 1]?.from.at ?? end) - from.at }}
                 title={cutWords.part(state, from.at)}
-                aria-label={cutWords.part(state, from.at)}
+                aria-label={cutWords.part(cutWords.states[state], from.at)}
                 onClick={() => onGo(from.cursor)}
               >
                 <span>{cutWords.states[state]}</span>
