@@ -9,13 +9,13 @@ export function useCard(id: string): Asked<Card> {
   const cursor = useUi((state) => state.cursor);
   const viewer = useUi((state) => state.frame?.viewer);
   const run = useUi((state) => (state.info === null ? '' : runKey(state.info)));
-  const isVeiled = useUi((state) => state.isAsking || state.lecture?.revealed === false);
+  const hidesVerdict = useUi((state) => state.isAsking || state.lecture?.revealed === false);
   // The last answer stays until the next one comes. It must not outlast a change of what may be shown.
   const scope = `${id}|${viewer}`;
-  const asked = useAsk(`${scope}|${isVeiled}@${cursor}|${run}`, async (engine) => {
-    const card = await engine.card(cursor, id, isVeiled);
+  const asked = useAsk(`${scope}|${hidesVerdict}@${cursor}|${run}`, async (engine) => {
+    const card = await engine.card(cursor, id, hidesVerdict);
     return 'problem' in card ? card : { card, scope };
   });
   const last = asked.value?.scope === scope ? asked.value.card : null;
-  return { ...asked, value: isVeiled && !last?.isVeiled ? null : last };
+  return { ...asked, value: hidesVerdict && !last?.hidesVerdict ? null : last };
 }

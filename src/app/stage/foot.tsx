@@ -124,8 +124,7 @@ function QuorumBar({ telling, layout: { foot }, chosen }: FootProps) {
   if (ring === undefined || replica === undefined) return null;
   const [count, counted] = countedWords(ring);
   const middle = (foot.left + foot.right) / 2;
-  const glyph = replicas[id ?? -1]?.glyph;
-  const when = glyph && otherView(ring, glyph);
+  const when = replica.glyph && otherView(ring, replica.glyph);
   const forms = [`R${id} has ${count} ${counted}`, `R${id}: ${count} ${counted}`, `R${id}: ${count}`].map(
     (text) => (when ? `${text} in ${when}` : text),
   );

@@ -15,16 +15,16 @@ let hasAsked = false;
 export function askToPersist(): void {
   if (hasAsked) return;
   hasAsked = true;
-  void note('persist');
+  void query('persist');
 }
 
 /** True if the browser has not promised to keep the storage. */
 export function useMayBeDeleted(): boolean {
-  useEffect(() => void note('persisted'), []);
+  useEffect(() => void query('persisted'), []);
   return usePersisted() === false;
 }
 
-async function note(question: 'persist' | 'persisted'): Promise<void> {
+async function query(question: 'persist' | 'persisted'): Promise<void> {
   try {
     usePersisted.setState(await navigator.storage[question]());
   } catch {

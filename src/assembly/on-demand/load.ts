@@ -7,8 +7,8 @@ import { loadProtocol } from '../load-protocol.ts';
 import { loaded } from '../loaded.ts';
 import { loadedSources } from './catalogue.ts';
 
-/** The ids of its scenarios do not begin with its own. */
-const FIRST_PACK = 'pbft';
+/** The only pack whose scenarios have ids that do not begin with the pack's name. */
+const UNPREFIXED_PACK = 'pbft';
 
 export async function loadEverything(): Promise<void> {
   await import('../known.ts');
@@ -35,7 +35,7 @@ function hasPack(id: string): boolean {
  */
 export async function loadCatalogued(id: string, protocol?: string): Promise<void> {
   const [first, second] = id.split('-');
-  for (const guess of [null, protocol, first, `${first}-${second}`, FIRST_PACK]) {
+  for (const guess of [null, protocol, first, `${first}-${second}`, UNPREFIXED_PACK]) {
     await loadPack(guess);
     const source = loadedSources().find((candidate) => candidate.id === id);
     if (source !== undefined) return loadPack(source.protocol.id);

@@ -93,3 +93,8 @@ export function timerName(timer: string): string {
     .replace(/\bagain$/, 'resend');
   return name.includes('timeout') ? name : `${name} timer`;
 }
+
+/** "prevSlot" becomes "prev slot". */
+export function fieldName(name: string): string {
+  return name.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+}

@@ -1,4 +1,5 @@
 /** Opens the branches of a session file again, each with its place in the tree and its acts to undo. */
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { SavedBranch } from '../../core/scenario/types.ts';
 import { limits } from '../limits.ts';
 import { loadSession } from '../loading/load-session.ts';
@@ -43,8 +44,7 @@ function refusal(problem: string): Problem {
 
 /** Branches of one scenario must hold the same objects, because `isSameRun()` compares them by identity. */
 function sharingRun(session: PageSession, others: readonly PageSession[]): PageSession {
-  const text = JSON.stringify(session.scenario);
-  const same = others.find(({ scenario }) => JSON.stringify(scenario) === text);
+  const same = others.find(({ scenario }) => isSameData(scenario, session.scenario));
   if (same === undefined || same === session) return session;
   return { ...session, scenario: same.scenario, rows: same.rows };
 }

@@ -8,7 +8,7 @@ import type { Fate } from './frame.ts';
 export interface StepFocus {
   /** The moment that the caption describes. At any other, no mark is pale. */
   readonly cursor: number;
-  /** The replica from whose view it does so. Absent: everything is shown. */
+  /** The replica whose local view the caption describes. If absent, everything is shown. */
   readonly viewer?: ReplicaId;
   /** By key: whether a mark is in focus. Empty if the step points at nothing. */
   readonly marks: Readonly<Record<string, boolean>>;

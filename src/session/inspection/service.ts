@@ -60,10 +60,10 @@ export const inspectionService = (session: OpenSession) => ({
       return 'problem' in found ? found : localMessage(view, found, cursor);
     },
   }),
-  /** The card of a message. With `isVeiled`, it shows only what the message says, and judges nothing. */
+  /** The card of a message. With `hidesVerdict`, it shows only what the message says, and judges nothing. */
   card: call({
-    full: (cursor: number, id: string, isVeiled: boolean) =>
-      cardOf(boardSourceAt(session, cursor, undefined), id, isVeiled),
+    full: (cursor: number, id: string, hidesVerdict: boolean) =>
+      cardOf(boardSourceAt(session, cursor, undefined), id, hidesVerdict),
     local(view, full, cursor, id) {
       const found = findEnvelope(view.run.recording, session.within(cursor), id);
       return found !== null && isKnown(view, found) ? full() : unknownMessage(view);

@@ -14,13 +14,13 @@ export interface Outlook {
   isDone(): boolean;
 }
 
-/** @param isPatient the run is not done as long as any replica talks */
-export function outlookOf(run: PageRun, isPatient = false): Outlook {
+/** @param waitsForSilence if true, the run is not done while any replica still sends messages */
+export function outlookOf(run: PageRun, waitsForSilence = false): Outlook {
   const { engine } = run.assembly;
   let since: number | null = null;
   return {
     isDone() {
-      if (!isPatient && isSettled(run)) return true;
+      if (!waitsForSilence && isSettled(run)) return true;
       if (!isIdleForGood(run)) {
         since = null;
         return false;

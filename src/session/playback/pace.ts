@@ -52,8 +52,9 @@ const EVENT_MS = 150;
 const INSTANT_MS = 450;
 /** While only routine messages travel, the run takes this share of its time. */
 const IDLE_SHARE = 0.3;
-/** A run hurries if it would take longer than the first. It never takes longer than the second. */
+/** A run that would take longer than this is sped up. */
 const UNHURRIED_MS = 6000;
+/** No run takes longer than this. */
 const MAX_MS = 10_000;
 
 /** The way from one keyframe to the next, which ends with `event`. */

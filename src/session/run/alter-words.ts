@@ -4,7 +4,7 @@ import type { Message } from '../../core/kernel/message.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import type { NameOf } from '../../core/text/fill.ts';
-import { endpointName, inList, shortDigest } from '../../core/text/names.ts';
+import { endpointName, fieldName, inList, shortDigest } from '../../core/text/names.ts';
 
 /** "R1 lies to R3: its NEW-VIEW puts B into slot 1" */
 export function alterWords(manifest: Manifest, before: Message, after: Envelope, nameOf: NameOf): string {
@@ -35,7 +35,7 @@ function fieldWords(before: Message, after: Message, withOthers: boolean): reado
   return Object.entries(after).flatMap(([name, now]: [string, unknown]) => {
     const was = old.get(name) ?? null;
     if (name === 'signature' || isSameData(was, now)) return [];
-    const words = name.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+    const words = fieldName(name);
     if (typeof now === 'number') return `has ${words} ${now} instead of ${was}`;
     if (typeof now === 'boolean') return `says ${now ? '' : 'not '}${words}`;
     if (Array.isArray(now) && Array.isArray(was) && now.length !== was.length)

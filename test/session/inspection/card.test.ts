@@ -11,7 +11,7 @@ async function scene(lines: string) {
   const { session, to, card: id } = step.shot;
   const engine = createEngine();
   const { frame } = good(await engine.open({ kind: 'json', value: session }, 'inline', to));
-  const card = async (isVeiled = false) => good(await engine.card(to, id ?? '', isVeiled));
+  const card = async (hidesVerdict = false) => good(await engine.card(to, id ?? '', hidesVerdict));
   return { engine, frame, id: id ?? '', card };
 }
 

@@ -28,7 +28,7 @@ export function collusion(liars: readonly ReplicaId[], frame: Frame): readonly I
   }));
 }
 
-/** Liars cannot make up a payment, and a fork needs two different ones. Clients ask for those that lack. */
+/** A fork needs two different payments, and liars cannot make one up. So clients send the missing ones. */
 export function missingPayments({ clients }: Frame, { load }: RunInfo): readonly Intervention[] {
   const count = (pick: (client: ClientFrame) => number): number =>
     clients.reduce((sum, client) => sum + pick(client), 0);

@@ -4,7 +4,7 @@
  */
 
 import { type CSSProperties, useEffect, useRef } from 'react';
-import { tellNamings } from '../../../course/path/ui/namings.ts';
+import { replayCaughtLiars } from '../../../course/path/ui/caught-liars.ts';
 import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage, STAGE_ID } from '../../parts/skip-to-stage.tsx';
@@ -72,7 +72,7 @@ export function Sandbox() {
   const lecture = useUi((state) => state.lecture);
   usePreparedWorkers();
   // Before the address opens, because the engine answers in order.
-  useEffect(() => tellNamings(page.engine), [page]);
+  useEffect(() => replayCaughtLiars(page.engine), [page]);
   useEffect(() => followAddress(page), [page]);
   useEffect(() => listenForKeys(page.store), [page]);
   useEffect(() => holdCopyWhilePlaying(page.store), [page]);

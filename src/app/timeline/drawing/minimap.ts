@@ -1,6 +1,6 @@
 /**
- * The whole run in one line: the number of messages over time, failures, changes
- * of view, the playhead, and the visible part as a frame that can be dragged.
+ * Draws the whole run in one line: the number of messages over time, failures, changes of view and the
+ * playhead. The visible part is a frame that can be dragged.
  */
 
 import { isUnsure, passes, type Scene } from '../scene/scene.ts';

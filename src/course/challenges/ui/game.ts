@@ -7,7 +7,7 @@ import { type Clip, clipPlayerOf } from '../../../app/player/clip-player.ts';
 import type { Page } from '../../../app/store/hooks/use-store.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { noteNaming } from '../../path/ui/namings.ts';
+import { queueCaughtLiar } from '../../path/ui/caught-liars.ts';
 import { tellEditor } from '../../path/ui/preview.ts';
 import type { Challenge } from '../model/challenge.ts';
 import type { HandIn } from '../model/hand-in.ts';
@@ -98,7 +98,7 @@ export async function staged(page: Page, game: Unplayed, before?: Standing): Pro
   if ('problem' in standing) return standing;
   const { session, cursor, seed, evidence, outcome } = standing;
   const isHidden = evidence !== null && outcome !== 'solved';
-  if (evidence !== null && !isHidden) noteNaming(challenge.text, seed, turns);
+  if (evidence !== null && !isHidden) queueCaughtLiar(challenge.text, seed, turns);
   const start = before === undefined || turns.at(-1) === NEXT_TRY ? standing : before;
   const viewer = isHidden ? (page.store.getState().frame?.viewer ?? 1) : undefined;
   const clip = { session, from: Math.min(start.cursor, cursor), to: cursor, viewer, maxMs: TURN_MS };

@@ -25,7 +25,7 @@ export interface Course {
   readonly items: readonly CourseItem[];
 }
 
-/** The whole built-in course fits, with as many of a teacher's own files again. */
+/** Leaves room for the whole built-in course and for a teacher's own files. */
 const MAX_ITEMS = 200;
 
 /** Throws a `Mistake`. The items' own files are not read yet. */

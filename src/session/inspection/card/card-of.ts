@@ -11,7 +11,7 @@ import { limits } from './limits.ts';
 import { valueNamer } from './values.ts';
 import { verdictOf } from './verdict.ts';
 
-export function cardOf(source: BoardSource, id: string, isVeiled: boolean): Card | Problem {
+export function cardOf(source: BoardSource, id: string, hidesVerdict: boolean): Card | Problem {
   const { run, frame } = source;
   const found = messageAt(run, frame.cursor, id);
   if (found === null) return notSent(run, id);
@@ -19,22 +19,22 @@ export function cardOf(source: BoardSource, id: string, isVeiled: boolean): Card
   const { from, to, message } = envelope;
   const { manifest } = run.assembly;
   const { type } = manifest.summary(message);
-  const context = { run, values: valueNamer(source), checksSignatures: !isVeiled };
+  const context = { run, values: valueNamer(source), checksSignatures: !hidesVerdict };
   const content = contentOf(context, message);
   // No replica knows what another one should have sent.
-  const honest = isVeiled || frame.viewer !== undefined ? message : honestMessage(run, envelope);
+  const honest = hidesVerdict || frame.viewer !== undefined ? message : honestMessage(run, envelope);
   const lines =
     honest === null || honest === message
       ? content.lines
       : markedLines({ message, content }, { message: honest, content: contentOf(context, honest) });
   return {
     ...content,
-    ...{ id, type, from, to, isVeiled },
+    ...{ id, type, from, to, hidesVerdict },
     says: stylesOf(manifest).find((style) => style.type === type)?.says ?? '',
     lines: lines.filter((line) => line.rows.length > 0 || line.honest).map(limited),
     compared: comparedLines(context, frame, envelope).map(limited),
     ...(honest !== message && { lie: honest === null ? 'invented' : 'altered' }),
-    ...(!isVeiled && { verdict: verdictOf(context, frame, found) }),
+    ...(!hidesVerdict && { verdict: verdictOf(context, frame, found) }),
   };
 }
 

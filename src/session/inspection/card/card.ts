@@ -21,7 +21,7 @@ export interface Card {
   /** One sentence for each thing that the card cannot show. */
   readonly omitted: readonly string[];
   /** The card judges nothing: it has no lie, no verdict and no forged signature. */
-  readonly isVeiled: boolean;
+  readonly hidesVerdict: boolean;
 }
 
 export interface CardLine {

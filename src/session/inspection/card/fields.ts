@@ -1,6 +1,6 @@
 /**
- * Turns the fields of a message into the rows of a card. A liar may
- * send anything, so a field that does not fit its shape is shown as raw data.
+ * Turns the fields of a message into the rows of a card. A liar may send anything, so a field that does not
+ * fit its shape is shown as raw data.
  */
 import { isRequest, requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import { isCount, isDigest, isHex } from '../../../core/kernel/form.ts';
@@ -8,7 +8,7 @@ import type { FieldShape } from '../../../core/kernel/grammar.ts';
 import type { Digest } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import { digestOfValue, valueFieldOf } from '../../../core/kernel/verdicts/values.ts';
-import { grouped } from '../../../core/text/names.ts';
+import { fieldName, grouped } from '../../../core/text/names.ts';
 import { type CardPart, type CardRow, replicasPart, textPart } from './card.ts';
 import { limits } from './limits.ts';
 import {
@@ -178,9 +178,9 @@ export function rowTemplate({ run, message }: Reader, { data, fields, shape }: S
   return words.join(' · ');
 }
 
-/** "prevSlot" becomes "prev slot". */
+/** The name of a field in words. It is cut short, because a liar may choose it. */
 export function nameWords(name: string): string {
-  return name.slice(0, limits.characters).replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+  return fieldName(name.slice(0, limits.characters));
 }
 
 /** Rows with signers and equal words become one. */

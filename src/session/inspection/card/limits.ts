@@ -10,6 +10,6 @@ export const limits = {
   fields: 10_000,
   depth: 5,
   characters: 60,
-  /** The events on each side of a message's sending in which its like are looked for. */
+  /** The search for similar messages covers this many events before and after a message was sent. */
   events: 2000,
 } as const;
