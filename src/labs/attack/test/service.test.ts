@@ -1,5 +1,6 @@
 /** The question that an address asks. */
 import { expect, it } from 'vitest';
+import { readQuestion } from '../../../explore/attack/question.ts';
 import { attackForm } from '../service.ts';
 import { ui } from '../ui/index.ts';
 import { askedWith, route } from '../ui/route.ts';
@@ -42,6 +43,14 @@ it('takes protocol and removed rules from the link beside the verdicts', () => {
 
 it('gives a link no say in the memory', () => {
   expect(formAt('#/attack?memory=4000').question).toEqual(usual.question);
+});
+
+it('says that it ignores a key only if the search does not read it', () => {
+  const read = new Set<string>();
+  const value = (name: string) => (read.add(name) && name === 'protocol' ? 'pbft' : null);
+  readQuestion({ value, place: String, memory: 0 });
+  const ignored = [...read, 'lairs'].filter((name) => route.ignored?.(`#/attack?${name}=1`));
+  expect(ignored).toEqual(['memory', 'lairs']);
 });
 
 it('names what it cannot read, and asks the opening question', () => {

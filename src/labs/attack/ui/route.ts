@@ -6,7 +6,14 @@ import * as v from 'valibot';
 import { defineRoute } from '../../../app/routes/route.ts';
 import type { AttackForm } from '../types.ts';
 
-export const route = defineRoute('/attack', v.record(v.string(), v.string()));
+const NAMES = 'protocol bug replicas liars requests goal timeouts crashes method budget seconds seed'.split(
+  ' ',
+);
+
+// The page says that it ignores a key with another name.
+const known = Object.fromEntries(NAMES.map((name) => [name, v.exactOptional(v.string())]));
+
+export const route = defineRoute('/attack', v.objectWithRest(known, v.string()));
 
 export type Part = 'protocol' | 'bug' | 'replicas' | 'liars' | 'requests' | 'goal';
 
