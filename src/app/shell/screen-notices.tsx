@@ -8,6 +8,7 @@ import { useMistake, useMistakes } from '../routes/mistake.ts';
 import { type Screen, surplusIn } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { BLOCKED, fullText, useLocalTrouble } from '../storage/local.ts';
+import { type LocalTrouble, useSettingTrouble } from '../store/state/save-setting.ts';
 
 interface Saved {
   readonly what: string;
@@ -15,6 +16,8 @@ interface Saved {
 }
 
 const PROGRESS: Saved = { what: 'your progress', advice: 'export your progress in Learn before you leave.' };
+
+const SETTINGS: Saved = { what: 'your settings', advice: 'your choice lasts until you leave.' };
 
 /** What each screen saves. The sandbox saves in the database, and has a notice of its own. */
 const SAVED: Partial<Record<Screen, Saved>> = {
@@ -34,13 +37,21 @@ export function ScreenNotices({ screen }: { readonly screen: Screen }) {
   return (
     <>
       {mistake !== null && <Line key={hash} role="alert" text={mistake} />}
-      {saved !== undefined && <StorageWarning {...saved} />}
+      {saved === undefined ? <SettingWarning /> : <StorageWarning {...saved} />}
     </>
   );
 }
 
-function StorageWarning({ what, advice }: Saved) {
-  const trouble = useLocalTrouble();
+function StorageWarning(saved: Saved) {
+  return <Warning {...saved} trouble={useLocalTrouble()} />;
+}
+
+/** Appears only after a choice was not saved, because most visitors change no setting. */
+function SettingWarning() {
+  return <Warning {...SETTINGS} trouble={useSettingTrouble()} />;
+}
+
+function Warning({ what, advice, trouble }: Saved & { readonly trouble: LocalTrouble | null }) {
   return (
     trouble && <Line role="status" text={`${trouble === 'full' ? fullText(what) : BLOCKED}: ${advice}`} />
   );

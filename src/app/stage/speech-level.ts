@@ -3,6 +3,7 @@
  * possible.
  */
 import { useSyncExternalStore } from 'react';
+import { saveSetting } from '../store/state/save-setting.ts';
 
 export const SPEECH_LEVELS = ['off', 'summary', 'every event'] as const;
 export type SpeechLevel = (typeof SPEECH_LEVELS)[number];
@@ -17,11 +18,7 @@ export function useSpeechLevel(): SpeechLevel {
 
 export function setSpeechLevel(next: SpeechLevel): void {
   level = next;
-  try {
-    localStorage.setItem(KEY, next);
-  } catch {
-    // The choice lasts for this visit.
-  }
+  saveSetting(KEY, next);
   for (const listener of listeners) listener();
 }
 

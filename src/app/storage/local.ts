@@ -1,9 +1,8 @@
 /** Writes to the browser's `localStorage`, and remembers why it refused, so that a screen can say so. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { type LocalTrouble, troubleOf } from '../store/state/save-setting.ts';
 import { askToPersist } from './persistence.ts';
-
-export type LocalTrouble = 'full' | 'blocked';
 
 export const BLOCKED = 'This browser keeps nothing for this page (a private window, or storage is blocked)';
 
@@ -38,12 +37,7 @@ export function useLocalTrouble(): LocalTrouble | null {
 }
 
 function attempt(key: string, write: () => void): boolean {
-  let trouble: LocalTrouble | null = null;
-  try {
-    write();
-  } catch (error) {
-    trouble = error instanceof DOMException && error.name === 'QuotaExceededError' ? 'full' : 'blocked';
-  }
+  const trouble = troubleOf(write);
   useWrites.setState({ [key]: trouble });
   return trouble === null;
 }

@@ -194,6 +194,9 @@ test('storage that is forbidden is one sentence on each screen that saves, and t
   await expectNoAxeViolations(warning);
   await goTo(page, '#/labs');
   await expect(warning).toHaveCount(0);
+  await button(page, 'Menu').click();
+  await page.getByRole('radio', { name: /dark/i }).check();
+  await expect(warning).toContainText('keeps nothing');
 });
 
 async function expectToGoOn(page: Page, words: string): Promise<void> {

@@ -8,6 +8,7 @@ import { unitsOfAll } from '../../../core/scenario/rows/cells.ts';
 import { type Columns, matchColumns, unusedOf } from '../../../core/scenario/rows/columns.ts';
 import { parseRows, tableOf } from '../../../core/scenario/rows/rows.ts';
 import { exampleRow, type Table, withoutExample } from '../../../core/scenario/rows/table.ts';
+import { saveSetting } from '../../store/state/save-setting.ts';
 
 export interface ColumnQuestion {
   readonly application: Declaration;
@@ -84,11 +85,7 @@ const MAX_HEADERS = 20;
 function remember(names: string, columns: Columns): void {
   const { [names]: _, ...others } = stored();
   const kept = [...Object.entries(others), [names, columns]].slice(-MAX_HEADERS);
-  try {
-    localStorage.setItem(KEY, JSON.stringify(Object.fromEntries(kept)));
-  } catch {
-    // Private window or full disk: the question will be asked again.
-  }
+  saveSetting(KEY, JSON.stringify(Object.fromEntries(kept)));
 }
 
 /** The remembered answer for a header. It is checked when the rows are read with it. */

@@ -1,8 +1,9 @@
 /**
  * The visitor's preferences, stored in this browser: theme, panel sizes and letter keys. If storage is
- * absent, full or forbidden, the defaults apply without a message.
+ * absent or forbidden, the defaults apply.
  */
 import type { StoreApi } from 'zustand/vanilla';
+import { saveSetting } from './save-setting.ts';
 
 export interface Preferences {
   readonly theme: 'system' | 'light' | 'dark';
@@ -32,11 +33,7 @@ export function loadPreferences(): Preferences {
 
 export function savePreferences(preferences: Preferences): void {
   const { theme, letterKeys, sizes } = preferences;
-  try {
-    localStorage.setItem(KEY, JSON.stringify({ theme, letterKeys, sizes }));
-  } catch {
-    // Private window or full disk: the choice lasts for this visit.
-  }
+  saveSetting(KEY, JSON.stringify({ theme, letterKeys, sizes }));
 }
 
 /** A preference that changes in one of the stores changes in all of them. */
