@@ -144,15 +144,16 @@ it('shows a step again after a press forwards that was taken back at once', asyn
   expect(now().cursor).toBe(open.clip.to);
 });
 
-it('lets a message travel that an act delivers in no time', async () => {
+it('lets a message travel that an act delivers in no time, and never back', async () => {
   const { page, open, now } = await opened(3);
   await runStep(page, open);
-  const shares = new Set<number>();
+  const shares: number[] = [];
   while ((await page.watch(null, 1)).length > 0) {
     const flight = now().frame.inFlight.find(({ from, to }) => from === 1 && to === 2);
-    if (flight) shares.add(Math.round(10 * shareOf(flight, { time: page.clock.time(), stepped: false })));
+    if (flight) shares.push(Math.round(10 * shareOf(flight, { time: page.clock.time(), stepped: false })));
   }
-  expect(shares.size).toBeGreaterThan(8);
+  expect(new Set(shares).size).toBeGreaterThan(8);
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
 });
 
 it('shows its turning points as stills with reduced motion', async () => {

@@ -49,8 +49,9 @@ const IN_LINE_FROM = 0.85;
 /** The share of the way that a message has travelled, from 0 to 1. */
 export function shareOf(flight: Flight, { time, stepped }: When): number {
   if (flight.atSender === true) return 0;
-  const way = Math.max(1, flight.dueAt - flight.sentAt);
-  const share = Math.min(1, Math.max(0, (time - flight.sentAt) / way));
+  // An act can make a message due at the instant at which it was sent.
+  if (time >= flight.dueAt) return 1;
+  const share = Math.max(0, (time - flight.sentAt) / Math.max(1, flight.dueAt - flight.sentAt));
   return stepped ? Math.floor(share * 2) / 2 : share;
 }
 
