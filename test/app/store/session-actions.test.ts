@@ -26,6 +26,13 @@ describe('opening', () => {
     expect(store.getState().notices.scenario?.text).toContain('"nothing"');
   });
 
+  it('removes the notice about a bad address when another session opens', async () => {
+    const { store, actions } = pageOnFake();
+    actions.notify('address', { tone: 'problem', text: 'The link is damaged.' });
+    await actions.open(FIRST_LIGHT);
+    expect(store.getState().notices).toEqual({});
+  });
+
   it('lets go of whoever the run before had a lie or a mailbox open for', async () => {
     const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT);

@@ -112,7 +112,8 @@ function actActions(dependencies: Dependencies, store: UiStore, travel: Travel):
   };
   const anew = ({ frame, info, corrected }: Moved): Partial<UiState> => ({
     notices: withNotice(
-      get(),
+      // A notice about the address names the run that was open before.
+      { notices: withNotice(get(), 'address', null) },
       'edition',
       corrected ? { tone: 'info', text: correctedWords(corrected) } : null,
     ),
