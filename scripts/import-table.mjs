@@ -93,7 +93,7 @@ export const IMPORT_TABLE = [
   { files: 'protocols/*/scenarios', rooms: ['core/scenario'], packages: [] },
   {
     files: 'protocols/*/practice',
-    rooms: ['protocols/*', 'protocols/kit', 'core/kernel/practice'],
+    rooms: ['protocols/*/messages.ts', 'core/kernel/practice'],
     packages: [],
   },
   // Verdicts share no code with the protocol that they judge, only the shapes of its messages.
@@ -165,6 +165,11 @@ export const IMPORT_TABLE = [
       ...PAGE_IMPORTS,
     ],
     packages: PAGE_PACKAGES,
+  },
+  {
+    files: 'course/practice/service/seat.ts',
+    rooms: ['course/practice/model', 'core/kernel', 'protocols/kit'],
+    packages: [],
   },
   {
     files: 'course',

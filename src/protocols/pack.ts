@@ -32,7 +32,7 @@ export interface Pack<S = unknown> {
   /** The runs that its row in the table of all protocols opens. */
   readonly shownBy?: ShownBy;
   /** Loads its data for "Be a replica". Absent: it has no practice. */
-  readonly practice?: () => Promise<{ readonly practice: PackPractice<S> }>;
+  readonly practice?: () => Promise<{ readonly practice: PackPractice }>;
 }
 
 /** Ids of the pack's scenarios. */

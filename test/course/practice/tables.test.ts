@@ -1,6 +1,7 @@
 /** The packs' tables: they are data, they are read strictly, and they leave out what a paper allows. */
 import { expect, test } from 'vitest';
-import { fillText, matchesPattern } from '../../../src/course/practice/model/values.ts';
+import { readPath } from '../../../src/course/practice/model/paths.ts';
+import { fillText, matchesPattern, withLookups } from '../../../src/course/practice/model/values.ts';
 import { listPractice, loadPractice } from '../../../src/course/practice/service/protocols.ts';
 import { createSeat, playDrawnRun } from '../../../src/course/practice/service/run.ts';
 import { listSituations, readStep } from '../../../src/course/practice/service/situations.ts';
@@ -14,8 +15,8 @@ import { numberAfter } from '../../support/practice/screen.ts';
 const OTHER = 'e'.repeat(64);
 const load = async (protocol) => unwrap(await loadPractice({ protocol, seed: 1 }));
 
-test.each(await listPractice())('$id: all but the reader is plain data', async ({ id }) => {
-  const { reader: _, ...tables } = (await load(id)).practice;
+test.each(await listPractice())('$id: the pack adds only data', async ({ id }) => {
+  const { practice: tables } = await load(id);
   expect(JSON.parse(JSON.stringify(tables))).toStrictEqual(tables);
 });
 
@@ -39,6 +40,47 @@ test('one member of a list must match a whole pattern, and a misspelt name is an
   expect(matchesPattern(values, { lock: false, votes: { replica: '{self}', view: 2 } })).toBe(true);
   expect(matchesPattern(values, { votes: { replica: '{self}', view: 3 } })).toBe(false);
   expect(() => matchesPattern(values, { 'votes.veiw': false })).toThrow('veiw');
+});
+
+test.each([
+  ['votes.view', [2, 3]],
+  ['votes.last.view - votes.length + 10', 11],
+  ['votes[self + 1].view - 1', 2],
+  ['votes[self - 1].view', null],
+  ['lock.view', null],
+])('the path %s reads %j', (path, expected) => {
+  expect(readPath(values, path)).toEqual(expected);
+});
+
+test.each([
+  ['{votes.length}', [2]],
+  ['!= 2', [1, 3]],
+  ['< 2', [1]],
+  ['<= {self + 2}', [1, 2]],
+  ['> 2', [3]],
+  ['>= 2', [2, 3]],
+  ['!= {lock}', []],
+])('the pattern %s matches %j', (pattern, expected) => {
+  expect([1, 2, 3, null].filter((found) => matchesPattern(values, pattern, found))).toEqual(expected);
+});
+
+test.each([
+  [{ of: ['votes'], where: { view: '> 2' }, first: true }, values.votes[1]],
+  [{ of: ['votes'], where: { view: '< {it.replica}' }, first: true }, null],
+  [{ of: ['votes.last', 'lock', 'votes'], sortBy: 'view', text: 'R{it.replica}' }, ['R0', 'R1']],
+  [
+    { numbered: 'votes.view', by: 'slot', from: 'self + 5' },
+    [
+      { slot: 5, value: 2 },
+      { slot: 6, value: 3 },
+    ],
+  ],
+  [[{ when: { lock: true }, is: 'lock' }, { text: '{digest}' }, { is: 'self' }], 'A'],
+  [{ when: { lock: true }, is: 'self' }, null],
+])('lookup %# gives its value', (found, expected) => {
+  const declared = withLookups(values, { found });
+  expect(readPath(declared, 'found')).toEqual(expected);
+  expect(() => readPath(declared, 'fuond')).toThrow('fuond');
 });
 
 /** Finds a moment with this rule and action, and asks about it again after a change to the state. */

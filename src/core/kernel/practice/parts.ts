@@ -1,13 +1,7 @@
 /** What the packs' practice shares with the general mechanism. */
-import type { ReplicaId } from '../ids.ts';
-import type { DescribeContext } from '../present.ts';
 import type { ChoiceSpec } from './tables.ts';
 
 export const wait: ChoiceSpec = { action: 'wait', text: 'Wait for a message or a timer' };
-
-export function replicaName(id: ReplicaId, { self }: Pick<DescribeContext, 'self'>): string {
-  return id === self ? 'you' : `R${id}`;
-}
 
 /** Both ends are included. */
 export function range(first: number, last: number): readonly number[] {

@@ -1,14 +1,12 @@
 /**
- * What a protocol pack adds for practice: tables of its rules, runs, messages and situations, and a reader
- * that names the values in them. A pack never names the right choice.
+ * What a protocol pack adds for practice: tables of its rules, runs, messages and situations. They are plain
+ * data, and never name the right choice.
  */
 import type { Digest, RuleId, TimerName } from '../ids.ts';
-import type { Message } from '../message.ts';
 import type { OwnValue } from '../options.ts';
-import type { DescribeContext } from '../present.ts';
-import type { ContentSpec, SituationSpec, ValuePattern } from './tables.ts';
+import type { ContentSpec, Lookups, SituationSpec, ValuePattern } from './tables.ts';
 
-export interface PackPractice<S = unknown> {
+export interface PackPractice {
   /** Learners' progress stores these names. */
   readonly rules: Readonly<Record<string, TaughtRule>>;
   readonly runs: RunRecipe;
@@ -25,14 +23,7 @@ export interface PackPractice<S = unknown> {
   /** Nothing is asked at a moment that matches one of these. */
   readonly unless?: readonly ValuePattern[];
   readonly situations: readonly SituationSpec[];
-  readonly reader: SeatReader<S>;
-}
-
-/** The tables can name every field of a state or a message. A reader adds the values that no field holds. */
-export interface SeatReader<S, M extends Message = Message> {
-  state(seat: SeatContext<S>): object;
-  message(message: M, seat: SeatContext<S>): object;
-  timer?(seat: SeatContext<S>): object;
+  readonly lookups: Lookups;
 }
 
 export interface TaughtRule {
@@ -61,11 +52,4 @@ export interface RunRecipe {
   readonly cutAt: readonly (string | null)[];
   /** Keys of a scenario's network, in place of the drawn ones. */
   readonly network?: object;
-}
-
-/** A replica before a step. */
-export interface SeatContext<S> extends DescribeContext {
-  readonly state: S;
-  /** The letter of a value. */
-  letter(digest: Digest): string;
 }

@@ -1,9 +1,12 @@
 /**
- * The rows of a pack's tables for practice. They are plain data, and compute nothing.
+ * The rows of a pack's tables for practice. They are plain data.
  * docs/internals/practice.md lists the values that they can name.
  */
 
-/** The name of a value: "state.lock.view". After a list, a name means that field of each member. */
+/**
+ * The name of a value, as in "state.log[slot - 1].term", or a sum of names and numbers. A list has a `length`
+ * and a `last` member. Any other name after a list means that field of each member.
+ */
 type Path = string;
 
 /** A text with blanks, as on a message's card: `{path}`, `{path|if empty}` or `{path|if empty|if not}`. */
@@ -11,7 +14,7 @@ type Template = string;
 
 /**
  * What some values must be, by path. "{path}" stands for another value, `false` for an empty one and `true`
- * for any other. A list matches if one of its members does.
+ * for any other. "> {path}" or "> 1" compares, as do <, <=, >= and !=. A list matches if a member does.
  */
 export interface ValuePattern {
   readonly [path: Path]: string | number | boolean | ValuePattern;
@@ -20,6 +23,32 @@ export interface ValuePattern {
 export interface RowCondition {
   readonly when?: ValuePattern;
   readonly unless?: readonly ValuePattern[];
+}
+
+/**
+ * Names for the values that tables use. Of several cases, the first whose condition holds gives the value.
+ */
+export type Lookups = Readonly<Record<string, LookupSpec | readonly LookupSpec[]>>;
+
+export type LookupSpec = RowCondition &
+  ({ readonly is: Path } | { readonly text: Template } | SelectionSpec | NumberingSpec);
+
+/** The different values at some paths. Each is `it` in the pattern and the text. */
+interface SelectionSpec {
+  readonly of: readonly Path[];
+  readonly where?: ValuePattern;
+  readonly sortBy?: Path;
+  /** A text in place of each value. */
+  readonly text?: Template;
+  /** Only the first value, in place of the list. */
+  readonly first?: true;
+}
+
+/** Makes a record of each member of a list, with the member as its `value`. */
+interface NumberingSpec {
+  readonly numbered: Path;
+  readonly by: 'slot' | 'replica';
+  readonly from: Path;
 }
 
 /** A fact, a message or a cell. */

@@ -1,5 +1,5 @@
 /** Fills the facts, messages and tables that a pack declares with the values of one moment. */
-import { range, replicaName } from '../../../core/kernel/practice/parts.ts';
+import { range } from '../../../core/kernel/practice/parts.ts';
 import type { SeatCell, SeatContent, SeatFact, SeatTable } from '../../../core/kernel/practice/shown.ts';
 import type {
   ContentSpec,
@@ -8,7 +8,8 @@ import type {
   TableSpec,
 } from '../../../core/kernel/practice/tables.ts';
 import { limits } from './limits.ts';
-import { fillText, listRecords, meetsCondition, readPath, repeatFor, type SeatValues } from './values.ts';
+import { readPath, type SeatValues } from './paths.ts';
+import { fillText, listRecords, meetsCondition, repeatFor } from './values.ts';
 
 export function fillContent(values: SeatValues, { value, text = '', table }: ContentSpec): SeatContent {
   const digest = value && readPath(values, value);
@@ -50,7 +51,9 @@ function listRows(values: SeatValues, { rows }: TableSpec): readonly TableRecord
 function listSlots(values: SeatValues, table: TableSpec, rows: readonly TableRecords[]): readonly number[] {
   const slotAt = (path?: string): number => (path ? Number(readPath(values, path)) : 1);
   const first = slotAt(table.firstSlot);
-  const slots = rows.flatMap(({ records }) => records.map((record) => Number(readPath(record, 'slot'))));
+  const slots = rows.flatMap(({ records }) =>
+    records.map((record) => Number(readPath(values, 'slot', record))),
+  );
   return range(first, Math.max(first, slotAt(table.askedSlot), ...slots));
 }
 
@@ -76,11 +79,13 @@ export function fillTable(values: SeatValues, table: TableSpec): SeatTable {
   const keys = columns === 'slot' ? listSlots(values, table, rows) : range(0, values.replicas - 1);
   return {
     title,
-    columns: keys.map((key) => (columns === 'slot' ? `slot ${key}` : replicaName(key, values))),
+    columns: keys.map((key) =>
+      columns === 'slot' ? `slot ${key}` : key === values.self ? 'you' : `R${key}`,
+    ),
     rows: rows.map(({ spec, row, records }) => ({
       label: fillText(row, spec.label),
       cells: keys.map((key) => {
-        const inColumn = records.filter((record) => readPath(record, columns) === key);
+        const inColumn = records.filter((record) => readPath(values, columns, record) === key);
         return fillCell(row, spec, inColumn);
       }),
     })),

@@ -1,40 +1,21 @@
-/** Looks up the values that a pack's tables name, for their sentences and patterns. */
+/** Evaluates the sentences, patterns and lookups of a pack's tables. */
 import { broken } from '../../../core/kernel/assert.ts';
 import { isDigest } from '../../../core/kernel/form.ts';
-import type { Digest } from '../../../core/kernel/ids.ts';
 import { distinct } from '../../../core/kernel/practice/parts.ts';
-import type { RowCondition, ValuePattern } from '../../../core/kernel/practice/tables.ts';
+import type {
+  LookupSpec,
+  Lookups,
+  RowCondition,
+  ValuePattern,
+} from '../../../core/kernel/practice/tables.ts';
+import { readPath, type SeatValues } from './paths.ts';
 
-/** The values of one moment, by name. */
-export interface SeatValues {
-  readonly [name: string]: unknown;
-  readonly self: number;
-  readonly replicas: number;
-  nameOf(digest: Digest): string;
-}
-
-const BLANK = /\{([\w.]+)(?:\|([^|{}]*))?(?:\|((?:[^{}]|\{[^{}]*\})*))?\}/g;
+const BLANK = /\{([^|{}]+)(?:\|((?:[^|{}]|\{[^{}]*\})*))?(?:\|((?:[^{}]|\{[^{}]*\})*))?\}/g;
+const COMPARISON = /^(?:(!=|[<>]=?) )?(?:\{(.+)\}|(\d{1,9}))$/;
 
 /** In Node 20, this is several times faster than a spread with more fields after it. */
 export function extend<T>(values: T, more: object): T & object {
   return Object.assign({}, values, more);
-}
-
-/** The compiler does not check a path, so an unknown name is an error. A missing value has null fields. */
-function readField(value: unknown, name: string): unknown {
-  if (value === null || value === undefined) return null;
-  if (Array.isArray(value)) return value.flatMap((member) => readField(member, name));
-  if (typeof value === 'object' && name in value) return Reflect.get(value, name);
-  return broken(`expected a field that a table of practice can name, found ${name}`);
-}
-
-/** A cache. It holds only the paths in the packs' tables. */
-const splitPaths = new Map<string, readonly string[]>();
-
-export function readPath(values: unknown, path: string): unknown {
-  const names = splitPaths.get(path) ?? path.split('.');
-  splitPaths.set(path, names);
-  return names.reduce(readField, values);
 }
 
 /** The different values at these paths, and the members of the lists there. */
@@ -54,18 +35,30 @@ export function listRecords(values: SeatValues, path: string, where: ValuePatter
     .filter((record) => matchesPattern(values, where, record));
 }
 
+/** Protocols write −1 for “no view” and “no slot”. */
 function isEmpty(value: unknown): boolean {
-  return Array.isArray(value) ? value.length === 0 : !value;
+  return Array.isArray(value) ? value.length === 0 : !value || value === -1;
 }
 
 export function fillText(values: SeatValues, template: string): string {
   return template.replace(BLANK, (_, path: string, ifEmpty?: string, ifNot?: string) => {
     const value = readPath(values, path);
-    if (ifEmpty !== undefined && isEmpty(value)) return ifEmpty;
+    if (ifEmpty !== undefined && isEmpty(value)) return fillText(values, ifEmpty);
     if (ifNot !== undefined) return fillText(values, ifNot);
-    if (isDigest(value)) return values.nameOf(value);
-    return String(value ?? broken(`expected a value for “${template}”, found none at ${path}`));
+    if (value === null) return broken(`expected a value for “${template}”, found none at ${path}`);
+    const format = (member: unknown): string => (isDigest(member) ? values.nameOf(member) : String(member));
+    return Array.isArray(value) ? value.map(format).join(', ') : format(value);
   });
+}
+
+/** A missing value is neither equal to another nor different from it. */
+function compare(values: SeatValues, found: unknown, pattern: string): boolean {
+  const [, operator = '=', path, number] = COMPARISON.exec(pattern) ?? [];
+  const other = path ? readPath(values, path) : number ? Number(number) : pattern;
+  if (other === null) return false;
+  if (operator === '!=') return found !== other;
+  if (found === other) return operator.endsWith('=');
+  return operator.startsWith(Number(found) < Number(other) ? '<' : '>');
 }
 
 export function matchesPattern(
@@ -78,12 +71,46 @@ export function matchesPattern(
   if (found === null) return false;
   if (typeof pattern === 'object')
     return Object.entries(pattern).every(([path, part]) =>
-      matchesPattern(values, part, readPath(found, path) ?? null),
+      matchesPattern(values, part, readPath(values, path, found)),
     );
-  const isPath = typeof pattern === 'string' && pattern.startsWith('{');
-  return found === (isPath ? readPath(values, pattern.slice(1, -1)) : pattern);
+  return typeof pattern === 'number' ? found === pattern : compare(values, found, pattern);
 }
 
 export function meetsCondition(values: SeatValues, { when = {}, unless = [] }: RowCondition): boolean {
   return matchesPattern(values, when) && !unless.some((pattern) => matchesPattern(values, pattern));
+}
+
+function readLookup(values: SeatValues, spec: LookupSpec): unknown {
+  if ('is' in spec) return readPath(values, spec.is);
+  if ('numbered' in spec)
+    return [readPath(values, spec.numbered)].flat().map((value, index) => ({
+      value,
+      [spec.by]: index + Number(readPath(values, spec.from)),
+    }));
+  if (!('of' in spec)) return fillText(values, spec.text);
+  const { where, sortBy, text } = spec;
+  // A copy of the values is costly, so all members share one.
+  const scope = where || text ? extend(values, { it: null }) : values;
+  const withMember = (it: unknown): SeatValues => Object.assign(scope, { it });
+  const found = listValues(values, spec.of).filter(
+    (it) => !where || matchesPattern(withMember(it), where, it),
+  );
+  if (sortBy) found.sort((a, b) => Number(readPath(values, sortBy, a)) - Number(readPath(values, sortBy, b)));
+  const members = text ? found.map((it) => fillText(withMember(it), text)) : found;
+  return spec.first ? (members[0] ?? null) : members;
+}
+
+/** Each lookup is read when a table first names it. */
+export function withLookups(given: SeatValues, lookups: Lookups): SeatValues {
+  const cache = new Map<string, unknown>();
+  function lookUp(name: string): unknown {
+    const cases = lookups[name];
+    if (cases !== undefined && !cache.has(name)) {
+      const spec = [cases].flat().find((row) => meetsCondition(values, row));
+      cache.set(name, spec ? readLookup(values, spec) : null);
+    }
+    return cache.get(name);
+  }
+  const values = extend(given, { lookUp });
+  return values;
 }

@@ -7,7 +7,7 @@ import { workloadRows } from '../../../assembly/workload.ts';
 import { broken } from '../../../core/kernel/assert.ts';
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import { distinct } from '../../../core/kernel/practice/parts.ts';
-import type { PackPractice, SeatContext } from '../../../core/kernel/practice/practice.ts';
+import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type { ReplicaEvent, TraceEvent } from '../../../core/kernel/trace.ts';
 import type { ReplicaState } from '../../../core/replica/replica.ts';
 import { drive } from '../../../core/run/drive.ts';
@@ -20,6 +20,7 @@ import { type DrawnRun, drawFault, drawFaults, drawRun } from '../model/draw-run
 import { limits } from '../model/limits.ts';
 import { runTitle } from '../text/run.ts';
 import type { LoadedPractice } from './protocols.ts';
+import type { SeatContext } from './seat.ts';
 import {
   findTaken,
   listSituations,
@@ -134,12 +135,12 @@ async function playRun(data: LoadedPractice, parts: DrawnRun): Promise<PracticeR
 }
 
 export function createSeat(
-  { plan }: Assembly,
+  { plan, manifest }: Assembly,
   { event, before }: RecordedStep,
   letter: (digest: Digest) => string,
-): SeatContext<unknown> {
+): SeatContext {
   const { replicas, faults, options } = plan;
-  return { self: event.replica, replicas, faults, options, state: before.protocol, letter };
+  return { self: event.replica, replicas, faults, options, manifest, state: before.protocol, letter };
 }
 
 function findMoments(

@@ -4,7 +4,7 @@
 
 import type { Digest } from '../../../core/kernel/ids.ts';
 import { distinct } from '../../../core/kernel/practice/parts.ts';
-import type { PackPractice, SeatContext } from '../../../core/kernel/practice/practice.ts';
+import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { letterOfNumber } from '../../../core/text/letters.ts';
 import { RunLog } from '../../../session/history/run-log.ts';
@@ -12,6 +12,7 @@ import { limits } from '../model/limits.ts';
 import type { EarlierMessage, SeatInput, SeatView } from '../model/round.ts';
 import { assumptionText, receivedText, sentText, timerInput } from '../text/seat.ts';
 import type { PracticeRun } from './run.ts';
+import type { SeatContext } from './seat.ts';
 import { describeMessage, type SeatSituation } from './situations.ts';
 
 /** A value that no message of the run names gets the next free letter. */
@@ -28,7 +29,7 @@ export function createLetters({ assembly, events }: PracticeRun): (digest: Diges
 export function createSeatView(
   { practice, events }: PracticeRun,
   event: ReplicaEvent,
-  seat: SeatContext<unknown>,
+  seat: SeatContext,
   { showState, note }: SeatSituation,
 ): SeatView {
   const { self, replicas, faults } = seat;
@@ -54,11 +55,7 @@ export function createSeatView(
   };
 }
 
-function describeInput(
-  practice: PackPractice,
-  { input }: ReplicaEvent,
-  seat: SeatContext<unknown>,
-): SeatInput {
+function describeInput(practice: PackPractice, { input }: ReplicaEvent, seat: SeatContext): SeatInput {
   if (input.kind !== 'message') return timerInput(input.kind === 'timer' ? input.timer : input.kind);
   const { message, from } = input.envelope;
   return { title: message.type, from: Number(from), text: '', ...describeMessage(practice, seat, message) };
@@ -80,7 +77,7 @@ function listTimers(events: readonly ReplicaEvent[]): ReadonlySet<string> {
 function listEarlier(
   practice: PackPractice,
   past: readonly ReplicaEvent[],
-  seat: SeatContext<unknown>,
+  seat: SeatContext,
 ): readonly EarlierMessage[] {
   const lines = new Map<string, EarlierMessage>();
   const envelopes = past.flatMap(({ input, sent }) =>

@@ -7,12 +7,13 @@ import { type Effect, findRefusal } from '../../../core/kernel/effect.ts';
 import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import { distinct, range } from '../../../core/kernel/practice/parts.ts';
-import type { PackPractice, SeatContext } from '../../../core/kernel/practice/practice.ts';
+import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type { SeatContent, SeatFact, SeatTable } from '../../../core/kernel/practice/shown.ts';
 import type { ReasonSpec, SituationSpec } from '../../../core/kernel/practice/tables.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { fillContent, fillFacts, fillTable, fitsScreen } from '../model/content.ts';
 import { limits } from '../model/limits.ts';
+import { readPath, type SeatValues } from '../model/paths.ts';
 import {
   extend,
   fillText,
@@ -20,11 +21,10 @@ import {
   listValues,
   matchesPattern,
   meetsCondition,
-  readPath,
   repeatFor,
-  type SeatValues,
 } from '../model/values.ts';
 import { ACTION_PROMPT, countText } from '../text/seat.ts';
+import { readArrival, readMessage, readMoment, type SeatContext } from './seat.ts';
 
 /** A row of the pack's situations, filled in. */
 export interface SeatSituation {
@@ -56,7 +56,7 @@ interface SlotCandidate {
 
 /** What a replica did with an input, under the names that the tables use. */
 export interface SeatStep {
-  readonly after: object;
+  readonly after: unknown;
   /** To other replicas, for the first time, without the routine messages. */
   readonly sent: readonly object[];
   readonly cited: readonly object[];
@@ -64,41 +64,21 @@ export interface SeatStep {
   readonly committed: readonly Slot[];
 }
 
-type Seat = SeatContext<unknown>;
-
-function readState({ reader }: PackPractice, seat: Seat): object {
-  return extend(seat.state, reader.state(seat));
-}
-
-function readMessage({ reader }: PackPractice, seat: Seat, message: Message): object {
-  return extend(message, reader.message(message, seat));
-}
-
-function readSeat({ emptyValue }: PackPractice, { self, replicas, letter }: Seat): SeatValues {
-  const empty = emptyValue?.digest;
-  return {
-    self,
-    replicas,
-    empty,
-    nameOf: (digest) => (digest === emptyValue?.digest ? emptyValue.name : letter(digest)),
-  };
-}
-
 export function readStep(
   practice: PackPractice,
-  seat: Seat,
+  seat: SeatContext,
   state: unknown,
   effects: readonly Effect[],
 ): SeatStep {
   const refusal = findRefusal(effects);
   return {
-    after: readState(practice, { ...seat, state }),
+    after: state,
     sent: effects
       .flatMap((effect) =>
         (effect.kind === 'send' || effect.kind === 'broadcast') && !effect.resend ? effect.message : [],
       )
       .filter(({ type }) => type in practice.messages)
-      .map((message) => readMessage(practice, seat, message)),
+      .map((message) => readMessage(seat, message)),
     cited: effects.flatMap((effect): object | [] =>
       effect.kind === 'cite' ? extend(effect.because, { rule: effect.rule }) : [],
     ),
@@ -108,11 +88,13 @@ export function readStep(
 }
 
 /** Null for a routine message, which the learner never sees. */
-export function describeMessage(practice: PackPractice, seat: Seat, message: Message): SeatContent | null {
+export function describeMessage(
+  practice: PackPractice,
+  seat: SeatContext,
+  message: Message,
+): SeatContent | null {
   const spec = practice.messages[message.type];
-  return spec
-    ? fillContent(extend(readSeat(practice, seat), readMessage(practice, seat, message)), spec)
-    : null;
+  return spec ? fillContent(readArrival(practice, seat, message), spec) : null;
 }
 
 /** The situations that the pack declares for this input. */
@@ -125,20 +107,9 @@ export function listSpecs({ situations }: PackPractice, { input }: ReplicaEvent)
   return situations.filter(({ on }) => on.includes(message.type));
 }
 
-function readMoment(practice: PackPractice, seat: Seat, { input }: ReplicaEvent): SeatValues {
-  const { viewField, reader } = practice;
-  const view = Number(readPath(seat.state, viewField.state));
-  const values = extend(readSeat(practice, seat), { state: readState(practice, seat), next: view + 1 });
-  if (input.kind !== 'message') return { ...values, ...input, ...reader.timer?.(seat) };
-  const { message, from } = input.envelope;
-  const order = Math.sign(Number(readPath(message, viewField.message)) - view);
-  const age = ['earlier', 'current', 'later'][order + 1];
-  return extend(values, { from, age, ...readMessage(practice, seat, message) });
-}
-
 function withCount(values: SeatValues, { count: spec }: SituationSpec): SeatValues {
   if (spec === undefined) return values;
-  const held = listRecords(values, spec.of, spec.where).map((record) => readPath(record, 'replica'));
+  const held = listRecords(values, spec.of, spec.where).map((record) => readPath(values, 'replica', record));
   const count = distinct([...held, matchesPattern(values, spec.senderIf ?? {}) ? values.from : null]).length;
   const needed = Number(readPath(values, spec.needed));
   const counted = countText(count, needed, fillText(values, spec.what));
@@ -152,9 +123,9 @@ function repeatForSlots(
   { of, afterSlot }: NonNullable<SituationSpec['reports']>,
 ): readonly SeatValues[] {
   const reports = listValues(values, of).map((report) => ({
-    slot: Number(readPath(report, 'slot')),
-    view: Number(readPath(report, viewField.message)),
-    digest: readPath(report, 'digest'),
+    slot: Number(readPath(values, 'slot', report)),
+    view: Number(readPath(values, viewField.message, report)),
+    digest: readPath(values, 'digest', report),
   }));
   const first = afterSlot ? Number(readPath(values, afterSlot)) + 1 : 1;
   return range(first, Math.max(first, ...reports.map(({ slot }) => slot))).map((slot) => {
@@ -227,7 +198,7 @@ function fillSituation(values: SeatValues, spec: SituationSpec, step: SeatStep):
 
 export function listSituations(
   practice: PackPractice,
-  seat: Seat,
+  seat: SeatContext,
   event: ReplicaEvent,
   step: SeatStep,
 ): readonly SeatSituation[] {

@@ -3,12 +3,11 @@ import { wait } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ChoiceSpec,
+  Lookups,
   SituationSpec,
   TableSpec,
   ValuePattern,
 } from '../../../core/kernel/practice/tables.ts';
-import type { CertifiedState } from '../../kit/index.ts';
-import { reader } from './reader.ts';
 import { rules } from './rules.ts';
 
 const VOTE_NOTE = 'There are no dummy blocks. Your TIMEOUT ends your voting in its view.';
@@ -17,35 +16,60 @@ const PACEMAKER_NOTE =
   'The pacemaker is DiemBFT’s: you join f + 1 TIMEOUTs, and it takes a quorum of them to end a view.';
 /** §6 lets a pacemaker propose at any time, and on any parent. */
 const LEADER_NOTE = 'You propose as in Algorithm 3 of the paper, when the view before yours has ended.';
-const VIEWS = 'Its QC is of view {parent.view}, and your locked block is of view {state.lock.view}.';
+const VIEWS = 'Its QC is of view {certified.view}, and your locked block is of view {state.lock.view}.';
 const OPEN_BLOCKS = 'With this QC, the newest certified blocks after your last commit are: {openNames}.';
 
-const chainFacts = { quorum: '{state.quorum}', lock: '{state.lock.name}', 'highest QC': '{state.high.name}' };
-const viewFacts = { view: '{state.view}', 'leader of view {next}': '{state.nextLeader}', ...chainFacts };
-const leaderFacts = { ...viewFacts, 'waiting requests': '{state.waiting}' };
+const lookups: Lookups = {
+  // A vote of a QC names its block. The QC of genesis has no votes.
+  certified: { of: ['justify', 'state.tree.genesis'], first: true },
+  highest: { of: ['state.highQC', 'state.tree.genesis'], first: true },
+  grandparent: { is: 'certified.block.parent' },
+  dueView: [{ when: { 'state.view': '> {certified.view}' }, is: 'state.view' }, { is: 'certified.view + 1' }],
+  viewAfter: { is: 'view + 1' },
+  chain: { of: ['certified.block', 'grandparent', 'grandparent.parent'] },
+  open: { of: ['chain'], where: { length: '> {state.final.length}' } },
+  openNames: { of: ['open'], sortBy: 'view', text: '{it.name} of view {it.view}' },
+  // The tree lists the blocks of view 1 first.
+  recent: { of: ['state.tree.views.members[view - 1]', 'state.tree.views.members[view - 2]'] },
+  parents: {
+    of: ['highest.block', 'certified.block', 'state.lock.block', 'recent'],
+    where: { isPlaced: true },
+  },
+  relevant: [{ when: { type: 'PROPOSE' }, of: ['chain', 'state.lock.block'] }, { is: 'parents' }],
+  rows: { of: ['relevant'], where: { parent: true }, sortBy: 'view' },
+  laterTimeouts: { of: ['state.timeouts'], where: { view: '> {state.view}' } },
+};
+
+const chainFacts = { quorum: '{quorum}', lock: '{state.lock.name}', 'highest QC': '{highest.name}' };
+const viewFacts = {
+  view: '{state.view}',
+  'leader of view {next}': '{next.leader.isYou|R{next.leader}|you}',
+  ...chainFacts,
+};
+const leaderFacts = { ...viewFacts, 'waiting requests': '{state.waiting.length}' };
 
 const blocks: TableSpec = {
   title: 'Blocks that matter here',
   when: { rows: true },
   columns: {
     view: '{it.view}',
-    parent: '{it.parentName}',
-    slot: '{it.slot}',
+    parent: '{it.parent.name}',
+    slot: '{it.length}',
     'QC seen before': '{it.qc|no|yes}',
   },
   rows: [{ each: ['rows'], label: '{it.name}' }],
 };
 
-const votes: ValuePattern = { cited: { rule: 'hotstuff/vote', digest: '{block.digest}' } };
+const votes: ValuePattern = { cited: { rule: 'hotstuff/vote', digest: '{digest}' } };
 
 const askVote: SituationSpec = {
   on: ['PROPOSE'],
-  when: { view: '{dueView}', 'parent.isPlaced': true, 'block.isPlaced': false },
-  unless: [{ collector: '{self}' }, { 'state.hasLaterTimeout': true }],
+  when: { view: '{dueView}', 'certified.block.isPlaced': true, 'message.block.isPlaced': false },
+  unless: [{ 'viewAfter.leader': '{self}' }, { laterTimeouts: true }],
   note: VOTE_NOTE,
   facts: {
     view: '{state.view}',
-    'leader of view {view}': '{leader}',
+    'leader of view {view}': '{view.leader.isYou|R{view.leader}|you}',
     ...chainFacts,
     'committed up to': '{state.final.name}',
     'last vote': '{state.voted|none|view {state.voted}}',
@@ -53,7 +77,7 @@ const askVote: SituationSpec = {
   },
   tables: [blocks],
   choices: [
-    { action: 'vote', text: 'Vote for block {block.name}', does: votes },
+    { action: 'vote', text: 'Vote for block {message.name}', does: votes },
     { action: 'refuse', text: 'Do not vote', doesNot: votes },
   ],
   reasons: [
@@ -66,7 +90,7 @@ const askVote: SituationSpec = {
     },
     {
       rule: 'vote',
-      when: { 'parent.digest': '{state.lock.digest}' },
+      when: { 'certified.digest': '{state.lock.digest}' },
       why: 'Its parent is your locked block.',
     },
     { rule: 'vote', why: VIEWS },
@@ -74,7 +98,11 @@ const askVote: SituationSpec = {
 };
 
 /** The paper's Algorithms 3 and 4 differ on a proposal after a gap, and on a lock across one. */
-const bringsDirectQc: ValuePattern = { ...askVote.when, followsParent: true, 'parent.qc': false };
+const bringsDirectQc: ValuePattern = {
+  ...askVote.when,
+  'certified.view': '{view - 1}',
+  'certified.block.qc': false,
+};
 
 const askCommit: SituationSpec = {
   ...askVote,
@@ -83,23 +111,23 @@ const askCommit: SituationSpec = {
   prompt: 'What do you commit?',
   note: CHAIN_NOTE,
   choices: [
-    { action: 'wait', text: 'Commit no new block', does: { 'after.final.slot': '{state.final.slot}' } },
+    { action: 'wait', text: 'Commit no new block', does: { 'after.final.length': '{state.final.length}' } },
     {
       action: 'commit',
       each: ['open'],
       text: 'Commit {it.name} and its ancestors',
-      does: { 'after.final.slot': '{it.slot}' },
+      does: { 'after.final.length': '{it.length}' },
     },
   ],
   reasons: [
-    { rule: 'view-gap', when: { hasThreeOpen: true, committed: false }, why: OPEN_BLOCKS },
+    { rule: 'view-gap', when: { 'open.length': 3, committed: false }, why: OPEN_BLOCKS },
     { rule: 'commit', why: OPEN_BLOCKS },
   ],
   candidate: {
-    slot: 'asked.slot',
+    slot: 'asked.length',
     digest: 'asked.digest',
     name: '{asked.name}',
-    does: { committed: '{asked.slot}' },
+    does: { committed: '{asked.length}' },
   },
 };
 
@@ -107,40 +135,43 @@ const lockOn = { text: 'On {it.name}', does: { 'after.lock.digest': '{it.digest}
 
 const askLock: SituationSpec = {
   ...askVote,
-  when: { ...bringsDirectQc, 'parent.followsParent': true },
+  when: { ...bringsDirectQc, 'grandparent.view': '{view - 2}' },
   prompt: 'On which block are you locked after this message?',
   note: CHAIN_NOTE,
   choices: [
     { ...lockOn, action: 'keep lock', each: ['state.lock'] },
-    { ...lockOn, action: 'lock', each: ['parent', 'grandparent'] },
+    { ...lockOn, action: 'lock', each: ['certified', 'grandparent'] },
   ],
   reasons: [
-    { rule: 'lock', why: 'The message shows the QC for {parent.name}, whose parent is {grandparent.name}.' },
+    {
+      rule: 'lock',
+      why: 'The message shows the QC for {certified.name}, whose parent is {grandparent.name}.',
+    },
   ],
 };
 
 const propose: ChoiceSpec = {
   action: 'propose',
   text: 'Propose a child of {it.name} in view {next}',
-  does: { sent: { type: 'PROPOSE', view: '{next}', 'parent.digest': '{it.digest}' } },
+  does: { sent: { type: 'PROPOSE', view: '{next}', parent: '{it.digest}' } },
 };
 
 const onVote: SituationSpec = {
   on: ['VOTE'],
   // Without a request, our leader rests where the paper's would go on.
-  when: { age: 'current', 'block.isPlaced': true, 'state.waiting': true },
+  when: { age: 'current', 'message.block.isPlaced': true, 'state.waiting': true },
   unless: [
-    { 'state.votes': { isLater: true } },
+    { 'state.votes.view': '> {view}' },
     // In Algorithm 3, a leader's own timer ends the view before its own.
-    { 'state.hasGivenUp': true, hasEnough: false },
+    { 'state.timedOut': '>= {view}', hasEnough: false },
     // Our leader counts only a liar's first vote. Algorithm 4 counts one for each block.
     { hasEnough: true, sent: false },
   ],
   count: {
     of: 'state.votes',
     where: { view: '{view}', digest: '{digest}' },
-    needed: 'state.quorum',
-    what: 'votes for {block.name}',
+    needed: 'quorum',
+    what: 'votes for {message.name}',
   },
   note: LEADER_NOTE,
   facts: leaderFacts,
@@ -151,12 +182,12 @@ const onVote: SituationSpec = {
       rows: [{ label: 'VOTE', of: 'state.votes', where: { view: '{view}' }, text: '{it.name}' }],
     },
   ],
-  choices: [wait, { ...propose, each: ['block', 'state.high'] }],
+  choices: [wait, { ...propose, each: ['message', 'highest'] }],
   reasons: [{ rule: 'certify', why: '{counted}' }],
 };
 
 const timeouts = { of: 'state.timeouts', where: { view: '{view}' } };
-const inNewestView: ValuePattern = { age: 'current', 'state.hasLaterTimeout': false };
+const inNewestView: ValuePattern = { age: 'current', laterTimeouts: false };
 /** After a restart, a replica may have given up without holding its own TIMEOUT. It is not asked then. */
 const afterOwnTimeout: ValuePattern = {
   ...inNewestView,
@@ -165,8 +196,8 @@ const afterOwnTimeout: ValuePattern = {
 
 const askJoin: SituationSpec = {
   on: ['TIMEOUT'],
-  when: { ...inNewestView, 'state.hasGivenUp': false },
-  count: { ...timeouts, needed: 'state.weakQuorum', what: 'TIMEOUTs' },
+  when: { ...inNewestView, 'state.timedOut': '< {view}' },
+  count: { ...timeouts, needed: 'weakQuorum', what: 'TIMEOUTs' },
   note: PACEMAKER_NOTE,
   facts: viewFacts,
   tables: [
@@ -190,8 +221,8 @@ const askJoin: SituationSpec = {
 const askEnter: SituationSpec = {
   ...askJoin,
   when: afterOwnTimeout,
-  unless: [{ 'state.nextLeader': 'you' }],
-  count: { ...timeouts, needed: 'state.quorum', what: 'TIMEOUTs' },
+  unless: [{ 'next.leader': '{self}' }],
+  count: { ...timeouts, needed: 'quorum', what: 'TIMEOUTs' },
   choices: [
     wait,
     {
@@ -205,8 +236,8 @@ const askEnter: SituationSpec = {
 
 const askLead: SituationSpec = {
   ...askEnter,
-  when: { ...afterOwnTimeout, state: { nextLeader: 'you', waiting: true } },
-  unless: [{ 'block.isPlaced': false }, { 'state.high.isPlaced': false }],
+  when: { ...afterOwnTimeout, 'next.leader': '{self}', 'state.waiting': true },
+  unless: [{ 'certified.block.isPlaced': false }, { 'highest.block.isPlaced': false }],
   note: 'As in DiemBFT, it takes a quorum of TIMEOUTs to end a view. You propose as in Algorithm 3.',
   facts: leaderFacts,
   tables: [...askJoin.tables, blocks],
@@ -219,14 +250,14 @@ const askLead: SituationSpec = {
       rule: 'highest-qc',
       when: { hasEnough: true },
       why:
-        'A quorum has given up. Your highest QC is of view {state.high.view}, ' +
-        'and that in the message is of view {block.view}.',
+        'A quorum has given up. Your highest QC is of view {highest.view}, ' +
+        'and that in the message is of view {certified.view}.',
     },
     ...askEnter.reasons,
   ],
 };
 
-export const practice: PackPractice<CertifiedState> = {
+export const practice: PackPractice = {
   rules,
   runs: {
     replicas: [4, 4, 4, 7],
@@ -237,13 +268,13 @@ export const practice: PackPractice<CertifiedState> = {
   },
   timers: ['view'],
   messages: {
-    PROPOSE: { text: 'view {view}, block {block.name}, with the QC for its parent {parent.name}' },
-    VOTE: { text: 'view {view}, for {block.name}' },
-    TIMEOUT: { text: 'view {view}, with the QC for {block.name}' },
+    PROPOSE: { text: 'view {view}, block {message.name}, with the QC for its parent {certified.name}' },
+    VOTE: { text: 'view {view}, for {message.name}' },
+    TIMEOUT: { text: 'view {view}, with the QC for {certified.name}' },
   },
   viewField: { message: 'view', state: 'view' },
   // A block that waits for its parent can set off steps that do not follow from what is shown.
   unless: [{ 'state.orphans': true }],
   situations: [askVote, askCommit, askLock, onVote, askJoin, askEnter, askLead],
-  reader,
+  lookups,
 };

@@ -5,14 +5,13 @@
 import { wait } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
+  Lookups,
   SituationSpec,
   TableRowSpec,
   TableSpec,
   ValuePattern,
 } from '../../../core/kernel/practice/tables.ts';
 import { digestOf } from '../messages.ts';
-import type { PaxosState } from '../state.ts';
-import { reader } from './reader.ts';
 import { rules } from './rules.ts';
 
 /** The paper lets a replica ignore any message. */
@@ -23,11 +22,26 @@ const HIGHEST =
   'A majority has promised. ' +
   'The highest report for slot {slot} is {highest.digest}, of ballot {highest.view}.';
 
+const lookups: Lookups = {
+  wanted: { is: 'state.waiting[0].digest' },
+  held: [
+    { when: { type: 'PREPARE' }, of: ['state.accepted.members'], where: { slot: '>= {first}' }, first: true },
+    { is: 'state.accepted[slot]' },
+  ],
+  open: { is: 'state.open[slot]' },
+  proposal: { is: 'open.proposal' },
+  // A PROMISE does not name its slots. Only the proposer of its ballot knows them.
+  slots: [
+    { when: { age: 'current', 'state.role': 'proposer' }, text: 'from slot {state.executed + 1} on' },
+    { text: 'in the slots of that PREPARE' },
+  ],
+};
+
 const proposals: TableRowSpec = { label: 'value', value: 'it.digest', text: 'ballot {it.ballot}' };
 const accepted: TableSpec = {
   title: 'You have accepted',
   columns: 'slot',
-  rows: [{ ...proposals, of: 'state.accepted' }],
+  rows: [{ ...proposals, of: 'state.accepted.members' }],
 };
 
 /** §2.2 lets an acceptor answer a lower PREPARE. So each choice says what becomes of the promise. */
@@ -90,19 +104,19 @@ const adopts: ValuePattern = { cited: { rule: 'paxos/adopt', slot: '{slot}' } };
 
 const onPromise: SituationSpec = {
   on: ['PROMISE'],
-  when: { state: { role: 'proposer', wanted: true } },
-  reports: { of: ['state.reported', 'accepted'], afterSlot: 'state.executed' },
+  when: { wanted: true, 'state.role': 'proposer' },
+  reports: { of: ['state.reported.members', 'accepted'], afterSlot: 'state.executed' },
   count: {
     of: 'state.promisers',
     senderIf: { age: 'current' },
-    needed: 'state.quorums.promises',
+    needed: 'quorum',
     what: 'promises for ballot {state.promised}',
   },
   note: NOTE,
   facts: {
     'your ballot': '{state.promised}',
     quorum: '{needed}',
-    'your client asks for': { value: 'state.wanted' },
+    'your client asks for': { value: 'wanted' },
   },
   tables: [
     {
@@ -114,7 +128,7 @@ const onPromise: SituationSpec = {
       title: 'Their highest reports',
       columns: 'slot',
       askedSlot: 'slot',
-      rows: [{ ...proposals, of: 'state.reported' }],
+      rows: [{ ...proposals, of: 'state.reported.members' }],
     },
   ],
   choices: [
@@ -127,10 +141,10 @@ const onPromise: SituationSpec = {
     },
     {
       action: 'adopt',
-      each: ['reported', 'state.wanted'],
+      each: ['reported', 'wanted'],
       text: 'Lead: the reports force {it} in slot {slot}',
       does: { ...adopts, sent: { type: 'ACCEPT', slot: '{slot}', digest: '{it}' } },
-      bug: { name: 'reports-ignored', when: { hasEnough: true, highest: true, it: '{state.wanted}' } },
+      bug: { name: 'reports-ignored', when: { hasEnough: true, highest: true, it: '{wanted}' } },
     },
   ],
   reasons: [
@@ -145,11 +159,11 @@ const chooses: ValuePattern = { cited: { rule: 'paxos/chosen', slot: '{slot}' } 
 
 const onAccepted: SituationSpec = {
   on: ['ACCEPTED'],
-  when: { 'proposal.request': true, learned: false },
+  when: { 'proposal.request': true, 'state.learned[slot]': false },
   count: {
     of: 'open.acceptors',
     senderIf: { age: 'current' },
-    needed: 'state.quorums.acceptances',
+    needed: 'quorum',
     what: 'acceptances in ballot {state.promised}',
   },
   note: NOTE,
@@ -166,7 +180,7 @@ const onAccepted: SituationSpec = {
   candidate: { slot: 'slot', digest: 'proposal.digest', does: chooses },
 };
 
-export const practice: PackPractice<PaxosState> = {
+export const practice: PackPractice = {
   rules,
   runs: {
     replicas: [3, 5, 5],
@@ -179,7 +193,7 @@ export const practice: PackPractice<PaxosState> = {
   messages: {
     PREPARE: { text: 'ballot {ballot}, from slot {first} on' },
     PROMISE: {
-      text: 'ballot {ballot}{isEmpty||, nothing accepted {slots}}',
+      text: 'ballot {ballot}{accepted|, nothing accepted {slots}|}',
       table: {
         title: 'It reports',
         when: { accepted: true },
@@ -194,5 +208,5 @@ export const practice: PackPractice<PaxosState> = {
   emptyValue: { digest: digestOf({ request: null }), name: 'no-op' },
   unless: [{ 'state.deleted': true }],
   situations: [onPrepare, onAccept, onPromise, onAccepted],
-  reader,
+  lookups,
 };

@@ -4,6 +4,7 @@ import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ContentSpec,
   CountSpec,
+  Lookups,
   ReasonSpec,
   SituationSpec,
   TableRowSpec,
@@ -11,22 +12,36 @@ import type {
   ValuePattern,
 } from '../../../core/kernel/practice/tables.ts';
 import { nullDigest } from '../messages.ts';
-import type { PbftState } from '../state.ts';
-import { reader } from './reader.ts';
 import { rules } from './rules.ts';
 
 const LEADER_VOTE_NOTE = 'The PRE-PREPARE counts as the leader’s vote to prepare.';
 const NEWEST = 'The newest report for slot {slot} is {highest.digest}, of view {highest.view}.';
-const FLAW =
-  'Its VIEW-CHANGEs demand {flaw.due|nothing} for slot {flaw.slot}, but it proposes {flaw.found|nothing}.';
+
+const lookups: Lookups = {
+  leader: { is: 'state.view.leader' },
+  mode: { is: 'state.mode.phase.view.active' },
+  viewName: [{ when: { mode: 'normal' }, text: 'view' }, { text: 'changing to view' }],
+  // A timer names no slot. It is about the first open one.
+  slot: { is: 'open.slot' },
+  open: { of: ['state.slots.members'], where: { request: true, certificate: false }, first: true },
+  entry: { of: ['state.slots.members'], where: { slot: '{slot}' }, first: true },
+  // The value of the message stands for the proposal while the replica has none.
+  proposed: { of: ['entry.proposal.digest', 'digest'], first: true },
+  prepares: { is: 'entry.prepares.votes' },
+  commits: { is: 'entry.commits.votes' },
+  ownCommit: { of: ['commits'], where: { replica: '{self}', digest: '{digest}' } },
+  held: { of: ['state.changes'], where: { view: '{view}' } },
+  ofOthers: { of: ['state.changes'], where: { replica: '!= {from}' } },
+  later: { of: ['ofOthers', 'message'], where: { view: '> {state.view}' }, sortBy: 'replica' },
+};
 
 const facts = {
-  '{state.isActive|changing to view|view}': '{state.view}',
-  leader: '{state.leader}',
-  quorum: '{state.quorum}',
+  '{viewName}': '{state.view}',
+  leader: '{leader.isYou|R{leader}|you}',
+  quorum: '{quorum}',
 };
 const votes: TableSpec = {
-  title: 'Slot {slot} in view {entry.view}',
+  title: 'Slot {slot} in view {entry|{state.view}|{entry.view}}',
   columns: 'replica',
   rows: [
     { label: 'PRE-PREPARE', of: 'entry.proposal', value: 'it.digest' },
@@ -36,8 +51,8 @@ const votes: TableSpec = {
 };
 const reports: TableRowSpec = {
   each: ['changes'],
-  label: '{it.isOther|you report|R{it.replica} reports}',
-  of: 'it.reports',
+  label: '{it.replica.isYou|R{it.replica} reports|you report}',
+  of: 'it.prepared.proposal',
   value: 'it.digest',
   text: 'view {it.view}',
 };
@@ -47,17 +62,17 @@ const ownVote: ValuePattern = { replica: '{self}', slot: '{slot}', digest: '{it}
 const secondVoteMatches: ValuePattern = { 'after.evidence.second': { slot: '{slot}', digest: '{proposed}' } };
 
 const phase: Omit<SituationSpec, 'on' | 'reasons'> = {
-  when: { isInWindow: true, 'entry.certificate': false },
+  when: { slot: '<= {options.windowSlots}', 'entry.certificate': false },
   unless: [
     { age: 'later' },
-    { age: 'current', 'state.isActive': false },
-    { 'entry.proposal': true, isPrePrepared: false },
+    { age: 'current', mode: 'changing' },
+    { entry: { 'proposal.digest': '!= {empty}', request: false } },
     { type: 'PRE-PREPARE', 'entry.proposal.digest': '{digest}' },
     secondVoteMatches,
     // A quorum of COMMITs proves a decision even to a replica that is not prepared, so deciding is no
     // mistake.
-    { hasCommitQuorum: true },
-    { type: 'COMMIT', hasEnough: true, isPrepared: false },
+    { 'entry.commits.groups.count': '>= {quorum}' },
+    { type: 'COMMIT', hasEnough: true, ownCommit: false },
     { type: 'COMMIT', hasEnough: true, age: 'earlier' },
   ],
   note: `The slot is in your window. ${LEADER_VOTE_NOTE} “Decide” means committed-local.`,
@@ -69,7 +84,7 @@ const phase: Omit<SituationSpec, 'on' | 'reasons'> = {
     {
       action: 'PREPARE',
       each: ['digest', 'proposed'],
-      unless: [{ 'state.leader': 'you' }, { prepares: ownVote }],
+      unless: [{ leader: '{self}' }, { prepares: ownVote }],
       text: 'Send PREPARE for {it}',
       rule: 'prepare',
       does: { sent: { type: 'PREPARE', ...ownVote } },
@@ -87,7 +102,7 @@ const phase: Omit<SituationSpec, 'on' | 'reasons'> = {
       each: ['digest', 'proposed'],
       text: 'Decide {it} in slot {slot}',
       rule: 'committed',
-      does: { 'after.decided': { slot: '{slot}', digest: '{it}' } },
+      does: { 'after.slots.members.certificate': { slot: '{slot}', digest: '{it}' } },
       bug: { name: 'no-commit-phase', when: { commits: ownVote } },
     },
   ],
@@ -107,7 +122,7 @@ const notProposed = {
 const matchingPrepares: CountSpec = {
   of: 'prepares',
   where: { digest: '{proposed}' },
-  needed: 'state.preparesNeeded',
+  needed: 'quorum - 1',
   what: 'PREPAREs for {proposed|}',
 };
 
@@ -134,7 +149,7 @@ const onPrepare: SituationSpec = {
     oldView,
     {
       rule: 'one-vote',
-      when: { from: '{leader}' },
+      when: { from: '{view.leader}' },
       why: 'R{from} is the leader, so its PREPARE adds nothing.',
       forbids: ['COMMIT'],
     },
@@ -155,7 +170,7 @@ const onCommit: SituationSpec = {
   count: {
     of: 'commits',
     where: { digest: '{digest}' },
-    needed: 'state.quorum',
+    needed: 'quorum',
     what: 'COMMITs for {digest}',
   },
   reasons: [
@@ -168,17 +183,17 @@ const onCommit: SituationSpec = {
     when: { age: 'current', 'entry.request': true },
     slot: 'slot',
     digest: 'digest',
-    does: { 'after.decided': { slot: '{slot}', digest: '{digest}' } },
+    does: { 'after.slots.members.certificate': { slot: '{slot}', digest: '{digest}' } },
   },
 };
 
-const reportsSlot: ValuePattern = { sent: { type: 'VIEW-CHANGE', 'changes.reports.slot': '{slot}' } };
+const reportsSlot: ValuePattern = { sent: { type: 'VIEW-CHANGE', 'prepared.proposal.slot': '{slot}' } };
 
 const onTimer: SituationSpec = {
   on: ['request'],
   // The learner sees only the votes of this view.
-  when: { 'open.proposal': true, preparedIn: '{state.view}' },
-  unless: [{ 'state.leader': 'you' }, secondVoteMatches],
+  when: { 'open.proposal': true },
+  unless: [{ 'open.prepared.proposal.view': '!= {state.view}' }, { leader: '{self}' }, secondVoteMatches],
   count: matchingPrepares,
   note: LEADER_VOTE_NOTE,
   facts,
@@ -198,15 +213,17 @@ const onTimer: SituationSpec = {
   ],
 };
 
+const outdated: ValuePattern = { 'state.changes[from].view': '> {view}' };
+
 /**
  * Our replica keeps only the newest VIEW-CHANGE of each sender. §4.5.2 also allows the view of an older one,
  * so no lower view is offered.
  */
 const onViewChange: SituationSpec = {
   on: ['VIEW-CHANGE'],
-  when: { age: 'later', isOutdated: false },
-  unless: [{ leader: '{self}' }],
-  count: { of: 'later', needed: 'state.weakQuorum', what: 'replicas that want a later view' },
+  when: { age: 'later' },
+  unless: [outdated, { 'view.leader': '{self}' }],
+  count: { of: 'later', needed: 'weakQuorum', what: 'replicas that want a later view' },
   facts,
   tables: [
     {
@@ -229,11 +246,11 @@ const onViewChange: SituationSpec = {
 
 const onViewChangeAsLeader: SituationSpec = {
   on: ['VIEW-CHANGE'],
-  when: { age: 'current', isOutdated: false, state: { leader: 'you', isActive: false } },
+  when: { age: 'current', leader: '{self}', mode: 'changing' },
   // A later VIEW-CHANGE may have replaced one that would complete the quorum of §4.4.
-  unless: [{ hasEnough: false, later: true }],
-  reports: { of: ['held.reports', 'changes.reports'] },
-  count: { of: 'held', needed: 'state.quorum', what: 'VIEW-CHANGEs' },
+  unless: [{ hasEnough: false, later: true }, outdated],
+  reports: { of: ['held.prepared.proposal', 'prepared.proposal'] },
+  count: { of: 'held', needed: 'quorum', what: 'VIEW-CHANGEs' },
   facts,
   tables: [
     {
@@ -275,7 +292,7 @@ const entersView: ValuePattern = { cited: { rule: 'pbft/new-view', view: '{view}
 
 const onNewView: SituationSpec = {
   on: ['NEW-VIEW'],
-  unless: [{ age: 'earlier' }, { age: 'current', 'state.isActive': true }],
+  unless: [{ age: 'earlier' }, { age: 'current', mode: 'normal' }],
   facts,
   tables: [],
   choices: [
@@ -288,15 +305,27 @@ const onNewView: SituationSpec = {
       when: { 'refused.why': 'new-view-too-small' },
       why: 'It holds {refused.found} VIEW-CHANGEs, and needs {refused.needed}.',
     },
-    { rule: 'false-new-view', when: { 'refused.why': 'new-view-wrong-proposals' }, why: FLAW },
-    { rule: 'false-new-view', when: { 'refused.why': 'new-view-wrong-proposal' }, why: FLAW },
+    {
+      rule: 'false-new-view',
+      when: { 'refused.why': 'new-view-wrong-proposals' },
+      why:
+        'Its VIEW-CHANGEs demand {refused.needed|nothing|one value for each slot up to {refused.needed}}, ' +
+        'but it proposes {proposals.digest|nothing}.',
+    },
+    {
+      rule: 'false-new-view',
+      when: { 'refused.why': 'new-view-wrong-proposal' },
+      why:
+        'Its VIEW-CHANGEs demand {refused.expected} for slot {refused.slot}, ' +
+        'but it proposes {proposals[refused.slot - 1].digest}.',
+    },
     { rule: 'new-view', why: 'It holds a quorum of VIEW-CHANGEs, and it proposes exactly what they demand.' },
   ],
 };
 
 const vote: ContentSpec = { value: 'digest', text: 'view {view}, slot {slot}' };
 
-export const practice: PackPractice<PbftState> = {
+export const practice: PackPractice = {
   rules,
   runs: {
     replicas: [4, 4, 4, 7],
@@ -319,10 +348,15 @@ export const practice: PackPractice<PbftState> = {
     COMMIT: vote,
     'VIEW-CHANGE': {
       text: 'to view {view}{prepared|, nothing prepared|}',
-      table: { title: 'Its report', when: { prepared: true }, columns: 'slot', rows: [reports] },
+      table: {
+        title: 'Its report',
+        when: { prepared: true },
+        columns: 'slot',
+        rows: [{ ...reports, each: ['message'] }],
+      },
     },
     'NEW-VIEW': {
-      text: 'view {view}, which R{leader} leads',
+      text: 'view {view}, which R{view.leader} leads',
       table: {
         title: 'Its VIEW-CHANGEs and proposals',
         columns: 'slot',
@@ -334,5 +368,5 @@ export const practice: PackPractice<PbftState> = {
   emptyValue: { digest: nullDigest, name: 'no-op' },
   unless: [{ 'state.stable.slot': true }],
   situations: [onPrePrepare, onPrepare, onCommit, onTimer, onViewChange, onViewChangeAsLeader, onNewView],
-  reader,
+  lookups,
 };

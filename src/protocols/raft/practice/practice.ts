@@ -3,6 +3,7 @@ import { wait } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ChoiceSpec,
+  Lookups,
   ReasonSpec,
   SituationSpec,
   TableRowSpec,
@@ -10,20 +11,39 @@ import type {
   ValuePattern,
 } from '../../../core/kernel/practice/tables.ts';
 import { digestOf } from '../messages.ts';
-import type { RaftState } from '../state.ts';
-import { reader } from './reader.ts';
 import { rules } from './rules.ts';
 
 const TERMS = 'The message is of term {term}, and you are in term {state.currentTerm}.';
 const LAST_ENTRY = '{lastSlot|none|slot {lastSlot} of term {lastTerm}}';
-const OWN_LAST_ENTRY = '{state.lastSlot|none|slot {state.lastSlot} of term {state.lastTerm}}';
+const OWN_LAST_ENTRY = '{log.length|none|slot {log.length} of term {state.log.last.term}}';
 const LOGS = `Its last entry: ${LAST_ENTRY}. Yours: ${OWN_LAST_ENTRY}.`;
 const APPEND =
   'term {term}, commit index {commit}, previous entry: {prevSlot|none|slot {prevSlot} of term {prevTerm}}';
 const ANSWER = 'term {term}, {ok|refused|matches up to slot {slot}}';
 
-const entries: TableRowSpec = { label: 'entry', value: 'it.digest', text: 'term {it.term}' };
-const log: TableSpec = { title: 'Your log', columns: 'slot', rows: [{ ...entries, of: 'state.log' }] };
+const lookups: Lookups = {
+  log: { numbered: 'state.log', by: 'slot', from: '1' },
+  offered: { numbered: 'entries', by: 'slot', from: 'prevSlot + 1' },
+  conflict: { of: ['offered'], where: { 'value.term': '!= {state.log[it.slot - 1].term}' }, first: true },
+  uncommitted: { of: ['log'], where: { slot: '> {state.commitIndex}' } },
+  // After a refusal, the question is about the leader's last slot.
+  askedSlot: [
+    { when: { type: 'HEARTBEAT' }, is: 'prevSlot' },
+    { when: { ok: true }, is: 'slot' },
+    { is: 'log.length' },
+  ],
+  open: { of: ['uncommitted'], where: { slot: '{askedSlot}' }, first: true },
+  matched: { numbered: 'state.matchIndex', by: 'replica', from: '0' },
+  othersWithSlot: { of: ['matched'], where: { value: '>= {askedSlot}' } },
+  allWithSlot: { of: ['self', 'othersWithSlot'] },
+  votedName: {
+    when: { 'state.votedFor': '>= 0' },
+    text: '{state.votedFor.isYou|R{state.votedFor}|yourself}',
+  },
+};
+
+const entries: TableRowSpec = { label: 'entry', value: 'it.value.digest', text: 'term {it.value.term}' };
+const log: TableSpec = { title: 'Your log', columns: 'slot', rows: [{ ...entries, of: 'log' }] };
 
 const shown = {
   // §6 adds that a server ignores a candidate while it hears a leader.
@@ -31,7 +51,7 @@ const shown = {
   facts: {
     role: '{state.role}',
     term: '{state.currentTerm}',
-    'voted for': '{state.votedName|nobody}',
+    'voted for': '{votedName|nobody}',
     'commit index': '{state.commitIndex}',
   },
   tables: [log],
@@ -86,9 +106,9 @@ const onRequestVote: SituationSpec = {
     oldTerm,
     {
       rule: 'one-vote',
-      when: { age: 'current', 'state.votedName': true },
+      when: { age: 'current', votedName: true },
       unless: [{ 'state.votedFor': '{from}' }],
-      why: 'You have voted for {state.votedName} in term {term}.',
+      why: 'You have voted for {votedName} in term {term}.',
     },
     { rule: 'old-log', when: { 'refused.why': 'log-behind' }, why: LOGS },
     { rule: 'vote', why: `Nobody else has your vote of term {term}. ${LOGS}` },
@@ -108,10 +128,10 @@ const onEntries: SituationSpec = {
     { action: 'refuse', text: 'Answer no', doesNot: { sent: { type: 'APPENDED', ok: true } } },
     {
       action: 'accept',
-      each: ['lastSlot', 'state.lastSlot', 'bothLengths'],
+      each: ['offered.last.slot', 'log.length', 'log.length + entries.length'],
       unless: [{ it: 0 }],
       text: 'Answer yes; your log then ends at slot {it}',
-      does: { sent: { type: 'APPENDED', ok: true }, 'after.lastSlot': '{it}' },
+      does: { sent: { type: 'APPENDED', ok: true }, 'after.log.length': '{it}' },
     },
   ],
   reasons: [
@@ -121,31 +141,32 @@ const onEntries: SituationSpec = {
       rule: 'conflict',
       // A conflict deletes the end of the log.
       when: { 'state.log': true },
-      unless: [{ 'after.log': { slot: '{state.lastSlot}', term: '{state.lastTerm}' } }],
+      unless: [{ 'after.log[log.length - 1].term': '{state.log.last.term}' }],
       why: 'Your entry in slot {conflict.slot} has another term than the leader’s.',
     },
     {
       rule: 'late-entries',
-      unless: [{ 'after.lastSlot': '{lastSlot}' }],
+      unless: [{ 'after.log.length': '{offered.last.slot}' }],
       why: 'You hold all of these entries already, with the same terms.',
     },
     { rule: 'log-check', why: 'The entries fit your log, and none conflicts with one of yours.' },
   ],
 };
 
-const candidate = { slot: 'open.slot', digest: 'open.digest', does: { committed: '{open.slot}' } };
+const candidate = { slot: 'open.slot', digest: 'open.value.digest', does: { committed: '{open.slot}' } };
 
 const onHeartbeat: SituationSpec = {
   ...shown,
   on: ['HEARTBEAT'],
-  when: { 'state.lastOpen': true, isBehindCommit: false },
+  when: { uncommitted: true, prevSlot: '>= {state.commitIndex}' },
   // An entry of the leader's own term is known to match, so committing it would be no mistake.
-  unless: [{ commitsUncompared: true, 'state.lastTerm': '{term}' }],
+  unless: [{ commit: '> {prevSlot}', 'log.length': '> {prevSlot}', 'state.log.last.term': '{term}' }],
   choices: [
     { action: 'refuse', text: 'Answer no', doesNot: { sent: { type: 'HEARTBEAT-REPLY', ok: true } } },
     {
       action: 'accept',
-      each: ['state.commitIndex', 'prevSlot', 'higherCommit', 'state.lastSlot'],
+      each: ['state.commitIndex', 'prevSlot', 'commit', 'log.length'],
+      when: { it: '>= {state.commitIndex}' },
       text: 'Answer yes; your commit index then is {it}',
       does: { sent: { type: 'HEARTBEAT-REPLY', ok: true }, 'after.commitIndex': '{it}' },
     },
@@ -168,13 +189,13 @@ const follow: ChoiceSpec = {
   does: { 'after.role': 'follower' },
 };
 const leads: ValuePattern = { 'after.role': 'leader' };
-const keepsEntry: ValuePattern = { 'after.log': { slot: '{asked}', term: '{state.lastTerm}' } };
+const keepsEntry: ValuePattern = { 'after.log[asked - 1].term': '{state.log.last.term}' };
 
 const onVote: SituationSpec = {
   ...shown,
   on: ['VOTE'],
-  when: { state: { role: 'candidate', lastOpen: false } },
-  count: { of: 'state.votes', senderIf: { granted: true }, needed: 'state.majority', what: 'votes' },
+  when: { uncommitted: false, 'state.role': 'candidate' },
+  count: { of: 'state.votes', senderIf: { granted: true }, needed: 'quorum', what: 'votes' },
   tables: [
     log,
     {
@@ -194,14 +215,14 @@ const onVote: SituationSpec = {
 /** With an open entry at the end of its log, a candidate is asked about that slot and about the next. */
 const onVoteWithOpenEntry: SituationSpec = {
   ...onVote,
-  when: { state: { role: 'candidate', lastOpen: true } },
-  each: ['state.lastSlot', 'state.nextSlot'],
+  when: { uncommitted: true, 'state.role': 'candidate' },
+  each: ['log.length', 'log.length + 1'],
   choices: [
     { ...wait, rule: 'elected' },
     follow,
     {
       action: 'lead',
-      text: 'Lead: slot {asked} must hold {state.lastOpen.digest} of term {state.lastTerm}',
+      text: 'Lead: slot {asked} must hold {state.log.last.digest} of term {state.log.last.term}',
       does: { ...leads, ...keepsEntry },
     },
     {
@@ -215,7 +236,7 @@ const onVoteWithOpenEntry: SituationSpec = {
     {
       rule: 'append-only',
       when: { cited: { rule: 'raft/elected' } },
-      why: '{counted} Slot {state.lastSlot} may be committed, so new entries come after it.',
+      why: '{counted} Slot {log.length} may be committed, so new entries come after it.',
     },
     ...onVote.reasons,
   ],
@@ -225,29 +246,28 @@ const onVoteWithOpenEntry: SituationSpec = {
 const onAnswer: SituationSpec = {
   ...shown,
   on: ['APPENDED', 'HEARTBEAT-REPLY'],
-  when: { 'state.role': 'leader', open: true },
+  when: { open: true, 'state.role': 'leader' },
   // §5.4.2 grants that an old entry on every server could safely be called committed.
   unless: [{ count: '{replicas}' }],
   count: {
-    of: 'logs',
-    where: { hasSlot: true },
+    of: 'allWithSlot',
     senderIf: { ok: true },
-    needed: 'state.majority',
-    what: 'replicas that store slot {slot}',
+    needed: 'quorum',
+    what: 'replicas that store slot {askedSlot}',
   },
   tables: [
     log,
     {
       title: 'Logs that are known to match yours',
       columns: 'replica',
-      rows: [{ label: 'up to slot', of: 'logs', text: '{it.last}' }],
+      rows: [{ label: 'up to slot', of: 'matched', text: '{it.replica.isYou|{it.value|0}|{log.length}}' }],
     },
   ],
   choices: [
     {
       action: 'commit',
-      text: 'Stay leader, and commit up to slot {slot}',
-      does: { ...leads, 'after.commitIndex': '{slot}' },
+      text: 'Stay leader, and commit up to slot {askedSlot}',
+      does: { ...leads, 'after.commitIndex': '{askedSlot}' },
     },
     {
       action: 'wait',
@@ -262,15 +282,15 @@ const onAnswer: SituationSpec = {
     {
       rule: 'old-entry',
       when: { hasEnough: true },
-      unless: [{ 'open.term': '{term}' }],
-      why: 'A majority stores slot {slot}, but its entry is of term {open.term}.',
+      unless: [{ 'open.value.term': '{term}' }],
+      why: 'A majority stores slot {askedSlot}, but its entry is of term {open.value.term}.',
     },
     { rule: 'committed', why: '{counted}' },
   ],
   candidate,
 };
 
-export const practice: PackPractice<RaftState> = {
+export const practice: PackPractice = {
   rules,
   runs: {
     replicas: [3, 5, 5],
@@ -291,8 +311,8 @@ export const practice: PackPractice<RaftState> = {
       table: {
         title: 'Its entries',
         columns: 'slot',
-        firstSlot: 'firstSlot',
-        rows: [{ ...entries, of: 'entries' }],
+        firstSlot: 'prevSlot + 1',
+        rows: [{ ...entries, of: 'offered' }],
       },
     },
     HEARTBEAT: { text: APPEND },
@@ -303,5 +323,5 @@ export const practice: PackPractice<RaftState> = {
   emptyValue: { digest: digestOf({ term: 0, request: null }), name: 'no-op' },
   unless: [{ 'state.base.slot': true }],
   situations: [onTimer, onRequestVote, onEntries, onHeartbeat, onVote, onVoteWithOpenEntry, onAnswer],
-  reader,
+  lookups,
 };

@@ -4,31 +4,49 @@ import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ChoiceSpec,
   CountSpec,
+  Lookups,
   SituationSpec,
   ValuePattern,
 } from '../../../core/kernel/practice/tables.ts';
 import { nil } from '../messages.ts';
-import type { TendermintState } from '../state.ts';
-import { reader } from './reader.ts';
 import { rules } from './rules.ts';
 
-const LOCK = '{state.lock|You have no lock.|You locked {state.lock} in round {state.lockedRound}.}';
+const LOCK = '{lock|You have no lock.|You locked {lock} in round {state.lockedRound}.}';
 const POLKA =
-  'Your count of PREVOTEs for {digest} in round {validRound} is {polkaVotes}, ' +
-  'and a polka has {state.quorum}.';
-const LOCK_AND_POLKA = `${LOCK} {namesPolka|The proposal names no polka.|${POLKA}}`;
+  'Your count of PREVOTEs for {digest} in round {validRound} is {polka.length}, ' +
+  'and a polka has {quorum}.';
+const LOCK_AND_POLKA = `${LOCK} {withPolka|The proposal names no polka.|${POLKA}}`;
+
+const lookups: Lookups = {
+  step: { is: 'state.mode.phase.step.active' },
+  lock: { when: { 'state.lockedValue': '!= {empty}' }, is: 'state.lockedValue' },
+  valid: { when: { 'state.validValue': '!= {empty}' }, is: 'state.validValue' },
+  wanted: { is: 'state.waiting.last.digest' },
+  withPolka: { when: { validRound: '>= 0' }, is: 'message' },
+  polka: { of: ['state.log[validRound].PREVOTE.votes'], where: { digest: '{digest}' } },
+  shownRound: [
+    { when: { type: false }, is: 'state.round' },
+    { when: { type: 'PROPOSAL', withPolka: true, round: '<= {state.round}' }, is: 'validRound' },
+    { is: 'round' },
+  ],
+  held: [
+    { when: { shownRound: '<= {state.round}' }, of: ['state.log[shownRound].members.votes'] },
+    { of: ['state.later'], where: { slot: '{state.h}', round: '{shownRound}' } },
+  ],
+  proposed: { of: ['state.log[shownRound].PROPOSAL.votes.digest'] },
+};
 
 const shown: Pick<SituationSpec, 'facts' | 'tables'> = {
   facts: {
     slot: '{state.h}',
     round: '{state.round}',
-    step: '{state.step}',
-    leader: '{state.leader}',
-    quorum: '{state.quorum}',
-    lock: { value: 'state.lock', text: '{state.lock|none|of round {state.lockedRound}}' },
+    step: '{step}',
+    leader: '{state.round.leader.isYou|R{state.round.leader}|you}',
+    quorum: '{quorum}',
+    lock: { value: 'lock', text: '{lock|none|of round {state.lockedRound}}' },
     'valid value (last polka)': {
-      value: 'state.valid',
-      text: '{state.valid|none|of round {state.validRound}}',
+      value: 'valid',
+      text: '{valid|none|of round {state.validRound}}',
     },
   },
   tables: [
@@ -78,7 +96,7 @@ const inThisRound: ValuePattern = { slot: '{state.h}', age: 'current' };
 const equalVotes: CountSpec = {
   of: 'held',
   where: { type: '{type}', digest: '{digest}' },
-  needed: 'state.quorum',
+  needed: 'quorum',
   what: '{type}s for {digest}',
 };
 const notProposed = {
@@ -90,11 +108,13 @@ const notProposed = {
 const onProposal: SituationSpec = {
   ...shown,
   on: ['PROPOSAL'],
-  when: { ...inThisRound, isValid: true, state: { step: 'propose', proposal: false } },
-  choices: [wait, { ...prevote, each: ['digest', 'state.lock'] }, prevoteNil],
+  when: { ...inThisRound, step: 'propose', 'state.log[round].PROPOSAL.votes': false },
+  // The learner does not see which requests were executed before.
+  unless: [{ 'request.timestamp': '<= {state.replies[request.client].timestamp}' }],
+  choices: [wait, { ...prevote, each: ['digest', 'lock'] }, prevoteNil],
   reasons: [
     { rule: 'lock-holds', when: { cited: { rule: 'tendermint/prevote-nil' } }, why: LOCK_AND_POLKA },
-    { rule: 'check-polka', when: { namesPolka: true }, why: LOCK_AND_POLKA },
+    { rule: 'check-polka', when: { withPolka: true }, why: LOCK_AND_POLKA },
     { rule: 'prevote', why: LOCK_AND_POLKA },
   ],
 };
@@ -102,7 +122,7 @@ const onProposal: SituationSpec = {
 const onPrevote: SituationSpec = {
   ...shown,
   on: ['PREVOTE'],
-  when: { ...inThisRound, 'state.step': 'prevote' },
+  when: { ...inThisRound, step: 'prevote' },
   unless: [{ round: '{state.validRound}' }],
   count: equalVotes,
   choices: [
@@ -120,7 +140,7 @@ const onPrevote: SituationSpec = {
 
 const onLatePrevote: SituationSpec = {
   ...onPrevote,
-  when: { ...inThisRound, 'state.step': 'precommit' },
+  when: { ...inThisRound, step: 'precommit' },
   unless: [{ round: '{state.validRound}' }, { digest: nil }],
   choices: [
     wait,
@@ -166,28 +186,28 @@ const onLaterRound: SituationSpec = {
   ...shown,
   on: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'],
   when: { slot: '{state.h}', age: 'later' },
-  count: { of: 'held', needed: 'state.weakQuorum', what: 'replicas in round {round}' },
+  count: { of: 'held', needed: 'weakQuorum', what: 'replicas in round {round}' },
   choices: [wait, { ...startRound, each: ['next', 'round'] }],
   reasons: [{ rule: 'skip', why: '{counted}' }],
 };
 
-const leadsNext: ValuePattern = { timer: 'timeoutPrecommit', nextLeader: 'you' };
+const leadsNext: ValuePattern = { timer: 'timeoutPrecommit', 'next.leader': '{self}' };
 
 const onTimer: SituationSpec = {
   ...shown,
   on: ['timeoutPropose', 'timeoutPrevote', 'timeoutPrecommit'],
   // Our replica waits for the polka of the first proposal, where the paper's may prevote the second.
-  unless: [leadsNext, { 'state.step': 'propose', hasTwoProposals: true }],
-  facts: { ...shown.facts, 'next leader': '{nextLeader}' },
+  unless: [leadsNext, { step: 'propose', 'proposed.length': '> 1' }],
+  facts: { ...shown.facts, 'next leader': '{next.leader.isYou|R{next.leader}|you}' },
   choices: [
     wait,
     startRound,
-    { ...prevoteNil, when: { 'state.step': 'propose' } },
-    { ...prevote, when: { 'state.step': 'propose' }, each: ['state.lock', 'proposed'] },
-    { ...precommitNil, when: { 'state.step': 'prevote' } },
-    { ...precommit, when: { 'state.step': 'prevote' }, each: ['state.lock', 'proposed'] },
+    { ...prevoteNil, when: { step: 'propose' } },
+    { ...prevote, when: { step: 'propose' }, each: ['lock', 'proposed'] },
+    { ...precommitNil, when: { step: 'prevote' } },
+    { ...precommit, when: { step: 'prevote' }, each: ['lock', 'proposed'] },
   ],
-  reasons: [{ rule: 'timeout', why: 'You are in the {state.step} step, and {timer} has run out.' }],
+  reasons: [{ rule: 'timeout', why: 'You are in the {step} step, and {timer} has run out.' }],
 };
 
 const onTimerAsLeader: SituationSpec = {
@@ -200,27 +220,27 @@ const onTimerAsLeader: SituationSpec = {
     {
       action: 'propose freely',
       text: 'Lead round {next}: you may propose any value',
-      does: { sent: { type: 'PROPOSAL', round: '{next}', namesPolka: false } },
+      does: { sent: { type: 'PROPOSAL', round: '{next}', validRound: -1 } },
     },
     {
       action: 'propose again',
-      each: ['state.valid', 'state.lock', 'wanted', 'proposed'],
+      each: ['valid', 'lock', 'wanted', 'proposed'],
       text: 'Lead round {next}: you must propose {it}',
-      does: { sent: { type: 'PROPOSAL', round: '{next}', namesPolka: true, digest: '{it}' } },
+      does: { sent: { type: 'PROPOSAL', round: '{next}', validRound: '>= 0', digest: '{it}' } },
       bug: { name: 'new-value-always', when: { rule: 'valid-value', it: '{wanted}' } },
     },
   ],
   reasons: [
     {
       rule: 'valid-value',
-      when: { 'state.valid': true },
-      why: '{state.valid} had a polka in round {state.validRound}, so others may be locked.',
+      when: { valid: true },
+      why: '{valid} had a polka in round {state.validRound}, so others may be locked.',
     },
     { rule: 'free', why: 'You have no valid value in this slot.' },
   ],
 };
 
-export const practice: PackPractice<TendermintState> = {
+export const practice: PackPractice = {
   rules,
   runs: {
     replicas: [4, 4, 4, 7],
@@ -245,7 +265,7 @@ export const practice: PackPractice<TendermintState> = {
   messages: {
     PROPOSAL: {
       value: 'digest',
-      text: 'slot {slot}, round {round}, {namesPolka|as a new value|valid round {validRound}}',
+      text: 'slot {slot}, round {round}, {withPolka|as a new value|valid round {validRound}}',
     },
     PREVOTE: { value: 'digest', text: 'slot {slot}, round {round}' },
     PRECOMMIT: { value: 'digest', text: 'slot {slot}, round {round}' },
@@ -253,5 +273,5 @@ export const practice: PackPractice<TendermintState> = {
   viewField: { message: 'round', state: 'round' },
   emptyValue: { digest: nil, name: 'nil' },
   situations: [onProposal, onPrevote, onLatePrevote, onPrecommit, onLaterRound, onTimer, onTimerAsLeader],
-  reader,
+  lookups,
 };
