@@ -47,7 +47,7 @@ test.each([
   ['votes.last.view - votes.length + 10', 11],
   ['votes[self + 1].view - 1', 2],
   ['votes[self - 1].view', null],
-  ['lock.view', null],
+  ['lock.view + 1', null],
 ])('the path %s reads %j', (path, expected) => {
   expect(readPath(values, path)).toEqual(expected);
 });
@@ -69,7 +69,7 @@ test.each([
   [{ of: ['votes'], where: { view: '< {it.replica}' }, first: true }, null],
   [{ of: ['votes.last', 'lock', 'votes'], sortBy: 'view', text: 'R{it.replica}' }, ['R0', 'R1']],
   [
-    { numbered: 'votes.view', by: 'slot', from: 'self + 5' },
+    { numbered: 'votes.view', by: 'slot', startAt: 'self + 5' },
     [
       { slot: 5, value: 2 },
       { slot: 6, value: 3 },
@@ -81,6 +81,10 @@ test.each([
   const declared = withLookups(values, { found });
   expect(readPath(declared, 'found')).toEqual(expected);
   expect(() => readPath(declared, 'fuond')).toThrow('fuond');
+});
+
+test.each(['{self-1}', '{2 * self}', '>{self}', '!= self'])('the pattern %s is an error', (pattern) => {
+  expect(() => matchesPattern(values, pattern, 1)).toThrow('self');
 });
 
 /** Finds a moment with this rule and action, and asks about it again after a change to the state. */

@@ -48,7 +48,7 @@ interface SelectionSpec {
 interface NumberingSpec {
   readonly numbered: Path;
   readonly by: 'slot' | 'replica';
-  readonly from: Path;
+  readonly startAt: Path;
 }
 
 /** A fact, a message or a cell. */

@@ -20,20 +20,20 @@ interface Term {
   readonly source: number | readonly string[];
 }
 
-const TERM = /(- )?((?:[\w.]|\[[^\]]+\])+)/g;
+const SPACE_BEFORE_SIGN = / (?=[+-] )(?![^[]*\])/;
+const TERM = /^(?:([+-]) )?(\w+(?:\.\w+|\[[^[\]]+\])*)$/;
 const NAME_OR_KEY = /\w+|\[[^\]]+\]/g;
 
 /** A cache. It holds only the paths in the packs' tables. */
 const parsedPaths = new Map<string, readonly Term[]>();
 
 function parsePath(path: string): readonly Term[] {
-  const terms = Array.from(
-    path.matchAll(TERM),
-    ([, minus, text = '']): Term => ({
-      sign: minus ? -1 : 1,
-      source: /^\d+$/.test(text) ? Number(text) : (text.match(NAME_OR_KEY) ?? []),
-    }),
-  );
+  const terms = path.split(SPACE_BEFORE_SIGN).map((term): Term => {
+    const [, sign, text = ''] =
+      TERM.exec(term) ?? broken(`expected a path such as a.b[c] - 1, found ${path}`);
+    const source = /^\d+$/.test(text) ? Number(text) : (text.match(NAME_OR_KEY) ?? []);
+    return { sign: sign === '-' ? -1 : 1, source };
+  });
   parsedPaths.set(path, terms);
   return terms;
 }
@@ -59,5 +59,6 @@ export function readPath(values: SeatValues, path: string, root: unknown = value
       ? source
       : source.reduce((value, name) => readField(values, value, name), root);
   if (terms.length === 1 && terms[0]) return read(terms[0]) ?? null;
-  return terms.reduce((sum, term) => sum + term.sign * Number(read(term)), 0);
+  const total = terms.reduce((sum, term) => sum + term.sign * Number(read(term) ?? Number.NaN), 0);
+  return Number.isNaN(total) ? null : total;
 }

@@ -11,10 +11,10 @@ import type {
 import { readPath, type SeatValues } from './paths.ts';
 
 const BLANK = /\{([^|{}]+)(?:\|((?:[^|{}]|\{[^{}]*\})*))?(?:\|((?:[^{}]|\{[^{}]*\})*))?\}/g;
-const COMPARISON = /^(?:(!=|[<>]=?) )?(?:\{(.+)\}|(\d{1,9}))$/;
+const COMPARISON = /^(?:(!=|[<>]=?) )?(?:\{(.+)\}|(\d+))$/;
 
 /** In Node 20, this is several times faster than a spread with more fields after it. */
-export function extend<T>(values: T, more: object): T & object {
+export function extend<T, More extends object>(values: T, more: More): T & More {
   return Object.assign({}, values, more);
 }
 
@@ -53,12 +53,15 @@ export function fillText(values: SeatValues, template: string): string {
 
 /** A missing value is neither equal to another nor different from it. */
 function compare(values: SeatValues, found: unknown, pattern: string): boolean {
-  const [, operator = '=', path, number] = COMPARISON.exec(pattern) ?? [];
-  const other = path ? readPath(values, path) : number ? Number(number) : pattern;
+  if (/^\w/.test(pattern)) return found === pattern;
+  const [, operator = '=', path, number] =
+    COMPARISON.exec(pattern) ?? broken(`expected a pattern such as > {view} or > 1, found ${pattern}`);
+  const other = path ? readPath(values, path) : Number(number);
   if (other === null) return false;
   if (operator === '!=') return found !== other;
   if (found === other) return operator.endsWith('=');
-  return operator.startsWith(Number(found) < Number(other) ? '<' : '>');
+  if (operator.startsWith('<')) return Number(found) < Number(other);
+  return operator.startsWith('>') && Number(found) > Number(other);
 }
 
 export function matchesPattern(
@@ -85,7 +88,7 @@ function readLookup(values: SeatValues, spec: LookupSpec): unknown {
   if ('numbered' in spec)
     return [readPath(values, spec.numbered)].flat().map((value, index) => ({
       value,
-      [spec.by]: index + Number(readPath(values, spec.from)),
+      [spec.by]: index + Number(readPath(values, spec.startAt)),
     }));
   if (!('of' in spec)) return fillText(values, spec.text);
   const { where, sortBy, text } = spec;

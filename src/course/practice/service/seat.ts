@@ -11,6 +11,7 @@ import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type { DescribeContext } from '../../../core/kernel/present.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import { isPlaced } from '../../../protocols/kit/certified/state.ts';
 import {
   type BlockTree,
   blockAt,
@@ -62,16 +63,16 @@ const derivedFields: Readonly<Record<string, DerivedField>> = {
   isYou: (replica: ReplicaId, { self }) => replica === self,
   leader: leaderOf,
   role: (state: unknown, seat) => seat.manifest.glyph(state, seat).role,
-  active: (phase: string | object) => (typeof phase === 'string' ? phase : Object.keys(phase)[0]),
+  activeState: (phase: string | object) => (typeof phase === 'string' ? phase : Object.keys(phase)[0]),
   digest: ({ request }: { readonly request?: Request | null }, _, { emptyValue }) =>
     request === null ? emptyValue?.digest : request && requestDigest(request),
   members: (list: Chunked<unknown> | object) => ('chunks' in list ? membersOf(list) : Object.values(list)),
   votes: ({ groups }: Tally<{ readonly replica: ReplicaId }>) =>
     groups.flatMap(({ votes }) => bySigner(votes)),
   block: ({ view, digest }: BlockId, seat) => blockAt(treeOf(seat), view, digest),
-  name: nameBlock,
+  blockName: nameBlock,
   parent: (block: ChainBlock, seat) => parentOf(treeOf(seat), block),
-  isPlaced: ({ view, length }: ChainBlock) => view === 0 || length > 0,
+  isPlaced: ({ view, digest }: BlockId, seat) => isPlaced(blockAt(treeOf(seat), view, digest)),
 };
 
 /** Every message gets the digest of the value that it speaks for. */
@@ -90,12 +91,12 @@ function readSeat(practice: PackPractice, seat: SeatContext, input: object): Sea
     state,
     quorum: (manifest.cluster.withOptions?.(options.own ?? {}) ?? manifest.cluster).quorum(replicas, faults),
     weakQuorum: weakQuorum(faults),
-    next: viewOf(practice, seat) + 1,
+    nextView: viewOf(practice, seat) + 1,
     empty: emptyValue?.digest,
     nameOf: (digest) => (digest === emptyValue?.digest ? emptyValue.name : letter(digest)),
     derive: (value, name) => derivedFields[name]?.(value as never, seat, practice),
   };
-  return withLookups(Object.assign(values, input), practice.lookups);
+  return withLookups(extend(input, values), practice.lookups);
 }
 
 export function readArrival(
@@ -107,7 +108,7 @@ export function readArrival(
   const order = Math.sign(Number(Reflect.get(arrived, practice.viewField.message)) - viewOf(practice, seat));
   const age = ['earlier', 'current', 'later'][order + 1];
   const message = readMessage(seat, arrived);
-  return readSeat(practice, seat, extend({ message, from, age }, message));
+  return readSeat(practice, seat, extend(message, { message, from, age, timer: null }));
 }
 
 export function readMoment(practice: PackPractice, seat: SeatContext, { input }: ReplicaEvent): SeatValues {

@@ -10,7 +10,8 @@ import type {
 } from '../../../core/kernel/practice/tables.ts';
 import { rules } from './rules.ts';
 
-const VOTE_NOTE = 'There are no dummy blocks. Your TIMEOUT ends your voting in its view.';
+const VOTE_NOTE =
+  'There are no dummy blocks. Your TIMEOUT ends your voting in its view. A QC opens the next view.';
 const CHAIN_NOTE = 'There are no dummy blocks, so a parent is direct only if it is of the view just before.';
 const PACEMAKER_NOTE =
   'The pacemaker is DiemBFT’s: you join f + 1 TIMEOUTs, and it takes a quorum of them to end a view.';
@@ -22,17 +23,18 @@ const OPEN_BLOCKS = 'With this QC, the newest certified blocks after your last c
 const lookups: Lookups = {
   // A vote of a QC names its block. The QC of genesis has no votes.
   certified: { of: ['justify', 'state.tree.genesis'], first: true },
-  highest: { of: ['state.highQC', 'state.tree.genesis'], first: true },
+  newestCertified: { of: ['state.highQC', 'state.tree.genesis'], first: true },
   grandparent: { is: 'certified.block.parent' },
   dueView: [{ when: { 'state.view': '> {certified.view}' }, is: 'state.view' }, { is: 'certified.view + 1' }],
   viewAfter: { is: 'view + 1' },
   chain: { of: ['certified.block', 'grandparent', 'grandparent.parent'] },
+  // The `length` of a block is that of its chain, and so its slot.
   open: { of: ['chain'], where: { length: '> {state.final.length}' } },
-  openNames: { of: ['open'], sortBy: 'view', text: '{it.name} of view {it.view}' },
+  openNames: { of: ['open'], sortBy: 'view', text: '{it.blockName} of view {it.view}' },
   // The tree lists the blocks of view 1 first.
   recent: { of: ['state.tree.views.members[view - 1]', 'state.tree.views.members[view - 2]'] },
   parents: {
-    of: ['highest.block', 'certified.block', 'state.lock.block', 'recent'],
+    of: ['newestCertified.block', 'certified.block', 'state.lock.block', 'recent'],
     where: { isPlaced: true },
   },
   relevant: [{ when: { type: 'PROPOSE' }, of: ['chain', 'state.lock.block'] }, { is: 'parents' }],
@@ -40,10 +42,14 @@ const lookups: Lookups = {
   laterTimeouts: { of: ['state.timeouts'], where: { view: '> {state.view}' } },
 };
 
-const chainFacts = { quorum: '{quorum}', lock: '{state.lock.name}', 'highest QC': '{highest.name}' };
+const chainFacts = {
+  quorum: '{quorum}',
+  lock: '{state.lock.blockName}',
+  'highest QC': '{newestCertified.blockName}',
+};
 const viewFacts = {
   view: '{state.view}',
-  'leader of view {next}': '{next.leader.isYou|R{next.leader}|you}',
+  'leader of view {nextView}': '{nextView.leader.isYou|R{nextView.leader}|you}',
   ...chainFacts,
 };
 const leaderFacts = { ...viewFacts, 'waiting requests': '{state.waiting.length}' };
@@ -53,31 +59,31 @@ const blocks: TableSpec = {
   when: { rows: true },
   columns: {
     view: '{it.view}',
-    parent: '{it.parent.name}',
+    parent: '{it.parent.blockName}',
     slot: '{it.length}',
     'QC seen before': '{it.qc|no|yes}',
   },
-  rows: [{ each: ['rows'], label: '{it.name}' }],
+  rows: [{ each: ['rows'], label: '{it.blockName}' }],
 };
 
 const votes: ValuePattern = { cited: { rule: 'hotstuff/vote', digest: '{digest}' } };
 
 const askVote: SituationSpec = {
   on: ['PROPOSE'],
-  when: { view: '{dueView}', 'certified.block.isPlaced': true, 'message.block.isPlaced': false },
+  when: { view: '{dueView}', 'certified.isPlaced': true, 'message.isPlaced': false },
   unless: [{ 'viewAfter.leader': '{self}' }, { laterTimeouts: true }],
   note: VOTE_NOTE,
   facts: {
     view: '{state.view}',
     'leader of view {view}': '{view.leader.isYou|R{view.leader}|you}',
     ...chainFacts,
-    'committed up to': '{state.final.name}',
+    'committed up to': '{state.final.blockName}',
     'last vote': '{state.voted|none|view {state.voted}}',
     'last TIMEOUT': '{state.timedOut|none|view {state.timedOut}}',
   },
   tables: [blocks],
   choices: [
-    { action: 'vote', text: 'Vote for block {message.name}', does: votes },
+    { action: 'vote', text: 'Vote for block {message.blockName}', does: votes },
     { action: 'refuse', text: 'Do not vote', doesNot: votes },
   ],
   reasons: [
@@ -86,7 +92,7 @@ const askVote: SituationSpec = {
     {
       rule: 'lock-holds',
       when: { 'refused.why': 'locked' },
-      why: `The block does not extend {state.lock.name}. ${VIEWS}`,
+      why: `The block does not extend {state.lock.blockName}. ${VIEWS}`,
     },
     {
       rule: 'vote',
@@ -115,7 +121,7 @@ const askCommit: SituationSpec = {
     {
       action: 'commit',
       each: ['open'],
-      text: 'Commit {it.name} and its ancestors',
+      text: 'Commit {it.blockName} and its ancestors',
       does: { 'after.final.length': '{it.length}' },
     },
   ],
@@ -126,12 +132,12 @@ const askCommit: SituationSpec = {
   candidate: {
     slot: 'asked.length',
     digest: 'asked.digest',
-    name: '{asked.name}',
+    name: '{asked.blockName}',
     does: { committed: '{asked.length}' },
   },
 };
 
-const lockOn = { text: 'On {it.name}', does: { 'after.lock.digest': '{it.digest}' } };
+const lockOn = { text: 'On {it.blockName}', does: { 'after.lock.digest': '{it.digest}' } };
 
 const askLock: SituationSpec = {
   ...askVote,
@@ -145,21 +151,21 @@ const askLock: SituationSpec = {
   reasons: [
     {
       rule: 'lock',
-      why: 'The message shows the QC for {certified.name}, whose parent is {grandparent.name}.',
+      why: 'The message shows the QC for {certified.blockName}, whose parent is {grandparent.blockName}.',
     },
   ],
 };
 
 const propose: ChoiceSpec = {
   action: 'propose',
-  text: 'Propose a child of {it.name} in view {next}',
-  does: { sent: { type: 'PROPOSE', view: '{next}', parent: '{it.digest}' } },
+  text: 'Propose a child of {it.blockName} in view {nextView}',
+  does: { sent: { type: 'PROPOSE', view: '{nextView}', parent: '{it.digest}' } },
 };
 
 const onVote: SituationSpec = {
   on: ['VOTE'],
   // Without a request, our leader rests where the paper's would go on.
-  when: { age: 'current', 'message.block.isPlaced': true, 'state.waiting': true },
+  when: { age: 'current', 'message.isPlaced': true, 'state.waiting': true },
   unless: [
     { 'state.votes.view': '> {view}' },
     // In Algorithm 3, a leader's own timer ends the view before its own.
@@ -171,7 +177,7 @@ const onVote: SituationSpec = {
     of: 'state.votes',
     where: { view: '{view}', digest: '{digest}' },
     needed: 'quorum',
-    what: 'votes for {message.name}',
+    what: 'votes for {message.blockName}',
   },
   note: LEADER_NOTE,
   facts: leaderFacts,
@@ -179,10 +185,10 @@ const onVote: SituationSpec = {
     {
       title: 'Votes of view {view}',
       columns: 'replica',
-      rows: [{ label: 'VOTE', of: 'state.votes', where: { view: '{view}' }, text: '{it.name}' }],
+      rows: [{ label: 'VOTE', of: 'state.votes', where: { view: '{view}' }, text: '{it.blockName}' }],
     },
   ],
-  choices: [wait, { ...propose, each: ['message', 'highest'] }],
+  choices: [wait, { ...propose, each: ['message', 'newestCertified'] }],
   reasons: [{ rule: 'certify', why: '{counted}' }],
 };
 
@@ -221,13 +227,13 @@ const askJoin: SituationSpec = {
 const askEnter: SituationSpec = {
   ...askJoin,
   when: afterOwnTimeout,
-  unless: [{ 'next.leader': '{self}' }],
+  unless: [{ 'nextView.leader': '{self}' }],
   count: { ...timeouts, needed: 'quorum', what: 'TIMEOUTs' },
   choices: [
     wait,
     {
       action: 'enter view',
-      text: 'Leave view {view} and enter view {next}',
+      text: 'Leave view {view} and enter view {nextView}',
       doesNot: { 'after.view': '{view}' },
     },
   ],
@@ -236,9 +242,11 @@ const askEnter: SituationSpec = {
 
 const askLead: SituationSpec = {
   ...askEnter,
-  when: { ...afterOwnTimeout, 'next.leader': '{self}', 'state.waiting': true },
-  unless: [{ 'certified.block.isPlaced': false }, { 'highest.block.isPlaced': false }],
-  note: 'As in DiemBFT, it takes a quorum of TIMEOUTs to end a view. You propose as in Algorithm 3.',
+  when: { ...afterOwnTimeout, 'nextView.leader': '{self}', 'state.waiting': true },
+  unless: [{ 'certified.isPlaced': false }, { 'newestCertified.isPlaced': false }],
+  note:
+    'As in DiemBFT, it takes a quorum of TIMEOUTs to end a view. ' +
+    'You propose as in HotStuff’s Algorithm 3.',
   facts: leaderFacts,
   tables: [...askJoin.tables, blocks],
   choices: [
@@ -250,7 +258,7 @@ const askLead: SituationSpec = {
       rule: 'highest-qc',
       when: { hasEnough: true },
       why:
-        'A quorum has given up. Your highest QC is of view {highest.view}, ' +
+        'A quorum has given up. Your highest QC is of view {newestCertified.view}, ' +
         'and that in the message is of view {certified.view}.',
     },
     ...askEnter.reasons,
@@ -268,9 +276,11 @@ export const practice: PackPractice = {
   },
   timers: ['view'],
   messages: {
-    PROPOSE: { text: 'view {view}, block {message.name}, with the QC for its parent {certified.name}' },
-    VOTE: { text: 'view {view}, for {message.name}' },
-    TIMEOUT: { text: 'view {view}, with the QC for {certified.name}' },
+    PROPOSE: {
+      text: 'view {view}, block {message.blockName}, with the QC for its parent {certified.blockName}',
+    },
+    VOTE: { text: 'view {view}, for {message.blockName}' },
+    TIMEOUT: { text: 'view {view}, with the QC for {certified.blockName}' },
   },
   viewField: { message: 'view', state: 'view' },
   // A block that waits for its parent can set off steps that do not follow from what is shown.

@@ -146,7 +146,7 @@ export function leaderOf(view: View, ctx: Pick<StepContext, 'options' | 'replica
 }
 
 /** True if the block and all its ancestors are known. */
-export function isPlaced(block: CertifiedBlock | null): boolean {
+export function isPlaced(block: ChainBlock | null): boolean {
   return block !== null && (block.view === 0 || block.length > 0);
 }
 

@@ -206,7 +206,8 @@ export const practice: PackPractice = {
   },
   viewField: { message: 'ballot', state: 'promised' },
   emptyValue: { digest: digestOf({ request: null }), name: 'no-op' },
-  unless: [{ 'state.deleted': true }],
+  // The tables know one quorum size, so Flexible Paxos is left out.
+  unless: [{ 'state.deleted': true }, { 'options.own.promises': true }, { 'options.own.acceptances': true }],
   situations: [onPrepare, onAccept, onPromise, onAccepted],
   lookups,
 };

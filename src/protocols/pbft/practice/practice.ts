@@ -19,7 +19,7 @@ const NEWEST = 'The newest report for slot {slot} is {highest.digest}, of view {
 
 const lookups: Lookups = {
   leader: { is: 'state.view.leader' },
-  mode: { is: 'state.mode.phase.view.active' },
+  mode: { is: 'state.mode.phase.view.activeState' },
   viewName: [{ when: { mode: 'normal' }, text: 'view' }, { text: 'changing to view' }],
   // A timer names no slot. It is about the first open one.
   slot: { is: 'open.slot' },
@@ -31,8 +31,8 @@ const lookups: Lookups = {
   commits: { is: 'entry.commits.votes' },
   ownCommit: { of: ['commits'], where: { replica: '{self}', digest: '{digest}' } },
   held: { of: ['state.changes'], where: { view: '{view}' } },
-  ofOthers: { of: ['state.changes'], where: { replica: '!= {from}' } },
-  later: { of: ['ofOthers', 'message'], where: { view: '> {state.view}' }, sortBy: 'replica' },
+  notFromSender: { of: ['state.changes'], where: { replica: '!= {from}' } },
+  later: { of: ['notFromSender', 'message'], where: { view: '> {state.view}' }, sortBy: 'replica' },
 };
 
 const facts = {
@@ -292,7 +292,7 @@ const entersView: ValuePattern = { cited: { rule: 'pbft/new-view', view: '{view}
 
 const onNewView: SituationSpec = {
   on: ['NEW-VIEW'],
-  unless: [{ age: 'earlier' }, { age: 'current', mode: 'normal' }],
+  unless: [{ age: 'earlier' }, { age: 'current', mode: 'normal' }, { 'changes.stableSlot': '> 0' }],
   facts,
   tables: [],
   choices: [
@@ -307,10 +307,17 @@ const onNewView: SituationSpec = {
     },
     {
       rule: 'false-new-view',
+      when: { 'refused.why': 'new-view-wrong-proposals', 'proposals.last.slot': '> {refused.needed}' },
+      why:
+        'Its VIEW-CHANGEs demand nothing for slot {proposals.last.slot}, ' +
+        'but it proposes {proposals.last.digest}.',
+    },
+    {
+      rule: 'false-new-view',
       when: { 'refused.why': 'new-view-wrong-proposals' },
       why:
-        'Its VIEW-CHANGEs demand {refused.needed|nothing|one value for each slot up to {refused.needed}}, ' +
-        'but it proposes {proposals.digest|nothing}.',
+        'Its VIEW-CHANGEs demand a value for each slot up to {refused.needed}, ' +
+        'but it proposes {proposals|nothing|only {proposals.digest}}.',
     },
     {
       rule: 'false-new-view',

@@ -22,8 +22,8 @@ const APPEND =
 const ANSWER = 'term {term}, {ok|refused|matches up to slot {slot}}';
 
 const lookups: Lookups = {
-  log: { numbered: 'state.log', by: 'slot', from: '1' },
-  offered: { numbered: 'entries', by: 'slot', from: 'prevSlot + 1' },
+  log: { numbered: 'state.log', by: 'slot', startAt: '1' },
+  offered: { numbered: 'entries', by: 'slot', startAt: 'prevSlot + 1' },
   conflict: { of: ['offered'], where: { 'value.term': '!= {state.log[it.slot - 1].term}' }, first: true },
   uncommitted: { of: ['log'], where: { slot: '> {state.commitIndex}' } },
   // After a refusal, the question is about the leader's last slot.
@@ -33,7 +33,8 @@ const lookups: Lookups = {
     { is: 'log.length' },
   ],
   open: { of: ['uncommitted'], where: { slot: '{askedSlot}' }, first: true },
-  matched: { numbered: 'state.matchIndex', by: 'replica', from: '0' },
+  // A replica that has not answered yet has −1.
+  matched: { numbered: 'state.matchIndex', by: 'replica', startAt: '0' },
   othersWithSlot: { of: ['matched'], where: { value: '>= {askedSlot}' } },
   allWithSlot: { of: ['self', 'othersWithSlot'] },
   votedName: {
@@ -68,7 +69,7 @@ const onTimer: SituationSpec = {
     wait,
     {
       action: 'REQUEST-VOTE',
-      each: ['state.currentTerm', 'next'],
+      each: ['state.currentTerm', 'nextView'],
       text: 'Ask the others for votes in term {it}',
       does: { sent: { type: 'REQUEST-VOTE', term: '{it}' } },
     },
@@ -128,7 +129,7 @@ const onEntries: SituationSpec = {
     { action: 'refuse', text: 'Answer no', doesNot: { sent: { type: 'APPENDED', ok: true } } },
     {
       action: 'accept',
-      each: ['offered.last.slot', 'log.length', 'log.length + entries.length'],
+      each: ['prevSlot + entries.length', 'log.length', 'log.length + entries.length'],
       unless: [{ it: 0 }],
       text: 'Answer yes; your log then ends at slot {it}',
       does: { sent: { type: 'APPENDED', ok: true }, 'after.log.length': '{it}' },
@@ -146,7 +147,7 @@ const onEntries: SituationSpec = {
     },
     {
       rule: 'late-entries',
-      unless: [{ 'after.log.length': '{offered.last.slot}' }],
+      unless: [{ 'after.log.length': '{prevSlot + entries.length}' }],
       why: 'You hold all of these entries already, with the same terms.',
     },
     { rule: 'log-check', why: 'The entries fit your log, and none conflicts with one of yours.' },

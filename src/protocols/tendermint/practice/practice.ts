@@ -18,14 +18,14 @@ const POLKA =
 const LOCK_AND_POLKA = `${LOCK} {withPolka|The proposal names no polka.|${POLKA}}`;
 
 const lookups: Lookups = {
-  step: { is: 'state.mode.phase.step.active' },
+  step: { is: 'state.mode.phase.step.activeState' },
   lock: { when: { 'state.lockedValue': '!= {empty}' }, is: 'state.lockedValue' },
   valid: { when: { 'state.validValue': '!= {empty}' }, is: 'state.validValue' },
   wanted: { is: 'state.waiting.last.digest' },
   withPolka: { when: { validRound: '>= 0' }, is: 'message' },
   polka: { of: ['state.log[validRound].PREVOTE.votes'], where: { digest: '{digest}' } },
   shownRound: [
-    { when: { type: false }, is: 'state.round' },
+    { when: { timer: true }, is: 'state.round' },
     { when: { type: 'PROPOSAL', withPolka: true, round: '<= {state.round}' }, is: 'validRound' },
     { is: 'round' },
   ],
@@ -85,7 +85,7 @@ const decide: ChoiceSpec = {
 };
 const startRound: ChoiceSpec = {
   action: 'start round',
-  each: ['next'],
+  each: ['nextView'],
   text: 'Start round {it} now',
   does: { cited: { rule: 'tendermint/round', slot: '{state.h}', round: '{it}' } },
 };
@@ -187,18 +187,18 @@ const onLaterRound: SituationSpec = {
   on: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'],
   when: { slot: '{state.h}', age: 'later' },
   count: { of: 'held', needed: 'weakQuorum', what: 'replicas in round {round}' },
-  choices: [wait, { ...startRound, each: ['next', 'round'] }],
+  choices: [wait, { ...startRound, each: ['nextView', 'round'] }],
   reasons: [{ rule: 'skip', why: '{counted}' }],
 };
 
-const leadsNext: ValuePattern = { timer: 'timeoutPrecommit', 'next.leader': '{self}' };
+const leadsNext: ValuePattern = { timer: 'timeoutPrecommit', 'nextView.leader': '{self}' };
 
 const onTimer: SituationSpec = {
   ...shown,
   on: ['timeoutPropose', 'timeoutPrevote', 'timeoutPrecommit'],
   // Our replica waits for the polka of the first proposal, where the paper's may prevote the second.
   unless: [leadsNext, { step: 'propose', 'proposed.length': '> 1' }],
-  facts: { ...shown.facts, 'next leader': '{next.leader.isYou|R{next.leader}|you}' },
+  facts: { ...shown.facts, 'next leader': '{nextView.leader.isYou|R{nextView.leader}|you}' },
   choices: [
     wait,
     startRound,
@@ -219,14 +219,14 @@ const onTimerAsLeader: SituationSpec = {
     { ...wait, rule: 'timeout' },
     {
       action: 'propose freely',
-      text: 'Lead round {next}: you may propose any value',
-      does: { sent: { type: 'PROPOSAL', round: '{next}', validRound: -1 } },
+      text: 'Lead round {nextView}: you may propose any value',
+      does: { sent: { type: 'PROPOSAL', round: '{nextView}', validRound: -1 } },
     },
     {
       action: 'propose again',
       each: ['valid', 'lock', 'wanted', 'proposed'],
-      text: 'Lead round {next}: you must propose {it}',
-      does: { sent: { type: 'PROPOSAL', round: '{next}', validRound: '>= 0', digest: '{it}' } },
+      text: 'Lead round {nextView}: you must propose {it}',
+      does: { sent: { type: 'PROPOSAL', round: '{nextView}', validRound: '>= 0', digest: '{it}' } },
       bug: { name: 'new-value-always', when: { rule: 'valid-value', it: '{wanted}' } },
     },
   ],
