@@ -3,8 +3,7 @@
  * are strictly ascending, so the encoding does not depend on the order of insertion.
  */
 import { invariant } from '../../kernel/assert.ts';
-import type { Hex } from '../../kernel/ids.ts';
-import { bytes, type Codec, type HexReader, refuse, u8, u32 } from './encoding.ts';
+import { bytes, type Codec, decode, refine, refuse, u8, u32 } from './encoding.ts';
 
 /** 00 for null, or 01 and the value. */
 export function option<T>(codec: Codec<T>): Codec<T | null> {
@@ -12,7 +11,6 @@ export function option<T>(codec: Codec<T>): Codec<T | null> {
     write: (value) => (value === null ? '00' : `01${codec.write(value)}`),
     read(from) {
       const tag = u8.read(from);
-      if (tag === undefined) return undefined;
       if (tag === 0) return null;
       return tag === 1 ? codec.read(from) : refuse(from, `expected option tag 0 or 1, found ${tag}`);
     },
@@ -29,57 +27,53 @@ export function list<T>(item: Codec<T>, count: Codec<number> = u32): Codec<reado
     },
     read(from) {
       const length = count.read(from);
-      return length === undefined ? undefined : readItems(from, length, item);
+      // Each item has at least one byte.
+      if (length * 2 > from.digits.length - from.at)
+        return refuse(from, `expected ${length} items, found fewer bytes`);
+      const values: T[] = [];
+      for (let i = 0; i < length; i++) values.push(item.read(from));
+      return values;
     },
   };
 }
 
 /** A length in bytes, then items that fill it exactly. */
 export function filling<T>(item: Codec<T>): Codec<readonly T[]> {
-  return {
-    write: (values) => bytes.write(values.map((value) => item.write(value)).join('')),
+  const items: Codec<readonly T[]> = {
+    write: (values) => values.map((value) => item.write(value)).join(''),
     read(from) {
-      const digits = bytes.read(from);
-      if (digits === undefined) return undefined;
-      const inside: HexReader = { digits, at: 0, refused: null };
       const values: T[] = [];
-      while (inside.at < digits.length) {
-        const value = item.read(inside);
-        if (value === undefined) return refuse(from, inside.refused ?? 'unreadable item');
-        values.push(value);
-      }
+      while (from.at < from.digits.length) values.push(item.read(from));
       return values;
+    },
+  };
+  return {
+    write: (values) => bytes.write(items.write(values)),
+    read(from) {
+      const decoded = decode(items, bytes.read(from));
+      return 'ok' in decoded ? decoded.ok : refuse(from, decoded.refused);
     },
   };
 }
 
 /** A count, then (key, value) pairs with strictly ascending encoded keys. */
 export function map<K, V>(key: Codec<K>, value: Codec<V>): Codec<readonly (readonly [K, V])[]> {
-  const pair = pairCodec(key, value);
-  return {
-    write(entries) {
-      let digits = u32.write(entries.length);
-      let last: Hex | null = null;
-      for (const entry of entries) {
-        const next = key.write(entry[0]);
-        invariant(last === null || next > last, 'expected ascending map keys');
-        last = next;
-        digits += next + value.write(entry[1]);
-      }
-      return digits;
-    },
-    read(from) {
-      const count = u32.read(from);
-      const entries = count === undefined ? undefined : readItems(from, count, pair);
-      if (entries === undefined) return undefined;
-      for (let i = 1; i < entries.length; i++) {
-        const [before, after] = [entries[i - 1], entries[i]];
-        if (before && after && before.digits >= after.digits)
-          return refuse(from, 'expected map keys to ascend');
-      }
-      return entries.map((entry) => entry.pair);
-    },
+  const pair: Codec<readonly [K, V]> = {
+    write: (entry) => key.write(entry[0]) + value.write(entry[1]),
+    read: (from) => [key.read(from), value.read(from)],
   };
+  return sortedList(pair, 'map keys to ascend', ([a], [b]) => key.write(a) < key.write(b));
+}
+
+/** A list in which each item precedes the next. `expected` names that order in the refusal. */
+export function sortedList<T>(
+  item: Codec<T>,
+  expected: string,
+  precedes: (a: T, b: T) => boolean,
+): Codec<readonly T[]> {
+  return refine(list(item), expected, (items) =>
+    items.every((entry, index) => index === 0 || precedes(items[index - 1] as T, entry)),
+  );
 }
 
 /** Named fields, written in the order of the list. */
@@ -94,11 +88,7 @@ export function struct<const F extends Fields>(fields: F): Codec<Struct<F>> {
     },
     read(from) {
       const members: Record<string, unknown> = {};
-      for (const [name, codec] of fields) {
-        const member = codec.read(from);
-        if (member === undefined) return undefined;
-        members[name] = member;
-      }
+      for (const [name, codec] of fields) members[name] = codec.read(from);
       return members as Struct<F>;
     },
   };
@@ -114,12 +104,11 @@ export function union<const C extends Cases>(cases: C): Codec<Union<C>> {
     },
     read(from) {
       const tag = u8.read(from);
-      if (tag === undefined) return undefined;
       const found = cases.find((entry) => entry[0] === tag);
       if (!found) return refuse(from, `unknown tag ${tag}`);
       const members = found[2].read(from);
       // The codec of a case is a struct, so `members` is an object.
-      return members === undefined ? undefined : ({ kind: found[1], ...(members as object) } as Union<C>);
+      return { kind: found[1], ...(members as object) } as Union<C>;
     },
   };
 }
@@ -141,36 +130,3 @@ type Cases = readonly (readonly [number, string, Codec<unknown>])[];
 type Union<C extends Cases> = {
   [I in keyof C]: C[I] extends readonly [number, infer K, Codec<infer T>] ? { readonly kind: K } & T : never;
 }[number];
-
-interface Pair<K, V> {
-  /** The encoded key, which decides the order. */
-  readonly digits: Hex;
-  readonly pair: readonly [K, V];
-}
-
-function pairCodec<K, V>(key: Codec<K>, value: Codec<V>): Codec<Pair<K, V>> {
-  return {
-    write: ({ pair }) => key.write(pair[0]) + value.write(pair[1]),
-    read(from) {
-      const start = from.at;
-      const first = key.read(from);
-      if (first === undefined) return undefined;
-      const digits = from.digits.slice(start, from.at);
-      const second = value.read(from);
-      return second === undefined ? undefined : { digits, pair: [first, second] };
-    },
-  };
-}
-
-/** Refuses a count that the remaining bytes cannot hold: each item has at least one byte. */
-function readItems<T>(from: HexReader, count: number, item: Codec<T>): readonly T[] | undefined {
-  if (count * 2 > from.digits.length - from.at)
-    return refuse(from, `expected ${count} items, found fewer bytes`);
-  const values: T[] = [];
-  for (let i = 0; i < count; i++) {
-    const value = item.read(from);
-    if (value === undefined) return undefined;
-    values.push(value);
-  }
-  return values;
-}

@@ -1,6 +1,6 @@
 /**
  * The ledger's canonical binary encoding: each value has exactly one byte string, written as hex digits.
- * Decoding never throws; it refuses, with a reason, all bytes that encoding cannot produce. This file holds
+ * `decode` never throws; it refuses, with a reason, all bytes that encoding cannot produce. This file holds
  * the simple types; composites.ts builds lists, maps and records from them.
  */
 import { broken } from '../../kernel/assert.ts';
@@ -9,18 +9,18 @@ import { isHex } from '../../kernel/crypto/signed.ts';
 import type { Hex } from '../../kernel/ids.ts';
 import { limits } from '../limits.ts';
 
-/** Encodes and decodes one type. `read` returns `undefined` after it has noted the reason in the reader. */
+/** Encodes and decodes one type. */
 export interface Codec<T> {
   /** Encodes a value. A value outside the type's range is a programming error and throws. */
   write(value: T): Hex;
-  read(from: HexReader): T | undefined;
+  /** Throws at bytes that it refuses, so only `decode` and other codecs call it. */
+  read(from: HexReader): T;
 }
 
-/** A cursor over hex digits. `refused` keeps the first reason. */
+/** A cursor over hex digits. */
 export interface HexReader {
   readonly digits: Hex;
   at: number;
-  refused: string | null;
 }
 
 /** The decoded value, or the reason for the refusal. */
@@ -30,21 +30,26 @@ export type Decoded<T> = { readonly ok: T } | { readonly refused: string };
 export function decode<T>(codec: Codec<T>, bytes: unknown): Decoded<T> {
   if (!isHex(bytes, limits.encodedDigits))
     return { refused: 'expected lower-case hex digits of whole bytes' };
-  const from: HexReader = { digits: bytes, at: 0, refused: null };
-  const value = codec.read(from);
-  if (value === undefined) return { refused: from.refused ?? 'unreadable' };
-  if (from.at !== bytes.length) return { refused: `expected the end at byte ${from.at / 2}, found more` };
-  return { ok: value };
+  const from: HexReader = { digits: bytes, at: 0 };
+  try {
+    const value = codec.read(from);
+    if (from.at === bytes.length) return { ok: value };
+    return { refused: `expected the end at byte ${from.at / 2}, found more` };
+  } catch (error) {
+    if (error instanceof DecodeError) return { refused: error.message };
+    throw error;
+  }
 }
 
-/** Notes the reason for a refusal. The first reason stays. */
-export function refuse(from: HexReader, why: string): undefined {
-  from.refused ??= `${why}, at byte ${from.at / 2}`;
-  return undefined;
+/** Ends the decoding with this reason. */
+export function refuse(from: HexReader, why: string): never {
+  throw new DecodeError(`${why}, at byte ${from.at / 2}`);
 }
 
-/** The next `count` digits, or undefined if fewer are left. */
-export function take(from: HexReader, count: number): Hex | undefined {
+class DecodeError extends Error {}
+
+/** The next `count` digits. */
+function take(from: HexReader, count: number): Hex {
   const end = from.at + count;
   if (end > from.digits.length) return refuse(from, `expected ${count / 2} bytes, found fewer`);
   const digits = from.digits.slice(from.at, end);
@@ -64,22 +69,15 @@ export const i128: Codec<bigint> = {
     if (BigInt.asIntN(128, value) !== value) outOfRange('i128', value);
     return u128.write(BigInt.asUintN(128, value));
   },
-  read(from) {
-    const value = u128.read(from);
-    return value === undefined ? undefined : BigInt.asIntN(128, value);
-  },
+  read: (from) => BigInt.asIntN(128, u128.read(from)),
 };
 
 export const bool: Codec<boolean> = {
   write: (value) => (value ? '01' : '00'),
   read(from) {
     const digits = take(from, 2);
-    if (digits === undefined) return undefined;
-    return digits === '01'
-      ? true
-      : digits === '00'
-        ? false
-        : refuse(from, `expected a boolean, found ${digits}`);
+    if (digits !== '00' && digits !== '01') return refuse(from, `expected a boolean, found ${digits}`);
+    return digits === '01';
   },
 };
 
@@ -89,10 +87,7 @@ export const bytes: Codec<Hex> = {
     if (!isHex(value, limits.encodedDigits)) outOfRange('bytes as hex digits within the limit', value);
     return u32.write(value.length / 2) + value;
   },
-  read(from) {
-    const length = u32.read(from);
-    return length === undefined ? undefined : take(from, length * 2);
-  },
+  read: (from) => take(from, u32.read(from) * 2),
 };
 
 /** An identifier of `[a-z0-9._-]`, characters with a single Unicode form. */
@@ -105,7 +100,6 @@ export const str: Codec<string> = {
   },
   read(from) {
     const digits = bytes.read(from);
-    if (digits === undefined) return undefined;
     let text = '';
     for (let i = 0; i < digits.length; i += 2)
       text += String.fromCharCode(parseInt(digits.slice(i, i + 2), 16));
@@ -135,7 +129,6 @@ export function refine<T>(codec: Codec<T>, expected: string, holds: (value: T) =
     },
     read(from) {
       const value = codec.read(from);
-      if (value === undefined) return undefined;
       return holds(value) ? value : refuse(from, `expected ${expected}`);
     },
   };
@@ -149,10 +142,7 @@ function small(size: number, end: number): Codec<number> {
       if (!Number.isInteger(value) || value < 0 || value >= end) outOfRange(`u${size * 8}`, value);
       return value.toString(16).padStart(digits, '0');
     },
-    read(from) {
-      const text = take(from, digits);
-      return text === undefined ? undefined : numberOfHex(text);
-    },
+    read: (from) => numberOfHex(take(from, digits)),
   };
 }
 
@@ -165,10 +155,7 @@ function large(size: number): Codec<bigint> {
       if (value < 0n || value >= end) outOfRange(`u${size * 8}`, value);
       return value.toString(16).padStart(digits, '0');
     },
-    read(from) {
-      const text = take(from, digits);
-      return text === undefined ? undefined : BigInt(`0x${text}`);
-    },
+    read: (from) => BigInt(`0x${take(from, digits)}`),
   };
 }
 

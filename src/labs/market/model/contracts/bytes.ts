@@ -2,7 +2,9 @@
  * The bytes of a contract, of its state and of an input. A codec stands for one depth of nesting and holds
  * the codec of the next, so reading hostile bytes never goes deeper than the limit.
  */
-import { list, struct, union, variant } from '../../../../core/ledger/bytes/composites.ts';
+
+import { broken } from '../../../../core/kernel/assert.ts';
+import { list, sortedList, struct, union, variant } from '../../../../core/ledger/bytes/composites.ts';
 import {
   bool,
   type Codec,
@@ -173,18 +175,11 @@ function nestCodec<T>(innermost: T, around: (inner: T) => T): T {
 
 function tooDeep(): Codec<never> {
   return {
-    write: () => {
-      throw new Error(`invariant broken: expected at most ${termLimits.depth} levels, found more`);
-    },
+    write: () => broken(`expected at most ${termLimits.depth} levels, found more`),
     read: (from) => refuse(from, `expected at most ${termLimits.depth} levels`),
   };
 }
 
 function ascending<T>(item: Codec<T>, compare: (a: T, b: T) => number): Codec<readonly T[]> {
-  return refine(list(item), 'items in ascending order', (items) =>
-    items.every((entry, index) => {
-      const before = items[index - 1];
-      return before === undefined || compare(before, entry) < 0;
-    }),
-  );
+  return sortedList(item, 'items in ascending order', (a, b) => compare(a, b) < 0);
 }

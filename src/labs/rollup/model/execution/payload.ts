@@ -30,7 +30,6 @@ export const varint: Codec<bigint> = {
     let value = 0n;
     for (let shift = 0n; shift < 128n; shift += 7n) {
       const byte = u8.read(from);
-      if (byte === undefined) return undefined;
       value += BigInt(byte & 0x7f) << shift;
       if (byte === 0 && shift > 0n) return refuse(from, 'expected no zero at the end of a number');
       if (byte < 0x80) return value >> 128n === 0n ? value : refuse(from, 'expected a number below 2^128');

@@ -88,25 +88,20 @@ const partCodec: Codec<Trie> = {
   read: (from) => read(from, 0),
 };
 
-function read(from: HexReader, depth: number): Trie | undefined {
+function read(from: HexReader, depth: number): Trie {
   const tag = u8.read(from);
-  if (tag === undefined) return undefined;
   if (tag === tags.empty) return emptyTrie;
-  if (tag === tags.hidden) {
-    const hash = h32.read(from);
-    return hash === undefined ? undefined : hidden(hash);
-  }
+  if (tag === tags.hidden) return hidden(h32.read(from));
   if (tag === tags.leaf) return readLeaf(from);
   if (tag !== tags.inner || depth >= limits.trieDepth) return refuse(from, 'expected a node of a state');
   const left = read(from, depth + 1);
-  const right = left && read(from, depth + 1);
-  return left && right && { kind: 'inner', hash: innerHash(left.hash, right.hash), left, right };
+  const right = read(from, depth + 1);
+  return { kind: 'inner', hash: innerHash(left.hash, right.hash), left, right };
 }
 
-function readLeaf(from: HexReader): Trie | undefined {
+function readLeaf(from: HexReader): Trie {
   const key = bytes.read(from);
-  const value = key === undefined ? undefined : bytes.read(from);
-  if (key === undefined || value === undefined) return undefined;
+  const value = bytes.read(from);
   const keyHash = keyHashOf(key);
   return { kind: 'leaf', hash: leafHash(keyHash, digestHex(value)), keyHash, key, value };
 }
