@@ -6,7 +6,7 @@
 import { amountEnd, decimalText } from '../kernel/amount.ts';
 import type { AccountProof, Application, Damage, ReceiptReading, Snapshot } from '../kernel/application.ts';
 import { invariant } from '../kernel/assert.ts';
-import { assets, getAsset, spellAmount } from '../kernel/assets.ts';
+import { assets, btc, getAsset, spellAmount } from '../kernel/assets.ts';
 import { digestHex } from '../kernel/crypto/hash.ts';
 import type { Digest } from '../kernel/ids.ts';
 import type { Asset } from '../kernel/operation.ts';
@@ -109,6 +109,10 @@ export function snapshotToTrie(snapshot: Snapshot): Trie {
   // Snapshots are opaque to other modules. Each one of this ledger comes from `trieToSnapshot` or was
   // verified.
   return snapshot as unknown as Trie;
+}
+
+export function hasBitcoin(state: Snapshot, account: number): boolean {
+  return balanceOf(readAccount(createTrieView(snapshotToTrie(state)), account), btc.number) > 0n;
 }
 
 function trieToSnapshot(trie: Trie): Snapshot {

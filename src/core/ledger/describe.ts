@@ -3,7 +3,7 @@ import { decimalText, readableAmount } from '../kernel/amount.ts';
 import type { ApplicationView, Holding, OperationReading, StateRecord } from '../kernel/application.ts';
 import { assets, spellAmount, usd } from '../kernel/assets.ts';
 import { formatField, toRowValue } from './fields.ts';
-import { balanceOf, decodeAccount, readAccount } from './state/account.ts';
+import { accountRecords, balanceOf, readAccount } from './state/account.ts';
 import { accountOfKey } from './state/state-keys.ts';
 import { createTrieView, type StateView } from './state/view.ts';
 import type { Transactions } from './transaction.ts';
@@ -25,7 +25,7 @@ export const accounts: RecordKind = {
   rowsOf({ key, value }) {
     const account = accountOfKey(key);
     if (account === null) return [];
-    const record = decodeAccount(value);
+    const record = accountRecords.decode(value);
     const amounts = assets.map(({ number, decimals }) => decimalText(balanceOf(record, number), decimals));
     return [{ id: String(account), values: [...amounts.map(readableAmount), String(record.nonce)] }];
   },

@@ -2,12 +2,8 @@
 
 import { assemble, isRefusal } from '../../assembly/assemble.ts';
 import { logPacks, whyNoLog } from '../../assembly/logs.ts';
-import type { Snapshot } from '../../core/kernel/application.ts';
-import { btc } from '../../core/kernel/assets.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
-import { snapshotToTrie } from '../../core/ledger/application.ts';
-import { balanceOf, readAccount } from '../../core/ledger/state/account.ts';
-import { createTrieView } from '../../core/ledger/state/view.ts';
+import { hasBitcoin } from '../../core/ledger/application.ts';
 import { drive } from '../../core/run/drive.ts';
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import type { CutSettings } from '../../protocols/pack.ts';
@@ -96,8 +92,4 @@ function undoing(events: readonly TraceEvent[]): (cursor: number) => string | un
     );
     return before.findLast((effect) => effect.kind === 'cite')?.rule;
   };
-}
-
-function hasBitcoin(state: Snapshot, account: number): boolean {
-  return balanceOf(readAccount(createTrieView(snapshotToTrie(state)), account), btc.number) > 0n;
 }

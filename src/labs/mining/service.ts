@@ -1,12 +1,8 @@
 /** Runs the races in the engine's worker. Each call is short, so that a run can play between two of them. */
 import { assemble } from '../../assembly/assemble.ts';
 import { packs } from '../../assembly/protocols.ts';
-import type { Snapshot } from '../../core/kernel/application.ts';
-import { btc } from '../../core/kernel/assets.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
-import { snapshotToTrie } from '../../core/ledger/application.ts';
-import { balanceOf, readAccount } from '../../core/ledger/state/account.ts';
-import { createTrieView } from '../../core/ledger/state/view.ts';
+import { hasBitcoin } from '../../core/ledger/application.ts';
 import { drive } from '../../core/run/drive.ts';
 import type { ScenarioSource } from '../../core/scenario/schema.ts';
 import { defineCall, type Problem } from '../../session/open/call.ts';
@@ -75,8 +71,4 @@ function endedBy(event: TraceEvent, race: RaceState): RaceEnding | null {
   if (ledger === undefined) return null;
   race.isPaid ||= hasBitcoin(ledger, payees.public);
   return race.isPaid && hasBitcoin(ledger, payees.secret) ? 'undone' : null;
-}
-
-function hasBitcoin(state: Snapshot, account: number): boolean {
-  return balanceOf(readAccount(createTrieView(snapshotToTrie(state)), account), btc.number) > 0n;
 }

@@ -4,10 +4,10 @@
  */
 
 import { amountEnd } from '../../kernel/amount.ts';
-import { invariant } from '../../kernel/assert.ts';
 import type { Hex } from '../../kernel/ids.ts';
 import { map, struct, union, variant } from '../bytes/composites.ts';
-import { type Codec, decode, h32, refine, u8, u16, u64, u128 } from '../bytes/encoding.ts';
+import { type Codec, h32, refine, u8, u16, u64, u128 } from '../bytes/encoding.ts';
+import { defineRecords, type Records } from './records.ts';
 import { accountKey, reserveKey } from './state-keys.ts';
 import type { StateView } from './view.ts';
 
@@ -53,21 +53,13 @@ export const absentAccount: Account = {
 
 /** The account's record, or {@link absentAccount}. */
 export function readAccount(view: Pick<StateView, 'get'>, account: number): Account {
-  const bytes = view.get(accountKey(account));
-  return bytes === null ? absentAccount : decodeAccount(bytes);
+  return accountRecords.read(view, account) ?? absentAccount;
 }
 
 export function writeAccount(view: StateView, account: number, record: Account): void {
   const bytes = accountCodec.write(record);
   if (bytes === absentBytes) view.del(accountKey(account));
   else view.put(accountKey(account), bytes);
-}
-
-/** Decodes a record of the replica's own state. Invalid bytes are a programming error. */
-export function decodeAccount(bytes: Hex): Account {
-  const decoded = decode(accountCodec, bytes);
-  invariant('ok' in decoded, `expected an account record in the state, found ${bytes}`);
-  return decoded.ok;
 }
 
 export function exists(account: Account): boolean {
@@ -85,16 +77,11 @@ export function withBalance(account: Account, asset: number, amount: bigint): Ac
 
 /** The amount of `asset` in custody. It equals the sum of all balances. */
 export function readReserve(view: Pick<StateView, 'get'>, asset: number): bigint {
-  const bytes = view.get(reserveKey(asset));
-  if (bytes === null) return 0n;
-  const decoded = decode(amountCodec, bytes);
-  invariant('ok' in decoded, `expected a reserve in the state, found ${bytes}`);
-  return decoded.ok;
+  return reserves.read(view, asset) ?? 0n;
 }
 
 export function writeReserve(view: StateView, asset: number, amount: bigint): void {
-  if (amount === 0n) view.del(reserveKey(asset));
-  else view.put(reserveKey(asset), amountCodec.write(amount));
+  reserves.write(view, asset, amount === 0n ? null : amount);
 }
 
 /** A stored amount: below 2^96, and above zero because zero balances are not stored. */
@@ -116,6 +103,8 @@ const accountCodec: Codec<Account> = struct([
   ['balances', map(u16, amountCodec)],
 ]);
 
+export const accountRecords: Records<number, Account> = defineRecords(accountKey, accountCodec);
+const reserves: Records<number, bigint> = defineRecords(reserveKey, amountCodec);
 const absentBytes = accountCodec.write(absentAccount);
 
 /** Amounts by a number, such as that of their asset: ascending, and without zeros. */

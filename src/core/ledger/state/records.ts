@@ -1,5 +1,5 @@
-/** Records that a module keeps in the state. A missing one reads as null. */
-import { invariant } from '../../kernel/assert.ts';
+/** Records that the ledger and its modules keep in the state. A missing one reads as null. */
+import { broken, invariant } from '../../kernel/assert.ts';
 import type { Hex } from '../../kernel/ids.ts';
 import { type Codec, decode } from '../bytes/encoding.ts';
 import type { StateView } from './view.ts';
@@ -9,6 +9,8 @@ export type StateReader = Pick<StateView, 'get'>;
 /** All records of one kind. */
 export interface Records<Id, T> {
   read(state: StateReader, id: Id): T | null;
+  /** For a record that a check has found. A missing one is a programming error. */
+  get(state: StateReader, id: Id): T;
   /** Null deletes the record. */
   write(state: StateView, id: Id, record: T | null): void;
   /** Decodes a record of the replica's own state. Other bytes are a programming error. */
@@ -18,7 +20,7 @@ export interface Records<Id, T> {
 export function defineRecords<Id, T>(keyOf: (id: Id) => Hex, codec: Codec<T>): Records<Id, T> {
   const decodeRecord = (bytes: Hex): T => {
     const decoded = decode(codec, bytes);
-    invariant('ok' in decoded, `expected a record of a module in the state, found ${bytes}`);
+    invariant('ok' in decoded, `expected a record in the state, found ${bytes}`);
     return decoded.ok;
   };
   return {
@@ -26,6 +28,8 @@ export function defineRecords<Id, T>(keyOf: (id: Id) => Hex, codec: Codec<T>): R
       const bytes = state.get(keyOf(id));
       return bytes === null ? null : decodeRecord(bytes);
     },
+    get: (state, id) =>
+      decodeRecord(state.get(keyOf(id)) ?? broken(`expected a record, found none at ${keyOf(id)}`)),
     write(state, id, record) {
       if (record === null) state.del(keyOf(id));
       else state.put(keyOf(id), codec.write(record));

@@ -4,7 +4,7 @@
  */
 import type { Hex } from '../../kernel/ids.ts';
 import { limits } from '../limits.ts';
-import { byKey, gather, type Leaf, type Trie } from './trie.ts';
+import { byKey, entries, type Trie } from './trie.ts';
 
 /** A key with different values in the two states. Null means that the key is absent. */
 export interface KeyChange {
@@ -29,7 +29,7 @@ export function difference(before: Trie, after: Trie): TrieDifference {
   const changes = walk.changes.sort(byKey);
   const truncated = changes.length > limits.differences;
   return {
-    changes: truncated ? changes.slice(0, limits.differences) : changes,
+    changes: changes.slice(0, limits.differences),
     compared: walk.compared,
     truncated,
   };
@@ -52,21 +52,12 @@ function compare(before: Trie, after: Trie, walk: Walk): void {
 /** One side has at most one entry here, so nearly every entry of the other side is a difference. */
 function compareEntries(before: Trie, after: Trie, walk: Walk): void {
   const [old, now] = [valuesByKey(before), valuesByKey(after)];
-  for (const leaf of collectLeaves(before)) {
-    const value = now.get(leaf.key) ?? null;
-    if (value !== leaf.value) walk.changes.push({ key: leaf.key, before: leaf.value, after: value });
-  }
-  for (const leaf of collectLeaves(after)) {
-    if (!old.has(leaf.key)) walk.changes.push({ key: leaf.key, before: null, after: leaf.value });
+  for (const key of new Set([...old.keys(), ...now.keys()])) {
+    const change = { key, before: old.get(key) ?? null, after: now.get(key) ?? null };
+    if (change.before !== change.after) walk.changes.push(change);
   }
 }
 
 function valuesByKey(trie: Trie): ReadonlyMap<Hex, Hex> {
-  return new Map(collectLeaves(trie).map((leaf) => [leaf.key, leaf.value]));
-}
-
-function collectLeaves(trie: Trie): readonly Leaf[] {
-  const leaves: Leaf[] = [];
-  gather(trie, leaves);
-  return leaves;
+  return new Map(entries(trie).map((leaf) => [leaf.key, leaf.value]));
 }

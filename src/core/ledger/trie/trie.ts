@@ -66,7 +66,7 @@ export function entries(trie: Trie): readonly Leaf[] {
 }
 
 /** Appends all leaves below `node`, in the order of their paths. */
-export function gather(node: Trie, into: Leaf[]): void {
+function gather(node: Trie, into: Leaf[]): void {
   if (node.kind === 'leaf') into.push(node);
   if (node.kind !== 'inner') return;
   gather(node.left, into);

@@ -5,7 +5,7 @@
 
 import { btc } from '../../../core/kernel/assets.ts';
 import { gatewayAccount } from '../../../core/ledger/keys.ts';
-import { balanceOf, decodeAccount } from '../../../core/ledger/state/account.ts';
+import { accountRecords, balanceOf } from '../../../core/ledger/state/account.ts';
 import { bookOf } from '../model/clearing/book.ts';
 import { layersOf } from '../model/clearing/guarantee.ts';
 import { marginSummaryOf } from '../model/clearing/margin-summary.ts';
@@ -45,7 +45,7 @@ function quoteOf({ view }: MarketState): PriceQuote | null {
 
 /** None for accounts that never had anything, and for those that only report prices. */
 function traderOf(account: number, record: string, state: MarketState, isPriced: boolean): readonly Trader[] {
-  const found = decodeAccount(record);
+  const found = accountRecords.decode(record);
   const { status, nonce } = found;
   const book = bookOf(state.view, account);
   const { positions } = book;

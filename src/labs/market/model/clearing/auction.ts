@@ -2,7 +2,6 @@
  * Bids for the positions of an estate, and the end of the auction. If the estate cannot pay what the winner
  * demands, others pay in the order of src/labs/market/model/margin/waterfall.ts.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import { variant } from '../../../../core/ledger/bytes/composites.ts';
 import { i128, u32, u128 } from '../../../../core/ledger/bytes/encoding.ts';
 import type { Code } from '../../../../core/ledger/codes.ts';
@@ -43,8 +42,7 @@ export const bid = defineMarketOperation(bidding, {
     return checkBid(state, defaulter, { account, demand }, context);
   },
   execute(state, { account, estate: defaulter, demand }) {
-    const estate = estates.read(state, defaulter);
-    invariant(estate, 'expected the estate that was checked');
+    const estate = estates.get(state, defaulter);
     estates.write(state, defaulter, { ...estate, bid: { account, demand } });
     return { account, estate: defaulter, demand };
   },
@@ -106,8 +104,7 @@ export const close = defineMarketOperation(closing, {
     ]);
   },
   execute(state, { estate: defaulter }, context): Closed {
-    const estate = estates.read(state, defaulter);
-    invariant(estate, 'expected the estate that was checked');
+    const estate = estates.get(state, defaulter);
     const { winner, demand, penalty, returned, shortfall, payments } = saleOf(state, defaulter, context);
     estates.write(state, defaulter, null);
     for (const [series, quantity] of estate.positions) {

@@ -3,7 +3,6 @@
  * contracts: positive when they were bought, negative when they were sold. All positions of a series add up
  * to zero.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import { getAsset } from '../../../../core/kernel/assets.ts';
 import { map, struct } from '../../../../core/ledger/bytes/composites.ts';
 import { i128, refine, u32, u64 } from '../../../../core/ledger/bytes/encoding.ts';
@@ -97,12 +96,10 @@ export function addPosition(state: StateView, account: number, series: number, m
 
 /** Counts a position that changes from `was` to `is`. Settlement needs to know what is left. */
 export function count(state: StateView, series: number, was: bigint, is: bigint): Listed {
-  const found = allSeries.read(state, series);
-  invariant(found, `expected a series that is listed, found ${series}`);
+  const found = allSeries.get(state, series);
   const listed = { ...found, open: found.open + larger(is, 0n) - larger(was, 0n) };
   allSeries.write(state, series, listed);
-  const expiry = expiries.read(state, found.expiry);
-  invariant(expiry, `expected the record of an expiry, found none at ${found.expiry}`);
+  const expiry = expiries.get(state, found.expiry);
   const left = expiry.left + size(is) - size(was);
   expiries.write(state, found.expiry, { ...expiry, left });
   return listed;

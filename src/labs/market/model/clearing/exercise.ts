@@ -3,7 +3,6 @@
  * the holder is paid at once. The clearing house lends what a seller lacks in cash. That debt lowers the
  * seller's equity, so its margin has to cover it. What the house cannot lend becomes a claim of the holder.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import { variant } from '../../../../core/ledger/bytes/composites.ts';
 import { u32, u64, u128 } from '../../../../core/ledger/bytes/encoding.ts';
 import { firstBroken } from '../../../../core/ledger/payments.ts';
@@ -49,8 +48,7 @@ export const exercise = defineMarketOperation(exercising, {
     return checkTrade(state, { account, before, after }, context);
   },
   execute(state, { account, series, quantity }) {
-    const listed = allSeries.read(state, series);
-    invariant(listed, 'expected the series that was checked');
+    const listed = allSeries.get(state, series);
     const payoff = payoffOf(listed, readRound(state).spot);
     const { assigned, found, first, rest } = assign(state, series, listed, quantity);
     for (let entry = listed.first; entry < first; entry++) sales.write(state, [series, entry], null);
@@ -80,8 +78,7 @@ function assign(state: StateReader, series: number, listed: Listed, quantity: bi
   const assigned = new Map<number, bigint>();
   let [first, found] = [listed.first, 0n];
   for (; first < end && found < quantity; first++) {
-    const sale = sales.read(state, [series, first]);
-    invariant(sale, `expected entry ${first} in the queue of series ${series}`);
+    const sale = sales.get(state, [series, first]);
     const { account } = sale;
     const own = assigned.get(account) ?? 0n;
     // Who has bought back since then is no longer a seller.

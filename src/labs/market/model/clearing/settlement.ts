@@ -4,7 +4,6 @@
  * are paid. Nobody is paid with money that has not been collected. If the clearing house lacks money for
  * promises that it took over, the rest of the waterfall pays.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import { option, struct, variant } from '../../../../core/ledger/bytes/composites.ts';
 import { i128, u32, u128 } from '../../../../core/ledger/bytes/encoding.ts';
 import type { Code } from '../../../../core/ledger/codes.ts';
@@ -22,7 +21,7 @@ import { claimOf, readDues, writeClaim } from './dues.ts';
 import { estates, openEstate } from './estate.ts';
 import { collect, houseEquity, layersOf, liquidityOf, paymentFields } from './guarantee.ts';
 import { limits } from './limits.ts';
-import { type Expiry, expiries } from './oracle.ts';
+import { expiries } from './oracle.ts';
 import { settling } from './rows/trades.ts';
 import { allSeries, payoffOf } from './series.ts';
 
@@ -90,7 +89,7 @@ export interface HouseBill extends LayerPayments {
 
 /** What the options of an account that expired at `time` are worth, and what it then owes or has won. */
 function outcomeOf(state: StateReader, account: number, time: bigint) {
-  const { price } = expiryAt(state, time);
+  const { price } = expiries.get(state, time);
   const result = expiredOf(state, account, time).reduce((sum, [series, quantity]) => {
     const listed = allSeries.read(state, series);
     return listed === null ? sum : sum + quantity * payoffOf(listed, price);
@@ -123,7 +122,7 @@ function net(state: StateView, account: number, time: bigint, paid: bigint): voi
   const more = won - claimOf(state, account, time);
   for (const [series, quantity] of expiredOf(state, account, time))
     addPosition(state, account, series, -quantity);
-  const expiry = expiryAt(state, time);
+  const expiry = expiries.get(state, time);
   writeClaim(state, account, time, won);
   expiries.write(state, time, { ...expiry, owed: expiry.owed + more, pool: expiry.pool + paid });
   pay(state, account, -paid);
@@ -132,7 +131,7 @@ function net(state: StateView, account: number, time: bigint, paid: bigint): voi
 /** Pays a claim when everybody has paid in. If money is missing, all claims are cut in proportion. */
 function payClaim(state: StateView, account: number, time: bigint): Pick<Settled, 'paid' | 'cut'> {
   const claim = claimOf(state, account, time);
-  const expiry = expiryAt(state, time);
+  const expiry = expiries.get(state, time);
   if (claim === 0n || expiry.left > 0n) return { paid: 0n, cut: 0n };
   const paid = (expiry.pool * claim) / expiry.owed;
   writeClaim(state, account, time, 0n);
@@ -145,10 +144,4 @@ function expiredOf(state: StateReader, account: number, time: bigint): Positions
   return bookOf(state, account).positions.filter(
     ([series]) => allSeries.read(state, series)?.expiry === time,
   );
-}
-
-function expiryAt(state: StateReader, time: bigint): Expiry {
-  const expiry = expiries.read(state, time);
-  invariant(expiry, `expected the record of the expiry at ${time}`);
-  return expiry;
 }

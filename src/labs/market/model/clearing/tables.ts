@@ -6,7 +6,7 @@ import { spellAmount, usdText } from '../../../../core/kernel/assets.ts';
 import type { Hex } from '../../../../core/kernel/ids.ts';
 import { accounts, type RecordKind } from '../../../../core/ledger/describe.ts';
 import { codeText } from '../../../../core/ledger/fields.ts';
-import { decodeAccount } from '../../../../core/ledger/state/account.ts';
+import { accountRecords } from '../../../../core/ledger/state/account.ts';
 import type { StateReader } from '../../../../core/ledger/state/records.ts';
 import { oracle } from '../contracts/debts.ts';
 import type { Term } from '../contracts/escrow.ts';
@@ -37,7 +37,7 @@ export function tablesOf(pricer: Pricer): readonly RecordKind[] {
       columns: [...accounts.columns, 'status'],
       rowsOf: (entry, state) =>
         accounts.rowsOf(entry, state).map(({ id, values }) => {
-          const { status } = decodeAccount(entry.value);
+          const { status } = accountRecords.decode(entry.value);
           const until = status.kind === 'called' ? ` until tick ${status.deadline}` : '';
           return { id, values: [...values, `${status.kind}${until}`] };
         }),

@@ -3,7 +3,6 @@
  * house's capital and the guarantee fund. So the house ends them at their price, together with as many
  * opposite positions of an account. Clearing houses call this a partial tear-up.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import { variant } from '../../../../core/ledger/bytes/composites.ts';
 import { i128, u32, u128 } from '../../../../core/ledger/bytes/encoding.ts';
 import { gatewayAccount } from '../../../../core/ledger/keys.ts';
@@ -44,8 +43,7 @@ export const terminate = defineMarketOperation(terminating, {
     return missing > 0n ? { code: codes.E_MARGIN, asset: usd, missing } : codes.OK;
   },
   execute(state, { series, account }, { pricer }) {
-    const listed = allSeries.read(state, series);
-    invariant(listed, 'expected the series that was checked');
+    const listed = allSeries.get(state, series);
     const quantity = oppositeOf(state, account, series);
     const price = pricer.value(termsOf(listed), readRound(state)).mark;
     withinLiquidity(state, account, () => {

@@ -14,7 +14,6 @@ import type { StateView } from '../../../../core/ledger/state/view.ts';
 import { dataRoot, isRoot, readPayload, traceLeaves } from '../execution/payload.ts';
 import {
   batches,
-  getBatch,
   getRollup,
   needsProof,
   pendingBatch,
@@ -137,7 +136,7 @@ export const finalise = defineOperation(finalising, {
 
 /** Returns the bond of a batch, which is final if it was the first one that waited. */
 export function endBatch(state: StateView, number: bigint) {
-  const [rollup, batch] = [getRollup(state), getBatch(state, number)];
+  const [rollup, batch] = [getRollup(state), batches.get(state, number)];
   const [first, ...pending] = rollup.pending;
   const taken = batch.taken + batch.messages;
   const isFinal = first === number;

@@ -1,7 +1,6 @@
 /**
  * What the main ledger knows of a rollup: its batches, its messages, its disputes and the money in escrow.
  */
-import { invariant } from '../../../../core/kernel/assert.ts';
 import type { Digest } from '../../../../core/kernel/ids.ts';
 import { list, map, option, struct, union, variant } from '../../../../core/ledger/bytes/composites.ts';
 import { bool, h32, u8, u16, u32, u64, u128 } from '../../../../core/ledger/bytes/encoding.ts';
@@ -176,26 +175,15 @@ export const readRollup = (state: StateReader): Rollup | null => rollups.read(st
 export const needsProof = (state: StateReader): boolean => readRollup(state)?.type === 2;
 
 /** For operations whose check has found it. */
-export function getRollup(state: StateReader): Rollup {
-  const rollup = readRollup(state);
-  invariant(rollup, 'expected a rollup, found none');
-  return rollup;
-}
+export const getRollup = (state: StateReader): Rollup => rollups.get(state, null);
 
 export const writeRollup = (state: StateView, rollup: Rollup): void => rollups.write(state, null, rollup);
-
-/** The same for a batch. */
-export function getBatch(state: StateReader, number: bigint): PendingBatch {
-  const batch = batches.read(state, number);
-  invariant(batch, `expected batch ${number}, found none`);
-  return batch;
-}
 
 /** What the next batch continues: the state after all pending ones, and the messages that they took. */
 export function tipOf(state: StateReader, { pending, root, taken }: Rollup): Pick<Rollup, 'root' | 'taken'> {
   const last = pending.at(-1);
   if (last === undefined) return { root, taken };
-  const batch = getBatch(state, last);
+  const batch = batches.get(state, last);
   return { root: batch.root, taken: batch.taken + batch.messages };
 }
 

@@ -15,7 +15,6 @@ import {
   batches,
   type Dispute,
   disputes,
-  getBatch,
   goesOn,
   needsProof,
   type PendingBatch,
@@ -47,7 +46,7 @@ export const challenge = defineOperation(challenging, {
     ]);
   },
   execute(state, { account, batch: number, about }) {
-    const batch = getBatch(state, number);
+    const batch = batches.get(state, number);
     const { from, root: to, messages, transactions } = batch;
     const steps = { low: 0n, high: messages + transactions, from, to, middle: null };
     disputes.write(state, [number, account], {

@@ -10,16 +10,7 @@ import { defineOperation, type LedgerOperation } from '../../../../core/ledger/o
 import type { StateReader } from '../../../../core/ledger/state/records.ts';
 import type { StateView } from '../../../../core/ledger/state/view.ts';
 import type { RollupProgram } from '../execution/program.ts';
-import {
-  batches,
-  type Dispute,
-  disputes,
-  getBatch,
-  getRollup,
-  goesOn,
-  pendingBatch,
-  writeRollup,
-} from './book.ts';
+import { batches, type Dispute, disputes, getRollup, goesOn, pendingBatch, writeRollup } from './book.ts';
 import { currentTick, ticksOf } from './clock.ts';
 import { codes } from './codes.ts';
 import { findDispute, lateBy, turnOf } from './disputes.ts';
@@ -114,7 +105,7 @@ function end(state: StateView, number: bigint, challenger: number, winner: keyof
     move(state, challenger, usd, bond);
     return { batch: number, challenger, winner: challenger, ...revert(state, number, challenger) };
   }
-  const [rollup, batch] = [getRollup(state), getBatch(state, number)];
+  const [rollup, batch] = [getRollup(state), batches.get(state, number)];
   const about = { kind: dispute?.about.kind === 'data' ? 'shown' : 'lost' } as const;
   disputes.write(state, [number, challenger], dispute && { ...dispute, bond: 0n, about });
   const won = bond / 2n;
@@ -127,7 +118,7 @@ function end(state: StateView, number: bigint, challenger: number, winner: keyof
 
 /** Takes back a batch and all that follow it. Half of its bond goes to whoever refuted it. */
 function revert(state: StateView, number: bigint, winner: number) {
-  const [rollup, { bond }] = [getRollup(state), getBatch(state, number)];
+  const [rollup, { bond }] = [getRollup(state), batches.get(state, number)];
   const won = bond / 2n;
   const burned = bond - won;
   const pending = rollup.pending.slice(0, rollup.pending.indexOf(number));

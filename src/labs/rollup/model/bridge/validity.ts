@@ -18,7 +18,7 @@ import { firstBroken } from '../../../../core/ledger/payments.ts';
 import { readAccount } from '../../../../core/ledger/state/account.ts';
 import type { StateReader } from '../../../../core/ledger/state/records.ts';
 import { endBatch } from './batches.ts';
-import { getBatch, getRollup, needsProof, pendingBatch } from './book.ts';
+import { batches, getRollup, needsProof, pendingBatch } from './book.ts';
 import { codes } from './codes.ts';
 import { short } from './money.ts';
 import { attesting } from './rows/batches.ts';
@@ -34,7 +34,7 @@ const statementHash = createTaggedHash('clr/executed/1');
 
 /** What a prover signs: these messages and transactions lead from this root to that one. */
 export function statementOf(state: StateReader, number: bigint): Digest {
-  const { from, taken, messages, dataRoot, root } = getBatch(state, number);
+  const { from, taken, messages, dataRoot, root } = batches.get(state, number);
   return statementHash([number, taken, messages].map(u64.write).join('') + from + dataRoot + root);
 }
 

@@ -7,7 +7,7 @@ import type { OperationRow } from '../../../../core/kernel/operation.ts';
 import { createTrieView } from '../../../../core/ledger/state/view.ts';
 import { entries as recordsOf, type Trie } from '../../../../core/ledger/trie/trie.ts';
 import { endOf } from '../bridge/batches.ts';
-import { batches, disputes, getBatch, goesOn, readRollup } from '../bridge/book.ts';
+import { batches, disputes, goesOn, readRollup } from '../bridge/book.ts';
 import { isToHalve, lateBy, middleOf, turnOf } from '../bridge/disputes.ts';
 import { limits } from '../bridge/limits.ts';
 import { payloadCodec } from '../execution/payload.ts';
@@ -70,7 +70,7 @@ export function watch(self: Actor, view: LedgerView): OperationRow | null {
   const about = { account, batch: Number(doubted & 0xffff_ffffn) };
   const mayDoubt = dispute === null || (dispute.about.kind === 'shown' && run !== undefined);
   if (mayDoubt) {
-    const { tick, traceRoot } = getBatch(state, doubted);
+    const { tick, traceRoot } = batches.get(state, doubted);
     const isLate = view.tick - tick > limits.challengeTicks;
     if (run?.claimed !== undefined && traceRoot !== null && !isLate)
       return { kind: 'refute', ...about, proof: wrongStepOf(self, run, run.claimed) };

@@ -1,7 +1,7 @@
 /** What the provers of a simulated validity proof do with a batch (validity.ts). */
 import type { OperationRow } from '../../../../core/kernel/operation.ts';
 import { createTrieView } from '../../../../core/ledger/state/view.ts';
-import { getBatch } from '../bridge/book.ts';
+import { batches } from '../bridge/book.ts';
 import { provers, receiptCodec, statementOf } from '../bridge/validity.ts';
 import { dataRoot } from '../execution/payload.ts';
 import type { LocalLedger } from './local-ledger.ts';
@@ -17,7 +17,7 @@ export const provingTicks = 5n;
  */
 export function attestation(localLedger: LocalLedger, truth: ExecutedBatch, liars = 0): OperationRow {
   const state = createTrieView(localLedger.view.ledger);
-  const batch = getBatch(state, truth.batch);
+  const batch = batches.get(state, truth.batch);
   const isTrue =
     truth.states.at(-1)?.hash === batch.root && dataRoot(truth.entries, 'unsigned') === batch.dataRoot;
   const signers = isTrue && isAllSigned(truth) ? provers : provers.slice(0, liars);

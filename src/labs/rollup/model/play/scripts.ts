@@ -7,7 +7,7 @@ import type { OperationRow } from '../../../../core/kernel/operation.ts';
 import type { LedgerModule } from '../../../../core/ledger/module.ts';
 import { createTrieView } from '../../../../core/ledger/state/view.ts';
 import type { Trie } from '../../../../core/ledger/trie/trie.ts';
-import { getBatch, getRollup, needsProof, tipOf } from '../bridge/book.ts';
+import { batches, getRollup, needsProof, tipOf } from '../bridge/book.ts';
 import { provers } from '../bridge/validity.ts';
 import { type BatchEntry, dataRoot } from '../execution/payload.ts';
 import { defend, type LedgerView, nextRow, watch } from './actors.ts';
@@ -119,7 +119,7 @@ export function netWorths(ledger: Trie, participants: Participants): readonly bi
   const state = createTrieView(ledger);
   const rollup = getRollup(state);
   const inside = stateAt(participants.poster, tipOf(state, rollup).root);
-  const bonds = rollup.pending.reduce((sum, number) => sum + getBatch(state, number).bond, 0n);
+  const bonds = rollup.pending.reduce((sum, number) => sum + batches.get(state, number).bond, 0n);
   return [sequencer, watcher, alice, bob].map(
     (account) => worthOf(ledger, inside, account) + (account === sequencer ? bonds : 0n),
   );
