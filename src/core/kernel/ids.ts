@@ -47,3 +47,16 @@ export function parseEndpoint(text: string): Endpoint {
   // Only the name of a client begins with c.
   return text.startsWith('c') ? (text as ClientId) : Number(text);
 }
+
+/** The number in a client's name. NaN for an invalid name. */
+export function clientNumber(client: string): number {
+  return Number(client.slice(1));
+}
+
+/** The index of client `c0`. Replicas are below it. The trace hash depends on this number. */
+export const firstClientIndex = 0x8000;
+
+/** Numbers replicas and clients in one sequence, the replicas first. */
+export function endpointIndex(endpoint: number | string): number {
+  return typeof endpoint === 'number' ? endpoint : firstClientIndex + clientNumber(endpoint);
+}

@@ -4,7 +4,7 @@
  */
 
 import { invariant } from '../kernel/assert.ts';
-import type { Endpoint } from '../kernel/ids.ts';
+import { type Endpoint, endpointIndex } from '../kernel/ids.ts';
 import type { City } from './places/cities.ts';
 import { delayMsBetween, usualStretch } from './places/distance.ts';
 import type { DelayMs, Region, Scenario, ScenarioLink } from './types.ts';
@@ -85,10 +85,5 @@ function membersOf({ replicas, clients }: Region): readonly Endpoint[] {
 }
 
 function byEnds(a: Ends, b: Ends): number {
-  return endpointOrder(a.from) - endpointOrder(b.from) || endpointOrder(a.to) - endpointOrder(b.to);
-}
-
-/** Sorts replicas by number, and clients after them. */
-function endpointOrder(end: Endpoint): number {
-  return typeof end === 'number' ? end : 1000 + Number(end.slice(1));
+  return endpointIndex(a.from) - endpointIndex(b.from) || endpointIndex(a.to) - endpointIndex(b.to);
 }

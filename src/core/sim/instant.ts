@@ -5,7 +5,15 @@
  * the instant are done, so such an instant runs event by event.
  */
 import type { SimCommand } from '../kernel/commands/types.ts';
-import type { ClientId, Endpoint, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
+import {
+  type ClientId,
+  clientNumber,
+  type Endpoint,
+  endpointIndex,
+  type ReplicaId,
+  type TimerName,
+  type TimeUs,
+} from '../kernel/ids.ts';
 import type { Envelope } from '../kernel/trace.ts';
 import type { HostInput } from './host.ts';
 
@@ -167,7 +175,7 @@ export class Instant {
     if (isEnvelope(item)) {
       return typeof item.to === 'number'
         ? this.replicas.add(item.to, item)
-        : this.clients.add(Number(item.to.slice(1)), item);
+        : this.clients.add(clientNumber(item.to), item);
     }
     if (item.kind === 'relay') {
       this.relays.push(item);
@@ -175,7 +183,7 @@ export class Instant {
     }
     return 'replica' in item
       ? this.replicas.add(item.replica, item)
-      : this.clients.add(Number(item.client.slice(1)), item);
+      : this.clients.add(clientNumber(item.client), item);
   }
 }
 
@@ -195,14 +203,9 @@ function compare(a: Pending | ClientItem, b: Pending | ClientItem): number {
   return difference !== 0 || !('message' in a) || !('message' in b) ? difference : a.number - b.number;
 }
 
-const clientRank = 0x1_0000;
 const timerRank = 0x8000_0000;
 
 function rank(item: Pending | ClientItem): number {
-  if ('message' in item) return senderRank(item.from);
+  if ('message' in item) return endpointIndex(item.from);
   return item.kind === 'start' || item.kind === 'recover' ? -1 : timerRank + (item.kind === 'due' ? 1 : 0);
-}
-
-function senderRank(from: Endpoint): number {
-  return typeof from === 'number' ? from : clientRank + Number(from.slice(1));
 }

@@ -8,9 +8,8 @@
 import { createHasher, digestValue, type Hasher, hexToBytes } from '../kernel/crypto/hash.ts';
 import { writeHex } from '../kernel/crypto/hex.ts';
 import { messageDigest } from '../kernel/crypto/signed.ts';
-import type { Digest, Endpoint, Hex } from '../kernel/ids.ts';
+import { type Digest, type Endpoint, endpointIndex, type Hex } from '../kernel/ids.ts';
 import type { Accepted, Envelope, TraceEvent } from '../kernel/trace.ts';
-import { endpointIndex } from './world/links.ts';
 
 const recordBytes = 78;
 /** Records that are hashed together. One update per record costs more than the hashing. */

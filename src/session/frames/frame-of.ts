@@ -2,7 +2,7 @@
 
 import type { Application, Snapshot } from '../../core/kernel/application.ts';
 import { findRefusal } from '../../core/kernel/effect.ts';
-import type { Digest, Endpoint, ReplicaId, Slot, TimeUs } from '../../core/kernel/ids.ts';
+import { type Digest, endpointIndex, type ReplicaId, type Slot, type TimeUs } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { MessageSummary, ReplicaGlyph, Ring } from '../../core/kernel/present.ts';
 import type { Manifest, PropertyConfig } from '../../core/kernel/protocol.ts';
@@ -112,11 +112,11 @@ function describePayments(replicas: readonly ReplicaFrame[], source: FrameSource
 
 /** The order of arrival: by time, receiver and sender, with clients after replicas. */
 function byArrival(a: Flight, b: Flight): number {
-  return a.dueAt - b.dueAt || rank(a.to) - rank(b.to) || rank(a.from) - rank(b.from);
-}
-
-function rank(endpoint: Endpoint): number {
-  return typeof endpoint === 'number' ? endpoint : 1_000 + Number(endpoint.slice(1));
+  return (
+    a.dueAt - b.dueAt ||
+    endpointIndex(a.to) - endpointIndex(b.to) ||
+    endpointIndex(a.from) - endpointIndex(b.from)
+  );
 }
 
 /** The set is usually empty. The check then avoids building the message's id. */

@@ -3,11 +3,11 @@
  * arrows take a few megabytes, move to the page without copying, and are searched by bisection.
  */
 import { findRefusal } from '../../core/kernel/effect.ts';
-import type { Endpoint } from '../../core/kernel/ids.ts';
+import { type Endpoint, endpointIndex } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { Envelope, TraceEvent } from '../../core/kernel/trace.ts';
 import { NumberColumn } from './number-column.ts';
-import { endpointIndex, type TraceIndex } from './trace-index.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 /**
  * One row per copy that was received, refused or lost. Endpoints are numbers: replicas by id, clients from

@@ -2,8 +2,7 @@
  * Finds a message by its id in the log of the run: among messages in flight, finished ones, and those that
  * commands changed. It reads a full event only after it has found the message.
  */
-import type { ClientId, Endpoint } from '../../core/kernel/ids.ts';
-import { type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
+import { type Envelope, envelopeId, parseEnvelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
 import type { Recording } from './recording.ts';
 import { receivedMessage } from './taken-in.ts';
 
@@ -20,25 +19,14 @@ interface SentEnvelope {
 
 /** The latest message with this id that was sent before the cursor; null for none. */
 export function findEnvelope(recording: Recording, cursor: number, id: string): FoundEnvelope | null {
-  const link = parseEnvelopeId(id);
-  if (link === null) return null;
   const ended = recording.log.arrows
-    .cursorsOf(link, cursor)
+    .cursorsOf(parseEnvelopeId(id), cursor)
     .map((end) => recording.event(end - 1) as TraceEvent)
     .filter((event) => carriesMessage(event, id));
   const sent = findSending(recording, cursor, id, ended);
   if (sent === null) return null;
   const end = ended.findLast((event) => event.index > sent.index && endsWith(event, id)) ?? null;
   return { envelope: sent.envelope, end };
-}
-
-/** `r0>2#12`, with a prime for a second copy. */
-function parseEnvelopeId(id: string): Pick<Envelope, 'from' | 'to' | 'number'> | null {
-  const [, replica, client, to, number] =
-    /^(?:r(\d{1,5})|(c\d{1,5}))>(c?\d{1,5})#(\d{1,10})'?$/.exec(id) ?? [];
-  if (to === undefined) return null;
-  const endpoint = (name: string): Endpoint => (name.startsWith('c') ? (name as ClientId) : Number(name));
-  return { from: endpoint(client ?? (replica as string)), to: endpoint(to), number: Number(number) };
 }
 
 function findSending(

@@ -1,9 +1,10 @@
 /** The lane marks in columns, without their commands. As objects, they took 110 bytes per event. */
 
+import { endpointIndex, firstClientIndex } from '../../core/kernel/ids.ts';
 import { type LaneMark, laneMarkKinds } from './lane-marks.ts';
 import { Names } from './names.ts';
 import { NumberColumn } from './number-column.ts';
-import { endpointIndex, firstClientPlace, type TraceIndex } from './trace-index.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 const allLanes = 0xffff;
 
@@ -55,7 +56,7 @@ export class LaneMarkLog {
     const [cursor, place] = [this.cursors.at(row) as number, this.lanes.at(row) as number];
     return {
       kind: laneMarkKinds[this.kinds.at(row) as number] as LaneMark['kind'],
-      lane: place === allLanes ? null : place >= firstClientPlace ? `c${place - firstClientPlace}` : place,
+      lane: place === allLanes ? null : place >= firstClientIndex ? `c${place - firstClientIndex}` : place,
       cursor,
       at: index.timeOf(cursor - 1),
       step: index.stepOf(cursor - 1),

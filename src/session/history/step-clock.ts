@@ -4,9 +4,11 @@
  * because they lead to no decision. Events without a cause, such as a command or a client's request, get the
  * latest step so far.
  */
+
+import { endpointIndex, firstClientIndex } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { receivedMessage } from './taken-in.ts';
-import { endpointIndex, firstClientPlace, type TraceIndex } from './trace-index.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 /** The state that the clock needs to continue from a cursor. */
 export interface StepEdge {
@@ -49,7 +51,7 @@ export class StepClock {
   }
 
   laneOfPlace(place: number): number {
-    return place < firstClientPlace ? place : place - firstClientPlace + this.replicas;
+    return place < firstClientIndex ? place : place - firstClientIndex + this.replicas;
   }
 
   /** Null for a command that concerns no single replica. */

@@ -2,14 +2,11 @@
  * The permanent index of a run's events, about ten bytes each: time, endpoint, cause, type of the received
  * message, and communication step. Moves, searches and chains of causes read it, also for forgotten events.
  */
-import type { Endpoint, TimeUs } from '../../core/kernel/ids.ts';
+import { type Endpoint, endpointIndex, type TimeUs } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { Names } from './names.ts';
 import { NumberColumn } from './number-column.ts';
 import { receivedMessage } from './taken-in.ts';
-
-/** The number of client `c0`. Replicas are below it. */
-export const firstClientPlace = 0x8000;
 
 /** The place of an event without an endpoint: a command, or a message that reached a crashed receiver. */
 const nowhere = 0xffff;
@@ -103,9 +100,4 @@ export class TraceIndex {
 function endpointOf(event: TraceEvent): Endpoint | null {
   if (event.kind === 'replica') return event.replica;
   return event.kind === 'client' ? event.client : null;
-}
-
-/** Numbers replicas and clients in one sequence, for columns of numbers. */
-export function endpointIndex(endpoint: Endpoint): number {
-  return typeof endpoint === 'number' ? endpoint : firstClientPlace + Number(endpoint.slice(1));
 }

@@ -4,9 +4,9 @@
  */
 import { affects } from '../../kernel/commands/traits.ts';
 import type { SimCommand } from '../../kernel/commands/types.ts';
-import { type Endpoint, isClient, parseEndpoint } from '../../kernel/ids.ts';
+import { type Endpoint, isClient } from '../../kernel/ids.ts';
 import type { Message } from '../../kernel/message.ts';
-import { type Envelope, envelopeId, type LostEvent } from '../../kernel/trace.ts';
+import { type Envelope, envelopeId, type LostEvent, parseEnvelopeId } from '../../kernel/trace.ts';
 import type { Control } from '../host.ts';
 import type { Instant, RelayItem } from '../instant.ts';
 import { awaitRelays, countInFlight, leaveNetwork, send } from '../perform.ts';
@@ -40,9 +40,9 @@ function refuseLie(core: Core, from: Endpoint): string | null {
 /** Says why a message is not in flight: it was not sent yet, or it has arrived or was lost. */
 function whereabouts(core: Core, id: string): string {
   if (id.endsWith("'")) return `${id} is not on its way: there is no second copy`;
-  const [, from = '', to = '', number = ''] = /^r?(c?\d+)>(c?\d+)#(\d+)/.exec(id) ?? [];
-  const sent = core.state.network.sentOn(parseEndpoint(from), parseEndpoint(to));
-  const why = Number(number) > sent ? 'it has not been sent yet' : 'it has arrived, or was lost';
+  const { from, to, number } = parseEnvelopeId(id);
+  const sent = core.state.network.sentOn(from, to);
+  const why = number > sent ? 'it has not been sent yet' : 'it has arrived, or was lost';
   return `${id} is not on its way: ${why}`;
 }
 
@@ -142,7 +142,7 @@ function secondId(id: string): string {
 
 function hasId(id: string): (item: object) => boolean {
   // The number tells most copies apart, and costs less than their ids.
-  const number = Number.parseInt(id.slice(id.indexOf('#') + 1), 10);
+  const { number } = parseEnvelopeId(id);
   return (item) => (item as Envelope).number === number && envelopeId(item as Envelope) === id;
 }
 

@@ -5,7 +5,7 @@
  * arrive.
  */
 import type { DelayUs } from '../../kernel/commands/types.ts';
-import { type Endpoint, endpointName, type ReplicaId, type TimeUs } from '../../kernel/ids.ts';
+import { clientNumber, type Endpoint, endpointName, type ReplicaId, type TimeUs } from '../../kernel/ids.ts';
 import type { Message } from '../../kernel/message.ts';
 import { drawAt, integerBetween, streamKey } from '../../kernel/random.ts';
 import type { Envelope } from '../../kernel/trace.ts';
@@ -205,7 +205,7 @@ export class Network {
   }
 
   private place(endpoint: Endpoint): number {
-    return typeof endpoint === 'number' ? endpoint : this.replicas + Number(endpoint.slice(1));
+    return typeof endpoint === 'number' ? endpoint : this.replicas + clientNumber(endpoint);
   }
 }
 

@@ -5,13 +5,13 @@
  * replica must execute it too before it passes their slot. A snapshot that it restores may contain the
  * request.
  */
-import type { ClientId, Hex, ReplicaId, Slot } from '../../kernel/ids.ts';
+import { type ClientId, clientNumber, type Hex, type ReplicaId, type Slot } from '../../kernel/ids.ts';
 import type { Reply } from '../../kernel/message.ts';
 import { isRead } from '../../kernel/reads.ts';
 import type { ClientEvent, ReplicaEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
-import { clientNumber, type RequestResult } from '../world/results.ts';
+import type { RequestResult } from '../world/results.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import { alwaysProperty, type PropertyFinding, type SafetyRule, type SharedProperty } from './shared.ts';
 import { replicaNames, requestName } from './words.ts';

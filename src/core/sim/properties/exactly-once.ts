@@ -5,7 +5,7 @@
  * the first one.
  */
 
-import type { ReplicaId, Slot } from '../../kernel/ids.ts';
+import { clientNumber, type ReplicaId, type Slot } from '../../kernel/ids.ts';
 import type { Request } from '../../kernel/message.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, mapTable, type Owner, withEntry } from '../world/int-map.ts';
@@ -71,7 +71,7 @@ function goBack(memory: Memory, replica: ReplicaId, last: Slot): void {
 
 function enterExecution(memory: Memory, replica: ReplicaId, request: Request, slot: Slot): Slot | undefined {
   const { owner } = memory;
-  const client = Number(request.client.slice(1));
+  const client = clientNumber(request.client);
   if (!Number.isSafeInteger(client) || client < 0) return undefined;
   const clients = lookUp(memory.executed, replica);
   const timestamps = lookUp(clients, client);

@@ -4,12 +4,11 @@
  * are executed.
  */
 import type { Commit } from '../../kernel/effect.ts';
-import type { Digest, Hex } from '../../kernel/ids.ts';
+import { clientNumber, type Digest, type Hex } from '../../kernel/ids.ts';
 import type { Request } from '../../kernel/message.ts';
 import type { ReplicaEvent, TraceEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
-import { clientNumber } from '../world/results.ts';
 import { sameRequest } from './common-log.ts';
 import { alwaysProperty, type PropertyFinding, type SafetyRule, type SharedProperty } from './shared.ts';
 import { requestName, shortDigest } from './words.ts';

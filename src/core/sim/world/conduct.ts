@@ -11,7 +11,7 @@ import type { SimCommand } from '../../kernel/commands/types.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import type { ProtocolOptions } from '../../kernel/options.ts';
 import { hasReliableLinks, isLockStep, roundTimer, type Spec } from '../../kernel/spec.ts';
-import type { TraceEvent } from '../../kernel/trace.ts';
+import { parseEnvelopeId, type TraceEvent } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/verdicts/property.ts';
 import type { Beyond } from '../../kernel/verdicts/tolerance.ts';
 
@@ -139,8 +139,6 @@ function withLapse(conduct: Conduct, kind: Beyond['kind'], ends: readonly Endpoi
 
 /** The sender and the receiver in the id of a message, such as `r0>2#12`. */
 export function parseMessageEnds(message: string): readonly [from: Endpoint, to: Endpoint] {
-  const [from = '', to = ''] = message.replace(/^r/, '').split(/[>#]/);
-  const endOf = (name: string): Endpoint =>
-    name.startsWith('c') ? `c${Number(name.slice(1))}` : Number(name);
-  return [endOf(from), endOf(to)];
+  const { from, to } = parseEnvelopeId(message);
+  return [from, to];
 }

@@ -8,7 +8,7 @@ import { unreachable } from '../../kernel/assert.ts';
 import { losingRules, rulesAfter, type StandingRule } from '../../kernel/commands/standing-rules.ts';
 import { affects } from '../../kernel/commands/traits.ts';
 import type { SimCommand } from '../../kernel/commands/types.ts';
-import type { Endpoint, ReplicaId, TimeUs } from '../../kernel/ids.ts';
+import { type Endpoint, endpointIndex, type ReplicaId, type TimeUs } from '../../kernel/ids.ts';
 import type { LinkConfig, NetworkConfig } from '../network/network-config.ts';
 
 export interface Links {
@@ -144,11 +144,7 @@ function withLongestDelay(links: Omit<Links, 'longestDelay'>): Links {
   return { ...links, longestDelay };
 }
 
-/** One number per link. Replicas count from 0, clients from 32,768. */
+/** One number per link. */
 function linkKey(from: number | string, to: number | string): number {
   return endpointIndex(from) * 65_536 + endpointIndex(to);
-}
-
-export function endpointIndex(endpoint: number | string): number {
-  return typeof endpoint === 'number' ? endpoint : 32_768 + Number(endpoint.slice(1));
 }

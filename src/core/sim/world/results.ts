@@ -2,7 +2,7 @@
  * The application's result for each request, taken from the trace and not from replies. Results of sound
  * replicas show whether a client accepted the right one, and how often the ledger refused.
  */
-import type { ClientId, Hex, ReplicaId, Slot } from '../../kernel/ids.ts';
+import { type ClientId, clientNumber, type Hex, type ReplicaId, type Slot } from '../../kernel/ids.ts';
 import type { ReplicaEvent } from '../../kernel/trace.ts';
 import { type IntMap, lookUp, type Owner, withEntry } from './int-map.ts';
 
@@ -55,11 +55,6 @@ export function withResult(results: RequestResults, result: RequestResult, owner
   if (!Number.isSafeInteger(number) || known.some(isEqual)) return results;
   const own = withEntry(lookUp(results, number), timestamp, [...known, result], owner);
   return withEntry(results, number, own, owner);
-}
-
-/** NaN for an invalid client name, which no table contains. */
-export function clientNumber(client: ClientId): number {
-  return Number(client.slice(1));
 }
 
 const none: readonly RequestResult[] = [];
