@@ -8,6 +8,7 @@ import { firstError, formatList, type InputError, type JsonPath, show, valueErro
 import { findOpeningError, findRowError } from '../rows/row-schema.ts';
 import type { Known, KnownProtocol, Scenario, ScenarioCommand } from '../types.ts';
 import { findCommandError } from './command-check.ts';
+import { findReplicasError } from './link-check.ts';
 import { findOperatorsError, findSuccessionError, findWeightsError } from './members-check.ts';
 import { findNetworkError } from './network-check.ts';
 
@@ -140,12 +141,7 @@ function findApplicationBugsError(
     if (!names.includes(bug)) return valueError(['bug'], `a bug of the ledger (${formatList(names)})`, bug);
     if (applicationBugs.findIndex((candidate) => candidate.bug === bug) < index)
       return { path: ['bug'], expected: 'each bug once', found: `${show(bug)} again` };
-    return firstError(replicas, ['replicas'], (replica, at) => {
-      if (replicas.indexOf(replica) < at)
-        return { path: [], expected: 'each replica once', found: `${replica} again` };
-      const expected = `a replica from 0 to ${protocol.replicas - 1}`;
-      return replica < protocol.replicas ? null : valueError([], expected, replica);
-    });
+    return findReplicasError(replicas, protocol, ['replicas']);
   });
 }
 

@@ -6,11 +6,10 @@ import { unreachable } from '../../kernel/assert.ts';
 import { isRecord } from '../../kernel/crypto/signed.ts';
 import type { LieParameter } from '../../kernel/lie.ts';
 import { firstError, formatList, type InputError, type JsonPath, show, valueError } from '../problem.ts';
+import { type EndpointCounts, findReplicasError } from './link-check.ts';
 
 /** What the parameters of a lie can name. */
-export interface LieWorld {
-  readonly replicas: number;
-  readonly clients: number;
+export interface LieWorld extends EndpointCounts {
   /** Message types of the protocol. If the list is empty, every type is accepted. */
   readonly types: readonly string[];
 }
@@ -38,7 +37,7 @@ export function findLieError(
     const fault = findValueError(value, parameter, world, [name]);
     if (fault !== null) return fault;
   }
-  return findSidesError(parameters, declared);
+  return findSidesError(parameters, declared, world);
 }
 
 function findValueError(
@@ -69,27 +68,16 @@ function findValueError(
   }
 }
 
-function findReplicasError(value: unknown, { replicas }: LieWorld, path: JsonPath): InputError | null {
-  if (!Array.isArray(value)) return valueError(path, 'a list of replicas', value);
-  for (const [i, id] of value.entries()) {
-    if (typeof id !== 'number' || !Number.isInteger(id) || id < 0 || id >= replicas)
-      return valueError([...path, i], `a replica from 0 to ${replicas - 1}`, id);
-    if (value.indexOf(id) < i)
-      return { path: [...path, i], expected: 'each replica once', found: `${show(id)} again` };
-  }
-  return null;
-}
-
 /** No replica may be on both sides. */
-function findSidesError(parameters: Parameters, declared: ParameterSpecs): InputError | null {
-  const seen = new Set<unknown>();
+function findSidesError(
+  parameters: Parameters,
+  declared: ParameterSpecs,
+  world: LieWorld,
+): InputError | null {
+  const seen = new Set<number>();
   for (const [name, { kind }] of Object.entries(declared)) {
-    const side = parameters[name];
-    if (kind !== 'side' || !Array.isArray(side)) continue;
-    for (const [i, id] of side.entries()) {
-      if (seen.has(id)) return { path: [name, i], expected: 'each replica once', found: `${show(id)} again` };
-      seen.add(id);
-    }
+    const fault = kind === 'side' ? findReplicasError(parameters[name] ?? [], world, [name], seen) : null;
+    if (fault !== null) return fault;
   }
   return null;
 }
@@ -131,14 +119,14 @@ const lieKeys = ['type', 'view', 'slot', 'times', 'versions', 'nothing'];
 function findLiesError(value: unknown, world: LieWorld, path: JsonPath): InputError | null {
   if (!Array.isArray(value) || value.length === 0 || value.length > maxLies)
     return valueError(path, `a list of 1 to ${maxLies} lies`, value);
-  return firstError(value, path, (lie) => findComposedError(lie, world, []));
+  return firstError(value, path, (lie) => findComposedError(lie, world));
 }
 
-function findComposedError(lie: unknown, world: LieWorld, path: JsonPath): InputError | null {
-  if (!isRecord(lie)) return valueError(path, 'a lie: type, versions, nothing', lie);
+function findComposedError(lie: unknown, world: LieWorld): InputError | null {
+  if (!isRecord(lie)) return valueError([], 'a lie: type, versions, nothing', lie);
   const stranger = Object.keys(lie).find((key) => !lieKeys.includes(key));
   if (stranger !== undefined)
-    return valueError([...path, stranger], `one of the keys ${formatList(lieKeys)}`, stranger);
+    return valueError([stranger], `one of the keys ${formatList(lieKeys)}`, stranger);
   const { type, view, slot, times, versions = [], nothing = [] } = lie;
   const numbers = [
     { name: 'view', value: view, least: 0, most: Number.MAX_SAFE_INTEGER },
@@ -146,16 +134,15 @@ function findComposedError(lie: unknown, world: LieWorld, path: JsonPath): Input
     { name: 'times', value: times, least: 1, most: maxTimes },
   ];
   for (const { name, value, ...range } of numbers) {
-    const fault =
-      value === undefined ? null : findNumberError(value, range, [...path, name], Number.isSafeInteger);
+    const fault = value === undefined ? null : findNumberError(value, range, [name], Number.isSafeInteger);
     if (fault !== null) return fault;
   }
   if (!Array.isArray(versions) || versions.length > maxVersions)
-    return valueError([...path, 'versions'], `a list of at most ${maxVersions}`, versions);
+    return valueError(['versions'], `a list of at most ${maxVersions}`, versions);
   return (
-    findTypeError(type, world, [...path, 'type']) ??
-    findReplicasError(nothing, world, [...path, 'nothing']) ??
-    findVersionsError(versions, nothing as readonly unknown[], world, path)
+    findTypeError(type, world, ['type']) ??
+    findReplicasError(nothing, world, ['nothing']) ??
+    findVersionsError(versions, nothing as readonly unknown[], world)
   );
 }
 
@@ -164,11 +151,10 @@ function findVersionsError(
   versions: readonly unknown[],
   nothing: readonly unknown[],
   world: LieWorld,
-  path: JsonPath,
 ): InputError | null {
   const told = new Set<unknown>(nothing);
   for (const [i, version] of versions.entries()) {
-    const at = [...path, 'versions', i];
+    const at = ['versions', i];
     if (!isRecord(version) || Object.keys(version).some((key) => key !== 'to' && key !== 'edits'))
       return valueError(at, 'a version: to, edits', version);
     const { to = [], edits = {} } = version;

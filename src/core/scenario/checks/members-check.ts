@@ -11,6 +11,7 @@ import {
 import { limits } from '../limits.ts';
 import { firstError, type InputError, type JsonPath, show, valueError } from '../problem.ts';
 import type { Scenario, ScenarioCommand } from '../types.ts';
+import { findReplicaError, findReplicasError } from './link-check.ts';
 
 type Protocol = Scenario['protocol'];
 
@@ -36,7 +37,7 @@ export function findOperatorsError({ replicas, operators = [] }: Protocol): Inpu
   return firstError(operators, ['protocol', 'operators'], ({ name, replicas: own }, index) => {
     if (operators.findIndex((operator) => operator.name === name) < index)
       return { path: ['name'], expected: 'each operator once', found: `${show(name)} again` };
-    return firstError(own, ['replicas'], (replica) => findNewReplicaError(replica, replicas, seen, []));
+    return findReplicasError(own, { replicas }, ['replicas'], seen);
   });
 }
 
@@ -63,7 +64,7 @@ export function findChangeError(
     change,
     ['set'],
     ({ replica, weight }) =>
-      findNewReplicaError(replica, replicas, seen, ['replica']) ??
+      findReplicaError(replica, { replicas }, ['replica'], seen) ??
       findWeightError(weight, id, rules, ['weight']),
   );
 }
@@ -106,16 +107,4 @@ function findWeightError(
 ): InputError | null {
   if (weighted || weight <= 1) return null;
   return valueError(path, `0 or 1, as each member of ${id} has one vote`, weight);
-}
-
-function findNewReplicaError(
-  replica: number,
-  replicas: number,
-  seen: Set<number>,
-  path: JsonPath,
-): InputError | null {
-  if (replica >= replicas) return valueError(path, `a replica from 0 to ${replicas - 1}`, replica);
-  if (seen.has(replica)) return { path, expected: 'each replica once', found: `${replica} again` };
-  seen.add(replica);
-  return null;
 }

@@ -3,32 +3,22 @@
 import { expandLinkEnds } from '../network-links.ts';
 import { firstError, formatList, type InputError, show, valueError } from '../problem.ts';
 import type { Known, Region, Scenario, ScenarioLink } from '../types.ts';
-import { findDelayError, findEndsError } from './link-check.ts';
+import { type EndpointCounts, findDelayError, findEndsError, findReplicaError } from './link-check.ts';
 
 /** The first fault of the network, or null. */
 export function findNetworkError(
   { network, protocol, workload }: Scenario,
   { cities }: Known,
 ): InputError | null {
-  const { delayMs, regions = [], links } = network;
+  const { delayMs, regions = [], links, topology } = network;
   const world = { replicas: protocol.replicas, clients: workload.clients };
   const fault =
     findDelayError(delayMs, ['delayMs']) ??
-    findHubError(network, world) ??
+    (topology?.kind === 'star' ? findReplicaError(topology.hub, world, ['topology', 'hub']) : null) ??
     firstError(regions, ['regions'], (region) => findPlaceError(region, cities)) ??
     findRegionsError(regions, world) ??
     findLinksError(links, world);
   return fault && { ...fault, path: ['network', ...fault.path] };
-}
-
-interface World {
-  readonly replicas: number;
-  readonly clients: number;
-}
-
-function findHubError({ topology }: Scenario['network'], { replicas }: World): InputError | null {
-  if (topology?.kind !== 'star' || topology.hub < replicas) return null;
-  return valueError(['topology', 'hub'], `a replica from 0 to ${replicas - 1}`, topology.hub);
 }
 
 function findPlaceError({ name, city }: Region, cities: Known['cities']): InputError | null {
@@ -37,7 +27,7 @@ function findPlaceError({ name, city }: Region, cities: Known['cities']): InputE
   return valueError(['city'], cities?.expectedCity(city) ?? 'no city', city);
 }
 
-function findRegionsError(regions: readonly Region[], world: World): InputError | null {
+function findRegionsError(regions: readonly Region[], world: EndpointCounts): InputError | null {
   const names = regions.map(({ name }) => name);
   const placed = new Set<string>();
   const check = (region: Region, index: number) =>
@@ -56,8 +46,8 @@ function findRegionsError(regions: readonly Region[], world: World): InputError 
 /** Each member must exist and be in one region only. */
 function findMembersError(
   region: Region,
-  kind: keyof World,
-  world: World,
+  kind: keyof EndpointCounts,
+  world: EndpointCounts,
   placed: Set<string>,
 ): InputError | null {
   return firstError(region[kind], [kind], (member) => {
@@ -91,7 +81,7 @@ function findWaysError(
   return { path: ['to'], expected: `the delay to ${show(silent.name)}`, found: 'none' };
 }
 
-function findLinksError(links: readonly ScenarioLink[], world: World): InputError | null {
+function findLinksError(links: readonly ScenarioLink[], world: EndpointCounts): InputError | null {
   const said = new Set<string>();
   return firstError(links, ['links'], (link) => {
     const fault = findEndsError(link, world);
