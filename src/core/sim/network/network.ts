@@ -38,7 +38,6 @@ export interface Sending {
 export class Network {
   private readonly size: number;
   private links: readonly NetworkLink[];
-  private groups: readonly (readonly ReplicaId[])[] = [];
   /** The group of each replica. A replica r in no group has −1 − r. Empty without a partition. */
   private groupOf: readonly number[] = [];
   private numbers: Uint32Array;
@@ -111,16 +110,14 @@ export class Network {
   }
 
   partition(groups: readonly (readonly ReplicaId[])[]): void {
-    this.groups = groups;
     const groupOf = Array.from({ length: this.replicas }, (_, replica) => -1 - replica);
     for (const [number, group] of groups.entries()) for (const replica of group) groupOf[replica] = number;
-    this.groupOf = groupOf;
+    this.groupOf = groups.length === 0 ? [] : groupOf;
     this.onChange();
   }
 
   /** Ends the partition and mends every cut link. */
   heal(): void {
-    this.groups = [];
     this.groupOf = [];
     this.links = this.links.map((link) => (link.cut ? { ...link, cut: false } : link));
     this.onChange();
@@ -152,7 +149,7 @@ export class Network {
 
   isCut(from: Endpoint, to: Endpoint, link = this.link(from, to)): boolean {
     if (link.cut) return true;
-    if (this.groups.length === 0 || typeof from !== 'number' || typeof to !== 'number') return false;
+    if (this.groupOf.length === 0 || typeof from !== 'number' || typeof to !== 'number') return false;
     return this.groupOf[from] !== this.groupOf[to];
   }
 

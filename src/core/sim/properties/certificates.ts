@@ -13,7 +13,13 @@ import { sign } from '../event-flags.ts';
 import { countSupport } from '../world/certificate.ts';
 import type { Decided } from '../world/timeline.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
-import { alwaysProperty, type PropertyFinding, type SafetyRule, type SharedProperty } from './shared.ts';
+import {
+  alwaysProperty,
+  eachDecision,
+  type PropertyFinding,
+  type SafetyRule,
+  type SharedProperty,
+} from './shared.ts';
 import { nullRequest, replicaNames } from './words.ts';
 
 /** The proof of a commit: votes of this phase from a quorum of the members of its slot. */
@@ -37,15 +43,10 @@ export function certificates(need: CertificateNeed, viewWord: string): SharedPro
     wants: sign.decided,
     promise: 'Every executed slot was proved by a quorum of votes, enough of them really sent.',
     copy: () => null,
-    judge(_memory, event, world) {
-      if (event.kind !== 'replica') return null;
-      for (const decided of world.decided) {
-        const { replica } = event;
-        const fault = findCertificateFault(need, decided, replica, world, viewWord);
-        if (fault !== null) return { replicas: [replica], slot: decided.commit.slot, ...fault };
-      }
-      return null;
-    },
+    judge: eachDecision((_memory, replica, decided, world) => {
+      const fault = findCertificateFault(need, decided, replica, world, viewWord);
+      return fault && { replicas: [replica], slot: decided.commit.slot, ...fault };
+    }),
   };
   return alwaysProperty(rule, null);
 }

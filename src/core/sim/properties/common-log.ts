@@ -6,7 +6,7 @@ import type { Request } from '../../kernel/message.ts';
 import { stated } from '../../kernel/message-template.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
-import { alwaysProperty, type SafetyRule, type SharedProperty } from './shared.ts';
+import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { nullRequest, requestNames } from './words.ts';
 
 /**
@@ -70,21 +70,16 @@ const agreementRule: SafetyRule<CommonLog<Digest | null>> = {
   wants: sign.decided,
   promise: 'No two honest replicas executed different values in one slot.',
   copy: copyOwned,
-  judge(log, event, world) {
-    if (event.kind !== 'replica') return null;
-    const { replica } = event;
-    for (const { commit } of world.decided) {
-      const { slot, digest } = commit;
-      const conflict = enterValue(log, slot, replica, digest, Object.is);
-      if (conflict === null) continue;
-      const facts = stated(
-        'R{first} executed {value} at slot {slot},\nR{second} executed {other} there.',
-        conflictFacts(conflict, replica, commit),
-      );
-      return { replicas: [conflict.replica, replica], slot, ...facts };
-    }
-    return null;
-  },
+  judge: eachDecision((log, replica, { commit }) => {
+    const { slot, digest } = commit;
+    const conflict = enterValue(log, slot, replica, digest, Object.is);
+    if (conflict === null) return null;
+    const facts = stated(
+      'R{first} executed {value} at slot {slot},\nR{second} executed {other} there.',
+      conflictFacts(conflict, replica, commit),
+    );
+    return { replicas: [conflict.replica, replica], slot, ...facts };
+  }),
 };
 
 /**
@@ -101,26 +96,21 @@ const prefixRule: SafetyRule<CommonLog<Digest | null>> = {
   wants: sign.decided,
   promise: 'Of any two decided logs of honest replicas one is a prefix of the other.',
   copy: copyOwned,
-  judge(log, event, world) {
-    if (event.kind !== 'replica') return null;
-    const { replica } = event;
-    for (const { commit, before } of world.decided) {
-      const { slot, digest } = commit;
-      if (slot > before + 1) {
-        const because = `R${replica} executed slot ${slot} although its log ended at slot ${before}.`;
-        return { replicas: [replica], slot, because };
-      }
-      const conflict = enterValue(log, slot, replica, digest, Object.is);
-      if (conflict === null) continue;
-      const facts = stated(
-        "R{first}'s log holds {value} at slot {slot}, R{second}'s {other}: " +
-          'neither log is a prefix of the other.',
-        conflictFacts(conflict, replica, commit),
-      );
-      return { replicas: [conflict.replica, replica], slot, ...facts };
+  judge: eachDecision((log, replica, { commit, before }) => {
+    const { slot, digest } = commit;
+    if (slot > before + 1) {
+      const because = `R${replica} executed slot ${slot} although its log ended at slot ${before}.`;
+      return { replicas: [replica], slot, because };
     }
-    return null;
-  },
+    const conflict = enterValue(log, slot, replica, digest, Object.is);
+    if (conflict === null) return null;
+    const facts = stated(
+      "R{first}'s log holds {value} at slot {slot}, R{second}'s {other}: " +
+        'neither log is a prefix of the other.',
+      conflictFacts(conflict, replica, commit),
+    );
+    return { replicas: [conflict.replica, replica], slot, ...facts };
+  }),
 };
 
 /** Only the two lists of a commit. The whole commit would keep its certificate in memory. */
@@ -139,27 +129,22 @@ const totalOrderRule: SafetyRule<CommonLog<CommitLists>> = {
   wants: sign.decided,
   promise: 'Correct replicas executed the same commands in the same order.',
   copy: copyOwned,
-  judge(log, event, world) {
-    if (event.kind !== 'replica') return null;
-    const { replica } = event;
-    for (const { commit } of world.decided) {
-      const { slot, commands, execute } = commit;
-      const conflict = enterValue(log, slot, replica, { commands, execute }, sameLists);
-      if (conflict === null) continue;
-      const { value } = conflict;
-      const ordered = !sameRequests(value.commands, commands);
-      const [verb, theirs, own] = ordered
-        ? ['ordered', value.commands, commands]
-        : ['executed', value.execute, execute];
-      const there = `R${conflict.replica} ${verb} ${requestNames(theirs)} in slot ${slot}`;
-      return {
-        replicas: [conflict.replica, replica],
-        slot,
-        because: `${there}, R${replica} ${verb} ${requestNames(own)} there.`,
-      };
-    }
-    return null;
-  },
+  judge: eachDecision((log, replica, { commit }) => {
+    const { slot, commands, execute } = commit;
+    const conflict = enterValue(log, slot, replica, { commands, execute }, sameLists);
+    if (conflict === null) return null;
+    const { value } = conflict;
+    const ordered = !sameRequests(value.commands, commands);
+    const [verb, theirs, own] = ordered
+      ? ['ordered', value.commands, commands]
+      : ['executed', value.execute, execute];
+    const there = `R${conflict.replica} ${verb} ${requestNames(theirs)} in slot ${slot}`;
+    return {
+      replicas: [conflict.replica, replica],
+      slot,
+      because: `${there}, R${replica} ${verb} ${requestNames(own)} there.`,
+    };
+  }),
 };
 
 function sameLists(a: CommitLists, b: CommitLists): boolean {

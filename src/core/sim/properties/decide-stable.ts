@@ -6,7 +6,7 @@ import type { Digest, Slot } from '../../kernel/ids.ts';
 import { stated } from '../../kernel/message-template.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
-import { alwaysProperty, type SafetyRule, type SharedProperty } from './shared.ts';
+import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { nullRequest } from './words.ts';
 
 interface Memory {
@@ -24,23 +24,18 @@ const rule: SafetyRule<Memory> = {
   wants: sign.decided,
   promise: 'No honest replica decided a slot a second time and differently.',
   copy: copyOwned,
-  judge(memory, event, world) {
-    if (event.kind !== 'replica') return null;
-    const { replica } = event;
-    for (const { commit } of world.decided) {
-      const { slot, digest } = commit;
-      const earlier = enterDecision(memory, replica, slot, digest);
-      if (earlier === undefined || earlier === digest) continue;
-      const facts = stated('R{replica} decided {value} at slot {slot} and later {other} there.', {
-        replica,
-        value: earlier ?? nullRequest,
-        slot,
-        other: digest ?? nullRequest,
-      });
-      return { replicas: [replica], slot, ...facts };
-    }
-    return null;
-  },
+  judge: eachDecision((memory, replica, { commit }) => {
+    const { slot, digest } = commit;
+    const earlier = enterDecision(memory, replica, slot, digest);
+    if (earlier === undefined || earlier === digest) return null;
+    const facts = stated('R{replica} decided {value} at slot {slot} and later {other} there.', {
+      replica,
+      value: earlier ?? nullRequest,
+      slot,
+      other: digest ?? nullRequest,
+    });
+    return { replicas: [replica], slot, ...facts };
+  }),
 };
 
 function enterDecision(

@@ -10,7 +10,7 @@ import type { Request } from '../../kernel/message.ts';
 import { sign } from '../event-flags.ts';
 import { copyOwned, type IntMap, lookUp, mapTable, type Owner, withEntry } from '../world/int-map.ts';
 import type { Decided } from '../world/timeline.ts';
-import { alwaysProperty, type SafetyRule, type SharedProperty } from './shared.ts';
+import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { requestName } from './words.ts';
 
 interface Memory {
@@ -30,23 +30,19 @@ const rule: SafetyRule<Memory> = {
   wants: sign.decided,
   promise: 'No honest replica executed a request twice.',
   copy: copyOwned,
-  judge(memory, event, world) {
-    if (event.kind !== 'replica') return null;
-    const { replica } = event;
-    for (const decided of world.decided) {
-      const { slot, execute } = decided.commit;
-      if (decided.before < (lookUp(memory.last, replica) ?? 0)) goBack(memory, replica, decided.before);
-      memory.last = withEntry(memory.last, replica, slot, memory.owner);
-      for (const [at, request] of execute.entries()) {
-        const earlier = enterExecution(memory, replica, request, slot);
-        if (!isWithin(earlier, decided, request, at)) continue;
-        const name = requestName(request);
-        const because = `R${replica} executed ${name} in slot ${earlier} and again in slot ${slot}.`;
-        return { replicas: [replica], because };
-      }
+  judge: eachDecision((memory, replica, decided) => {
+    const { slot, execute } = decided.commit;
+    if (decided.before < (lookUp(memory.last, replica) ?? 0)) goBack(memory, replica, decided.before);
+    memory.last = withEntry(memory.last, replica, slot, memory.owner);
+    for (const [at, request] of execute.entries()) {
+      const earlier = enterExecution(memory, replica, request, slot);
+      if (!isWithin(earlier, decided, request, at)) continue;
+      const name = requestName(request);
+      const because = `R${replica} executed ${name} in slot ${earlier} and again in slot ${slot}.`;
+      return { replicas: [replica], because };
     }
     return null;
-  },
+  }),
 };
 
 /** True if the state still contains the earlier execution. In one slot, it must be earlier in the list. */

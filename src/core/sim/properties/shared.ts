@@ -2,11 +2,12 @@
  * The common part of all shared properties: which events they see, how the first violation is kept, and how
  * they are copied. The judgement itself is one pure rule over the world and the property's own memory.
  */
-import type { Slot, TimeUs } from '../../kernel/ids.ts';
+import type { ReplicaId, Slot, TimeUs } from '../../kernel/ids.ts';
 import type { TraceEvent } from '../../kernel/trace.ts';
 import type { Violation } from '../../kernel/verdicts/always.ts';
 import type { Property, Verdict, World } from '../../kernel/verdicts/property.ts';
 import type { Stall } from '../../kernel/verdicts/stall.ts';
+import type { Decided } from '../world/timeline.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import type { Explain } from './reason.ts';
 
@@ -45,6 +46,20 @@ export interface SafetyRule<Memory> {
   brokenAssumption?(memory: Memory): string | null;
   /** An independent copy, which shares what neither copy changes. */
   copy(memory: Memory): Memory;
+}
+
+/** Makes a `judge` that checks each slot that an honest replica decides, up to the first finding. */
+export function eachDecision<Memory>(
+  check: (memory: Memory, replica: ReplicaId, decided: Decided, world: TraceWorld) => PropertyFinding | null,
+): SafetyRule<Memory>['judge'] {
+  return (memory, event, world) => {
+    if (event.kind !== 'replica') return null;
+    for (const decided of world.decided) {
+      const finding = check(memory, event.replica, decided, world);
+      if (finding !== null) return finding;
+    }
+    return null;
+  };
 }
 
 export function alwaysProperty<Memory>(

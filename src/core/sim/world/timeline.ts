@@ -43,10 +43,6 @@ export function onCommit(timeline: Timeline, replica: ReplicaId, commit: Commit)
   return { commit, before };
 }
 
-export function onRestore(timeline: Timeline, replica: ReplicaId, slot: Slot): void {
-  reach(timeline, replica, slot);
-}
-
 export function onRecover(timeline: Timeline, replica: ReplicaId): void {
   timeline.executed[replica] = unknown;
 }
@@ -61,7 +57,8 @@ function beforeCommit(timeline: Timeline, replica: ReplicaId, slot: Slot): Slot 
   return executed === unknown ? Math.min(timeline.highest[replica] as Slot, slot - 1) : executed;
 }
 
-function reach(timeline: Timeline, replica: ReplicaId, slot: Slot, value?: Digest | null): void {
+/** The replica has executed this slot. Without a value, it has restored a snapshot of it. */
+export function reach(timeline: Timeline, replica: ReplicaId, slot: Slot, value?: Digest | null): void {
   timeline.values[replica] = value;
   timeline.executed[replica] = slot;
   timeline.highest[replica] = Math.max(slot, timeline.highest[replica] as Slot); // one entry per replica

@@ -32,7 +32,7 @@ import { lookUp, withEntry } from './int-map.ts';
 import { afterCommit, afterReply } from './membership.ts';
 import { listResults, type RequestResult, withResult } from './results.ts';
 import { recordVote, wasSent } from './sent-votes.ts';
-import { type Decided, onCommit, onRecover, onRestore } from './timeline.ts';
+import { type Decided, onCommit, onRecover, reach } from './timeline.ts';
 import { afterArm } from './timers.ts';
 import type { SlotExecution, Voted, WorldConfig } from './trace-world.ts';
 import { applyCommand, isChainAbsent, updateFaultStatus, type WorldState } from './world-state.ts';
@@ -46,10 +46,6 @@ export interface Judged {
   results: readonly RequestResult[];
   /** True if the event says something about its replica's state, so that the second half has work. */
   settles: boolean;
-}
-
-export function nothingJudged(): Judged {
-  return { decided: [], voted: [], applied: [], executions: [], results: [], settles: false };
 }
 
 /** The first half. Returns the signs of the event. */
@@ -182,7 +178,7 @@ function foldEffect(
       return sign.decided;
     }
     case 'restore':
-      onRestore(state.timeline, replica, effect.slot);
+      reach(state.timeline, replica, effect.slot);
       return sign.moved;
     case 'stable':
       judged.settles = true;

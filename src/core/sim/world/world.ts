@@ -22,44 +22,28 @@ import { wasSent } from './sent-votes.ts';
 import { executedSlot } from './timeline.ts';
 import { longestArmedTimer } from './timers.ts';
 import type { FoldedWorld, WorldConfig } from './trace-world.ts';
-import { beginEvent, finishEvent, type Judged, nothingJudged } from './world-fold.ts';
+import { beginEvent, finishEvent, type Judged } from './world-fold.ts';
 import { copyWorldState, newWorldState, type WorldState } from './world-state.ts';
 
 /**
- * The members of the world that change from event to event. They are getters of a class, because Node 20
+ * The members of the world that change from event to event. They belong to a class, because Node 20
  * keeps an object with getters of its own as a slow dictionary, and every verdict reads the world.
  */
-class Readings {
+class Readings implements Judged {
+  decided: Judged['decided'] = [];
+  voted: Judged['voted'] = [];
+  applied: Judged['applied'] = [];
+  executions: Judged['executions'] = [];
+  results: Judged['results'] = [];
+  settles = false;
   private readonly state: WorldState;
-  private readonly judged: Judged;
 
-  constructor(state: WorldState, judged: Judged) {
+  constructor(state: WorldState) {
     this.state = state;
-    this.judged = judged;
   }
 
   get conduct(): WorldState['conduct'] {
     return this.state.conduct;
-  }
-
-  get decided(): Judged['decided'] {
-    return this.judged.decided;
-  }
-
-  get voted(): Judged['voted'] {
-    return this.judged.voted;
-  }
-
-  get applied(): Judged['applied'] {
-    return this.judged.applied;
-  }
-
-  get executions(): Judged['executions'] {
-    return this.judged.executions;
-  }
-
-  get results(): Judged['results'] {
-    return this.judged.results;
   }
 
   get version(): WorldState['version'] {
@@ -92,7 +76,7 @@ export function createWorld(config: WorldConfig): FoldedWorld {
 }
 
 function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
-  const judged = nothingJudged();
+  const judged = new Readings(state);
   const standingOf = (replica: ReplicaId) => state.standings[replica];
   const asked: Omit<FoldedWorld, keyof Readings> = {
     replicas: config.replicas,
@@ -123,7 +107,7 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     finish: (event) => finishEvent(config, state, judged, event),
     clone: () => createWorldView(config, copyWorldState(state)),
   };
-  const world: FoldedWorld = Object.assign(new Readings(state, judged), asked);
+  const world: FoldedWorld = Object.assign(judged, asked);
   config.followGst?.(world, state, config);
   if (config.assumed !== undefined) followConduct(world, state, judged, config.assumed);
   if (state.promises === null) return world;
