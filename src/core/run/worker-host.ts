@@ -106,7 +106,7 @@ export class WorkerHost {
     invariant(this.plan !== null, 'expected a run to begin, found none');
     if (this.replicas.get(replica)?.isFree !== true) {
       this.stop(replica);
-      this.add(replica);
+      this.replicas.set(replica, new WorkerChannel(this.start(replica), replica));
     }
     // Replicas do not need the workload. They see requests only as messages.
     const plan = { ...this.plan, clients: [], commands: [] };
@@ -114,10 +114,6 @@ export class WorkerHost {
     const plain = { ...saved, disk: new Map(saved.disk) };
     const answer = await this.ask(replica, { kind: 'begin', plan, self: replica, saved: plain });
     this.absent ||= answer.kind === 'absent';
-  }
-
-  private add(replica: ReplicaId): void {
-    this.replicas.set(replica, new WorkerChannel(this.start(replica), replica));
   }
 
   private stop(replica: ReplicaId): void {
@@ -158,22 +154,14 @@ class WorkerChannel {
   }
 
   ask(call: ReplicaCall): Promise<ReplicaAnswer> {
-    return new Promise((resolve, reject) => {
-      const timeout = setTimeout(() => {
+    let timeout: number | undefined;
+    return new Promise<ReplicaAnswer>((resolve, reject) => {
+      timeout = setTimeout(() => {
         reject(new Error(`the worker of R${this.replica} gave no answer within ${limits.workerAnswerMs} ms`));
       }, limits.workerAnswerMs);
-      this.waiting.push({
-        resolve: (answer) => {
-          clearTimeout(timeout);
-          resolve(answer);
-        },
-        reject: (error) => {
-          clearTimeout(timeout);
-          reject(error);
-        },
-      });
+      this.waiting.push({ resolve, reject });
       this.port.postMessage(call);
-    });
+    }).finally(() => clearTimeout(timeout));
   }
 
   close(): void {

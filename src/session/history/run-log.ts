@@ -76,7 +76,7 @@ export class RunLog {
   lost = new LostEntries();
   acceptances = new SharedList<ValueAcceptance>();
   private standings = new SharedList<FaultsFromCursor>();
-  private arrowLog: ArrowLog;
+  arrows: ArrowLog;
   private laneMarkLog = new LaneMarkLog();
   private readonly manifest: Manifest;
   readonly replicas: number;
@@ -90,7 +90,7 @@ export class RunLog {
     this.replicas = replicas;
     this.values = new ValueLog(manifest.spec?.values ?? []);
     this.clock = new StepClock(replicas);
-    this.arrowLog = new ArrowLog(
+    this.arrows = new ArrowLog(
       new Map(listMessageStyles(manifest).map(({ type }, position) => [type, position])),
     );
   }
@@ -109,12 +109,8 @@ export class RunLog {
       this.laneMarkLog.push(mark);
   }
 
-  get arrows(): ArrowLog {
-    return this.arrowLog;
-  }
-
   arrowsSince(from: number, max = Number.POSITIVE_INFINITY): Arrows {
-    return this.arrowLog.since(from, max, this.index);
+    return this.arrows.since(from, max, this.index);
   }
 
   laneMarksSince(from: number, max = Number.POSITIVE_INFINITY): LaneMark[] {
@@ -182,7 +178,7 @@ export class RunLog {
     copy.lost = this.lost.upTo(cursor);
     copy.acceptances = cut(this.acceptances, (acceptance) => acceptance.cursor, cursor);
     copy.standings = cut(this.standings, (standing) => standing.cursor, cursor);
-    copy.arrowLog = this.arrowLog.upTo(cursor);
+    copy.arrows = this.arrows.upTo(cursor);
     copy.laneMarkLog = this.laneMarkLog.upTo(cursor);
     copy.clock = new StepClock(this.replicas, edge.steps);
     copy.views = edge.views.slice();
@@ -252,7 +248,7 @@ export class RunLog {
     const named = hasValue(summary) ? this.values.names.find(summary.digest) : undefined;
     // A block without a rival has the letter of its payment, as on the board.
     const number = (rank < 0 ? named?.original : named?.number) ?? -1;
-    this.arrowLog.push(event, envelope, fate, summary, { rank, letter: number + 1 });
+    this.arrows.push(event, envelope, fate, summary, { rank, letter: number + 1 });
   }
 
   private enteredView(event: TraceEvent, state: unknown): View | null {

@@ -2,6 +2,7 @@
 
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { Request } from '../../core/kernel/message.ts';
+import { sameRequest } from '../../core/sim/properties/common-log.ts';
 import { SharedList } from './shared-list.ts';
 import type { RequestBatch } from './text/values.ts';
 
@@ -39,21 +40,16 @@ export class ValueNames {
 
   /** The first values of the run, which have the letters that a caption can name. */
   first(count: number): readonly Named[] {
-    return Array.from({ length: Math.min(count, this.named.length) }, (_, at) => this.named.at(at) as Named);
+    return this.named.slice(0, count);
   }
 
   private originalOf(requests: RequestBatch['requests']): number | undefined {
     if (!requests?.length) return undefined;
-    const isSame = (other: Request, index: number): boolean => {
-      const { client, timestamp, operation } = requests[index] ?? {};
-      return other.client === client && other.timestamp === timestamp && other.operation === operation;
-    };
-    for (let back = 1; back <= Math.min(COMPARED, this.named.length); back++) {
-      const earlier = this.named.at(this.named.length - back);
-      if (earlier?.requests?.length === requests.length && earlier.requests.every(isSame))
-        return earlier.original;
-    }
-    return undefined;
+    const isSame = (other: Request, index: number): boolean => sameRequest(other, requests[index]);
+    return this.named
+      .slice(this.named.length - COMPARED)
+      .findLast((earlier) => earlier.requests?.length === requests.length && earlier.requests.every(isSame))
+      ?.original;
   }
 
   upTo(cursor: number): ValueNames {

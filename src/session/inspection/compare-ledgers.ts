@@ -41,13 +41,11 @@ export function compareLedgers(
   return { slots: [left.slot, right.slot], roots: [left.root, right.root], differences };
 }
 
-function readLedger({ recording, assembly }: PageRun, cursor: number, replica: ReplicaId) {
-  const state = recording.stateAt(replica, cursor);
+function readLedger(run: PageRun, cursor: number, replica: ReplicaId) {
+  const state = run.recording.stateAt(replica, cursor);
   if (state === null) return null;
-  const { manifest, plan } = assembly;
-  const { replicas, faults, options } = plan;
-  const { root, tables } = applicationAt(assembly, replica).describe(state.application);
-  const { executedSlot } = manifest.glyph(state.protocol, { replicas, faults, options, self: replica });
+  const { root, tables } = applicationAt(run.assembly, replica).describe(state.application);
+  const { executedSlot } = run.assembly.manifest.glyph(state.protocol, run.contextOf(replica));
   return { root, slot: executedSlot, tables };
 }
 

@@ -9,7 +9,6 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { Problem } from '../open/call.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { createDescribeContext } from './inspect-replica.ts';
 import { absentWords } from './text/absent.ts';
 
 /** The evidence for one cell of a log table. */
@@ -48,7 +47,7 @@ export function inspectCertificate(
 ): CertificateInspection | Problem {
   const { manifest, plan } = run.assembly;
   const state = run.recording.stateAt(replica, cursor);
-  const detail = state && manifest.describe(state.protocol, createDescribeContext(run, replica));
+  const detail = state && manifest.describe(state.protocol, run.contextOf(replica));
   const row = detail?.log.rows.find((candidate) => candidate.slot === slot);
   const cell = row?.cells[column];
   if (detail === null || row === undefined || cell === undefined) {

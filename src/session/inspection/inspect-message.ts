@@ -93,12 +93,10 @@ function lostFate({ recording }: PageRun, cursor: number, envelope: Envelope): M
   if (envelope.transmissions === 0) return { kind: 'no-route' };
   if (envelope.lost !== null) return { kind: envelope.lost === 'loss' ? 'lost' : envelope.lost };
   const id = envelopeId(envelope);
-  const drop = recording.log.commands
-    .slice()
-    .findLast(
-      ({ index, command, refused }) =>
-        index < cursor && refused === null && command.do === 'drop' && command.message === id,
-    );
+  const drop = recording.log.commands.findLast(
+    ({ index, command, refused }) =>
+      index < cursor && refused === null && command.do === 'drop' && command.message === id,
+  );
   return drop === undefined ? { kind: 'gone' } : { kind: 'dropped', at: drop.at };
 }
 

@@ -2,7 +2,7 @@
 
 import type { AccountProof, StateTable } from '../../core/kernel/application.ts';
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
-import type { DescribeContext, ReplicaDetail } from '../../core/kernel/present.ts';
+import type { ReplicaDetail } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { applicationAt } from '../../core/run/replica-process.ts';
 import { limits } from '../limits.ts';
@@ -53,8 +53,7 @@ export function inspectReplica(
   const view = state === null ? null : application.describe(state.application);
   return {
     replica,
-    detail:
-      state && withViewWord(manifest, manifest.describe(state.protocol, createDescribeContext(run, replica))),
+    detail: state && withViewWord(manifest, manifest.describe(state.protocol, run.contextOf(replica))),
     root: view?.root ?? null,
     tables: view?.tables ?? [],
     receipts: listReceipts(run, cursor, replica),
@@ -67,11 +66,6 @@ export function inspectReplica(
 /** Adds the protocol's word for a view to the log. */
 function withViewWord({ viewWord }: Manifest, detail: ReplicaDetail): ReplicaDetail {
   return viewWord === undefined ? detail : { ...detail, log: { ...detail.log, viewWord } };
-}
-
-export function createDescribeContext(run: PageRun, self: ReplicaId): DescribeContext {
-  const { replicas, faults, options } = run.assembly.plan;
-  return { self, replicas, faults, options };
 }
 
 /** Newest first. */

@@ -61,11 +61,10 @@ interface Phases {
 
 /** Null while the replica is down. */
 function phasesAt(run: PageRun, cursor: number, self: ReplicaId): Phases | null {
-  const { manifest, plan } = run.assembly;
+  const { manifest } = run.assembly;
   const state = run.recording.stateAt(self, cursor);
   if (state === null) return null;
-  const { replicas, faults, options } = plan;
-  const context = { self, replicas, faults, options };
+  const context = run.contextOf(self);
   const { slots } = manifest.glyph(state.protocol, context);
   return {
     whole: manifest.describe(state.protocol, context).chart.split(' + '),

@@ -123,8 +123,7 @@ function forgottenBy(run: PageRun, cursor: number, story: ChangeStory): readonly
   for (let replica = 0; replica < plan.replicas; replica++) {
     const state = run.recording.stateAt(replica, cursor);
     if (state === null) continue;
-    const { replicas, faults, options } = plan;
-    const { log } = manifest.describe(state.protocol, { self: replica, replicas, faults, options });
+    const { log } = manifest.describe(state.protocol, run.contextOf(replica));
     for (const { slot, digest, cells } of log.rows) {
       const entry = proposed.get(slot);
       if (cells.at(-1)?.reached !== true || entry === undefined || forgotten.has(slot)) continue;

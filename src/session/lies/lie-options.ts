@@ -137,11 +137,10 @@ function editableFields(
   message: Message,
   cursor: number,
 ): readonly LieField[] | null {
-  const { manifest, plan } = run.assembly;
+  const { manifest } = run.assembly;
   const state = run.recording.stateAt(replica, cursor);
   if (state === null || manifest.lies === undefined) return null;
-  const { replicas, faults, options } = plan;
-  const fields = manifest.lies.fields(message, state.protocol, { self: replica, replicas, faults, options });
+  const fields = manifest.lies.fields(message, state.protocol, run.contextOf(replica));
   const names = manifest.spec?.values;
   const shape = manifest.grammar?.types.find(({ type }) => type === message.type);
   return fields.map((field) =>

@@ -2,16 +2,12 @@
 import { type Assembly, isRefusal } from '../../assembly/assemble.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { firstPicture } from '../frames/picture.ts';
-import type { Checkpoint, EventReaders } from '../history/recorded-range.ts';
+import type { EventReaders } from '../history/recorded-range.ts';
 import { Recording, type ReplayHooks } from '../history/recording.ts';
 import { RunLog } from '../history/run-log.ts';
-import { createAgain } from '../history/simulate-again.ts';
+import { createAgain, createCheckpoint } from '../history/simulate-again.ts';
 import type { RetentionLimits } from '../limits.ts';
 import { clientsShown } from './inputs.ts';
-
-export function createCheckpoint({ engine, host }: Assembly, cursor: number): Checkpoint {
-  return { cursor, engine: engine.mark(), processes: host.mark() };
-}
 
 export function remakingOf(
   assembly: Assembly,

@@ -5,7 +5,8 @@
 
 import { type Assembly, assemble, assembleAgain, canExecute } from '../../assembly/assemble.ts';
 import type { EffectKind } from '../../core/kernel/effect.ts';
-import type { Digest } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { DescribeContext } from '../../core/kernel/present.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { noFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { effectsDigest } from '../../core/replica/effects-digest.ts';
@@ -23,11 +24,12 @@ import type { Ended } from '../frames/stop.ts';
 import type { Wording } from '../frames/text/explain.ts';
 import type { Checkpoint } from '../history/recorded-range.ts';
 import type { Recording } from '../history/recording.ts';
+import { createCheckpoint } from '../history/simulate-again.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
 import { versionAfter } from '../history/versions.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import { createWording, findCommandMessage } from './command-words.ts';
-import { createCheckpoint, firstRecording, remakingOf } from './first-recording.ts';
+import { firstRecording, remakingOf } from './first-recording.ts';
 import { decisionAt } from './inputs.ts';
 import { createMark } from './marks.ts';
 import { membersAtCursor } from './members-at.ts';
@@ -238,6 +240,12 @@ export class PageRun {
     const { history, asked } = world.membership;
     const members = { now: membersNow(world.membership), history, asked };
     this.recording.log.addStanding({ cursor: this.length, faults: world.faultsNow(), members });
+  }
+
+  /** What the protocol needs to describe one of its replicas. */
+  contextOf(self: ReplicaId): DescribeContext {
+    const { replicas, faults, options } = this.assembly.plan;
+    return { self, replicas, faults, options };
   }
 
   private frameSource(cursor: number): FrameSource {

@@ -29,11 +29,10 @@ export function wholeMarket(
   replica: ReplicaId,
   account: number | null,
 ): MarketPicture | null {
-  const { application, manifest, plan } = run.assembly;
+  const { application, manifest } = run.assembly;
   const found = run.recording.stateAt(replica, cursor);
   if (found === null) return null;
-  const { replicas, faults, options } = plan;
-  const { executedSlot } = manifest.glyph(found.protocol, { replicas, faults, options, self: replica });
+  const { executedSlot } = manifest.glyph(found.protocol, run.contextOf(replica));
   const pricer = pricerOf(run.assembly, replica);
   const stateOf = (snapshot: Snapshot) => marketState(snapshot, executedSlot, pricer);
   const state = stateOf(found.application);
