@@ -144,8 +144,6 @@ export interface ContestedValue {
   readonly rank: number;
   /** "25 USD to account 2"; absent when only the digest is known. */
   readonly asks?: string;
-  /** The first operation in it; absent when there is none, or it is not known. */
-  readonly first?: OperationReading;
 }
 
 export interface ReplicaFrame {
@@ -278,5 +276,4 @@ export interface FeedLine {
   readonly rule: { readonly id: string; readonly title: string; readonly source: string } | null;
   /** The message that this event received. */
   readonly message: string | null;
-  readonly slot: Slot | null;
 }

@@ -15,8 +15,6 @@ export interface TimelineMark {
   readonly slot?: Slot;
   /** The leaders of the new view. */
   readonly leaders?: readonly ReplicaId[];
-  /** How many replicas are crashed after this fault. */
-  readonly down?: number;
   readonly text: string;
   /** What a change of members will do to the cluster, if the run warned of it. */
   readonly warning?: string;

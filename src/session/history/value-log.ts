@@ -121,8 +121,7 @@ export class ValueLog {
     return this.contested.slice(Math.max(0, end - SLOTS_LISTED), end).flatMap((slot) => {
       const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor);
       const words = valuesInWords(values, read);
-      return values.map(({ digest, requests }, rank) => {
-        const first = requests?.[0] && read(requests[0].operation);
+      return values.map(({ digest }, rank) => {
         const number = this.names.find(digest)?.number ?? rank;
         const input = this.inputs[number];
         const asks = input ?? words[rank];
@@ -132,7 +131,6 @@ export class ValueLog {
           letter: input === undefined ? letterOfNumber(number) : initialOf(input),
           rank,
           ...(asks != null && { asks }),
-          ...(first && { first }),
           ...(this.byView && { byView: true as const }),
         };
       });

@@ -53,12 +53,10 @@ export function createMark(
           assembly.manifest.behaviours,
           assembly.manifest.viewWord,
         );
-      const down = assembly.engine.state.replicas.filter(({ status }) => status === 'crashed').length;
       const warning = event.command.do === 'submit' ? event.note : null;
       return {
         ...head,
         kind: 'fault',
-        down,
         text,
         ...(warning !== null && { warning: withSeparators(warning) }),
       };

@@ -55,6 +55,5 @@ function unknownLine(line: FeedLine): FeedLine {
     sentence: unknownHere.event,
     rule: null,
     message: null,
-    slot: null,
   };
 }

@@ -81,17 +81,17 @@ export function explainEvent(event: TraceEvent, wording: Wording): FeedLine {
         command.do === 'submit'
           ? { client: command.client, ...(note !== null && { warns: true as const }) }
           : {};
-      const none = { rule: null, message: null, slot: null };
+      const none = { rule: null, message: null };
       return { ...head, where: 'session', ...described, weight: 'fault', sentence, ...none };
     }
     case 'lost': {
       const { envelope, relay } = event;
-      const { text, slot } = wording.manifest.summary(envelope.message);
+      const { text } = wording.manifest.summary(envelope.message);
       const reaches = `${sentWords(envelope.from, text)} reaches ${endpointName(relay ?? envelope.to)}`;
       const why = relay === undefined ? 'is down' : `cannot pass it on to ${endpointName(envelope.to)}`;
       const sentence = `${reaches}, which ${why}: it is lost.`;
       const message = envelopeId(envelope);
-      return { ...head, where: envelope.to, weight: 'quiet', sentence, rule: null, message, slot };
+      return { ...head, where: envelope.to, weight: 'quiet', sentence, rule: null, message };
     }
     default:
       return unreachable(event);
@@ -102,21 +102,18 @@ type Line = Omit<FeedLine, 'event' | 'at' | 'where'>;
 
 function replicaLine(event: ReplicaEvent, wording: Wording): Line {
   const { input, effects } = event;
-  const envelope = input.kind === 'message' ? input.envelope : null;
-  const summary = envelope === null ? null : wording.manifest.summary(envelope.message);
-  const message = envelope === null ? null : envelopeId(envelope);
-  const slot = summary?.slot ?? committedSlot(effects);
+  const message = input.kind === 'message' ? envelopeId(input.envelope) : null;
   const refusal = findRefusal(effects);
   if (refusal !== undefined) {
     const sentence = refusedWords(event, refusal, wording);
     const rule = { id: refusal.why, title: refusal.why, source: '' };
-    return { weight: 'normal', sentence, rule, message, slot };
+    return { weight: 'normal', sentence, rule, message };
   }
   const cites = effects.filter((effect) => effect.kind === 'cite');
   const cite = cites.at(-1);
   const rule = cite === undefined ? undefined : wording.manifest.rules[cite.rule];
   if (cite === undefined || rule === undefined) {
-    return { weight: 'quiet', sentence: plainSentence(event, wording), rule: null, message, slot };
+    return { weight: 'quiet', sentence: plainSentence(event, wording), rule: null, message };
   }
   const sentence = effects
     .flatMap((effect) => {
@@ -127,7 +124,7 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
     })
     .join(' ');
   const weight = effects.some((effect) => milestones.has(effect.kind)) ? 'milestone' : 'normal';
-  return { weight, sentence, rule: { id: cite.rule, title: rule.title, source: rule.source }, message, slot };
+  return { weight, sentence, rule: { id: cite.rule, title: rule.title, source: rule.source }, message };
 }
 
 /** A code may have a sentence of its own for one type of message: `VIEW-CHANGE duplicate`. */
@@ -208,7 +205,7 @@ export function sentWords(from: Endpoint, text: Text): string {
 
 function clientLine(event: ClientEvent, wording: Wording): Line {
   const { action, client } = event;
-  const none = { rule: null, message: null, slot: null };
+  const none = { rule: null, message: null };
   switch (action.kind) {
     case 'submitted':
       return {
@@ -275,9 +272,4 @@ export function resultWords(result: string, wording: Wording): string {
   if (read.code === 0) return 'paid';
   const missing = read.missing === undefined ? '' : `, ${read.missing} missing`;
   return `refused by the ledger, ${read.name}${missing}`;
-}
-
-function committedSlot(effects: readonly Effect[]): number | null {
-  const commit = effects.find((effect) => effect.kind === 'commit');
-  return commit?.slot ?? null;
 }
