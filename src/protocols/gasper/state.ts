@@ -4,8 +4,7 @@ import {
   type ChartStateOf,
   driverOf,
   type Evidence,
-  emptyList,
-  placeOf,
+  emptyChain,
   type ReplicaId,
   type StepContext,
   type TurnOf,
@@ -53,6 +52,7 @@ export function initialState({ replicas }: StepContext): GasperState {
   const stakes = new Array<number>(replicas).fill(fullStake);
   const store = firstStore(genesisDigest, stakes);
   return {
+    ...emptyChain(store.tree.genesis),
     ...store,
     mode: validatorChart.start({ slot: 1, third: 1 }).state,
     begun: 0,
@@ -61,13 +61,6 @@ export function initialState({ replicas }: StepContext): GasperState {
     queued: [],
     extraBlocks: stakes.map(() => 0),
     evidence: [],
-    orphans: [],
-    tip: placeOf(store.tree.genesis),
-    final: placeOf(store.tree.genesis),
-    chain: emptyList,
-    lastExec: 0,
-    replayTo: 0,
-    pending: null,
     replies: {},
     waiting: [],
   };

@@ -6,6 +6,7 @@
 import {
   type AlwaysRule,
   alwaysProperty,
+  commitsIn,
   type Digest,
   type EvidenceRules,
   type Facts,
@@ -17,7 +18,6 @@ import {
   type Property,
   type PropertyConfig,
   type Read,
-  type ReplicaEvent,
   type SentVote,
   type SentVoteJudge,
   type SignedStatement,
@@ -103,20 +103,13 @@ function streamKey(
         if (clash !== null) return clash;
       }
       if (event.kind !== 'replica' || !world.isCorrect(event.replica)) return null;
-      const head = lastCommit(event);
-      if (head === null) return null;
+      // The rule has made the last block of this event final. The others are its ancestors.
+      const head = commitsIn(event).at(-1);
+      if (head?.digest == null) return null;
       final.set(head.slot, head.digest);
       return beside(head.slot, notarised, final);
     },
   };
-}
-
-/** The last block that an event decides is the one that the rule made final. The others are its ancestors. */
-function lastCommit({ effects }: ReplicaEvent): { readonly slot: number; readonly digest: Digest } | null {
-  const commit = effects.findLast((effect) => effect.kind === 'commit');
-  return commit?.kind === 'commit' && commit.digest !== null
-    ? { slot: commit.slot, digest: commit.digest }
-    : null;
 }
 
 function beside(

@@ -7,10 +7,11 @@ import {
   waterfall,
 } from '../model/margin/waterfall.ts';
 import type { Bill, Payer } from '../model/picture.ts';
+import { larger, smaller } from '../model/pricing/fixed-point.ts';
 
 /** What the layers would pay. Nothing, if `missing` is not above zero. */
 export function billFor(missing: bigint, layers: Layers): Bill {
-  const amount = missing > 0n ? missing : 0n;
+  const amount = larger(missing, 0n);
   return billOf(amount, layers, waterfall(amount, layers));
 }
 
@@ -18,10 +19,7 @@ export function billFor(missing: bigint, layers: Layers): Bill {
 export function billOf(missing: bigint, layers: Layers, payments: LayerPayments): Bill {
   const { survivors } = layers;
   const members = survivors.reduce((sum, { contribution }) => sum + contribution, 0n);
-  const again = survivors.reduce(
-    (sum, { contribution, cash }) => sum + (contribution < cash ? contribution : cash),
-    0n,
-  );
+  const again = survivors.reduce((sum, { contribution, cash }) => sum + smaller(contribution, cash), 0n);
   const payers: readonly Payer[] = [
     { who: 'trader', has: layers.defaulter, pays: payments.defaulter, shares: [] },
     { who: 'house', has: layers.capital, pays: payments.capital, shares: [] },

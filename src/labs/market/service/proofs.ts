@@ -1,5 +1,6 @@
 /** Lets each trader check the newest certificate, and keeps the sums that it was shown. */
 import { verifyEd25519 } from '../../../core/kernel/crypto/ed25519.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { climb } from '../../../core/ledger/rfc6962.ts';
 import type { PageRun } from '../../../session/run/page-run.ts';
 import { createPricer } from '../model/margin/pricer.ts';
@@ -20,11 +21,10 @@ export function proofsAt(run: PageRun, cursor: number): Proofs | null {
   const count = work.executionsUpTo(cursor);
   const last = count === 0 ? undefined : work.executions.at(count - 1);
   if (last === undefined) return null;
-  if (!known.has(last)) {
+  return getOrInsert(known, last, () => {
     const found = certificationAt(run, cursor);
-    known.set(last, 'problem' in found ? null : proofsOf(found));
-  }
-  return known.get(last) ?? null;
+    return 'problem' in found ? null : proofsOf(found);
+  });
 }
 
 function proofsOf({ statement, certificate }: Certification): Proofs {
@@ -56,10 +56,7 @@ function partsOf({ sums, place }: Bundle): Proof['parts'] {
 function verifyingOnce(): ValidatorVerifier {
   const verified = new Map<string, boolean>();
   return {
-    verify({ key, digest, signature }) {
-      const signed = key + digest + signature;
-      verified.set(signed, verified.get(signed) ?? verifyEd25519(key, digest, signature));
-      return verified.get(signed) === true;
-    },
+    verify: ({ key, digest, signature }) =>
+      getOrInsert(verified, key + digest + signature, () => verifyEd25519(key, digest, signature)),
   };
 }

@@ -16,7 +16,7 @@ import {
 } from '../../../../core/ledger/state/account.ts';
 import { defineRecords, type Records, type StateReader } from '../../../../core/ledger/state/records.ts';
 import type { StateView } from '../../../../core/ledger/state/view.ts';
-import { larger } from '../pricing/fixed-point.ts';
+import { absolute, larger } from '../pricing/fixed-point.ts';
 import { claimOf, readDues, writeDebt } from './dues.ts';
 import { portfolioKey } from './keys.ts';
 import { expiries } from './oracle.ts';
@@ -100,11 +100,7 @@ export function count(state: StateView, series: number, was: bigint, is: bigint)
   const listed = { ...found, open: found.open + larger(is, 0n) - larger(was, 0n) };
   allSeries.write(state, series, listed);
   const expiry = expiries.get(state, found.expiry);
-  const left = expiry.left + size(is) - size(was);
+  const left = expiry.left + absolute(is) - absolute(was);
   expiries.write(state, found.expiry, { ...expiry, left });
   return listed;
-}
-
-function size(quantity: bigint): bigint {
-  return quantity < 0n ? -quantity : quantity;
 }

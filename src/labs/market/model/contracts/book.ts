@@ -4,7 +4,7 @@
  */
 import { wholeBitcoin, wholeDollar } from '../../../../core/kernel/assets.ts';
 import type { OptionKind } from '../margin/scenarios.ts';
-import { larger } from '../pricing/fixed-point.ts';
+import { absolute, larger } from '../pricing/fixed-point.ts';
 import { termLimits } from './limits.ts';
 import { type Payoff, payoffAt } from './payoff.ts';
 import { type PayoffPoint, payoffLine } from './payoff-line.ts';
@@ -55,7 +55,7 @@ function middleOf(bends: readonly Bend[], piece: Piece | undefined): PayoffPoint
   const [bend, ...others] = bends;
   if (bend)
     return others.reduce(
-      (best, candidate) => (size(candidate.value) < size(best.value) ? candidate : best),
+      (best, candidate) => (absolute(candidate.value) < absolute(best.value) ? candidate : best),
       bend,
     );
   if (!piece || piece.slope === 0n) return { price: 0n, value: piece?.from.value ?? 0n };
@@ -90,8 +90,4 @@ function withoutJumps(payoff: Payoff): readonly PayoffPoint[] {
 
 function sum(bends: readonly Bend[]): bigint {
   return bends.reduce((total, { change }) => total + change, 0n);
-}
-
-function size(value: bigint): bigint {
-  return value < 0n ? -value : value;
 }

@@ -4,7 +4,7 @@
  * points.
  */
 import { evaluate, type IntRange } from './expression.ts';
-import { flows, type Payoff, type PriceTest, type PriceValue, payoffAt, worth } from './payoff.ts';
+import { type Payoff, type PriceTest, type PriceValue, payoffAt, worthAt } from './payoff.ts';
 
 export interface PayoffPoint {
   readonly price: bigint;
@@ -48,16 +48,22 @@ function crossings(curve: Curve, from: bigint, to: bigint): readonly bigint[] {
   const found: bigint[] = [];
   let start = from;
   while (signOf(start) !== signOf(to)) {
-    let [same, other] = [start, to];
-    while (other - same > 1n) {
-      const middle = (same + other) / 2n;
-      if (signOf(middle) === signOf(start)) same = middle;
-      else other = middle;
-    }
-    found.push(same, other);
-    start = other;
+    start = findChange(signOf, start, to);
+    found.push(start - 1n, start);
   }
   return found.filter((price, index) => price > from && price < to && price !== found[index - 1]);
+}
+
+/** The price at which the answer changes, found by halving. */
+export function findChange(test: (price: bigint) => boolean | number, from: bigint, to: bigint): bigint {
+  const start = test(from);
+  let [same, other] = [from, to];
+  while (other - same > 1n) {
+    const middle = (same + other) / 2n;
+    if (test(middle) === start) same = middle;
+    else other = middle;
+  }
+  return other;
 }
 
 /** More points where the middle lies beside the straight line, halving at most `times` times. */
@@ -98,11 +104,6 @@ function listDifferences(payoff: Payoff): readonly Curve[] {
       ];
     default: {
       const inside = [...listDifferences(payoff.left), ...listDifferences(payoff.right)];
-      const worthAt = (side: Payoff, price: bigint) =>
-        worth(
-          flows(side, 0n, () => price),
-          () => price,
-        );
       const chosen: Curve = (price) => worthAt(payoff.left, price) - worthAt(payoff.right, price);
       return payoff.kind === 'best' ? [...inside, chosen] : inside;
     }

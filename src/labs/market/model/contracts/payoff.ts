@@ -80,12 +80,13 @@ export function net(all: readonly Flow[]): readonly Flow[] {
  * that price.
  */
 export function payoffAt(payoff: Payoff, price: bigint): bigint {
-  return (
-    worth(
-      flows(payoff, 0n, () => price),
-      () => price,
-    ) / wholeBitcoin
-  );
+  return worthAt(payoff, price) / wholeBitcoin;
+}
+
+/** The same in the units of {@link worth}. */
+export function worthAt(payoff: Payoff, price: bigint): bigint {
+  const priceAt = (): bigint => price;
+  return worth(flows(payoff, 0n, priceAt), priceAt);
 }
 
 /** In units of USD times 10^8, so that no bitcoin is rounded. */

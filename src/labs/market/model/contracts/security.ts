@@ -16,7 +16,7 @@ import { collateralFor, type Deposit, effectsOf, enforce } from './enforce.ts';
 import type { IntRange } from './expression.ts';
 import { zero } from './instruments.ts';
 import { bitcoin, flows, type Payoff, worth } from './payoff.ts';
-import { bendsOf } from './payoff-line.ts';
+import { bendsOf, findChange } from './payoff-line.ts';
 
 export type Side = Deposit['by'];
 
@@ -102,25 +102,13 @@ export function gaps(payoff: Payoff, { missing }: Security, prices: IntRange): r
     const high = bends[index + 1];
     const [isShort, staysShort] = [missing(low) > 0n, high !== undefined && missing(high) > 0n];
     if (high === undefined || (!isShort && !staysShort)) continue;
-    const edge = isShort === staysShort ? null : turn((price) => missing(price) > 0n, low, high);
+    const edge = isShort === staysShort ? null : findChange((price) => missing(price) > 0n, low, high);
     const gap = { low: isShort ? low : (edge ?? low), high: staysShort ? high : (edge ?? high) };
     const before = found.at(-1);
     if (before?.high === gap.low) found.splice(-1, 1, { low: before.low, high: gap.high });
     else found.push(gap);
   }
   return found;
-}
-
-/** The price at which the answer changes, found by halving. */
-function turn(test: (price: bigint) => boolean, from: bigint, to: bigint): bigint {
-  const start = test(from);
-  let [same, other] = [from, to];
-  while (other - same > 1n) {
-    const middle = (same + other) / 2n;
-    if (test(middle) === start) same = middle;
-    else other = middle;
-  }
-  return other;
 }
 
 /** From 18 decimals to 6. */

@@ -3,7 +3,7 @@
  * Without them, a partner could take the money, and the others would pay (CPSS and IOSCO, Principles for
  * Financial Market Infrastructures, 2012, principle 13: contain losses).
  */
-import { smaller } from '../pricing/fixed-point.ts';
+import { absolute, smaller } from '../pricing/fixed-point.ts';
 
 /** Amounts are in the smallest unit of USD. */
 export interface MarginCover {
@@ -30,5 +30,5 @@ export function isSafer(was: MarginCover, is: MarginCover): boolean {
  * small loss cannot be made a large one.
  */
 export function maxReward({ equity, maintenance }: MarginCover): bigint {
-  return smaller(maintenance, equity < 0n ? -equity : equity);
+  return smaller(maintenance, absolute(equity));
 }

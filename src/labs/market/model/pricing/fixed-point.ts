@@ -102,6 +102,10 @@ export function smaller(a: bigint, b: bigint): bigint {
   return a < b ? a : b;
 }
 
+export function absolute(x: bigint): bigint {
+  return x < 0n ? -x : x;
+}
+
 function bitsOf(x: bigint): number {
   return x.toString(2).length;
 }
