@@ -12,9 +12,8 @@ import type { TimelineMark } from '../history/timeline-mark.ts';
 import type { TraceIndex } from '../history/trace-index.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
-import { alarmAt } from './broken-on-the-way.ts';
 import type { PlayheadMove } from './move.ts';
-import { computeOutlook, isSettled, isSpent, type Outlook } from './outlook.ts';
+import { isSettled, isSpent, watchForEnd } from './outlook.ts';
 import { anyActivity, lastExecution, roundBack, watchRound } from './round.ts';
 
 export interface Arrival {
@@ -42,11 +41,11 @@ export async function moveFrom(run: PageRun, cursor: number, move: PlayheadMove)
     case 'round':
       return round(run, cursor, move);
     case 'commit':
-      return seekNews(search, (index) => isMarked(run, index, 'commit'));
+      return seekNews(search, (index) => markAt(run, index)?.kind === 'commit');
     case 'view-change':
-      return seekNews(search, (index) => isMarked(run, index, 'view'));
+      return seekNews(search, (index) => markAt(run, index)?.kind === 'view');
     case 'answer':
-      return seekNews(search, (index) => isMarked(run, index, 'accepted'));
+      return seekNews(search, (index) => markAt(run, index)?.kind === 'accepted');
     case 'message':
       return untilMessage(search, move.type ?? '');
     case 'replica':
@@ -102,7 +101,7 @@ interface Search {
   waited(): TimeUs;
 }
 
-export function createSearch(run: PageRun, cursor: number, move: PlayheadMove): Search {
+function createSearch(run: PageRun, cursor: number, move: PlayheadMove): Search {
   const { kind, type, target, looked = cursor, atMost } = move;
   const { engine, manifest } = run.assembly;
   const { viewWord } = manifest;
@@ -130,10 +129,10 @@ export function createSearch(run: PageRun, cursor: number, move: PlayheadMove): 
 
 /** Searches for an event that happens only while there is work, and gives up when everything is done. */
 async function seekNews(search: Search, wanted: WantedAt): Promise<Arrival> {
-  return seek(search, wanted, computeOutlook(search.run));
+  return seek(search, wanted, watchForEnd(search.run));
 }
 
-async function seek(search: Search, wanted: WantedAt, outlook?: Outlook): Promise<Arrival> {
+async function seek(search: Search, wanted: WantedAt, isAllDone = (): boolean => false): Promise<Arrival> {
   const { run, from } = search;
   let next = from;
   let reached = false;
@@ -145,7 +144,6 @@ async function seek(search: Search, wanted: WantedAt, outlook?: Outlook): Promis
     }
     return reached || search.isPartOver(next);
   };
-  const isAllDone = (): boolean => outlook?.isDone() === true;
   if (!isDone()) await run.extend(() => isDone() || search.isSpent() || isAllDone());
   if (reached) return { cursor: next, stopped: broken };
   if (search.isPartOver(next) && !search.isSpent()) return { cursor: next, stopped: null, unfinished: true };
@@ -161,17 +159,24 @@ function notFound({ run, start, sought, waited }: Search, isAllDone: boolean): A
 }
 
 /** Marks are in ascending order, and an event has at most one. */
-function isMarked({ recording }: PageRun, index: number, kind: 'commit' | 'view' | 'accepted'): boolean {
+function markAt({ recording }: PageRun, index: number): TimelineMark | undefined {
   const { marks } = recording.log;
   const mark = marks[lastUpTo(marks, ({ cursor }) => cursor, index + 1)];
-  return mark?.cursor === index + 1 && mark.kind === kind;
+  return mark?.cursor === index + 1 ? mark : undefined;
+}
+
+/** What this event violated; null when it raised no alarm. A move stops there, but the run can go on. */
+function alarmAt(run: PageRun, index: number): Alarm | null {
+  if (run.assembly.engine.state.monitor.firstViolation() === null) return null;
+  const broken = markAt(run, index)?.broken;
+  return broken ? { kind: 'broken', property: broken.property, because: broken.because } : null;
 }
 
 async function round(run: PageRun, cursor: number, { asInFiles = false }: PlayheadMove): Promise<Arrival> {
   const watch = watchRound(run, cursor, undefined, { waitsForPaused: asInFiles });
   const search = createSearch(run, cursor, { kind: 'round' });
   const isOver: WantedAt = (index) => watch.isOverBefore(run.recording.event(index) as TraceEvent);
-  const missed = await seek(search, isOver, computeOutlook(run, asInFiles));
+  const missed = await seek(search, isOver, watchForEnd(run, asInFiles));
   // The last message of the round may also cause a violation.
   if (watch.isClosed()) return { cursor: watch.last(), stopped: alarmAt(run, watch.last() - 1) };
   // When a run has ended, its last round contains whatever was left.

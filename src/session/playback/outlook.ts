@@ -10,25 +10,21 @@ import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PlayheadMove } from './move.ts';
 
-export interface Outlook {
-  /** Call after every turn of the engine. True when only routine events are left. */
-  isDone(): boolean;
-}
-
-/** @param waitsForSilence if true, the run is not done while any replica still sends messages */
-export function computeOutlook(run: PageRun, waitsForSilence = false): Outlook {
+/**
+ * Call the result after every turn of the engine. It is true when only routine events are left.
+ * @param waitsForSilence if true, the run is not done while any replica still sends messages
+ */
+export function watchForEnd(run: PageRun, waitsForSilence = false): () => boolean {
   const { engine } = run.assembly;
   let since: number | null = null;
-  return {
-    isDone() {
-      if (!waitsForSilence && isSettled(run)) return true;
-      if (!isIdleForGood(run)) {
-        since = null;
-        return false;
-      }
-      since ??= engine.state.now;
-      return engine.isQuiet || engine.state.now - since > limits.catchUpTime;
-    },
+  return () => {
+    if (!waitsForSilence && isSettled(run)) return true;
+    if (!isIdleForGood(run)) {
+      since = null;
+      return false;
+    }
+    since ??= engine.state.now;
+    return engine.isQuiet || engine.state.now - since > limits.catchUpTime;
   };
 }
 
@@ -79,7 +75,7 @@ export function isSpent(run: PageRun, { kind, target = Infinity }: PlayheadMove,
   if (kind === 'event' && target - begun <= limits.eventsInReach) return false;
   const { index, work } = run.recording.log;
   // Miners need minutes between two turning points. That move goes on while clients get answers.
-  const answered = kind === 'turn' ? work.acceptances.at(work.acceptances.length - 1)?.cursor : 0;
+  const answered = kind === 'turn' ? work.acceptances.last?.cursor : 0;
   const since = index.timeOf(Math.max(begun, answered ?? 0) - 1);
   return (
     run.length - begun > limits.eventsPerMove || run.assembly.engine.state.now - since > limits.timePerMove

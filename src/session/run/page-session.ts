@@ -26,9 +26,8 @@ import {
 } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
-import { withFewerReplicas } from './fewer-replicas.ts';
-import { longerLoad } from './longer-load.ts';
 import type { Problem } from './problem.ts';
+import { longerLoad, withFewerReplicas } from './resize.ts';
 import type { RestartWith, RowsUpload, SessionSource } from './sources.ts';
 
 export interface PageSession {

@@ -6,11 +6,10 @@ import type { Checked } from '../../../core/scenario/problem.ts';
 import type { Scenario } from '../../../core/scenario/types.ts';
 import { endpointName } from '../../../core/text/names.ts';
 import type { Lines } from '../../cli.ts';
+import { createMermaidWriter, createShivizWriter } from './diagrams.ts';
 import { type TraceFormat, toTraceEntry } from './exported-event.ts';
 import { createItfWriter } from './itf.ts';
 import { traceLine } from './json-lines.ts';
-import { createMermaidWriter } from './mermaid.ts';
-import { createShivizWriter } from './shiviz.ts';
 
 const jsonl: TraceFormat = (write) => ({ add: ({ event }) => write(traceLine(event)) });
 

@@ -8,14 +8,20 @@ import { brokenAssumption } from './assumptions.ts';
 import { checkNonce, createAuthorityCheck, type VerifyAccount } from './authority.ts';
 import { type Breach, type Check, firstOf } from './breach.ts';
 import { checkContract, checkCustody } from './custody.ts';
-import { checkEstateFirst, checkLayers, checkReserve, findLoss, type Loss } from './losses.ts';
+import {
+  checkEstateFirst,
+  checkLayers,
+  checkReserve,
+  checkWaterfall,
+  findLoss,
+  type Loss,
+} from './losses.ts';
 import { createMarginChecks } from './margins.ts';
 import { createEquityOf } from './reference-equity.ts';
 import { createRootCheck } from './root.ts';
 import { checkSolvency, checkTermination } from './solvency.ts';
 import { createStepReader, type TransactionStep } from './step.ts';
 import { createRangeCheck, createSumChecks } from './sums.ts';
-import { checkWaterfall } from './waterfall.ts';
 
 /** In the order in which people read them. */
 export type MarketInvariant =

@@ -1,12 +1,15 @@
 /**
  * The clearing house's promises about a loss: the defaulter pays first, the layers pay in their order, and no
- * bidder gets more than the reserve. These checks do not repeat the waterfall. They compare what everybody is
+ * bidder gets more than the reserve. These checks do not repeat the waterfall. Most compare what everybody is
  * worth before and after the loss is paid.
  */
+
+import type { Snapshot } from '../../../../core/kernel/application.ts';
 import { type Breach, breach, dollars, firstOf } from './breach.ts';
 import { inKey, recordAt } from './records.ts';
 import { type EquityOf, house, type ReferenceEquity, shareOf } from './reference-equity.ts';
 import type { TransactionStep } from './step.ts';
+import type { RawClose, RawPart } from './transaction.ts';
 
 /** What the end of an auction or a settlement of the house cost whom, in the smallest unit of USD. */
 export interface Loss {
@@ -129,4 +132,37 @@ function sumOf(amounts: readonly bigint[]): bigint {
 
 function positive(amount: bigint): bigint {
   return amount > 0n ? amount : 0n;
+}
+
+/** What all layers pay by the receipt is what was missing, and members pay in proportion. */
+export function checkWaterfall({ before, transaction, receipt: { closed } }: TransactionStep): Breach | null {
+  if (closed === undefined) return null;
+  const found = totalPaid(closed);
+  return found === closed.shortfall
+    ? checkShares(closed.contributions, before, transaction?.about ?? null)
+    : breach('layers', { missing: dollars(closed.shortfall), found: dollars(found) });
+}
+
+function totalPaid({ defaulter, capital, contributions, assessments, uncovered }: RawClose): bigint {
+  return defaulter + capital + totalOf(contributions) + totalOf(assessments) + uncovered;
+}
+
+/** Each member pays its part of the whole, up to less than one of the smallest units. */
+function checkShares(parts: readonly RawPart[], before: Snapshot, defaulter: number | null): Breach | null {
+  const members = (recordAt(before, '07')?.contributions ?? []).filter(
+    ({ account }) => account !== defaulter,
+  );
+  const [total, weight] = [totalOf(parts), totalOf(members)];
+  return firstOf(members, ({ account, amount }) => {
+    const paid = parts.find((part) => part.account === account)?.amount ?? 0n;
+    const distance = paid * weight - total * amount;
+    const isFair = distance < weight && -distance < weight;
+    return isFair || weight === 0n
+      ? null
+      : breach('share', { account, paid: dollars(paid), fair: dollars((total * amount) / weight) });
+  });
+}
+
+function totalOf(parts: readonly RawPart[]): bigint {
+  return sumOf(parts.map(({ amount }) => amount));
 }

@@ -1,5 +1,5 @@
-/** Lengthens a load of listed rows, for a user who asks for more requests than the scenario has. */
-import type { OperationRow, ScenarioWorkload } from '../../core/scenario/types.ts';
+/** Fits a scenario to a user who asks for more requests or fewer replicas than it has. */
+import type { OperationRow, Scenario, ScenarioWorkload } from '../../core/scenario/types.ts';
 import { limits } from '../limits.ts';
 
 /** The added payments are of 1, 2, … up to this amount, so that neighbours in the log differ. */
@@ -31,5 +31,30 @@ export function longerLoad(
   return {
     commands: [...commands, ...added],
     opening: [...opening, ...payers.map((account) => ({ account, asset, amount }))],
+  };
+}
+
+/** The fields of commands and links that name replicas. Each holds one, a list, or a list of lists. */
+const NAMING = ['replica', 'from', 'to', 'a', 'b', 'with', 'groups'];
+
+/**
+ * Takes the missing replicas out of the commands and links. One is left out if it is about nobody who
+ * remains.
+ */
+export function withFewerReplicas({ commands, network }: Scenario, replicas: number) {
+  const isGone = (value: unknown): boolean => typeof value === 'number' && value >= replicas;
+  const isEmptied = (value: unknown): boolean =>
+    isGone(value) || (Array.isArray(value) && value.length > 0 && value.every(isEmptied));
+  const remaining = (value: unknown): unknown =>
+    Array.isArray(value) ? value.filter((member) => !isEmptied(member)).map(remaining) : value;
+  const withoutMissingReplicas = (entry: object): readonly object[] => {
+    const named = Object.entries(entry).filter(([name]) => NAMING.includes(name));
+    if (named.some(([name, value]) => ['replica', 'from', 'to'].includes(name) && isEmptied(value)))
+      return [];
+    return [{ ...entry, ...Object.fromEntries(named.map(([name, value]) => [name, remaining(value)])) }];
+  };
+  return {
+    commands: commands.flatMap(withoutMissingReplicas),
+    links: network.links.flatMap(withoutMissingReplicas),
   };
 }
