@@ -1,12 +1,10 @@
 /** What the command line needs from outside: files, streams, the clock and the engine. Tests replace them. */
-import type { TraceEvent } from '../core/kernel/trace.ts';
-import type { TableName, WriteRow } from '../core/run/tables.ts';
-import type { RunReport } from '../core/scenario/expect.ts';
+
+import type { runScenario } from '../assembly/run.ts';
 import { accept, type Checked } from '../core/scenario/problem.ts';
 import { EXAMPLE } from '../core/scenario/rows/table.ts';
-import type { Known, OperationRow, Scenario } from '../core/scenario/types.ts';
-import type { FailingRun, MinimiseOptions } from '../explore/minimise/minimise.ts';
-import type { Minimised } from '../explore/minimise/types.ts';
+import type { Known } from '../core/scenario/types.ts';
+import type { minimise } from '../explore/minimise/minimise.ts';
 import type { QueueAddress } from './queue/address.ts';
 
 export interface Cli extends CliProgram {
@@ -115,23 +113,9 @@ export function bufferLines(write: (piece: string) => void): Lines {
   };
 }
 
-export type RunScenario = (
-  scenario: Scenario,
-  rows: readonly OperationRow[],
-  options?: {
-    readonly onProgress?: (events: number, simulatedMs: number) => void;
-    readonly onEvent?: (event: TraceEvent) => void;
-    /** False leaves out the trace hash, which takes time. */
-    readonly hashes?: boolean;
-    /** Receives the run as a table, row by row. */
-    readonly table?: { readonly name: TableName; readonly write: WriteRow };
-  },
-) => Promise<RunReport>;
+export type RunScenario = typeof runScenario;
 
-export type Minimise = (
-  run: FailingRun,
-  options?: MinimiseOptions,
-) => Promise<Minimised | { readonly problem: string }>;
+export type Minimise = typeof minimise;
 
 /** Exit codes: a stable contract. */
 export const exit = { asExpected: 0, notAsExpected: 1, badInput: 2 } as const;

@@ -1,6 +1,7 @@
 /** Formats the report of a run, as JSON or as text. */
 
 import { known } from '../../assembly/known.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { membersWith } from '../../core/kernel/members.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
@@ -184,11 +185,9 @@ const NOBODY_JUDGED = 'No replica is left to judge: all are faulty, and verdicts
 
 /** The first proof against each convicted replica. */
 function accusedLines({ accused }: RunReport): readonly string[] {
-  const replicas = [...new Set(accused.map(({ replica }) => replica))];
-  return replicas.map((replica) => {
-    const [first, ...more] = accused.filter((accusation) => accusation.replica === replica);
+  return [...groupBy(accused, ({ replica }) => replica)].map(([replica, [first, ...more]]) => {
     const others = more.length === 0 ? '' : ` (and ${more.length} more)`;
-    return `convicted: R${replica} ${first?.because ?? ''}${others}`;
+    return `convicted: R${replica} ${first.because}${others}`;
   });
 }
 

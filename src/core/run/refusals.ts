@@ -39,9 +39,8 @@ export class Refusals {
     application,
     manifest,
   }: Pick<HostParts, 'application' | 'manifest'>): readonly RefusedCommand[] {
-    const operation = (bytes: string): string => application.describeOperation(bytes);
     const described = this.events.flatMap((event) =>
-      describeRefusals(event, operation, manifest.behaviours).map((text) => ({
+      describeRefusals(event, application.describeOperation, manifest.behaviours).map((text) => ({
         event: event.index,
         atMs: event.at / 1000,
         text,

@@ -17,10 +17,10 @@ export function createWording(run: RecordedRun): Wording {
   const { application, manifest } = run.assembly;
   return {
     manifest,
-    describeOperation: (operation) => application.describeOperation(operation),
+    describeOperation: application.describeOperation,
     messageOf: (event) => messageWords(run, event, namesAt(run, event.index)),
     alterationOf: (event) => describeAlteration(run, event),
-    readReceipt: (receipt) => application.readReceipt(receipt),
+    readReceipt: application.readReceipt,
   };
 }
 
@@ -30,8 +30,13 @@ export function commandWords(run: RecordedRun, event: CommandEvent): string {
 }
 
 function describe({ application, manifest }: Assembly, command: SimCommand, about: string | null): string {
-  const operationWords = (operation: string): string => application.describeOperation(operation);
-  return describeCommand(command, operationWords, about, manifest.behaviours, manifest.viewWord);
+  return describeCommand(
+    command,
+    application.describeOperation,
+    about,
+    manifest.behaviours,
+    manifest.viewWord,
+  );
 }
 
 /** What the command `alter` has changed; null for any other, and for one that was refused. */
@@ -60,18 +65,17 @@ export function namesAt({ recording, assembly }: RecordedRun, cursor: number): N
 }
 
 /** What a liar has made up, where values have names: "SEND attack". */
-export function describeSaid(
-  { manifest }: Assembly,
-  { command, sent: [first] }: CommandEvent,
-): string | null {
+function describeSaid({ manifest }: Assembly, { command, sent: [first] }: CommandEvent): string | null {
   return command.do === 'say' && manifest.spec?.values && first
     ? formatText(manifest.summary(first.message).text)
     : null;
 }
 
-/** The command `alter` in short, without a look at the message before it. */
-export function describeAlter(assembly: Assembly, { command, sent: [lie] }: CommandEvent): string | null {
-  return command.do === 'alter' && lie ? `a lie: ${envelopeWords(assembly, lie)}` : null;
+/** A command in short, for its mark. It needs no look at the message before it. */
+export function shortCommandWords(assembly: Assembly, event: CommandEvent): string {
+  const [lie] = event.sent;
+  if (event.command.do === 'alter' && lie) return `a lie: ${envelopeWords(assembly, lie)}`;
+  return describe(assembly, event.command, describeSaid(assembly, event));
 }
 
 /** Cached, because looking up an old event may mean simulating it again. */

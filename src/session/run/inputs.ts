@@ -18,8 +18,9 @@ export function decisionAt(
   const values = assembly.manifest.spec?.values;
   if (!values) return undefined;
   const { work } = recording.log;
-  const done = work.executions
-    .slice(0, work.executionsUpTo(cursor))
-    .findLast((execution) => execution.replica === replica);
+  const done = work.executions.findLast(
+    (execution) => execution.replica === replica,
+    work.executionsUpTo(cursor),
+  );
   return done && { digest: done.digest ?? null, name: nameOfValue(values, done.digest ?? null) };
 }

@@ -10,7 +10,6 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
-import { describeCommand } from '../../core/text/commands.ts';
 import type { Broken } from '../frames/frame.ts';
 import { taskOf } from '../frames/task.ts';
 import { withSeparators } from '../frames/text/explain.ts';
@@ -19,7 +18,7 @@ import { type RunLog, toEra } from '../history/run-log.ts';
 import { alarmHeadline } from '../history/text/alarms.ts';
 import { markWords } from '../history/text/marks.ts';
 import type { TimelineMark } from '../history/timeline-mark.ts';
-import { describeAlter, describeSaid } from './command-words.ts';
+import { shortCommandWords } from './command-words.ts';
 import { removedRules } from './removed-rules.ts';
 
 /**
@@ -44,15 +43,7 @@ export function createMark(
   switch (event.kind) {
     case 'command': {
       if (event.refused !== null) return null;
-      const text =
-        describeAlter(assembly, event) ??
-        describeCommand(
-          event.command,
-          (operation) => assembly.application.describeOperation(operation),
-          describeSaid(assembly, event),
-          assembly.manifest.behaviours,
-          assembly.manifest.viewWord,
-        );
+      const text = shortCommandWords(assembly, event);
       const warning = event.command.do === 'submit' ? event.note : null;
       return {
         ...head,

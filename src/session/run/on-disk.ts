@@ -21,9 +21,9 @@ export interface RecordedRun {
 
 /** @returns null when the replica lost its disk, or did not crash before the cursor */
 export function stateOnDisk(run: RecordedRun, replica: ReplicaId, cursor: number): ReplicaState | null {
-  const last = run.recording.log.commands
-    .slice()
-    .findLast((command) => command.index < cursor && hits(command, replica));
+  const last = run.recording.log.commands.findLast(
+    (command) => command.index < cursor && hits(command, replica),
+  );
   if (last === undefined || last.command.do === 'lose-disk') return null;
   return getOrInsert(known, last, () => readDisk(run, replica, last));
 }

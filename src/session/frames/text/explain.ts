@@ -3,9 +3,11 @@
  * come from the protocol's manifest, the values from the event's effects.
  */
 
+import type { Application } from '../../../core/kernel/application.ts';
 import { unreachable } from '../../../core/kernel/assert.ts';
 import { type Effect, findRefusal, type Refuse } from '../../../core/kernel/effect.ts';
 import type { Endpoint, TimeUs } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { isChange } from '../../../core/kernel/members.ts';
 import type { Text } from '../../../core/kernel/message-template.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
@@ -39,9 +41,7 @@ export interface Wording {
   readonly messageOf?: (event: CommandEvent) => string | null;
   /** What a command has changed in a message; null if it has changed none. */
   readonly alterationOf?: (event: CommandEvent) => string | null;
-  readonly readReceipt: (
-    receipt: string,
-  ) => { readonly code: number; readonly name: string; readonly missing?: string } | null;
+  readonly readReceipt: Application['readReceipt'];
 }
 
 /** A lie that only gets other parameters has not ended. */
@@ -163,12 +163,8 @@ function plainSentence(event: ReplicaEvent, wording: Wording): string {
 
 /** " and sends STATUS to R1 and R2": what an event without a rule sent; null when it sent nothing. */
 function sendsWords({ sent }: ReplicaEvent, { manifest }: Wording): string | null {
-  const receivers = new Map<string, Endpoint[]>();
-  for (const { message, to } of sent) {
-    const { type } = manifest.summary(message);
-    receivers.set(type, [...(receivers.get(type) ?? []), to]);
-  }
-  const parts = [...receivers].map(([type, ends]) => `${type} to ${endsWords(ends)}`);
+  const byType = groupBy(sent, ({ message }) => manifest.summary(message).type);
+  const parts = [...byType].map(([type, copies]) => `${type} to ${endsWords(copies.map(({ to }) => to))}`);
   return parts.length === 0 ? null : ` and sends ${endpointNames(parts)}`;
 }
 

@@ -4,6 +4,7 @@
  * Only a broken promise takes more than one sentence.
  */
 
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import {
@@ -107,12 +108,10 @@ function inFlightWords({ inFlight, viewer }: Frame): string {
 
 /** "R1 to R3 wait: request 6 of c0 needs the PRE-PREPARE of R0", grouped by what is missing. */
 function blockedWords({ blocked, replicas }: Frame): readonly string[] {
-  const waiting = new Map<string, number[]>();
-  for (const id of blocked) {
+  const waiting = groupBy(blocked, (id) => {
     const reason = replicas[id]?.waiting;
-    const why = reason == null ? '' : waitingShort(reason);
-    waiting.set(why, [...(waiting.get(why) ?? []), id]);
-  }
+    return reason == null ? '' : waitingShort(reason);
+  });
   return [...waiting].map(([why, ids]) => `${span(ids)} ${plural(ids.length, 'waits', 'wait')}: ${why}`);
 }
 
@@ -158,9 +157,8 @@ function listedCounts(counts: readonly TypeCount[]): string {
 }
 
 function countByType(flights: readonly Pick<Flight, 'summary'>[]): readonly TypeCount[] {
-  const counts = new Map<string, number>();
-  for (const { summary } of flights) counts.set(summary.type, (counts.get(summary.type) ?? 0) + 1);
-  return [...counts].map(([type, count]) => ({ type, count }));
+  const byType = groupBy(flights, ({ summary }) => summary.type);
+  return [...byType].map(([type, { length }]) => ({ type, count: length }));
 }
 
 /** "At slot 1 R0 to R3 are prepared." */
@@ -177,14 +175,11 @@ function phases(frame: Frame): string {
   const slot = focusSlot(frame, null);
   const seen = frame.replicas.filter(({ id }) => frame.viewer === undefined || id === frame.viewer);
   const ofBlocks = seen.some(({ glyph }) => glyph?.phasesOf === 'block');
-  const groups = new Map<string, number[]>();
-  for (const replica of seen) {
-    const word = replica.glyph === null ? replica.status : describePhase(replica.glyph, slot);
-    groups.set(word, [...(groups.get(word) ?? []), replica.id]);
-  }
+  const groups = groupBy(seen, ({ glyph, status }) => (glyph === null ? status : describePhase(glyph, slot)));
   const are = (ids: readonly number[]) => plural(ids.length, 'is', 'are');
-  const parts = [...groups].map(([word, ids]) => {
-    const isDown = seen.some(({ id, glyph }) => id === ids[0] && glyph === null);
+  const parts = [...groups].map(([word, replicas]) => {
+    const ids = replicas.map(({ id }) => id);
+    const isDown = replicas[0].glyph === null;
     if (!ofBlocks || isDown) return `${span(ids)} ${are(ids)} ${word}`;
     return `${word === 'waiting' ? 'awaited' : word} at ${span(ids)}`;
   });
