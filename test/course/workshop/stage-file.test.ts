@@ -49,5 +49,5 @@ it('a link holds a stage and code, and nothing else passes for one', () => {
   const link = encodeStageLink({ stage, code: 'é' });
   expect(decodeStageLink(link).value).toEqual({ stage, code: 'é' });
   for (const bad of ['', link.slice(0, -9), encodeLink({ stage: 1 })])
-    expect(decodeStageLink(bad).ok).toBe(false);
+    expect(decodeStageLink(bad)).toMatchObject({ ok: false, problem: expect.stringContaining('a stage') });
 });

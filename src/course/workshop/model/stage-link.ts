@@ -16,7 +16,7 @@ export function encodeStageLink(link: StageLink): string | null {
 export function decodeStageLink(payload: string): Checked<StageLink> {
   const [, kind = '3', data = ''] = /^(\d{1,3})\.(.*)$/.exec(payload) ?? [];
   const decoded = decodeLink(Number(kind), data);
-  if ('problem' in decoded) return refuse(decoded.problem);
+  if ('problem' in decoded) return refuse(decoded.problem.replace('compressed session', 'stage'));
   const read = v.safeParse(schema, decoded.session);
   return read.success ? accept(read.output) : refuse('expected a stage, found something else, in the link');
 }
