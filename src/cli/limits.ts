@@ -9,7 +9,7 @@ export const limits = {
   minMb: 500,
   /**
    * The limits of `grade` for each protocol file.
-   * Its process is ended this many seconds after its search should end.
+   * The seconds are processor time. Its process gets some more, to start and to compile the file.
    */
   gradedSeconds: 900,
   gradedMb: 1_000,

@@ -26,7 +26,7 @@ export interface TrialTask {
   readonly command?: string;
   readonly args: readonly string[];
   readonly demands?: Demands | null;
-  /** The process is ended after this long, even if it is at work. */
+  /** The process is ended after this much processor time, even if it is at work. */
   readonly maxSeconds?: number;
   /** The processor time after which a process without news is stuck. Default: that of the limits. */
   readonly stuckMs?: number;
@@ -48,15 +48,15 @@ const aliveMs = 1_000;
 /** This many characters are kept from the beginning of what Node says as it dies. */
 const maxKept = 10_000;
 /**
- * A thread of the new process writes a byte to this stream for each second of processor time, and at most one
- * in each second. It goes on while the file hangs.
+ * A thread of the new process writes a byte to this stream for each second of processor time. It goes on
+ * while the file hangs.
  */
 const meterStream = 4;
 const meter = `let told = 0;
 setInterval(() => {
   const { user, system } = process.cpuUsage();
   const seconds = Math.floor((user + system) / 1e6);
-  if (seconds > told) require('node:fs').writeSync(${meterStream}, '.');
+  if (seconds > told) require('node:fs').writeSync(${meterStream}, '.'.repeat(seconds - told));
   told = seconds;
 }, 1000);`;
 
@@ -66,19 +66,19 @@ export function startTrial<Result = Trial>(
   task: TrialTask,
   code: string | null,
 ): Running<Result> {
-  const { file, args, maxSeconds, stuckMs = limits.stuckMs } = task;
+  const { file, args, maxSeconds = Infinity, stuckMs = limits.stuckMs } = task;
   const env = { ...process.env, [trialVariable]: '1' };
   const child = fork(process.argv[1] ?? '', [task.command ?? 'try', ...args], {
     env,
     stdio: ['pipe', 'pipe', 'pipe', 'ipc', 'pipe'],
   });
-  let [lastWords, timer, deadline]: [string, Countdown?, Countdown?] = [''];
+  let [lastWords, timer]: [string, Countdown?] = [''];
   child.stdout?.setEncoding('utf8').on('data', (text: string) => cli.err(text));
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
     lastWords = (lastWords + text).slice(0, maxKept);
   });
   function stop(): void {
-    for (const pending of [timer, deadline]) pending?.stop();
+    timer?.stop();
     process.off('exit', stop);
     child.removeAllListeners('message').removeAllListeners('close').kill('SIGKILL');
     // A process that the file has started may keep these open.
@@ -97,10 +97,11 @@ export function startTrial<Result = Trial>(
     function giveUp(time: string): void {
       end(refuse(`expected code that ends, found it still running after ${time}, at ${file}`));
     }
-    const allow = (seconds: number): Countdown => countdown(seconds, () => giveUp(`${seconds} seconds`));
-    let used = 0;
-    child.stdio[meterStream]?.on('data', () => {
-      if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`);
+    let [used, total] = [0, 0];
+    child.stdio[meterStream]?.on('data', ({ length }: Buffer) => {
+      total += length;
+      if (total >= maxSeconds) giveUp('the processor time that --seconds allows');
+      else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`);
     });
     child.on('message', (news: TrialUpdate<Result> | null) => {
       if (news?.result) return end(news.result);
@@ -112,8 +113,8 @@ export function startTrial<Result = Trial>(
       end(refuse(`${describeCrash(lastWords, signal ?? status)}, at ${file}`)),
     );
     child.on('error', ({ message }) => end(refuse(`${describeCrash('', message)}, at ${file}`)));
-    timer = allow(limits.blockedMs / 1000);
-    if (maxSeconds !== undefined) deadline = allow(maxSeconds);
+    const seconds = limits.blockedMs / 1000;
+    timer = countdown(seconds, () => giveUp(`${seconds} seconds (no verdict: the machine may be too busy)`));
   });
   process.setMaxListeners(0).on('exit', stop);
   child.send({ code });
@@ -126,6 +127,11 @@ function describeCrash(lastWords: string, cause: string | number | null): string
     : `expected code that lets its process run, found that the process ended (${cause})`;
 }
 
+/** For the new process. `try` passes the line on to its standard error. */
+export function printWarning(sentence: string): void {
+  process.stdout.write(`Warning: ${sentence}\n`);
+}
+
 /** The part of the new process. `try` ends it when it has the result. */
 export async function serveTrial(
   compile: () => Promise<Checked<Compiled>>,
@@ -134,7 +140,7 @@ export async function serveTrial(
 ): Promise<void> {
   await serveProcess<Trial>(compile, async (code, onAlive, tell) => {
     const { id, source } = load(code);
-    if (source?.warning) process.stdout.write(`Warning: ${source.warning}\n`);
+    if (source?.warning) printWarning(source.warning);
     const question = ask(id);
     // A promise that the file rejected shows only now.
     await setImmediate();

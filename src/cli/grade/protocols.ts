@@ -31,7 +31,10 @@ export const protocolFlags: Command['flags'] = {
   '--budget': { value: 'RUNS', help: `the runs for each protocol file; ${usual['--budget']} without it` },
   '--runs': { value: 'N', help: 'the random runs of the swarm, as for try' },
   '--seed': { value: 'N', help: 'the chance of the search' },
-  '--seconds': { value: 'N', help: `the most time for each protocol file; ${usual['--seconds']} without it` },
+  '--seconds': {
+    value: 'N',
+    help: `the processor time for each file and core; ${usual['--seconds']} without it`,
+  },
   '--memory': {
     value: 'MB',
     help: `the most memory for each protocol file; ${usual['--memory']} without it`,
@@ -51,16 +54,19 @@ export async function gradeProtocols(cli: Cli, given: Arguments): Promise<Checke
   if (stage?.ok === false) return stage;
   const missing = given.positionals.find((path) => !cli.listFolder(path) && isMissing(cli, path));
   if (missing !== undefined) return refuse(`expected a protocol file or a folder, found none, at ${missing}`);
-  const { seconds, memory } = question.value;
+  const { memory } = question.value;
   const found = readSubmissions(cli, given.positionals, given.has('--gradescope'));
   const submissions = withoutStageFile(found, given.value('--stage'));
   const lanes = Math.max(
     1,
     Math.min(cores.value, submissions.length, Math.floor((2 * usualMemory()) / memory)),
   );
+  const coresEach = Math.floor(cores.value / lanes);
+  const seconds = coresEach * (question.value.seconds + limits.graceSeconds);
   const flags = Object.keys(protocolFlags).flatMap((flag) => {
-    const text = flag === '--cores' ? Math.floor(cores.value / lanes) : value(flag);
-    return text === null || (stage && flag === '--budget') ? [] : `${flag}=${text}`;
+    const text = flag === '--cores' ? coresEach : value(flag);
+    // The search would read --seconds as real time.
+    return text === null || flag === '--seconds' || (stage && flag === '--budget') ? [] : `${flag}=${text}`;
   });
   const rows: ProtocolRow[] = [];
   const waiting = submissions.entries();
@@ -104,8 +110,7 @@ async function gradeSubmission<Result>(
   if (problem !== undefined) return toRow(file, refuse(problem));
   // A name such as "--help.ts" must not read as a flag.
   const args = [isAbsolute(file) || !file.startsWith('-') ? file : `./${file}`, ...flags];
-  // The search ends by itself at the limit. A process that is still there after that is stuck.
-  const task = { command, file, args, maxSeconds: seconds + limits.graceSeconds };
+  const task = { command, file, args, maxSeconds: seconds };
   const trial = await startTrial<Result>({ err() {} }, task, null).result;
   try {
     return createRow(file, trial);

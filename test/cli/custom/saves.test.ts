@@ -115,3 +115,28 @@ it('measures a stuck file in processor time, while its own clock stands still', 
   vi.useRealTimers();
   expect(problem).toContain('processor time');
 }, 120_000);
+
+it('grades a file that gets no processor for longer than --seconds', async () => {
+  writeFileSync(other, good);
+  const out = vi.fn();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const code = dispatch({ ...cli, out }, [
+    'grade',
+    other,
+    '--must=certificates',
+    '--seconds=100',
+    '--cores=1',
+  ]);
+  while (vi.getTimerCount() === 0) await new Promise(setImmediate);
+  vi.advanceTimersByTime(1_000_000).useRealTimers();
+  await code;
+  expect(out.mock.calls.join()).toContain('violates certificates');
+}, 120_000);
+
+it('ends a file that has used its processor time, while its own clock stands still', async () => {
+  writeFileSync(other, "/(a+)+b/.test('a'.repeat(99));");
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const { problem } = await startTrial(cli, { file: other, args: [other], maxSeconds: 1 }, null).result;
+  vi.useRealTimers();
+  expect(problem).toContain('--seconds');
+}, 120_000);

@@ -59,3 +59,9 @@ it.each([
   };
   expect([await statusAfter(limit - 1), await statusAfter(limit)]).toEqual(['passed', 'mistake']);
 });
+
+it('says that a busy computer may have caused the end of a wait', async () => {
+  const { result } = listen();
+  vi.advanceTimersByTime(limits.silentSeconds * 1_000);
+  expect((await result).summary).toContain('busy');
+});

@@ -29,6 +29,12 @@ export const workerLimits = {
   logged: 200,
 } as const;
 
+/** A browser has only real time, so the end of a wait says nothing sure about the code. */
+export function timedOut(expected: string, seconds: number): StageJudgement {
+  const advice = 'This is no verdict. If your computer was busy, try again.';
+  return unjudged(`Expected ${expected}, found no end after ${seconds} seconds. ${advice}`);
+}
+
 /** The judgement of code that cannot be judged. */
 export function unjudged(summary: string, line: number | null = null): StageJudgement {
   return { status: 'mistake', summary, line, checks: [], runs: 0 };

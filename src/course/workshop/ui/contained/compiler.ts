@@ -1,6 +1,6 @@
 /** The page's end of the compiler's worker. The worker starts at its first use, and stays. */
 import compilerAddress from '../../workers/compiler.worker.ts?url';
-import { type CompiledDraft, unjudged, workerLimits } from '../../workers/messages.ts';
+import { type CompiledDraft, timedOut, workerLimits } from '../../workers/messages.ts';
 import { startCountdown } from './countdown.ts';
 
 let started: Promise<Worker> | null = null;
@@ -33,9 +33,7 @@ export async function compileDraft(source: string): Promise<CompiledDraft> {
     startCountdown(seconds, done.signal, () => {
       worker.terminate();
       started = null;
-      resolve({
-        mistake: unjudged(`Expected code that compiles, found no result after ${seconds} seconds.`),
-      });
+      resolve({ mistake: timedOut('code that compiles', seconds) });
     });
   }).finally(() => done.abort());
 }

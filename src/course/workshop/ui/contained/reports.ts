@@ -3,7 +3,7 @@
  */
 import * as v from 'valibot';
 import { judgementSchema, type StageJudgement } from '../../model/judgement.ts';
-import { HEARTBEAT, workerLimits as limits, unjudged } from '../../workers/messages.ts';
+import { HEARTBEAT, workerLimits as limits, timedOut, unjudged } from '../../workers/messages.ts';
 import { startCountdown } from './countdown.ts';
 
 /** Resolves with the last judgement. The caller then aborts the signal. */
@@ -14,9 +14,7 @@ export function readReports(
 ): Promise<StageJudgement> {
   return new Promise((resolve) => {
     const allow = (seconds: number, expected: string): (() => void) =>
-      startCountdown(seconds, signal, () =>
-        resolve(unjudged(`Expected ${expected}, found no end after ${seconds} seconds.`)),
-      );
+      startCountdown(seconds, signal, () => resolve(timedOut(expected, seconds)));
     const onHeartbeat = allow(limits.silentSeconds, 'code that ends and fits into the memory');
     const onReport = allow(limits.answerSeconds, 'a run that ends');
     allow(limits.totalSeconds, 'code that is fast enough for the search');
