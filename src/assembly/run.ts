@@ -1,5 +1,6 @@
 /** Runs a scenario inline to its end and returns the report. The command line and the tests use it. */
 
+import type { Manifest } from '../core/kernel/protocol.ts';
 import type { TraceEvent } from '../core/kernel/trace.ts';
 import { summariseFaults } from '../core/kernel/verdicts/tolerance.ts';
 import { drive } from '../core/run/drive.ts';
@@ -101,7 +102,8 @@ export async function beginRun(
 
 /** The part of the report that needs nobody to have watched the events. */
 export function reportSoFar(assembly: Assembly): RunReport {
-  const { notPromised, viewWord = 'view' } = assembly.manifest;
+  const { viewWord = 'view' } = assembly.manifest;
+  const notPromised = listNotPromised(assembly.manifest, assembly.engine.state.monitor.withdrawn());
   const report = createReport(assembly.engine, summariseReplicas(assembly));
   return {
     ...report,
@@ -109,6 +111,15 @@ export function reportSoFar(assembly: Assembly): RunReport {
     tolerance: summariseTolerance(assembly),
     viewWord,
   };
+}
+
+/** What the protocol does not promise, with the inferred promises among `withdrawn`. */
+export function listNotPromised(
+  { notPromised, inferred = {} }: Manifest,
+  withdrawn: readonly string[],
+): Manifest['notPromised'] {
+  const added = Object.entries(inferred).filter(([name]) => withdrawn.includes(name));
+  return added.length === 0 ? notPromised : { ...Object.fromEntries(added), ...notPromised };
 }
 
 function summariseTolerance({ engine, manifest }: Assembly): Tolerance {

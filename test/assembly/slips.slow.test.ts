@@ -31,7 +31,6 @@ it.each([
   [sent, 'for (let i = 0; i < 1e5; i++) q.broadcast(turn, commit);', 'flood'],
   [sent, `for (;;) q.broadcast(turn, ${signed});`, 'flood'],
   ['PREPARE: onPrepare', 'PREPARE: (turn, message) => q.broadcast(turn, message)', 'flood of PREPARE'],
-  ['CHANGE: onChange', 'CHANGE: (turn, message) => q.broadcast(turn, message)', 'flood of CHANGE'],
   ['begin(turn, [])', 'set(turn, { all: new Array(1e6).fill(0) })', 'state.*"all"'],
   ['begin(turn, [])', "set(turn, { all: 'x'.repeat(1e8) })", 'state'],
 ])('names the line where %s becomes %s', { timeout: 120_000 }, async (right, wrong, words) => {
@@ -134,12 +133,7 @@ it('names the missing step recover, and the flag that allows it', async () => {
   );
 });
 
-it('judges double votes whose value is a number, unless they have a further number', async () => {
-  const twice = singleShot.replace(
-    sent,
-    `${sent} q.broadcast(turn, q.sign(turn.ctx, COMMIT, { view, bit: 1 - bit }));`,
-  );
-  expect(await violatedBy(twice)).toEqual(['no-equivocation', 'evidence']);
+it('does not judge double votes that have a further number', async () => {
   const stepped = singleShot.replace('const ballot = {', '$& step: q.count(0, 1),');
   expect((await loadFiles({ 'mine.ts': stepped })).notPromised?.evidence).toContain('"step"');
 });

@@ -106,6 +106,7 @@ export function judgedBy(
     ...manifest,
     notPromised: Object.fromEntries(others.map((name) => [name, 'the assignment does not ask for it'])),
     notPromisedWith: {},
+    inferred: {},
     properties: () => [],
     progressBound(wait) {
       const [own, maxBound] = [manifest.progressBound(wait), limits.demandedPatience * usualBound(wait)];

@@ -16,8 +16,11 @@ export const limits = {
   /** The processor time of a loop whose work cannot be counted. It is read once in this many turns. */
   loopMs: 5_000,
   clockTurns: 256,
-  /** The messages of one step, and those on their way in one of the first runs. */
+  /** The messages of one step, and those on their way that were sent within this many microseconds. */
   messages: 20_000,
+  floodUs: 100_000,
+  /** This many answers in a row without progress are a ping-pong. */
+  answers: 50,
   /** The values in the lists and objects that one step puts into a state. A long text counts as several. */
   stateValues: 250_000,
   valueCharacters: 100,

@@ -159,10 +159,16 @@ function withChecks<M extends Message, State, Recheck>(
   { protocol, spec }: Manifest,
 ): { protocol: Protocol<unknown>; source: ProtocolSource<Protocol<unknown>> } {
   const { view = {}, charts, messages } = definition;
+  /** By type, and by type and cause: finds the line of the last such message. */
+  const senders = new Map<string, () => number | undefined>();
   const checked = (steps: Protocol<unknown>): Protocol<unknown> =>
     pureSteps(steps, watch, (state) => stateProblem(state, view, charts?.replica !== undefined), {
       spec,
       checkMessage: (message) => findWrongMembers(messages, message),
+      onSend({ type }, input, findLine) {
+        const cause = input.kind === 'message' ? Object(input.message).type : input.kind;
+        senders.set(type, findLine).set(`${type} ${cause}`, findLine);
+      },
       reporting,
     });
 
@@ -188,6 +194,8 @@ function withChecks<M extends Message, State, Recheck>(
     source: {
       files: Object.fromEntries(module.files.map(({ path, text }) => [path, text.split('\n')])),
       traced: (onEffect) => checked(reporting((effect) => onEffect(effect, readCalls()))),
+      findSendingLine: (type, cause) =>
+        sourceLineAt(module, (senders.get(`${type} ${cause}`) ?? senders.get(type))?.() ?? 1),
       reloaded: () => manifestFrom(module).protocol,
       findWrongValue: (message, config) => watch.guard(() => findWrongValue(messages, message, config)),
     },

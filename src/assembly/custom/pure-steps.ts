@@ -24,6 +24,8 @@ import type { CodeTracker } from './watch.ts';
 export interface DefinitionChecks {
   readonly spec?: Spec | undefined;
   checkMessage?(message: Message): string | null;
+  /** Is told of each message that a step sends, and how to find its line later. */
+  onSend?(message: Message, input: Input, findLine: () => number | undefined): void;
   /** The same steps, unchecked. They report each effect as they add it. */
   reporting?(onEffect: (effect: Effect) => void): Protocol<unknown>;
 }
@@ -36,7 +38,7 @@ export function pureSteps(
   protocol: Protocol<unknown>,
   watch: CodeTracker,
   checkState: (state: unknown) => string | null,
-  { spec, checkMessage, reporting }: DefinitionChecks = {},
+  { spec, checkMessage, onSend, reporting }: DefinitionChecks = {},
 ): Protocol<unknown> {
   const toPrivate = createPrivateContext(spec);
   /** Those of the last step. */
@@ -144,6 +146,7 @@ export function pureSteps(
       slots = input.kind === 'applied' ? slots + 1 : 0;
       if (slots > limits.slots) throw watch.mistake(`expected commits that end, found ${slots} in one event`);
       let sent = 0;
+      const drawn = draws;
       step.effects.forEach((effect, at) => {
         const message = 'message' in effect ? effect.message : undefined;
         const problem =
@@ -151,6 +154,11 @@ export function pureSteps(
         if (problem !== null) throw watch.mistake(problem, findLine(state, input, ctx, at));
         const malformed = message && checkMessage?.(message);
         if (malformed) throw watch.mistake(malformed, findLine(state, input, ctx, at, message));
+        if (message)
+          onSend?.(message, input, () => {
+            draws = drawn;
+            return findLine(state, input, ctx, at);
+          });
       });
       return step;
     },

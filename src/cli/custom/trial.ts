@@ -5,17 +5,20 @@ import { formatStatement } from '../../assembly/custom/demands.ts';
 import { createProtocolError } from '../../assembly/custom/watch.ts';
 import { known } from '../../assembly/known.ts';
 import { getManifest } from '../../assembly/loaded.ts';
+import { listNotPromised } from '../../assembly/run.ts';
 import { EDITION } from '../../core/scenario/edition.ts';
 import { encodeLink } from '../../core/scenario/links/encoding.ts';
 import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
 import { buildAttack } from '../../explore/attack/attack-of.ts';
+import { summariseCoverage } from '../../explore/attack/covered-of.ts';
 import type { ViolatingRun } from '../../explore/attack/harness.ts';
 import { tryScenario } from '../../explore/attack/swarm-runs.ts';
 import { attackWords } from '../../explore/attack/text/attack.ts';
 import { countRuns, type SearchProgress, type SearchQuestion } from '../../explore/attack/text/progress.ts';
 import type { Attack } from '../../explore/attack/types.ts';
+import { mergeReached, Reach } from '../../explore/covered/reach.ts';
 import type { Covered } from '../../explore/covered/text/covered.ts';
 import { checkFirstRun } from '../../explore/custom/first-run.ts';
 import { findLateStall } from '../../explore/custom/late-stall.ts';
@@ -47,6 +50,8 @@ interface Setting {
   readonly must?: readonly string[];
   /** Is called after runs. */
   onAlive?(): void;
+  /** Is called at once with the first warning. */
+  onWarning?(sentence: string): void;
 }
 
 /** Refuses if a limit ends the search too early. */
@@ -58,23 +63,34 @@ export async function runTrial(question: SearchQuestion, setting: Setting): Prom
     );
   const first = validateScenario(findSource(`${question.protocol}-first`, known), known);
   if (!first.ok) throw new Error(`${first.problem} of the protocol's first scenario`);
-  let attack = await withoutFaults(first.value, question, must, onAlive);
+  const reach = new Reach();
+  let warning: string | undefined;
+  function onProgress({ reached }: Pick<SearchProgress, 'reached'>): void {
+    onAlive();
+    if (warning !== undefined) return;
+    [warning] = reached.warnings;
+    if (warning !== undefined) setting.onWarning?.(warning);
+  }
+  let attack = await withoutFaults(first.value, question, must, reach, onAlive);
+  onProgress(reach);
   let search: SearchProgress | null = null;
   let covered: Covered | null = null;
   if (attack === null)
-    ({ attack, covered, ...search } = await searchOnAllCores(question, { cores, onProgress: onAlive }));
+    ({ attack, covered, ...search } = await searchOnAllCores(question, { cores, onProgress }));
   const problem = attack === null && search !== null ? attackWords.cutShort(question, search) : null;
   if (problem !== null) return refuse(problem);
-  const late = attack === null && question.swarm > 0 ? await findLateStall(first.value, question) : null;
+  const late =
+    attack === null && question.swarm > 0 ? await findLateStall(first.value, question, reach) : null;
   if (late !== null) [attack, covered] = [await toAttack(late, onAlive), null];
+  const reached = mergeReached([reach.reached, ...(search ? [search.reached] : [])]);
+  covered &&= await summariseCoverage(question, reached);
   const runs = search === null ? 0 : countRuns(search, 'swarm');
   const encoded = attack && encodeLink(attack.session);
   const manifest = getManifest(question.protocol);
-  const [{ notPromised = {} }, states] = [manifest, formatStatement(manifest)];
   return accept({
     question,
-    notPromised,
-    states,
+    notPromised: listNotPromised(manifest, reached.withdrawn) ?? {},
+    states: formatStatement(manifest),
     search,
     runs,
     attack,
@@ -95,10 +111,11 @@ async function withoutFaults(
   scenario: Scenario,
   question: SearchQuestion,
   must: readonly string[],
+  reach: Reach,
   onAlive: () => void,
 ): Promise<Failure | null> {
   await checkFirstRun(scenario);
-  const { report, finding } = await tryScenario(scenario, question);
+  const { report, finding } = await tryScenario(scenario, question, reach);
   // A log has no totality, and a protocol that names no votes has no certificates.
   const absent = must.find((name) => !report.verdicts.some(({ property }) => property === name));
   if (absent !== undefined)

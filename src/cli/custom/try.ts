@@ -14,7 +14,7 @@ import { watchProtocolFiles } from './follow.ts';
 import { compileProtocol, trialVariable } from './load.ts';
 import { formatTrialReport } from './report.ts';
 import { runTrial } from './trial.ts';
-import { type Running, serveTrial, startTrial } from './trial-process.ts';
+import { printWarning, type Running, serveTrial, startTrial } from './trial-process.ts';
 
 const lookMs = 50;
 
@@ -56,7 +56,7 @@ async function tryFile(cli: Cli, given: Arguments): Promise<number> {
       parseSearchFlags(given, { protocol, budget: searchLimits.usualBudget, swarm: runs.value });
     const must = task.demands?.must ?? [];
     await serveTrial(compile, ask, (question, onAlive) =>
-      runTrial(question, { cores: cores.value, must, onAlive }),
+      runTrial(question, { cores: cores.value, must, onAlive, onWarning: printWarning }),
     );
     return exit.asExpected;
   }

@@ -30,7 +30,8 @@ export function toRow(file: string, trial: Checked<Trial>): ProtocolRow {
     const [because, none] = [onOneLine(trial.problem), { verdict: null, states: null, link: null }];
     return { file, status: 'not judged', passed: false, ...none, because, report: `${because}\n` };
   }
-  const { attack, question, link, states } = trial.value;
+  const { attack, question, link, states, covered } = trial.value;
+  const warning = covered?.warnings[0] ? ` Warning: ${covered.warnings[0]}` : '';
   const nothing = `No violation found with a budget of ${formatCount(question.budget ?? 0, 'run')}.`;
   return {
     file,
@@ -39,7 +40,7 @@ export function toRow(file: string, trial: Checked<Trial>): ProtocolRow {
     verdict: attack?.verdict ?? null,
     states,
     link,
-    because: onOneLine(attack ? customWords.violated(attack) : nothing),
+    because: onOneLine(attack ? customWords.violated(attack) : nothing + warning),
     report: formatTrialReport(trial.value),
   };
 }

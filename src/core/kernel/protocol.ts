@@ -105,6 +105,8 @@ export interface Manifest<S = unknown> {
   readonly anyShape?: true;
   /** Verdicts leave these properties out. Absent: the protocol promises all. */
   readonly notPromised?: NotPromised;
+  /** Promises that the author never made. A run that breaks one before any fork lists it as not promised. */
+  readonly inferred?: NotPromised;
   /** By planted bug: properties that only check the phase that it removes, each with the reason. */
   readonly notPromisedWith?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** What proves a commit: a quorum of votes of this phase. Absent: a commit carries no proof. */

@@ -6,7 +6,7 @@
 import type { TimeUs } from '../kernel/ids.ts';
 import { memoize } from '../kernel/maps/remembered.ts';
 import type { ReplicaEvent, TraceEvent } from '../kernel/trace.ts';
-import type { Property, Verdict } from '../kernel/verdicts/property.ts';
+import type { NotPromised, Property, Verdict } from '../kernel/verdicts/property.ts';
 import { sign } from './event-flags.ts';
 import type { SharedProperty } from './properties/shared.ts';
 import { assignBlame, type FaultsAndMembers } from './world/blame.ts';
@@ -18,6 +18,8 @@ export interface Judges {
   /** The protocol's own properties. */
   readonly own: readonly Property[];
   readonly audits: readonly SharedProperty[];
+  /** As in the manifest. */
+  readonly inferred: NotPromised;
 }
 
 export class Judging implements Judges {
@@ -25,6 +27,7 @@ export class Judging implements Judges {
   readonly shared: readonly SharedProperty[];
   readonly own: readonly Property[];
   readonly audits: readonly SharedProperty[];
+  readonly inferred: NotPromised;
   first: Verdict | null = null;
   /** The faults at the last violation. */
   blame: FaultsAndMembers | null = null;
@@ -39,6 +42,7 @@ export class Judging implements Judges {
     this.shared = judges.shared;
     this.own = judges.own;
     this.audits = judges.audits;
+    this.inferred = judges.inferred;
     this.readers = readers;
   }
 
@@ -53,6 +57,7 @@ export class Judging implements Judges {
       shared: this.shared.map((property) => property.clone()),
       own: this.own.map((property) => property.clone()),
       audits: this.audits.map((property) => property.clone()),
+      inferred: this.inferred,
     };
     const copy = new Judging(judges, this.readers);
     copy.first = this.first;
@@ -62,12 +67,19 @@ export class Judging implements Judges {
     return copy;
   }
 
+  /** True for an inferred promise that was broken before any fork. That is no violation. */
+  isWithdrawn({ id, violation }: SharedProperty): boolean {
+    if (violation === null || !(id in this.inferred)) return false;
+    const fork = this.shared.find((property) => property.id === 'agreement')?.violation;
+    return !fork || violation.event < fork.event;
+  }
+
   private judge(event: TraceEvent): void {
     const { world, readers } = this;
     const signs = world.begin(event) | (event.at > this.wakesAfter ? sign.due : 0);
-    const shared = show(this.shared, readers.shared(signs), event, world);
+    const shared = show(this.shared, readers.shared(signs), event, this);
     const own = showOwn(this.own, readers.own(event), event, world);
-    const audit = show(this.audits, readers.audits(signs), event, world);
+    const audit = show(this.audits, readers.audits(signs), event, this);
     if (signs !== 0) this.shownVersion = world.version;
     const verdict = (shared ?? own ?? audit)?.verdict();
     if (verdict !== undefined) {
@@ -106,14 +118,14 @@ function show(
   properties: readonly SharedProperty[],
   places: readonly number[],
   event: TraceEvent,
-  world: TraceWorld,
+  judging: Judging,
 ): Property | null {
   let violated: Property | null = null;
   for (const place of places) {
     const property = properties[place] as SharedProperty;
     if (property.violation !== null) continue;
-    property.observe(event, world);
-    if (property.violation !== null) violated ??= property;
+    property.observe(event, judging.world);
+    if (property.violation !== null && !judging.isWithdrawn(property)) violated ??= property;
   }
   return violated;
 }

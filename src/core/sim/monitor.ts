@@ -45,6 +45,7 @@ export interface MonitorConfig {
     | 'anyShape'
     | 'certificate'
     | 'notPromised'
+    | 'inferred'
     | 'checkpoint'
     | 'valueDigest'
     | 'properties'
@@ -83,6 +84,8 @@ export interface Monitor {
   firstViolation(): Verdict | null;
   /** The verdict of this name, if it is violated. */
   violationOf(property: string): Verdict | null;
+  /** The inferred promises that this run has shown not to be made. They have no verdicts. */
+  withdrawn(): readonly string[];
   /** True while the passing of time can violate a verdict. */
   isWaiting(): boolean;
   /** The protocol's time limit for a wait. */
@@ -102,6 +105,7 @@ export function createMonitor(config: MonitorConfig): Monitor {
   const judging = new Judging({
     world: createWorld(worldConfig(config)),
     shared: sharedProperties(config),
+    inferred: manifest.inferred ?? {},
     own: manifest.properties(plan).filter(({ id }) => !Object.hasOwn(manifest.notPromised ?? {}, id)),
     audits: [
       ...(conservation === undefined || manifest.spec?.values
@@ -123,24 +127,26 @@ const conserved = 'Every state of an honest replica holds exactly what was paid 
 
 function buildMonitor(judging: Judging, waitPolicy: WaitPolicy): Monitor {
   const { world, shared, own, audits } = judging;
+  const promised = () => shared.filter((property) => !judging.isWithdrawn(property));
   return {
     world,
     waitPolicy,
     observe: (event) => judging.observe(event),
     verdicts: (explain = waitPolicy.explain) => [
-      ...shared.map((property) => property.verdict((wait) => explain(wait, world))),
+      ...promised().map((property) => property.verdict((wait) => explain(wait, world))),
       ...own.map((property) => property.verdict()),
       ...audits.map((property) => property.verdict()),
     ],
     firstViolation: () => judging.first,
     violationOf(name) {
       const isNamed = ({ id }: Pick<SharedProperty, 'id'>): boolean => id === name;
-      const verdict = (shared.find(isNamed) ?? own.find(isNamed) ?? audits.find(isNamed))?.verdict();
+      const verdict = (promised().find(isNamed) ?? own.find(isNamed) ?? audits.find(isNamed))?.verdict();
       return verdict?.verdict === 'violated' ? verdict : null;
     },
+    withdrawn: () => shared.filter((property) => judging.isWithdrawn(property)).map(({ id }) => id),
     isWaiting: () => Number.isFinite(judging.wakesAfter),
     blame: () => judging.blame ?? assignBlame(world),
-    accusations: () => findEvidence(shared)?.accusations() ?? [],
+    accusations: () => findEvidence(promised())?.accusations() ?? [],
     clone: () => buildMonitor(judging.clone(), waitPolicy),
   };
 }
@@ -154,7 +160,7 @@ function sharedProperties(config: MonitorConfig): readonly SharedProperty[] {
   const { plan, manifest, verify } = config;
   const { certificate, anyShape = false, notPromised = {}, viewWord = 'view' } = manifest;
   const waitPolicy = createWaitPolicy(config);
-  const votesTwice = anyShape && notPromised['no-equivocation'] !== undefined;
+  const votesTwice = anyShape && { ...notPromised, ...manifest.inferred }['no-equivocation'] !== undefined;
   const all = [
     agreement(),
     prefix(),

@@ -1,5 +1,6 @@
 /** What a search without a finding has covered, and which parts of the protocol it has never reached. */
 import { commonRuleNames } from '../../assembly/custom/manifest.ts';
+import { listNotPromised } from '../../assembly/run.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { plainSpec } from '../../core/kernel/spec.ts';
 import type { Covered } from '../covered/text/covered.ts';
@@ -12,16 +13,19 @@ export async function summariseCoverage(question: SearchQuestion, reached: Searc
   const { manifest } = parts;
   const verdicts = engine.state.monitor.verdicts(() => null).map(({ property }) => property);
   const { solves, assumes } = manifest.spec ?? plainSpec;
-  const { replicas, acts: faults, lies } = reached;
+  const { replicas, acts: faults, lies, withdrawn, warnings } = reached;
   return {
     replicas,
     faults,
     lies,
+    warnings,
     solves,
     assumes,
     model: manifest.cluster.model,
-    judged: verdicts.filter((verdict) => question.goal === 'any' || verdict === 'agreement'),
-    notPromised: manifest.notPromised ?? {},
+    judged: verdicts.filter((verdict) =>
+      question.goal === 'any' ? !withdrawn.includes(verdict) : verdict === 'agreement',
+    ),
+    notPromised: listNotPromised(manifest, withdrawn) ?? {},
     neverReached: neverReached(manifest, reached),
   };
 }

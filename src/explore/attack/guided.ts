@@ -39,7 +39,10 @@ export async function createGuidedSearcher(
         await harass(situation);
         if (rng.chance('calm', 0.5)) await calm(situation, closingActs(situation));
       }
-      return harness.finding();
+      const finding = harness.finding();
+      // Two rounds of broadcasts are usual.
+      await harness.followFlood(2 * question.replicas ** 2);
+      return finding;
     },
   };
 }

@@ -1,6 +1,7 @@
 /** The scenario in which an attack is searched, and a run of it that takes commands while it runs. */
 
 import { type Assembly, assemble } from '../../assembly/assemble.ts';
+import { watchTraffic } from '../../assembly/custom/traffic.ts';
 import { known } from '../../assembly/known.ts';
 import { getManifest } from '../../assembly/loaded.ts';
 import { workloadRows } from '../../assembly/workload.ts';
@@ -74,6 +75,7 @@ export interface ViolatingRun extends FailingCase {
 export class Harness {
   readonly parts: Omit<Assembly, 'engine'>;
   readonly beginning: Saved;
+  readonly reach: Reach | undefined;
   engine: Engine;
   commands: readonly ScenarioCommand[] = [];
   private readonly scenario: Scenario;
@@ -87,14 +89,17 @@ export class Harness {
     const source = { scenario, rows: rows.value, seed: scenario.seed, commands: [], openEnded: false };
     const events: TraceEvent[] = [];
     reach?.cluster(question.replicas);
+    const traffic = watchTraffic(scenario);
     const onEvent = (event: TraceEvent): void => {
       events.push(event);
       reach?.event(event);
+      traffic?.observe(event);
     };
-    return new Harness(scenario, await assemble(source, onEvent, { hashes: false }), events);
+    return new Harness(scenario, await assemble(source, onEvent, { hashes: false }), events, reach);
   }
 
-  private constructor(scenario: Scenario, assembly: Assembly, events: TraceEvent[]) {
+  private constructor(scenario: Scenario, assembly: Assembly, events: TraceEvent[], reach?: Reach) {
+    this.reach = reach;
     this.scenario = scenario;
     this.parts = assembly;
     // The adversary fires election timers itself, so a search need not wait for them.
@@ -129,8 +134,20 @@ export class Harness {
     return this.events.splice(0);
   }
 
+  /** Goes on while the messages of a protocol file multiply, so that a flood reaches its limit and throws. */
+  async followFlood(minMessages: number): Promise<void> {
+    const { engine, parts } = this;
+    if (parts.manifest.source === undefined) return;
+    for (let usual = minMessages; engine.state.inFlight > usual; ) {
+      usual = limits.floodGrowth * engine.state.inFlight;
+      const end = engine.state.now + 1000 * limits.floodMs;
+      while (engine.ended === null && (engine.nextTime ?? Infinity) <= end) await this.instant();
+    }
+  }
+
   /** The run so far, if it has violated a verdict and kept the protocol's assumptions. */
   finding(): ViolatingRun | null {
+    this.reach?.judged(this.engine.state.monitor.withdrawn());
     const violation = endingViolation(this.engine.state.monitor, this.parts.plan.until);
     if (violation === null || this.engine.state.monitor.blame().faults.lapses) return null;
     const verdict = violation.property;

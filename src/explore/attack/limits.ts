@@ -46,6 +46,9 @@ export const limits = {
    * A good network then gets this many to answer all requests. A slow one needs that many to show a stall.
    */
   calmEvents: 4_000,
+  /** After its end, a run is followed while its messages grow by this factor in this time. */
+  floodGrowth: 1.25,
+  floodMs: 40,
   /** The budget of `try`, in runs. */
   usualBudget: 5_440,
   /** This many states of the exhaustive search count as one run. */

@@ -1,7 +1,9 @@
 /** The swarm as a method of the search: whole random scenarios, with more replicas and requests. */
 
 import { limits } from '../../assembly/custom/limits.ts';
+import { watchTraffic } from '../../assembly/custom/traffic.ts';
 import { known } from '../../assembly/known.ts';
+import { getManifest } from '../../assembly/loaded.ts';
 import { runScenario } from '../../assembly/run.ts';
 import { workloadRows } from '../../assembly/workload.ts';
 import { invariant } from '../../core/kernel/assert.ts';
@@ -47,12 +49,19 @@ export async function tryScenario(given: Scenario, { goal }: SearchQuestion, rea
   const scenario = goal === 'fork' ? { ...given, until: { ...given.until, violated: 'agreement' } } : given;
   const rows = workloadRows(scenario, null);
   invariant(rows.ok, 'expected valid rows in the scenario of a trial');
-  const onEvent = (event: TraceEvent) => reach?.event(event);
+  const traffic = watchTraffic(scenario);
+  function onEvent(event: TraceEvent): void {
+    reach?.event(event);
+    traffic?.observe(event);
+  }
   const report = await runScenario(scenario, rows.value, {
     hashes: false,
     maxEvents: limits.events,
     onEvent,
   });
+  const { notPromised = {} } = getManifest(scenario.protocol.id);
+  const withdrawn = Object.keys(report.notPromised ?? {}).filter((name) => !(name in notPromised));
+  reach?.judged(withdrawn, traffic?.findPingPong());
   const broken = report.verdicts.find(
     ({ verdict, property }) => verdict === 'violated' && (goal === 'any' || property === 'agreement'),
   );

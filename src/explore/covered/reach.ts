@@ -4,6 +4,8 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import type { SearchReach } from './text/reached.ts';
 
 export class Reach {
+  private readonly withdrawn = new Set<string>();
+  private readonly warnings = new Set<string>();
   private readonly replicas = new Set<number>();
   private readonly acts = new Set<string>();
   private readonly lies = new Set<string>();
@@ -44,9 +46,15 @@ export class Reach {
     this.acts.add(kind);
   }
 
+  /** A run has been judged. */
+  judged(withdrawn: readonly string[], warning?: string | null): void {
+    for (const name of withdrawn) this.withdrawn.add(name);
+    if (warning) this.warnings.add(warning);
+  }
+
   get reached(): SearchReach {
-    const { replicas, acts, lies, rules, refusals, messages } = this;
-    return mergeReached([{ replicas, acts, lies, rules, refusals, messages }]);
+    const { replicas, acts, lies, rules, refusals, messages, withdrawn, warnings } = this;
+    return mergeReached([{ replicas, acts, lies, rules, refusals, messages, withdrawn, warnings }]);
   }
 }
 
@@ -63,5 +71,7 @@ export function mergeReached(all: readonly Lists[]): SearchReach {
     rules: names('rules'),
     refusals: names('refusals'),
     messages: names('messages'),
+    withdrawn: names('withdrawn'),
+    warnings: names('warnings'),
   };
 }

@@ -1,10 +1,11 @@
 /**
- * Looks for slips that no single step shows, in the beginning of the simplest runs. A search would take
+ * Looks for slips that no single step shows, in the beginning of the simplest run. A search would take
  * long over them, and report them as an attack or not at all.
  */
 import { assemble } from '../../assembly/assemble.ts';
 import { limits } from '../../assembly/custom/limits.ts';
 import { isEqual } from '../../assembly/custom/plain-data.ts';
+import { watchTraffic } from '../../assembly/custom/traffic.ts';
 import { mistakeAtLine } from '../../assembly/custom/watch.ts';
 import { getManifest } from '../../assembly/loaded.ts';
 import type { Effect } from '../../core/kernel/effect.ts';
@@ -17,7 +18,6 @@ import { inputAt } from '../../core/kernel/verdicts/values.ts';
 import { drive } from '../../core/run/drive.ts';
 import { InlineHost } from '../../core/run/inline-host.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
-import { groupDigits } from '../../core/text/names.ts';
 import { findRefusedMessage } from '../explain/refused-message.ts';
 
 interface Beginning {
@@ -45,19 +45,14 @@ export async function checkFirstRun(scenario: Scenario): Promise<void> {
       ? null
       : (findRefusedMessage(run.steps, source, run.config) ??
         (await findShortTimer(scenario, protocol, run)));
+  // A short timer can be the cause of a flood, so it is named first.
+  const traffic = stalled === null ? watchTraffic(scenario) : undefined;
+  for (const step of run.steps) traffic?.observe(step);
   const slip =
     stalled ??
-    findFlood(run) ??
     (await findSharedMemory(scenario, source.reloaded, run)) ??
     (await findLeakedInput(scenario, run));
   if (slip !== null) throw await locateSlip(scenario, source, run, slip);
-  // A flood may begin only when the first leader is replaced. That is usually one of these two.
-  for (const replica of run.config.faults > 0 ? [0, 1] : []) {
-    const crashed: Scenario = { ...scenario, commands: [{ atMs: 0, do: 'crash', replica }] };
-    const other = await play(crashed, protocol);
-    const flood = findFlood(other);
-    if (flood !== null) throw await locateSlip(crashed, source, other, flood);
-  }
 }
 
 /** Plays the run again, for the line of the slip. */
@@ -134,13 +129,6 @@ async function findShortTimer(
     `found that "${effect.timer}" is ${inMs(effect.after)}, or ${effect.after} microseconds`;
   const isSooner = decidedAt !== undefined && (isFlooded || 2 * decidedAt <= (steps.at(-1)?.at ?? 0));
   return isSooner ? { problem, effect } : null;
-}
-
-function findFlood({ isFlooded, effects }: Beginning): Slip | null {
-  const effect = effects.findLast((made) => 'message' in made);
-  if (!isFlooded || effect === undefined) return null;
-  const wanted = `at most ${groupDigits(limits.messages)} messages on their way`;
-  return { problem: `expected ${wanted}, found a flood of ${effect.message.type}`, effect };
 }
 
 /** A `Map` outside of the state may be a cache. Then the run is the same if each replica has its own. */

@@ -8,15 +8,20 @@ import type { Scenario } from '../../core/scenario/types.ts';
 import type { ViolatingRun } from '../attack/harness.ts';
 import { tryScenario } from '../attack/swarm-runs.ts';
 import type { SearchQuestion } from '../attack/text/progress.ts';
+import type { Reach } from '../covered/reach.ts';
 
 /** The first or the last replica is down from the start. `first` is the scenario without faults. */
-export async function findLateStall(first: Scenario, question: SearchQuestion): Promise<ViolatingRun | null> {
+export async function findLateStall(
+  first: Scenario,
+  question: SearchQuestion,
+  reach?: Reach,
+): Promise<ViolatingRun | null> {
   const { id, replicas } = first.protocol;
   const { spec, cluster } = getManifest(id);
   if (!spec?.values || question.goal !== 'any' || cluster.faultsOf(replicas) === 0) return null;
   for (const replica of [0, replicas - 1]) {
     const scenario: Scenario = { ...first, commands: [{ atMs: 0, do: 'crash', replica }] };
-    const { report } = await tryScenario(scenario, question);
+    const { report } = await tryScenario(scenario, question, reach);
     if (!report.verdicts.some(({ verdict }) => verdict === 'pending')) continue;
     const { finding } = await tryScenario(
       { ...scenario, until: { quiet: true, ms: limits.untilMs } },

@@ -29,6 +29,8 @@ const unproved: NotPromised = {
   'no-equivocation': 'its replicas sign nothing',
 };
 
+const signedBoth = 'an honest replica signed two votes in one view, which counts only under --must';
+
 /** Two votes for one view and slot need not contradict each other if they belong to two rounds or steps. */
 function notPromisedWithoutPlace({ types, viewField }: MessageTable, hasTimeouts: boolean): NotPromised {
   const places: readonly string[] = ['number', 'choice', 'flag'];
@@ -58,7 +60,7 @@ function holdsValue({ fields, looks }: MessageType, name: string): boolean {
   }
 }
 
-type Judged = Pick<Manifest, keyof ProtocolVerdicts | 'anyShape'>;
+type Judged = Pick<Manifest, keyof ProtocolVerdicts | 'anyShape' | 'inferred'>;
 
 /** The part of the manifest that verdicts read. */
 export function createVerdicts(
@@ -75,10 +77,13 @@ export function createVerdicts(
     ...(anyShape && notPromisedWithoutPlace(messages, hasTimeouts)),
     ...notPromised,
   };
+  // A number that holds the value may still be one of several that a replica rightly signs.
+  const isInferred = anyShape && 'evidence' in notPromisedWithoutPlace(messages, false);
   return {
     lostDisk: neverOver,
     ...others,
     ...(anyShape && { anyShape }),
+    ...(isInferred && { inferred: { 'no-equivocation': signedBoth, evidence: signedBoth } }),
     properties: (config) => properties?.(config, statements) ?? [],
     ...(signs && { evidence: { ...evidence, statements, seal } }),
     ...(certificate && {

@@ -20,6 +20,8 @@ export interface ProtocolSource<P> {
    * Reading the calls takes time, so they come as a function.
    */
   traced(onEffect: (effect: Effect, calls: () => readonly SourceLine[]) => void): P;
+  /** Where this type was last sent. `cause` is the type that the step received, or the kind of its input. */
+  findSendingLine(type: string, cause: string): SourceLine;
   /** The same steps from another run of the files, so with constants of their own. */
   reloaded(): P;
   /** "expected …, found …" for a field that has a wrong value; null if there is none. */

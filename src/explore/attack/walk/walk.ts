@@ -14,6 +14,7 @@ import { Harness, type Saved, type ViolatingRun } from '../harness.ts';
 import { violates } from '../judge.ts';
 import { limits } from '../limits.ts';
 import { required } from '../local-states.ts';
+import type { SchedulePath } from '../model.ts';
 import { playPath } from '../play.ts';
 import { harnessesFor } from '../settings.ts';
 import type { SearchQuestion } from '../text/progress.ts';
@@ -42,6 +43,7 @@ export async function createWalkSearcher(
   const turns = harnesses.flatMap((_, i) => (question.hasInputs ? [i, 0] : i));
   const rng = createRng(question.seed);
   const experience = new Experience(rng);
+  const answers = new Set<string>();
   const walkers: Walker[] = [];
   for (const harness of harnesses) {
     harness.restore(harness.beginning);
@@ -56,7 +58,7 @@ export async function createWalkSearcher(
       reach,
       (share * maxBytes) / limits.stepBytes,
     );
-    walkers.push(new Walker(question, harness, steps, rng, experience));
+    walkers.push(new Walker(question, harness, steps, rng, experience, answers));
   }
   const acts = delays ? ['deliver', 'duplicate', 'expire', ...(restarts ? ['crash', 'recover'] : [])] : [];
   for (const act of question.liars > 0 ? [...acts, 'say'] : acts) reach.act(act);
@@ -69,6 +71,8 @@ class Walker {
   private readonly steps: StepCache;
   private readonly rng: Rng;
   private readonly experience: Experience;
+  /** The kinds of answer that the walkers of this batch have seen. */
+  private readonly answers: Set<string>;
   private readonly archive = new Archive();
   /** The run of the last episode, if that made the first decision. */
   private decided: ArchiveEntry | null = null;
@@ -83,12 +87,14 @@ class Walker {
     steps: StepCache,
     rng: Rng,
     experience: Experience,
+    answers: Set<string>,
   ) {
     this.question = question;
     this.harness = harness;
     this.steps = steps;
     this.rng = rng;
     this.experience = experience;
+    this.answers = answers;
   }
 
   /** A run is a fixed amount of work, because episodes differ much in their cost. */
@@ -96,12 +102,11 @@ class Walker {
     const { steps, question, rng } = this;
     for (this.due += limits.workPerRun; steps.work < this.due; ) {
       const cluster = this.runEpisode();
+      if (steps.parts.manifest.source && !cluster.isForked) await this.checkForFlood(cluster);
       // All verdicts together cost more than an episode, so later episodes are seldom judged.
       const judges = question.goal === 'any' && rng.chance('judges', 0.05 + 20 / (20 + this.episodes));
       if (!cluster.isForked && !judges) continue;
-      const start = this.starts.get(`${cluster.liars}`) ?? (await startOf(cluster, this.harness));
-      this.starts.set(`${cluster.liars}`, start);
-      const path = pathOf(cluster, start);
+      const path = await this.toPath(cluster);
       steps.work += 8 * path.steps.length;
       if (!cluster.isForked && !violates(path)) continue;
       const finding = await playPath(path);
@@ -109,6 +114,22 @@ class Walker {
       steps.work += 100 * path.steps.length;
     }
     return null;
+  }
+
+  private async toPath(cluster: WalkCluster): Promise<SchedulePath> {
+    const start = this.starts.get(`${cluster.liars}`) ?? (await startOf(cluster, this.harness));
+    this.starts.set(`${cluster.liars}`, start);
+    return pathOf(cluster, start);
+  }
+
+  /** Equal messages are one in a walk, so none multiply. The engine follows each new kind of answer. */
+  private async checkForFlood(cluster: WalkCluster): Promise<void> {
+    const known = this.answers.size;
+    for (const { move, sent } of cluster.actions)
+      if (move.kind === 'message') this.answers.add(`${move.message.type} ${sent[0]?.move.message.type}`);
+    if (this.answers.size === known) return;
+    await playPath(await this.toPath(cluster));
+    await this.harness.followFlood(0);
   }
 
   /** A fork needs a second decision, so the next episode goes on from a first one. */

@@ -7,7 +7,9 @@ import type { Spec } from '../../../core/kernel/spec.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { SearchReach } from './reached.ts';
 
-export interface Covered extends Pick<SearchReach, 'replicas' | 'lies'>, Pick<Spec, 'solves' | 'assumes'> {
+export interface Covered
+  extends Pick<SearchReach, 'replicas' | 'lies' | 'warnings'>,
+    Pick<Spec, 'solves' | 'assumes'> {
   /** The kinds of command that took effect. */
   readonly faults: readonly string[];
   readonly model: ClusterRules['model'];
@@ -68,6 +70,7 @@ export function coveredRows(covered: Covered): readonly CoveredRow[] {
   const off = Object.entries(notPromised).map(([verdict, why]) => `${verdict} (${why})`);
   const assumed = [...(model === 'crash' ? ['no liars'] : []), ...assumes];
   const rows = [
+    { name: 'Warning', text: covered.warnings[0] ?? '', isGap: true },
     { name: 'Never reached', text: never.join('; ') || allReached, isGap: never.length > 0 },
     { name: 'Switched off', text: off.join('; '), isGap: true },
     { name: 'Judged', text: judged.join(', ') },
