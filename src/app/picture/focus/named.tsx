@@ -2,9 +2,10 @@
  * Links the names in a caption to the picture. Pointing at a name highlights what it refers to in the
  * picture, and the other way round. Both elements have `data-marks`, so one listener serves both directions.
  */
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { useFocus } from '../../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
 
 /** @param at the offset of `text` in the whole caption */
 export function TextWithNames({ text, at }: { readonly text: string; readonly at: number }): ReactNode {
@@ -32,19 +33,14 @@ export function TextWithNames({ text, at }: { readonly text: string; readonly at
 export function FocusStatus() {
   const { store } = usePage();
   const focus = useFocus();
-  useEffect(() => {
-    const point = ({ target }: Event) => {
-      const element = target instanceof Element ? target.closest('[data-marks]') : null;
-      const keys = element?.getAttribute('data-marks') ?? '';
-      const { pointed, actions } = store.getState();
-      if (keys !== pointed.join('|')) actions.pointAt(keys ? keys.split('|') : []);
-    };
-    const types = ['pointerover', 'focusin'];
-    for (const type of types) document.addEventListener(type, point);
-    return () => {
-      for (const type of types) document.removeEventListener(type, point);
-    };
-  }, [store]);
+  const point = ({ target }: Event) => {
+    const element = target instanceof Element ? target.closest('[data-marks]') : null;
+    const keys = element?.getAttribute('data-marks') ?? '';
+    const { pointed, actions } = store.getState();
+    if (keys !== pointed.join('|')) actions.pointAt(keys ? keys.split('|') : []);
+  };
+  useWindowEvent('pointerover', point);
+  useWindowEvent('focusin', point);
   return (
     <p className="visually-hidden" role="status" aria-label="Focus">
       {focus?.words}

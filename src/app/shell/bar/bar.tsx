@@ -1,10 +1,11 @@
 /** The bar of every screen: the way home, five labelled links, one search and one menu. */
 import { Ellipsis, Search as SearchIcon } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { NAV_PAGES, navPageOf, type Screen } from '../../routes/screens.ts';
 import { type Pages, useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { FilePicker } from './files.tsx';
 import './bar.css';
 
@@ -52,17 +53,13 @@ function Links({ screen }: Pick<BarProps, 'screen'>) {
 function SearchButton() {
   const { store } = usePage();
   const [isOpen, setOpen] = useState(false);
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      const isTaken = event.target instanceof Element && event.target.closest(TAKES_LETTERS) !== null;
-      if (event.key !== '/' || event.ctrlKey || event.metaKey || isTaken || !store.getState().letterKeys)
-        return;
-      event.preventDefault();
-      setOpen(true);
-    };
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, [store]);
+  useWindowEvent('keydown', (event) => {
+    const isTaken = event.target instanceof Element && event.target.closest(TAKES_LETTERS) !== null;
+    if (event.key !== '/' || event.ctrlKey || event.metaKey || isTaken || !store.getState().letterKeys)
+      return;
+    event.preventDefault();
+    setOpen(true);
+  });
   return (
     <>
       <Button look="top-search" aria-haspopup="dialog" onClick={() => setOpen(true)}>

@@ -3,16 +3,16 @@
  * progress is added. All others go to the sandbox: a scenario or session (JSON) is opened, and rows (CSV or
  * JSON) become the load of the open scenario.
  */
-import { type Ref, useEffect, useState } from 'react';
+import type { Ref } from 'react';
 import { SANDBOX, screenForHash } from '../../routes/screens.ts';
 import type { Pages } from '../../store/hooks/use-store.ts';
 import { notifyOnce, SENTENCES } from '../../store/state/browser-notices.ts';
 import type { UiStore } from '../../store/state/state.ts';
+import { useFileDrop } from '../../widgets/use-window-event.ts';
 
 /** The menu clicks the hidden field. */
 export function FilePicker({ ref, pages }: { readonly ref: Ref<HTMLInputElement>; readonly pages: Pages }) {
-  const [isOver, setOver] = useState(false);
-  useEffect(() => listenForFiles(setOver, (files) => take(pages, files)), [pages]);
+  const isOver = useFileDrop(({ files }) => take(pages, files));
   return (
     <>
       <input
@@ -67,33 +67,4 @@ function take({ sandbox, player }: Pages, files: FileList | null): void {
     void toSandbox(sandbox.store);
     notifyOnce(sandbox.store, SENTENCES.notLoaded);
   });
-}
-
-function listenForFiles(
-  setOver: (over: boolean) => void,
-  take: (files: FileList | null) => void,
-): () => void {
-  const hasFiles = (drag: DragEvent) => drag.dataTransfer?.types.includes('Files') ?? false;
-  const onOver = (drag: DragEvent) => {
-    if (!hasFiles(drag)) return;
-    drag.preventDefault();
-    setOver(true);
-  };
-  const onLeave = (drag: DragEvent) => {
-    if (drag.relatedTarget === null) setOver(false);
-  };
-  const onDrop = (drag: DragEvent) => {
-    if (!hasFiles(drag)) return;
-    drag.preventDefault();
-    setOver(false);
-    take(drag.dataTransfer?.files ?? null);
-  };
-  window.addEventListener('dragover', onOver);
-  window.addEventListener('dragleave', onLeave);
-  window.addEventListener('drop', onDrop);
-  return () => {
-    window.removeEventListener('dragover', onOver);
-    window.removeEventListener('dragleave', onLeave);
-    window.removeEventListener('drop', onDrop);
-  };
 }

@@ -3,7 +3,7 @@
  * frame may be forbidden to open tabs; the reader then gets the address to copy.
  */
 import { ExternalLink } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { fullLink } from '../../routes/embed.ts';
 import { screenForHash } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
@@ -11,20 +11,17 @@ import { hashNow } from '../../routes/view-state.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { useResolved } from '../../widgets/use-resolved.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
 
 export function InFull() {
   const [refused, setRefused] = useState<string | null>(null);
   const link = fullLink(location.href, useHashNow());
-  useEffect(() => {
-    const onClick = (click: MouseEvent): void => {
-      const away = linkAway(click);
-      if (away === null) return;
-      click.preventDefault();
-      setRefused(openTab(away) ? null : away);
-    };
-    addEventListener('click', onClick);
-    return () => removeEventListener('click', onClick);
-  }, []);
+  useWindowEvent('click', (click) => {
+    const away = linkAway(click);
+    if (away === null) return;
+    click.preventDefault();
+    setRefused(openTab(away) ? null : away);
+  });
   return (
     <aside aria-label="Quorumscope">
       <a className="button embed-full" href={link} target="_blank" rel="noreferrer" title="Open in full">

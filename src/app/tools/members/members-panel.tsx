@@ -1,5 +1,5 @@
 /** The tool that shows who has how many votes, changes that, and turns all replicas of one operator. */
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import type { Electorate } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { changeIn, membersAfter, membersWith, weightOf } from '../../../core/kernel/members.ts';
@@ -14,6 +14,7 @@ import { electorateWords } from '../../format/quorums.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { FileButton } from '../../widgets/fields/file-button.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { actsOn, changesTo, readWeights } from './acts.ts';
 import { MembersTable } from './members-table.tsx';
@@ -217,7 +218,6 @@ function WeightBar({ title, members, faulty }: WeightBarProps) {
 /** Begins the run again with the validators of a real chain, from a pasted list or a file. */
 function PowersLoader() {
   const { notify, restart } = useActions();
-  const picker = useRef<HTMLInputElement>(null);
   const [pasted, setPasted] = useState('');
   const refuse = (text: string) => notify('members', { tone: 'problem', text });
   const load = async (text: string) => {
@@ -245,17 +245,7 @@ function PowersLoader() {
       />
       <div className="members-row flex-row">
         <Button onClick={() => void load(pasted)}>Restart with this list</Button>
-        <Button onClick={() => picker.current?.click()}>Open a file…</Button>
-        <input
-          ref={picker}
-          type="file"
-          hidden
-          onChange={({ target }) => {
-            const [file] = target.files ?? [];
-            if (file !== undefined) void open(file);
-            target.value = '';
-          }}
-        />
+        <FileButton label="Open a file…" onPick={open} />
       </div>
     </details>
   );

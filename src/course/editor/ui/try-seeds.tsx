@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { DropDown } from '../../../app/widgets/drop-down.tsx';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { groupDigits, wholeSentence } from '../../../core/text/names.ts';
 import {
@@ -33,7 +34,6 @@ interface Progress {
 /** @param text a challenge without mistakes. Give it as the key too, so that a change ends the trial. */
 export function TrySeeds({ text }: { readonly text: string }) {
   const { progress, start, stop } = useTrial(text);
-  const picker = useRef<HTMLInputElement>(null);
   return (
     <DropDown button={{ label: LABEL, face: LABEL }} label={LABEL} look="" className="write-seeds">
       <p>
@@ -48,23 +48,15 @@ export function TrySeeds({ text }: { readonly text: string }) {
         </div>
       ) : (
         <div>
-          <Button look="primary" onClick={() => picker.current?.click()}>
-            Choose a class list
-          </Button>
+          <FileButton
+            label="Choose a class list"
+            look="primary"
+            aria-label="Class list"
+            onPick={(file) => readNames(file).then(start)}
+          />
           <Button onClick={() => start(accept(sampleNames()))}>Try {SAMPLE_SIZE} invented names</Button>
         </div>
       )}
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        aria-label="Class list"
-        onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file !== undefined) void readNames(file).then(start);
-          target.value = '';
-        }}
-      />
       {progress !== null && <Outcome {...progress} />}
     </DropDown>
   );

@@ -1,5 +1,6 @@
 /** Takes the files and folders that are dropped on a screen. */
-import { useEffect, useState } from 'react';
+
+import { useFileDrop } from '../../../app/widgets/use-window-event.ts';
 import { limits } from '../model/limits.ts';
 
 export interface DroppedFile {
@@ -11,21 +12,7 @@ export interface DroppedFile {
 
 /** On this screen, a drop is not for the rest of the page. */
 export function useDrop(add: (files: Promise<readonly DroppedFile[]>) => void): boolean {
-  const [isOver, setOver] = useState(false);
-  useEffect(() => {
-    const onDrag = (drag: DragEvent) => {
-      if (!drag.dataTransfer?.types.includes('Files')) return;
-      drag.preventDefault();
-      drag.stopPropagation();
-      setOver(drag.type === 'dragover');
-      if (drag.type === 'drop') add(readDrop(drag.dataTransfer));
-    };
-    const listening = new AbortController();
-    for (const type of ['dragover', 'dragleave', 'drop'] as const)
-      window.addEventListener(type, onDrag, { capture: true, signal: listening.signal });
-    return () => listening.abort();
-  });
-  return isOver;
+  return useFileDrop((data) => add(readDrop(data)), { capture: true });
 }
 
 /** The files of a drop, with those in its folders. A browser gives them only during the event. */

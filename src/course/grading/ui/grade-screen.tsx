@@ -1,9 +1,11 @@
 /** The screen for grading: it takes hand-ins, an assignment and a class list, and shows what came of them. */
 
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo } from 'react';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { useHash } from '../../../app/routes/use-route.ts';
+import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button } from '../../../app/widgets/button.tsx';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import { formatCount, groupDigits } from '../../../core/text/names.ts';
 import { challenges } from '../../challenges/ui/built-in.ts';
 import { isRound } from '../../practice/model/assigned.ts';
@@ -54,11 +56,7 @@ export function GradeScreen() {
         <Invitation inputs={inputs} add={add} forget={() => change(() => NO_INPUTS)} />
         {list !== null && <ClassListPanel name={inputs.list?.name ?? ''} list={list} change={change} />}
       </div>
-      {inputs.problems.length > 0 && (
-        <p role="alert" className="problem">
-          {inputs.problems.join(' ')}
-        </p>
-      )}
+      {inputs.problems.length > 0 && <Alert text={inputs.problems.join(' ')} />}
       {progress !== null && <ProgressBar {...progress} total={inputs.found.length} />}
       {all !== null && all.length > 0 && list?.ok !== false && (
         <Results all={all} inputs={inputs} list={list?.value ?? null} change={change} />
@@ -82,7 +80,13 @@ function Invitation({ inputs, add, forget }: InvitationProps) {
         challenge; and the export of your gradebook, or a class list. Nothing leaves this machine.
       </p>
       <div className="grading-buttons">
-        <Choose add={add} />
+        <FileButton
+          label="Choose files"
+          look="primary"
+          multiple
+          aria-label="Hand-ins, assignment or class list"
+          onPick={(...files) => add(files.map((file) => ({ path: file.name, file })))}
+        />
         {inputs === NO_INPUTS ? (
           <a href={`${GRADE}?example`}>Try an invented class</a>
         ) : (
@@ -112,28 +116,6 @@ function ProgressBar({ task, done, total, toggle }: GradingProgress & { readonly
       <Button onClick={toggle}>{task === 'stopped' ? 'Go on' : 'Stop'}</Button>
       <span>{words[task]}</span>
     </div>
-  );
-}
-
-function Choose({ add }: { readonly add: (files: readonly DroppedFile[]) => void }) {
-  const field = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button look="primary" onClick={() => field.current?.click()}>
-        Choose files
-      </Button>
-      <input
-        ref={field}
-        type="file"
-        multiple
-        hidden
-        aria-label="Hand-ins, assignment or class list"
-        onChange={({ target }) => {
-          add([...(target.files ?? [])].map((file) => ({ path: file.name, file })));
-          target.value = '';
-        }}
-      />
-    </>
   );
 }
 

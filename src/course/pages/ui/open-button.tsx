@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
-import { Button } from '../../../app/widgets/button.tsx';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import type { FileKind } from '../model/file-kind.ts';
 import { destinationFor, openCourseFile } from './open-file.ts';
 import '../../../app/widgets/shared.css';
@@ -19,27 +19,19 @@ export function OpenFile({ label, kind, children }: OpenFileProps) {
   const page = usePage();
   const { control } = destinationFor(kind);
   const notice = useUi((state) => state.notices[control]);
-  const [whole, picker] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)];
+  const whole = useRef<HTMLDivElement>(null);
   // The file may have been dropped on another screen.
   useEffect(() => {
     if (notice !== undefined) whole.current?.scrollIntoView({ block: 'nearest' });
-  }, [notice, whole]);
+  }, [notice]);
   return (
     <div ref={whole} className="open-file flex-wrap">
       {children}
-      <Button look="large" onClick={() => picker.current?.click()}>
-        {label}
-      </Button>
-      <input
-        ref={picker}
-        type="file"
-        hidden
+      <FileButton
+        label={label}
+        look="large"
         accept={kind === 'progress' ? '.json' : '.txt'}
-        onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file !== undefined) void openCourseFile(page, file, kind);
-          target.value = '';
-        }}
+        onPick={(file) => openCourseFile(page, file, kind)}
       />
       <NoticeFor control={control} />
     </div>

@@ -1,8 +1,9 @@
 /** A button that reads a lesson, a challenge, a course or a protocol from the disk. */
 
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { readUserText } from '../../../app/controls/files/file-kind.ts';
 import { Alert } from '../../../app/widgets/alert.tsx';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import { type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 import { limits } from '../../script/model/limits.ts';
@@ -15,7 +16,6 @@ interface PickFileProps {
 }
 
 export function PickFile({ label, look = '', accept = '.txt', onText }: PickFileProps) {
-  const picker = useRef<HTMLInputElement>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const take = async (file: File) => {
     const read = await readPicked(file);
@@ -24,20 +24,7 @@ export function PickFile({ label, look = '', accept = '.txt', onText }: PickFile
   };
   return (
     <>
-      <button type="button" className={`button ${look}`} onClick={() => picker.current?.click()}>
-        {label}
-      </button>
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        accept={accept}
-        onChange={({ target }) => {
-          const [file] = target.files ?? [];
-          if (file !== undefined) void take(file);
-          target.value = '';
-        }}
-      />
+      <FileButton label={label} look={look} accept={accept} onPick={take} />
       <Alert text={problem} />
     </>
   );

@@ -7,6 +7,7 @@ import { useUnread } from '../../../app/routes/mistake.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Problem } from '../../../session/open/call.ts';
@@ -30,6 +31,7 @@ import './assign.css';
 
 const builtIn = builtInMaterial(path, challenges, assignedRounds);
 const choices = [...builtIn, ...assignedStages];
+const OPEN_FILE = 'Open a file of your own';
 const GROUPS = {
   course: 'Lectures with their homework',
   lesson: 'Lessons',
@@ -109,18 +111,7 @@ function Choice({ material, onChoose, onOpen }: ChoiceProps) {
           ))}
         </select>
       </label>
-      <label className="button large">
-        Open a file of your own
-        <input
-          type="file"
-          accept=".txt"
-          onChange={({ target }) => {
-            const [file] = target.files ?? [];
-            if (file !== undefined) onOpen(file);
-            target.value = '';
-          }}
-        />
-      </label>
+      <FileButton label={OPEN_FILE} aria-label={OPEN_FILE} look="large" accept=".txt" onPick={onOpen} />
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** Loads a file of delays, asks what the file does not say, and shows what was left out. */
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { Alert } from '../../../app/widgets/alert.tsx';
-import { Button } from '../../../app/widgets/button.tsx';
+import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
 import { decodeText } from '../../../core/scenario/formats/text-of.ts';
 import { type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { type DelayChoices, type DelayFile, readDelayFile, tableLimits } from '../model/delay-table.ts';
@@ -40,6 +40,8 @@ export function TableLoader({ placement }: { readonly placement: Placement }) {
     if (current === null) setChoices(next);
     else read(current.name, current.text, next);
   };
+  const open = async (picked: File) =>
+    read(picked.name, await readFileText(picked), { ...choices, series: undefined });
   const used = current && reading;
   return (
     <>
@@ -57,30 +59,10 @@ export function TableLoader({ placement }: { readonly placement: Placement }) {
           options={delayUnits}
           onChange={(unit) => choose({ unit })}
         />
-        <FileButton onText={(name, text) => read(name, text, { ...choices, series: undefined })} />
+        <FileButton label={mapWords.load} accept=".csv,.tsv,.txt,.dat,.md,.markdown,.json" onPick={open} />
       </div>
       {current !== null && <Outcome file={current} onSeries={(series) => choose({ series })} />}
       <p className="hint">{mapWords.format}</p>
-    </>
-  );
-}
-
-function FileButton({ onText }: { readonly onText: (name: string, text: Checked<string>) => void }) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button onClick={() => input.current?.click()}>{mapWords.load}</Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".csv,.tsv,.txt,.dat,.md,.markdown,.json"
-        hidden
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          if (file !== undefined) void readFileText(file).then((text) => onText(file.name, text));
-          target.value = '';
-        }}
-      />
     </>
   );
 }

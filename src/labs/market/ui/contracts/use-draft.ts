@@ -3,6 +3,7 @@
  * history, so Back undoes it; typing is not.
  */
 import { useEffect, useState } from 'react';
+import { useWindowEvent } from '../../../../app/widgets/use-window-event.ts';
 import { type Problems, problemsOf } from './analysis.ts';
 import { type Draft, hashOfDraft, parseDraftHash, startFrom } from './draft.ts';
 import { route } from './route.ts';
@@ -26,16 +27,12 @@ export function useDraft(): DraftEditor {
   const [unread, setUnread] = useState(() => parseDraftHash(location.hash) === null);
   const [shown, setShown] = useState(() => next(parseDraftHash(location.hash) ?? first()));
   const { draft } = shown;
-  useEffect(() => {
-    const follow = () => {
-      if (route.read(location.hash) === null) return;
-      const found = parseDraftHash(location.hash);
-      setUnread(found === null);
-      if (found !== null) setShown((before) => next(found, before.sound));
-    };
-    window.addEventListener('popstate', follow);
-    return () => window.removeEventListener('popstate', follow);
-  }, []);
+  useWindowEvent('popstate', () => {
+    if (route.read(location.hash) === null) return;
+    const found = parseDraftHash(location.hash);
+    setUnread(found === null);
+    if (found !== null) setShown((before) => next(found, before.sound));
+  });
   useEffect(() => {
     const timer = setTimeout(() => {
       if (!unread && route.read(location.hash) !== null) history.replaceState(null, '', hashOfDraft(draft));
