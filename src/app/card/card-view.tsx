@@ -12,12 +12,12 @@ import type {
 } from '../../session/inspection/card/card.ts';
 import { rowWords } from '../../session/inspection/text/card-rows.ts';
 import { endpointName, formatCount } from '../format/names.ts';
+import { MessageMark } from '../parts/message-mark.tsx';
 import { ValueChip } from '../parts/value-chip.tsx';
 import { type AskState, useAsk, useRunKey } from '../store/hooks/use-ask.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useCursor, useUi } from '../store/hooks/use-store.ts';
 import { withKeys } from '../widgets/keyed.ts';
-import { MessageMark } from '../widgets/marks.tsx';
 import './card.css';
 
 /** Of more replicas than this in one row, the others are counted. */
@@ -31,13 +31,12 @@ interface CardViewProps {
 
 export function CardView({ card, children }: CardViewProps) {
   const { type, from, to, view, signer, lines, compared, lie, verdict, omitted } = card;
-  const style = useUi((state) => state.info?.protocol.messages.find((candidate) => candidate.type === type));
   const [sender, receiver] = [endpointName(from), endpointName(to)];
   const facts = [`from ${sender} to ${receiver}`, view, signatureWords(signer, sender)];
   return (
     <article className="message-card" aria-label={`${type} from ${sender} to ${receiver}`} data-lie={lie}>
       <header>
-        <MessageMark style={style} />
+        <MessageMark type={type} />
         <h2>{type}</h2>
         <p>{facts.filter(Boolean).join(' · ')}</p>
         {children}

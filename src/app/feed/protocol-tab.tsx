@@ -10,10 +10,10 @@ import { clusterWords } from '../format/quorums.ts';
 import { scenarioHash } from '../routes/scenario-hash.ts';
 import { useAsk } from '../store/hooks/use-ask.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { MessageMark } from '../widgets/marks.tsx';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
 import '../widgets/shared.css';
 import './protocol-tab.css';
+import { MessageMark } from '../parts/message-mark.tsx';
 import { useCluster } from '../store/hooks/use-cluster.ts';
 
 /** Of the open run's protocol; null until the engine has answered. */
@@ -103,7 +103,7 @@ function Messages({ styles }: { readonly styles: readonly MessageStyle[] }) {
         .filter(({ amongLiars }) => amongLiars !== true)
         .map((style) => (
           <li key={style.type}>
-            <MessageMark style={style} />
+            <MessageMark type={style.type} />
             <span>
               <strong>{style.type}</strong> {style.says}
             </span>

@@ -1,5 +1,6 @@
 /** A control of a lab: one of several values. A few short ones stand side by side, others in a list. */
 import { useId } from 'react';
+import { Select } from '../widgets/fields/select.tsx';
 
 export interface ChoiceProps<Value> {
   readonly label: string;
@@ -18,16 +19,11 @@ export function Choice<Value extends string | number>(props: ChoiceProps<Value>)
   const id = useId();
   const all = [...new Set([...options, value])];
   if (all.reduce((letters, option) => letters + textOf(option).length + 3, 0) > ROW) {
+    const entries = all.map((option) => [option, textOf(option)] as const);
     return (
       <div className="lab-choice flex-column">
         <label htmlFor={id}>{label}</label>
-        <select id={id} value={value} onChange={({ target }) => onChange(all[target.selectedIndex] ?? value)}>
-          {all.map((option) => (
-            <option key={option} value={option}>
-              {textOf(option)}
-            </option>
-          ))}
-        </select>
+        <Select id={id} className="" value={value} options={entries} onChange={onChange} />
       </div>
     );
   }

@@ -1,7 +1,5 @@
 /** A value's letter on its colour, for text and cards, and the colours of the frame on display. */
-import type { MessageSummary } from '../../core/kernel/present.ts';
 import { valueColour } from '../format/value-colours.ts';
-import { createLetterLookup, letterOfMessage } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { ValueColour } from '../theme/tokens.ts';
 import './value-chip.css';
@@ -24,13 +22,4 @@ export function useValueColours(): (name: string | null | undefined) => ValueCol
 /** The colour of a value in the frame on display. */
 export function useValueColour(name: string | null | undefined): ValueColour {
   return useUi(({ frame }) => (frame === null ? 'neutral' : valueColour(frame, name)));
-}
-
-/** The colour of the value that a message speaks for. */
-export function useMessageColour(summary: MessageSummary): ValueColour {
-  return useUi(({ frame }) =>
-    frame === null
-      ? 'neutral'
-      : valueColour(frame, letterOfMessage(frame, createLetterLookup(frame), summary)),
-  );
 }

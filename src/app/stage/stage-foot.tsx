@@ -15,10 +15,10 @@ import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
 import { groupDigits } from '../format/names.ts';
+import { MessageMark } from '../parts/message-mark.tsx';
 import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { LinkButton } from '../widgets/button.tsx';
-import { MessageMark } from '../widgets/marks.tsx';
 import { useDismiss } from '../widgets/use-dismiss.ts';
 import { groupWords } from './links/sides.ts';
 import './stage-foot.css';
@@ -87,7 +87,7 @@ function InFlight({ frame, info }: { readonly frame: Frame; readonly info: RunIn
     const name = count === 1 ? type : pluralOf(type);
     return (
       <span key={type} className="chip" title={`${name}: ${style?.says ?? ''}`}>
-        <MessageMark style={style} />
+        <MessageMark type={type} />
         {groupDigits(count)} {name}
       </span>
     );

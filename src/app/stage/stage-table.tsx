@@ -17,6 +17,7 @@ import { CsvButton } from '../parts/export/csv-button.tsx';
 import type { DataTable } from '../parts/export/data-table.ts';
 import { useActions, usePayments, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
+import { Select } from '../widgets/fields/select.tsx';
 import { TableHead } from '../widgets/table-head.tsx';
 import { SPEECH_LEVELS, setAnnouncementLevel, useAnnouncementLevel } from './announcement-level.ts';
 import { describeRole, isLiar, listTroubles } from './glyphs/roles.ts';
@@ -190,17 +191,11 @@ function AnnouncementChoice() {
   return (
     <label className="speech-choice flex-inline">
       read aloud
-      <select
-        className="input"
+      <Select
         value={level}
-        onChange={({ target }) =>
-          setAnnouncementLevel(SPEECH_LEVELS.find((name) => name === target.value) ?? level)
-        }
-      >
-        {SPEECH_LEVELS.map((name) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
+        options={SPEECH_LEVELS.map((name) => [name, name])}
+        onChange={setAnnouncementLevel}
+      />
     </label>
   );
 }

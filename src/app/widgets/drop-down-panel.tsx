@@ -1,8 +1,8 @@
 /**
  * The open panel of a `DropDown`. It is not modal. Escape closes it, and gives the focus back to the button.
  */
-import { Popover } from 'radix-ui';
 import { type ReactNode, type RefObject, useRef } from 'react';
+import { AnchoredPopover } from './popover.tsx';
 
 interface DropDownPanelProps {
   readonly anchor: RefObject<HTMLButtonElement | null>;
@@ -18,31 +18,25 @@ export function DropDownPanel({ anchor, label, className, align, children, ...pr
   const { onOpenAutoFocus, onClose } = props;
   const wasLeft = useRef(false);
   return (
-    <Popover.Root open onOpenChange={onClose}>
-      {/* The button is there as long as its panel is. */}
-      <Popover.Anchor virtualRef={anchor as RefObject<HTMLButtonElement>} />
-      <Popover.Portal>
-        <Popover.Content
-          className={`pop ${className}`}
-          align={align}
-          sideOffset={4}
-          collisionPadding={8}
-          aria-label={label}
-          {...(onOpenAutoFocus && { onOpenAutoFocus })}
-          onInteractOutside={(event) => {
-            // The button closes the panel itself.
-            if (event.target instanceof Node && anchor.current?.contains(event.target))
-              event.preventDefault();
-            else wasLeft.current = true;
-          }}
-          onCloseAutoFocus={(event) => {
-            event.preventDefault();
-            if (!wasLeft.current) anchor.current?.focus();
-          }}
-        >
-          {children}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={anchor.current}
+      onClose={onClose}
+      className={`pop ${className}`}
+      align={align}
+      sideOffset={4}
+      aria-label={label}
+      {...(onOpenAutoFocus && { onOpenAutoFocus })}
+      onInteractOutside={(event) => {
+        // The button closes the panel itself.
+        if (event.target instanceof Node && anchor.current?.contains(event.target)) event.preventDefault();
+        else wasLeft.current = true;
+      }}
+      onCloseAutoFocus={(event) => {
+        event.preventDefault();
+        if (!wasLeft.current) anchor.current?.focus();
+      }}
+    >
+      {children}
+    </AnchoredPopover>
   );
 }

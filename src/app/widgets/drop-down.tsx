@@ -6,8 +6,8 @@ import { lazyPart } from './lazy-part.tsx';
 const Panel = lazyPart(() => import('./drop-down-panel.tsx'), 'DropDownPanel');
 
 interface DropDownProps {
-  /** The button's accessible name, its tooltip and its content. */
-  readonly button: { readonly label: string; readonly title?: string; readonly face: ReactNode };
+  /** The button's accessible name and its content. */
+  readonly button: { readonly label: string; readonly face: ReactNode };
   /** Further classes, such as "quiet icon". */
   readonly look?: string;
   /** The panel's accessible name. */
@@ -44,7 +44,6 @@ export function DropDown({ button, look = 'quiet icon', ...props }: DropDownProp
         aria-expanded={open}
         aria-busy={props.busy}
         data-state={open ? 'open' : 'closed'}
-        title={button.title}
         disabled={disabled}
         onClick={() => setOpen(!open)}
       >

@@ -1,10 +1,10 @@
 /** Says why a part of the board is as it is, in a small box beside it. */
-import { Popover } from 'radix-ui';
 import type { BoardVotes } from '../../../core/kernel/board.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { endpointNames, groupDigits, pluralOf, wholeSentence } from '../../../core/text/names.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { BoardWhy } from '../../../session/frames/board.ts';
+import { AnchoredPopover } from '../../widgets/popover.tsx';
 import './why-popover.css';
 
 export interface WhyPopoverProps {
@@ -23,34 +23,30 @@ export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
   const { title, meaning, event, rule, votes, waiting } = why;
   const stay = (focusing: Event) => focusing.preventDefault();
   return (
-    <Popover.Root open onOpenChange={onClose}>
-      <Popover.Anchor virtualRef={{ current: anchor }} />
-      <Popover.Portal>
-        <Popover.Content
-          className="pop board-why"
-          aria-label={title}
-          side={side ?? 'bottom'}
-          sideOffset={6}
-          collisionPadding={8}
-          onOpenAutoFocus={stay}
-          onCloseAutoFocus={stay}
-          onInteractOutside={(act) => anchor.closest('svg')?.contains(act.target as Node) && stay(act)}
-        >
-          <strong>{title}</strong>
-          {meaning !== '' && <p className="board-why-aside">{meaning}</p>}
-          <p>{event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.'}</p>
-          {votes !== null && <p>{votesWords(votes)}</p>}
-          {waiting !== null && !('needs' in waiting && waiting.type === votes?.type) && (
-            <p>It waits: {wholeSentence(waitingWords(waiting))}</p>
-          )}
-          {rule !== null && (
-            <p className="board-why-aside">
-              Rule “{rule.title}”: {rule.source}
-            </p>
-          )}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={anchor}
+      onClose={onClose}
+      className="pop board-why"
+      aria-label={title}
+      side={side ?? 'bottom'}
+      sideOffset={6}
+      onOpenAutoFocus={stay}
+      onCloseAutoFocus={stay}
+      onInteractOutside={(act) => anchor.closest('svg')?.contains(act.target as Node) && stay(act)}
+    >
+      <strong>{title}</strong>
+      {meaning !== '' && <p className="board-why-aside">{meaning}</p>}
+      <p>{event ? `At ${event.at}: ${event.words}` : 'It has been so since the start.'}</p>
+      {votes !== null && <p>{votesWords(votes)}</p>}
+      {waiting !== null && !('needs' in waiting && waiting.type === votes?.type) && (
+        <p>It waits: {wholeSentence(waitingWords(waiting))}</p>
+      )}
+      {rule !== null && (
+        <p className="board-why-aside">
+          Rule “{rule.title}”: {rule.source}
+        </p>
+      )}
+    </AnchoredPopover>
   );
 }
 

@@ -1,9 +1,8 @@
 /** The fault menu, beside its replica. It is not modal, so the picture stays visible and usable. */
-import { Popover } from 'radix-ui';
-import { useMemo } from 'react';
 import { endpointName } from '../../format/names.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
 import type { OpenFaultMenu } from '../../store/state/state.ts';
+import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { useMedia } from '../../widgets/use-media.ts';
 import { FaultBody } from './fault-body.tsx';
 import '../../widgets/shared.css';
@@ -12,34 +11,29 @@ import '../../widgets/controls.css';
 export function FaultMenu({ replica, anchor }: OpenFaultMenu) {
   const { closeFaultMenu } = useActions();
   const narrow = useMedia('(max-width: 760px)');
-  const virtualRef = useMemo(() => ({ current: anchor }), [anchor]);
   return (
-    <Popover.Root open onOpenChange={(open) => !open && closeFaultMenu()}>
-      <Popover.Anchor virtualRef={virtualRef} />
-      <Popover.Portal>
-        <Popover.Content
-          className="pop ctl-faults flex-column"
-          aria-label={`Faults of ${endpointName(replica)}`}
-          side={narrow ? 'bottom' : 'right'}
-          align="start"
-          sideOffset={8}
-          collisionPadding={8}
-          onOpenAutoFocus={(open) => {
-            open.preventDefault();
-            (open.target as HTMLElement)
-              .querySelector<HTMLElement>('.ctl-item:not([aria-disabled="true"])')
-              ?.focus();
-          }}
-          onCloseAutoFocus={(close) => {
-            close.preventDefault();
-            // The side panel, if this menu opened it, has the focus already and returns it itself.
-            if (document.activeElement?.closest('#side')) return;
-            if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
-          }}
-        >
-          <FaultBody key={replica} replica={replica} onDone={closeFaultMenu} />
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={anchor}
+      onClose={closeFaultMenu}
+      className="pop ctl-faults flex-column"
+      aria-label={`Faults of ${endpointName(replica)}`}
+      side={narrow ? 'bottom' : 'right'}
+      align="start"
+      sideOffset={8}
+      onOpenAutoFocus={(open) => {
+        open.preventDefault();
+        (open.target as HTMLElement)
+          .querySelector<HTMLElement>('.ctl-item:not([aria-disabled="true"])')
+          ?.focus();
+      }}
+      onCloseAutoFocus={(close) => {
+        close.preventDefault();
+        // The side panel, if this menu opened it, has the focus already and returns it itself.
+        if (document.activeElement?.closest('#side')) return;
+        if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
+      }}
+    >
+      <FaultBody key={replica} replica={replica} onDone={closeFaultMenu} />
+    </AnchoredPopover>
   );
 }

@@ -11,6 +11,7 @@ import { useActions } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { NumberField } from '../../widgets/fields/number-field.tsx';
+import { Select } from '../../widgets/fields/select.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { type LinkProblems, type LinkTexts, linkTexts, readLink } from './link-fields.ts';
 import type { ReplicaLink } from './link-matrix.tsx';
@@ -114,23 +115,13 @@ interface SeatSelectProps {
 
 function SeatSelect({ label, value, replicas, onChange }: SeatSelectProps) {
   const id = useId();
+  const options = Array.from({ length: replicas }, (_, seat) => [seat, endpointName(seat)] as const);
   return (
     <span className="ctl-field flex-inline">
       <label className="field" htmlFor={id}>
         {label}
       </label>
-      <select
-        id={id}
-        className="input"
-        value={value}
-        onChange={(change) => onChange(Number(change.target.value))}
-      >
-        {Array.from({ length: replicas }, (_, seat) => (
-          <option key={endpointName(seat)} value={seat}>
-            {endpointName(seat)}
-          </option>
-        ))}
-      </select>
+      <Select id={id} value={value} options={options} onChange={onChange} />
     </span>
   );
 }

@@ -1,11 +1,11 @@
 /** The menu beside a message in flight. It has the same acts as the message's evidence in the Inspector. */
 import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
-import { useMemo } from 'react';
 import { formatText } from '../../../core/text/fill.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
+import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { MessageActions } from './message-actions.tsx';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
@@ -20,40 +20,35 @@ interface MessageMenuProps {
 export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
   const { select } = useActions();
   const text = useUi(({ frame }) => messageName(frame, id));
-  const virtualRef = useMemo(() => ({ current: anchor }), [anchor]);
   const inspect = () => {
     select({ kind: 'message', id });
     onClose();
   };
   return (
-    <Popover.Root open onOpenChange={(open) => !open && onClose()}>
-      <Popover.Anchor virtualRef={virtualRef} />
-      <Popover.Portal>
-        <Popover.Content
-          className="pop message-menu"
-          aria-label={`Message: ${text}`}
-          side="right"
-          align="start"
-          sideOffset={8}
-          collisionPadding={8}
-          onCloseAutoFocus={(close) => {
-            close.preventDefault();
-            focusAgain(opener);
-          }}
-        >
-          <header className="ctl-head">
-            <h2>{text}</h2>
-            <Popover.Close className="button quiet icon" aria-label="Close">
-              <X size={16} aria-hidden="true" />
-            </Popover.Close>
-          </header>
-          <MessageActions message={id} />
-          <Button look="quiet" onClick={inspect}>
-            Every field and its causes
-          </Button>
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={anchor}
+      onClose={onClose}
+      className="pop message-menu"
+      aria-label={`Message: ${text}`}
+      side="right"
+      align="start"
+      sideOffset={8}
+      onCloseAutoFocus={(close) => {
+        close.preventDefault();
+        focusAgain(opener);
+      }}
+    >
+      <header className="ctl-head">
+        <h2>{text}</h2>
+        <Popover.Close className="button quiet icon" aria-label="Close">
+          <X size={16} aria-hidden="true" />
+        </Popover.Close>
+      </header>
+      <MessageActions message={id} />
+      <Button look="quiet" onClick={inspect}>
+        Every field and its causes
+      </Button>
+    </AnchoredPopover>
   );
 }
 

@@ -1,10 +1,12 @@
 /** Asks what each column of a file holds, with the first rows as a preview. */
-import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Declaration, OperationField } from '../../../core/kernel/operation.ts';
 import { type ColumnMapping, listFields, namesFor } from '../../../core/scenario/rows/columns.ts';
 import { sentenceCase } from '../../format/names.ts';
+import { Alert } from '../../widgets/alert.tsx';
 import { Button } from '../../widgets/button.tsx';
+import { Select } from '../../widgets/fields/select.tsx';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import type { ColumnQuestion } from './custom-columns.ts';
@@ -69,22 +71,28 @@ function MatchColumns({ question, onClose }: MatchColumnsProps) {
   const [columns, setColumns] = useState(first);
   const [problem, setProblem] = useState<string | null>(null);
   const dialog = useRef<HTMLDialogElement>(null);
-  const title = useId();
+  const id = useId();
   useEffect(() => dialog.current?.showModal(), []);
   const onSubmit = useSubmit(() => {
     const wrong = take(columns);
     if (wrong === null) dialog.current?.close(TAKEN);
     else setProblem(wrong);
   });
+  const named: FixedValues = [...new Set(names)]
+    .filter((name) => name.trim() !== '')
+    .map((name) => [name, `column ${name}`]);
   const select = (field: string, label: string, fixed: FixedValues): ReactNode => (
-    <ColumnSelect
-      key={field}
-      label={label}
-      names={names}
-      fixed={fixed}
-      value={field === 'kind' && columns.in !== undefined ? STATEMENT : (columns[field] ?? '')}
-      onChange={(value) => setColumns(withColumn(columns, field, value))}
-    />
+    <Fragment key={field}>
+      <label className="field" htmlFor={id + field}>
+        {label}
+      </label>
+      <Select
+        id={id + field}
+        value={field === 'kind' && columns.in !== undefined ? STATEMENT : (columns[field] ?? '')}
+        options={[...named, ...fixed]}
+        onChange={(value) => setColumns(withColumn(columns, field, value))}
+      />
+    </Fragment>
   );
   const fields = neededFields(columns, application);
   const accounts = fields.filter(({ kind }) => kind === 'account');
@@ -92,15 +100,15 @@ function MatchColumns({ question, onClose }: MatchColumnsProps) {
     <dialog
       ref={dialog}
       className="pop match"
-      aria-labelledby={title}
+      aria-labelledby={id}
       onClose={() => onClose(dialog.current?.returnValue === TAKEN)}
     >
       <form onSubmit={onSubmit}>
-        <h2 id={title} className="pop-title">
+        <h2 id={id} className="pop-title">
           Which column holds what?
         </h2>
         <p>{file} has column names of its own. These are its first rows:</p>
-        <Preview names={names} rows={preview} />
+        <Preview names={names} preview={preview} />
         <div className="match-fields">
           {select('kind', 'Kind of row', fixedKinds(application))}
           {columns.in !== undefined && select('in', 'Money in', [])}
@@ -111,11 +119,7 @@ function MatchColumns({ question, onClose }: MatchColumnsProps) {
               select(field.name, sentenceCase(field.label), fixedValues(field, accounts, application)),
             )}
         </div>
-        {problem !== null && (
-          <p role="alert" className="problem">
-            {problem}
-          </p>
-        )}
+        <Alert text={problem} />
         <div className="match-buttons">
           <button type="submit" className="button">
             Take the rows
@@ -139,52 +143,13 @@ function withColumn(columns: ColumnMapping, field: string, value: string): Colum
     : { ...parties, kind: value, amount: paid };
 }
 
-interface ColumnSelectProps {
-  readonly label: string;
-  readonly names: readonly string[];
-  readonly fixed: FixedValues;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-function ColumnSelect({ label, names, fixed, value, onChange }: ColumnSelectProps) {
-  const id = useId();
-  return (
-    <>
-      <label className="field" htmlFor={id}>
-        {label}
-      </label>
-      <select id={id} className="input" value={value} onChange={(change) => onChange(change.target.value)}>
-        {[...new Set(names)]
-          .filter((name) => name.trim() !== '')
-          .map((name) => (
-            <option key={name} value={name}>
-              column {name}
-            </option>
-          ))}
-        {fixed.map(([option, words]) => (
-          <option key={option} value={option}>
-            {words}
-          </option>
-        ))}
-      </select>
-    </>
-  );
-}
-
-function Preview({
-  names,
-  rows,
-}: {
-  readonly names: readonly string[];
-  readonly rows: ColumnQuestion['preview'];
-}) {
+function Preview({ names, preview }: Pick<ColumnQuestion, 'names' | 'preview'>) {
   return (
     <div className="match-preview">
       <table>
         <TableHead names={names} />
         <tbody>
-          {rows.map((cells, row) => (
+          {preview.map((cells, row) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: rows stay where they are
             <tr key={row}>
               {names.map((_, column) => (

@@ -6,9 +6,8 @@
 import type { Flight, FlightEnd, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, formatCount, inMs } from '../../format/names.ts';
 import { withPayments } from '../../format/payments.ts';
-import { useMessageColour } from '../../parts/value-chip.tsx';
+import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, usePayments, useUi } from '../../store/hooks/use-store.ts';
-import { MessageMark } from '../../widgets/marks.tsx';
 
 /** Most lines shown; the rest is only counted. */
 const maxLines = 60;
@@ -57,15 +56,12 @@ function dueWords({ unsure, dueAt }: Flight): string {
 }
 
 function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: string }) {
-  const style = useUi((state) =>
-    state.info?.protocol.messages.find(({ type }) => type === flight.summary.type),
-  );
   const { select } = useActions();
   const payments = usePayments();
   return (
     <li>
       <button type="button" className="bare" onClick={() => select({ kind: 'message', id: flight.id })}>
-        <MessageMark style={style} hollow={flight.summary.hollow} colour={useMessageColour(flight.summary)} />
+        <MessageMark type={flight.summary.type} summary={flight.summary} />
         <span>
           {endpointName(flight.from)} → {endpointName(flight.to)}{' '}
           {withPayments(flight.summary.text, payments)}

@@ -3,10 +3,10 @@ import { useState } from 'react';
 import type { Metrics } from '../../../session/timeline/metrics.ts';
 import { groupDigits } from '../../format/names.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
+import { MessageMark } from '../../parts/message-mark.tsx';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
-import { MessageMark } from '../../widgets/marks.tsx';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { Plot } from './plot.tsx';
 import {
@@ -86,7 +86,6 @@ function SeriesTable({ series }: { readonly series: PlotSeries }) {
 }
 
 function ByType({ byType }: Pick<Metrics, 'byType'>) {
-  const styles = useUi((state) => state.info?.protocol.messages);
   const max = Math.max(1, ...byType.map(({ sent }) => sent));
   return (
     <table className="table metrics-types" aria-label="Sent, by type">
@@ -99,7 +98,7 @@ function ByType({ byType }: Pick<Metrics, 'byType'>) {
           <tr key={type}>
             <th scope="row">
               <span className="metrics-type">
-                <MessageMark style={styles?.find((style) => style.type === type)} /> {type}
+                <MessageMark type={type} /> {type}
               </span>
             </th>
             <td className="is-number">

@@ -2,7 +2,6 @@
  * The bar's menu: share, files, recent sessions, keys and theme. A choice with more to say replaces the list.
  */
 import { CircleQuestionMark, Download, FolderOpen, History, Link } from 'lucide-react';
-import { Popover } from 'radix-ui';
 import { type RefObject, useRef, useState } from 'react';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { screenForHash } from '../../routes/screens.ts';
@@ -12,6 +11,7 @@ import { PageContext, type PageServices, useActions, useUi } from '../../store/h
 import { Button } from '../../widgets/button.tsx';
 import { download, fileName } from '../../widgets/download.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
+import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { toSandbox } from './files.tsx';
 import { Share } from './share.tsx';
 import '../../widgets/shared.css';
@@ -71,36 +71,30 @@ export function Menu({ button, picker, sandbox, first, onClose }: MenuProps) {
     setView(next);
   };
   return (
-    <Popover.Root open onOpenChange={onClose}>
-      <Popover.Anchor virtualRef={button} />
-      <Popover.Portal>
-        <Popover.Content
-          ref={panel}
-          className={`pop menu-${view}`}
-          align="end"
-          sideOffset={4}
-          collisionPadding={8}
-          aria-label={NAMES[view]}
-          onInteractOutside={(event) =>
-            event.target instanceof Node && button.current?.contains(event.target) && event.preventDefault()
-          }
-          onCloseAutoFocus={() =>
-            document.activeElement === document.body && opener instanceof HTMLElement && opener.focus()
-          }
-        >
-          {view === 'list' && (
-            <List show={show} onOpenFile={() => picker.current?.click()} onClose={onClose} />
-          )}
-          {view === 'share' && <Share />}
-          {view === 'keys' && <Keys />}
-          {view === 'recent' && (
-            <PageContext.Provider value={sandbox}>
-              <RecentList before={() => toSandbox(sandbox.store)} onOpened={onClose} />
-            </PageContext.Provider>
-          )}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={button.current}
+      onClose={onClose}
+      ref={panel}
+      className={`pop menu-${view}`}
+      align="end"
+      sideOffset={4}
+      aria-label={NAMES[view]}
+      onInteractOutside={(event) =>
+        event.target instanceof Node && button.current?.contains(event.target) && event.preventDefault()
+      }
+      onCloseAutoFocus={() =>
+        document.activeElement === document.body && opener instanceof HTMLElement && opener.focus()
+      }
+    >
+      {view === 'list' && <List show={show} onOpenFile={() => picker.current?.click()} onClose={onClose} />}
+      {view === 'share' && <Share />}
+      {view === 'keys' && <Keys />}
+      {view === 'recent' && (
+        <PageContext.Provider value={sandbox}>
+          <RecentList before={() => toSandbox(sandbox.store)} onOpened={onClose} />
+        </PageContext.Provider>
+      )}
+    </AnchoredPopover>
   );
 }
 

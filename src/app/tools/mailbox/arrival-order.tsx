@@ -10,12 +10,11 @@ import { formatText } from '../../../core/text/fill.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
-import { useMessageColour } from '../../parts/value-chip.tsx';
+import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { IconButton } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
-import { MessageMark } from '../../widgets/marks.tsx';
 
 /** Most delays in one act. Each one replays the rest of the run, so hundreds would take minutes. */
 const maxDelays = 64;
@@ -103,9 +102,6 @@ interface QueuedRowProps {
 }
 
 function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
-  const style = useUi((state) =>
-    state.info?.protocol.messages.find(({ type }) => type === flight.summary.type),
-  );
   const text = formatText(flight.summary.text);
   const name = `${text} of ${endpointName(flight.from)}`;
   return (
@@ -131,7 +127,7 @@ function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
           disabled={at === count - 1}
           onClick={() => onMove(at + 1)}
         />
-        <MessageMark style={style} hollow={flight.summary.hollow} colour={useMessageColour(flight.summary)} />
+        <MessageMark type={flight.summary.type} summary={flight.summary} />
         <span className="mailbox-text">
           {endpointName(flight.from)}: {text}
         </span>

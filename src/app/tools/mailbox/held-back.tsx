@@ -7,9 +7,9 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import { AlterForm } from '../../controls/lies/alter-form.tsx';
 import { endpointName, endpointNames } from '../../format/names.ts';
+import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
-import { MessageMark } from '../../widgets/marks.tsx';
 import type { HeldGroup } from './held-groups.ts';
 
 interface HeldBackProps {
@@ -42,7 +42,6 @@ export function HeldBack({ groups, puppets }: HeldBackProps) {
 }
 
 function HeldRow({ group }: { readonly group: HeldGroup }) {
-  const style = useUi((state) => state.info?.protocol.messages.find(({ type }) => type === group.type));
   const slowest = useUi((state) => state.info?.delayMs.max ?? 20);
   const { interveneAll } = useActions();
   const [left, setLeft] = useState<readonly string[]>([]);
@@ -57,7 +56,7 @@ function HeldRow({ group }: { readonly group: HeldGroup }) {
   return (
     <li>
       <div className="mailbox-row flex-row">
-        <MessageMark style={style} />
+        <MessageMark type={group.type} />
         <span className="mailbox-text">
           {endpointName(group.from)}: {group.text}
         </span>

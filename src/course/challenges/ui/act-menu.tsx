@@ -1,8 +1,7 @@
 /** The acts that are offered: in a menu beside the replica that they concern, or below the picture. */
-import { Popover } from 'radix-ui';
-import { useMemo } from 'react';
 import type { OpenFaultMenu } from '../../../app/store/state/state.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { AnchoredPopover } from '../../../app/widgets/popover.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
 import type { Offer, PlayerTurn } from '../model/challenge-state.ts';
 
@@ -18,36 +17,31 @@ interface MenuProps extends OpenFaultMenu, OffersProps {
 }
 
 export function ActMenu({ replica, anchor, offers, onTurn, onClose, onLook }: MenuProps) {
-  const virtualRef = useMemo(() => ({ current: anchor }), [anchor]);
   const isNarrow = useMedia('(max-width: 760px)');
   const own = offers.filter((offer) => offer.replica === replica);
   return (
-    <Popover.Root open onOpenChange={(isOpen) => !isOpen && onClose()}>
-      <Popover.Anchor virtualRef={virtualRef} />
-      <Popover.Portal>
-        <Popover.Content
-          className="act-menu"
-          aria-label={`Acts on R${replica}`}
-          side={isNarrow ? 'bottom' : 'right'}
-          align={isNarrow ? 'center' : 'start'}
-          sideOffset={12}
-          collisionPadding={8}
-          onCloseAutoFocus={(close) => {
-            close.preventDefault();
-            if (document.activeElement !== document.body) return;
-            anchor.closest<HTMLElement | SVGElement>('[tabindex], button')?.focus();
-          }}
-        >
-          <strong>R{replica}</strong>
-          <Offers offers={own} onTurn={onTurn} />
-          {onLook !== null && <Button onClick={onLook}>See what it knows (free)</Button>}
-          {own.length === 0 && onLook === null && <p>You can do nothing here now.</p>}
-          {[...new Set(own.flatMap(({ refused }) => refused ?? []))].map((why) => (
-            <p key={why}>{why}</p>
-          ))}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <AnchoredPopover
+      anchor={anchor}
+      onClose={onClose}
+      className="act-menu"
+      aria-label={`Acts on R${replica}`}
+      side={isNarrow ? 'bottom' : 'right'}
+      align={isNarrow ? 'center' : 'start'}
+      sideOffset={12}
+      onCloseAutoFocus={(close) => {
+        close.preventDefault();
+        if (document.activeElement !== document.body) return;
+        anchor.closest<HTMLElement | SVGElement>('[tabindex], button')?.focus();
+      }}
+    >
+      <strong>R{replica}</strong>
+      <Offers offers={own} onTurn={onTurn} />
+      {onLook !== null && <Button onClick={onLook}>See what it knows (free)</Button>}
+      {own.length === 0 && onLook === null && <p>You can do nothing here now.</p>}
+      {[...new Set(own.flatMap(({ refused }) => refused ?? []))].map((why) => (
+        <p key={why}>{why}</p>
+      ))}
+    </AnchoredPopover>
   );
 }
 

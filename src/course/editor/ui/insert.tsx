@@ -38,7 +38,9 @@ export function Insert(props: InsertProps) {
       {kind === 'challenge' && <ForChallenge {...props} />}
       {kind !== 'course' && <Phrases {...props} />}
       {kind === 'course' && (
-        <Press label="Paragraph" act={() => props.apply(withAnother({ text, from: 0, to: 0 }, PARAGRAPH))} />
+        <Button onClick={() => props.apply(withAnother({ text, from: 0, to: 0 }, PARAGRAPH))}>
+          Paragraph
+        </Button>
       )}
       {kindOfDraft(text) === 'course' && <ForCourse {...props} />}
     </div>
@@ -47,23 +49,18 @@ export function Insert(props: InsertProps) {
 
 const PARAGRAPH = 'text: Say here what students should know.';
 
-function Press({ label, act }: { readonly label: string; readonly act: () => void }) {
-  return <Button onClick={act}>{label}</Button>;
-}
-
 function ForLesson({ writing, apply }: InsertProps) {
   return (
     <>
-      <Press label="Step" act={() => apply(withStep(writing))} />
-      <Press label="Question" act={() => apply(withQuestion(writing, QUESTIONS.ask))} />
-      <Press label="Task" act={() => apply(withQuestion(writing, QUESTIONS.task))} />
-      <Press label="Click in the picture" act={() => apply(withQuestion(writing, QUESTIONS.place))} />
-      <Press label="Number" act={() => apply(withQuestion(writing, QUESTIONS.number))} />
-      <Press label="Proof" act={() => apply(withQuestion(writing, QUESTIONS.proof))} />
-      <Press
-        label="Speaker’s notes"
-        act={() => apply(withStepLine(writing, 'notes: Say here what you will say.'))}
-      />
+      <Button onClick={() => apply(withStep(writing))}>Step</Button>
+      <Button onClick={() => apply(withQuestion(writing, QUESTIONS.ask))}>Question</Button>
+      <Button onClick={() => apply(withQuestion(writing, QUESTIONS.task))}>Task</Button>
+      <Button onClick={() => apply(withQuestion(writing, QUESTIONS.place))}>Click in the picture</Button>
+      <Button onClick={() => apply(withQuestion(writing, QUESTIONS.number))}>Number</Button>
+      <Button onClick={() => apply(withQuestion(writing, QUESTIONS.proof))}>Proof</Button>
+      <Button onClick={() => apply(withStepLine(writing, 'notes: Say here what you will say.'))}>
+        Speaker’s notes
+      </Button>
     </>
   );
 }
@@ -89,7 +86,7 @@ function ForChallenge({ writing, apply }: InsertProps) {
       <Choose label="Goal" choices={goals} />
       <Choose label="Allowed act" choices={acts} />
       <Choose label="Rule" choices={rules} />
-      <Press label="Hint" act={() => apply(withAnother(writing, 'hint: Say here where to look.'))} />
+      <Button onClick={() => apply(withAnother(writing, 'hint: Say here where to look.'))}>Hint</Button>
     </>
   );
 }

@@ -11,6 +11,7 @@ import { useUnread } from '../../../app/routes/mistake.ts';
 import { NAV_PAGES, type NavPage } from '../../../app/routes/screens.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import { Button } from '../../../app/widgets/button.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { CourseLink } from '../../path/ui/linked.ts';
@@ -61,12 +62,12 @@ export function Frame(props: FrameProps) {
         </div>
         <div className="course-buttons flex-line">
           {buttons.map((press) => (
-            <Button key={press.label} press={press} />
+            <PressButton key={press.label} {...press} />
           ))}
           {hasRun && <ToSandbox isLazy />}
           {hasRun && <ClipControls />}
-          {second && <Button press={second} />}
-          <Button press={main} primary />
+          {second && <PressButton {...second} />}
+          <PressButton {...main} look="large primary" />
         </div>
       </div>
       {hasRun && <LiveSentence />}
@@ -75,17 +76,11 @@ export function Frame(props: FrameProps) {
 }
 
 /** A button that can do nothing keeps the focus. */
-function Button({ press: { label, act }, primary }: { readonly press: Press; readonly primary?: true }) {
+function PressButton({ label, act, look = 'large' }: Press & { readonly look?: string }) {
   return (
-    <button
-      type="button"
-      className={primary ? 'button large primary' : 'button large'}
-      aria-disabled={act === null}
-      data-in-view
-      onClick={() => act?.()}
-    >
+    <Button look={look} aria-disabled={act === null} data-in-view onClick={() => act?.()}>
       {label}
-    </button>
+    </Button>
   );
 }
 

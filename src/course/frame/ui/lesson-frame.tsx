@@ -6,6 +6,7 @@ import { Told } from '../../../app/parts/term.tsx';
 import { FocusStatus, TextWithNames } from '../../../app/picture/focus/named.tsx';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { Select } from '../../../app/widgets/fields/select.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
 import { progressOf } from '../../path/ui/lesson-progress.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
@@ -81,17 +82,13 @@ function Dots({ place }: Pick<LessonFrameProps, 'place'>) {
           className={at + 1 === place.step ? 'is-here' : done[stepId(place, at + 1)] && 'is-done'}
         />
       ))}
-      <select
+      <Select
+        className=""
         aria-label="Step"
         value={place.step}
-        onChange={({ target }) => replacePlace({ ...place, step: Number(target.value) })}
-      >
-        {steps.map((title, at) => (
-          <option key={title} value={at + 1}>
-            {title}
-          </option>
-        ))}
-      </select>
+        options={steps.map((title, at) => [at + 1, title])}
+        onChange={(step) => replacePlace({ ...place, step })}
+      />
     </span>
   );
 }

@@ -2,6 +2,7 @@
 
 import { Button } from '../../../app/widgets/button.tsx';
 import { Checkbox } from '../../../app/widgets/fields/checkbox.tsx';
+import { Select } from '../../../app/widgets/fields/select.tsx';
 import type { Checked } from '../../../core/scenario/problem.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { ClassList, ClassListChoices } from '../model/class/class-list.ts';
@@ -72,15 +73,11 @@ function Columns({
       {encoding !== null && !encoding.startsWith('utf') && (
         <label>
           Encoding{' '}
-          <select
-            className="input"
+          <Select
             value={encoding}
-            onChange={({ target }) => choose({ encoding: target.value })}
-          >
-            {ENCODINGS.filter((other) => !other.startsWith('utf')).map((other) => (
-              <option key={other}>{other}</option>
-            ))}
-          </select>
+            options={ENCODINGS.filter((other) => !other.startsWith('utf')).map((other) => [other, other])}
+            onChange={(chosen) => choose({ encoding: chosen })}
+          />
         </label>
       )}
       <p>It begins with {onOneLine(students.slice(0, SAMPLE_STUDENTS).map(studentWords).join('; '))}.</p>

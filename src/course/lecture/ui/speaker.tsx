@@ -165,17 +165,12 @@ function Speaker({ hall, title, notes, rightAnswers = [], next, controls, busy, 
           {!hall.isHeard && 'No window presents this lecture now.'}
         </p>
         {controls}
-        {(['Back', 'Next'] as const).map((label) => (
-          <button
-            key={label}
-            type="button"
-            className={label === 'Next' ? 'button large primary' : 'button large'}
-            aria-disabled={!hall.isHeard}
-            onClick={() => hall.walk(label === 'Back')}
-          >
-            {label}
-          </button>
-        ))}
+        <Button look="large" aria-disabled={!hall.isHeard} onClick={() => hall.walk(true)}>
+          Back
+        </Button>
+        <Button look="large primary" aria-disabled={!hall.isHeard} onClick={() => hall.walk(false)}>
+          Next
+        </Button>
       </footer>
     </main>
   );

@@ -1,5 +1,4 @@
 /** The first page of a teacher's course: its words, its lessons and challenges, and what is done. */
-import { Check } from 'lucide-react';
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { KeptWhere } from '../../../app/storage/kept-where.tsx';
@@ -18,6 +17,7 @@ import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
 import { toProblem } from '../../script/model/mistake.ts';
+import { PathStop } from './stop.tsx';
 import './learn.css';
 import './course-screen.css';
 
@@ -52,20 +52,7 @@ function FirstPage({ title, says, paragraphs, licence, stops }: CoursePage) {
         <h2>{`${count} of ${stops.length} done`}</h2>
         <ol>
           {stops.map((stop, at) => (
-            <li key={stop.hash}>
-              <a
-                className="stop"
-                href={stop.hash}
-                aria-current={stop === next ? 'step' : undefined}
-                data-done={stop.done}
-              >
-                <span className="stop-mark">
-                  {stop.done ? <Check size={16} aria-hidden="true" /> : at + 1}
-                </span>
-                <strong>{stop.title}</strong>
-                <span>{stop.state}</span>
-              </a>
-            </li>
+            <PathStop key={stop.hash} {...stop} mark={at + 1} isNext={stop === next} />
           ))}
         </ol>
       </section>

@@ -3,7 +3,7 @@
  * address such as `#/learn/3` marks one chapter and brings it into view. `#/learn/3/end` sums it up.
  */
 
-import { Check, Flag, type LucideIcon, Table2 } from 'lucide-react';
+import { Flag, Table2 } from 'lucide-react';
 import { Cards, Figure } from '../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { ProtocolCards } from '../../../app/parts/protocol-entries.tsx';
@@ -20,16 +20,11 @@ import { practiceOverview } from '../../practice/ui/entries.tsx';
 import { practiceProgress } from '../../practice/ui/progress.ts';
 import { workshopEntry } from '../../workshop/ui/entry.tsx';
 import { ChapterEnd } from './chapter-end.tsx';
-import {
-  type Chapter,
-  chapterEntries,
-  type LessonEntry,
-  lessonToResume,
-  summariseLessons,
-} from './course.ts';
+import { type Chapter, chapterEntries, lessonToResume, summariseLessons } from './course.ts';
 import { OpenFile } from './open-button.tsx';
 import { saveProgress } from './open-file.ts';
 import { shortWayEntries } from './short-ways.ts';
+import { PathStop } from './stop.tsx';
 import './learn.css';
 
 export function LearnScreen() {
@@ -133,15 +128,27 @@ function ChapterPath({ chapter, next }: { readonly chapter: Chapter; readonly ne
       <p>{chapter.says}</p>
       <ol>
         {chapter.lessons.map((lesson) => (
-          <Stop key={lesson.outline.id} lesson={lesson} isNext={lesson.hash === next} />
+          <PathStop
+            key={lesson.outline.id}
+            {...lesson}
+            state={lesson.done ? 'done' : lesson.state}
+            mark={lesson.outline.number}
+            isNext={lesson.hash === next}
+          />
         ))}
         {labEntries.map(
           (lab) =>
             lab.chapter === chapter.number && (
-              <OtherStop key={lab.hash} hash={lab.hash} title={lab.name} state="a lab" Icon={Table2} />
+              <PathStop
+                key={lab.hash}
+                hash={lab.hash}
+                title={lab.name}
+                state="a lab"
+                mark={<Table2 size={16} />}
+              />
             ),
         )}
-        <OtherStop hash={chapter.endHash} title="Summary" state="and practice" Icon={Flag} />
+        <PathStop hash={chapter.endHash} title="Summary" state="and practice" mark={<Flag size={16} />} />
       </ol>
     </section>
   );
@@ -151,42 +158,4 @@ function ChapterPath({ chapter, next }: { readonly chapter: Chapter; readonly ne
 function enter(chapter: HTMLElement | null): void {
   chapter?.scrollIntoView({ block: 'nearest' });
   chapter?.focus({ preventScroll: true });
-}
-
-function Stop({ lesson, isNext }: { readonly lesson: LessonEntry; readonly isNext: boolean }) {
-  const { hash, title, says, done, state, outline } = lesson;
-  return (
-    <li>
-      <a
-        className="stop"
-        href={hash}
-        title={says}
-        aria-current={isNext ? 'step' : undefined}
-        data-done={done}
-      >
-        <span className="stop-mark">{done ? <Check size={16} aria-hidden="true" /> : outline.number}</span>
-        <strong>{title}</strong>
-        <span>{done ? 'done' : state}</span>
-      </a>
-    </li>
-  );
-}
-
-function OtherStop({
-  hash,
-  title,
-  state,
-  Icon,
-}: Pick<LessonEntry, 'hash' | 'title' | 'state'> & { readonly Icon: LucideIcon }) {
-  return (
-    <li>
-      <a className="stop" href={hash}>
-        <span className="stop-mark">
-          <Icon size={16} aria-hidden="true" />
-        </span>
-        <strong>{title}</strong>
-        <span>{state}</span>
-      </a>
-    </li>
-  );
 }

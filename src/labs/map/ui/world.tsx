@@ -2,12 +2,10 @@
 
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useMessageColour } from '../../../app/parts/value-chip.tsx';
-import { useActions, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
+import { MessageMark } from '../../../app/parts/message-mark.tsx';
+import { useActions, usePage } from '../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../app/widgets/button.tsx';
-import { MessageMark } from '../../../app/widgets/marks.tsx';
 import { useSize } from '../../../app/widgets/use-size.ts';
-import type { MessageSummary } from '../../../core/kernel/present.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { drawnCities, isCutBetween, occupiedCities, type Placement } from '../model/placement.ts';
 import { type MapRun, replicaProgress } from '../model/run.ts';
@@ -135,14 +133,9 @@ function Flights({ flights, geometry, tokens }: FlightsProps) {
     <div ref={layer} aria-hidden="true">
       {flights.map(({ id, summary }) => (
         <span key={id} className="map-flight" onPointerDown={() => select({ kind: 'message', id })}>
-          <FlightMark summary={summary} />
+          <MessageMark type={summary.type} summary={summary} />
         </span>
       ))}
     </div>
   );
-}
-
-function FlightMark({ summary }: { readonly summary: MessageSummary }) {
-  const style = useUi((state) => state.info?.protocol.messages.find(({ type }) => type === summary.type));
-  return <MessageMark style={style} hollow={summary.hollow} colour={useMessageColour(summary)} />;
 }

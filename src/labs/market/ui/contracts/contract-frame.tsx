@@ -55,14 +55,13 @@ export function ContractFrame(props: ContractFrameProps) {
         <Button look="large" onClick={toggleTerms}>
           {showsTerms ? 'Hide the terms' : 'Change the terms'}
         </Button>
-        <button
-          type="button"
-          className={run ? 'button large' : 'button large primary'}
+        <Button
+          look={run ? 'large' : 'large primary'}
           disabled={scenario === null}
           onClick={() => setSent(run ? null : (scenario?.() ?? null))}
         >
           {run ? 'Close the run' : 'Send it'}
-        </button>
+        </Button>
       </div>
       {typeof sent === 'string' && <Alert text={sent} />}
     </>

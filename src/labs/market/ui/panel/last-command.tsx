@@ -6,7 +6,7 @@ import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useActions, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { isAllDone } from '../../../../app/store/playback/move-shown.ts';
-import { LinkButton } from '../../../../app/widgets/button.tsx';
+import { Button, LinkButton } from '../../../../app/widgets/button.tsx';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import type { PlayheadMove } from '../../../../session/playback/move.ts';
 import type { MarketPicture } from '../../model/picture.ts';
@@ -84,15 +84,14 @@ function MoveButton({ move, label, main = false, isOver = false, children }: Mov
   const actions = useActions();
   const busy = useUi((state) => state.busy);
   return (
-    <button
-      type="button"
-      className={main ? 'button primary' : 'button'}
+    <Button
+      look={main ? 'primary' : ''}
       aria-label={label}
       title={isOver ? 'All commands are done' : label}
       aria-disabled={busy || isOver}
       onClick={() => void (isOver || actions.move(move))}
     >
       {children}
-    </button>
+    </Button>
   );
 }

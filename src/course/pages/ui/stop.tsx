@@ -1,0 +1,32 @@
+/** One stop on the path through a chapter or a course. */
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+
+interface PathStopProps {
+  readonly hash: string;
+  readonly title: string;
+  readonly state: string;
+  /** Its number or icon. A tick replaces it once it is done. */
+  readonly mark: ReactNode;
+  readonly says?: string;
+  readonly done?: boolean;
+  readonly isNext?: boolean;
+}
+
+export function PathStop({ hash, title, state, mark, says, done, isNext }: PathStopProps) {
+  return (
+    <li>
+      <a
+        className="stop"
+        href={hash}
+        title={says}
+        aria-current={isNext ? 'step' : undefined}
+        data-done={done}
+      >
+        <span className="stop-mark">{done ? <Check size={16} /> : mark}</span>
+        <strong>{title}</strong>
+        <span>{state}</span>
+      </a>
+    </li>
+  );
+}
