@@ -162,7 +162,7 @@ function Verdict({ verdict, receiver }: { readonly verdict: CardVerdict; readonl
     <footer data-verdict={kind}>
       {kind !== 'other' && (
         <strong>
-          <Icon size="1.1em" aria-hidden="true" /> {receiver} {verb}.{' '}
+          <Icon size="1.1em" /> {receiver} {verb}.{' '}
         </strong>
       )}
       {reason} {source && <cite className="card-muted">{source}</cite>}

@@ -4,7 +4,7 @@
  */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown } from 'lucide-react';
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { type UIEvent, useEffect, useRef, useState } from 'react';
 import type { FeedLine } from '../../session/frames/frame.ts';
 import { onArrows } from '../widgets/arrows.ts';
 import { Button } from '../widgets/button.tsx';
@@ -35,18 +35,23 @@ export function FeedList({ lines, current, earlier, onMove, onMessage }: FeedLis
   const [active, setActive] = useState<number | null>(null);
   const last = lines.length - 1;
   const height = rows.getTotalSize();
-  // Rows are measured after rendering, so a new height or a new frame scrolls to the end again.
-  const follow = useFollow(scroller, `${last} ${current} ${height} ${rows.scrollRect?.height}`, () => {
-    if (last >= 0) rows.scrollToIndex(last, { align: 'end' });
-  });
-  const onScroll = () => {
-    follow.onMoved();
-    if (scroller.current !== null && scroller.current.scrollTop < 80) earlier?.();
+  const [following, setFollowing] = useState(true);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new height or a new frame moves the end.
+  useEffect(() => {
+    if (following && last >= 0) rows.scrollToIndex(last, { align: 'end' });
+  }, [following, last, current, height, rows.scrollRect?.height]);
+  // Rendering and measuring also scroll the list, so only wheel, touch and pointer end the following.
+  const onReaderScroll = () => {
+    requestAnimationFrame(() => setFollowing(scroller.current === null || isAtEnd(scroller.current)));
+  };
+  const onScroll = ({ currentTarget }: UIEvent<HTMLElement>) => {
+    if (isAtEnd(currentTarget)) setFollowing(true);
+    if (currentTarget.scrollTop < 80) earlier?.();
   };
   const focusRow = (wanted: number) => {
     const index = Math.min(last, Math.max(0, wanted));
     setActive(index);
-    follow.setFollowing(index === last);
+    setFollowing(index === last);
     rows.scrollToIndex(index);
     requestAnimationFrame(() =>
       scroller.current?.querySelector<HTMLElement>(`[data-row="${index}"]`)?.focus(),
@@ -55,7 +60,14 @@ export function FeedList({ lines, current, earlier, onMove, onMessage }: FeedLis
   const stop = Math.min(active ?? last, last);
   return (
     <div className="feed-frame flex-fill">
-      <div className="feed-scroll" ref={scroller} onScroll={onScroll} {...follow.handlers}>
+      <div
+        className="feed-scroll"
+        ref={scroller}
+        onScroll={onScroll}
+        onWheel={onReaderScroll}
+        onTouchMove={onReaderScroll}
+        onPointerUp={onReaderScroll}
+      >
         <ol
           className="feed-lines"
           aria-label="Events up to the playhead"
@@ -82,52 +94,13 @@ export function FeedList({ lines, current, earlier, onMove, onMessage }: FeedLis
           ))}
         </ol>
       </div>
-      {!follow.following && (
-        <Button look="feed-follow" onClick={() => follow.setFollowing(true)}>
-          <ArrowDown size={14} aria-hidden="true" /> To the playhead
+      {!following && (
+        <Button look="feed-follow" onClick={() => setFollowing(true)}>
+          <ArrowDown size={14} /> To the playhead
         </Button>
       )}
     </div>
   );
-}
-
-interface Follow {
-  readonly following: boolean;
-  readonly setFollowing: (following: boolean) => void;
-  /** Handlers for the scrolling element. */
-  readonly handlers: {
-    readonly onWheel: () => void;
-    readonly onTouchMove: () => void;
-    readonly onPointerUp: () => void;
-  };
-  /** Call this on every scroll event. At the end of the list, following starts again. */
-  readonly onMoved: () => void;
-}
-
-/**
- * Keeps the end of a growing list in view until the reader scrolls. Rendering and measuring also scroll the
- * list, so only wheel, touch and pointer events count as scrolling by the reader.
- * @param newest changes whenever the end may have moved
- * @param toEnd scrolls to the end
- */
-function useFollow(scroller: RefObject<HTMLElement | null>, newest: string, toEnd: () => void): Follow {
-  const [following, setFollowing] = useState(true);
-  const latest = useRef(toEnd);
-  latest.current = toEnd;
-  useEffect(() => {
-    if (following && newest !== '') latest.current();
-  }, [following, newest]);
-  const onReaderScroll = () => {
-    requestAnimationFrame(() => setFollowing(scroller.current === null || isAtEnd(scroller.current)));
-  };
-  return {
-    following,
-    setFollowing,
-    handlers: { onWheel: onReaderScroll, onTouchMove: onReaderScroll, onPointerUp: onReaderScroll },
-    onMoved: () => {
-      if (scroller.current !== null && isAtEnd(scroller.current)) setFollowing(true);
-    },
-  };
 }
 
 function isAtEnd(element: HTMLElement): boolean {

@@ -59,7 +59,7 @@ export function FeedRow(props: FeedRowProps) {
           tabIndex={stop ? 0 : -1}
           onClick={() => props.onMessage(message)}
         >
-          <Mail size={14} aria-hidden="true" /> open the message
+          <Mail size={14} /> open the message
         </button>
       )}
     </li>

@@ -103,7 +103,7 @@ export function StoryCard({ scenario }: { readonly scenario: RunInfo['scenario']
       <h2 className="story-head">
         <button type="button" aria-expanded={open} aria-controls={body} onClick={() => setOpen(!open)}>
           <span>{scenario.title}</span>
-          <ChevronDown size={16} aria-hidden="true" className={open ? 'is-open' : ''} />
+          <ChevronDown size={16} className={open ? 'is-open' : ''} />
         </button>
       </h2>
       <div id={body} hidden={!open}>

@@ -25,7 +25,7 @@ export function FilterParts() {
           title={`Without “${text}”`}
           onClick={() => void setFilter({ [field]: NO_FILTER[field] })}
         >
-          {text} <X size={12} aria-hidden="true" />
+          {text} <X size={12} />
         </Button>
       ))}
       <Button onClick={() => void clearFilter()}>Show all</Button>

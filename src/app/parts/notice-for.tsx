@@ -28,7 +28,7 @@ export function NoticeFor({ control, id }: NoticeForProps) {
         )}
       </p>
       <Button look="quiet icon" aria-label="Dismiss this message" onClick={() => notify(control, null)}>
-        <X size={14} aria-hidden="true" />
+        <X size={14} />
       </Button>
     </div>
   );

@@ -2,7 +2,7 @@
  * The controls of every player: one delivery back, play or pause, one delivery forwards, a slider, Replay.
  */
 import { ChevronLeft, ChevronRight, Pause, Play, RotateCcw } from 'lucide-react';
-import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import './player.css';
 
 export interface PlayerActions {
@@ -43,8 +43,6 @@ export function Controls(props: ControlsProps) {
     if (back === undefined) toggle();
     else actions.step(back);
   };
-  // The cast holds because a style may set custom properties.
-  const filled = { '--played': `${(100 * position) / Math.max(1, length)}%` } as CSSProperties;
   const button = (name: string, Icon: typeof Play, act: () => void, title = name) => (
     <button
       type="button"
@@ -53,7 +51,7 @@ export function Controls(props: ControlsProps) {
       title={title}
       onClick={act}
     >
-      <Icon size="1.15em" fill={act === toggle ? 'currentColor' : 'none'} aria-hidden="true" />
+      <Icon size="1.15em" fill={act === toggle ? 'currentColor' : 'none'} />
       {(isMain || Icon === RotateCcw) && <span>{name}</span>}
     </button>
   );
@@ -75,7 +73,7 @@ export function Controls(props: ControlsProps) {
         type="range"
         aria-label="Playhead"
         aria-valuetext={valueText}
-        style={filled}
+        style={{ '--played': `${(100 * position) / Math.max(1, length)}%` }}
         max={Math.ceil(length)}
         value={Math.ceil(position)}
         onChange={({ target }) => actions.seek(target.valueAsNumber)}

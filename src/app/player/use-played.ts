@@ -1,6 +1,6 @@
 /** Opens a run while a component is shown, and stops it afterwards. */
 
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { SessionSource } from '../../session/run/sources.ts';
 import { usePreparedWorkers } from '../store/hooks/use-prepared.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
@@ -8,7 +8,7 @@ import { useReducedMotion } from '../store/hooks/use-theme.ts';
 import { isAllDone } from '../store/playback/move-shown.ts';
 
 export interface PlayOptions {
-  /** Another object opens the run again, so keep it between renders. */
+  /** Another file or another id opens the run again. */
   readonly source: SessionSource;
   /** The playhead, in events. Absent: the run's start. */
   readonly at?: number | undefined;
@@ -18,8 +18,11 @@ export interface PlayOptions {
 }
 
 /** True once the store holds this run, and no longer the one before it. */
-export function usePlayed({ source, at, autoplay = false, speed = 1 }: PlayOptions): boolean {
+export function usePlayed({ source: given, at, autoplay = false, speed = 1 }: PlayOptions): boolean {
   const { store } = usePage();
+  const content = given.kind === 'json' ? given.value : given.kind === 'catalogue' ? given.id : given;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the content stands for the source.
+  const source = useMemo(() => given, [content]);
   const plays = !useReducedMotion() && autoplay;
   const [opened, setOpened] = useState<SessionSource | null>(null);
   usePreparedWorkers();

@@ -3,10 +3,9 @@
  * afford the registry, which holds their scenarios.
  */
 
-import type { ComponentType, ReactNode } from 'react';
+import type { LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { RunInfo } from '../../session/open/run-info.ts';
-
-type Icon = ComponentType<{ readonly size: number; readonly 'aria-hidden': 'true' }>;
 
 type LabPage = () => Promise<() => ReactNode>;
 
@@ -31,7 +30,7 @@ export interface LabUi {
 export interface LabOverlay {
   /** The name of its button in the header. */
   readonly title: string;
-  readonly icon: Icon;
+  readonly icon: LucideIcon;
   readonly panel: () => Promise<() => ReactNode>;
 }
 

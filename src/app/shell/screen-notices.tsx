@@ -71,7 +71,7 @@ function Line({ role, text }: { readonly role: 'alert' | 'status'; readonly text
       <aside className="screen-notice" aria-label={role === 'alert' ? 'Address' : 'Storage'}>
         <p role={role}>{text}</p>
         <Button look="quiet icon" aria-label="Dismiss this message" onClick={() => setShown(false)}>
-          <X size={14} aria-hidden="true" />
+          <X size={14} />
         </Button>
       </aside>
     )

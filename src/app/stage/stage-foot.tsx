@@ -201,7 +201,7 @@ function BranchChip() {
   const other = branches.find(({ id }) => id === open.from) ?? branches.findLast(({ current }) => !current);
   return (
     <span className="chip">
-      <GitBranch size={14} aria-hidden="true" /> branch {open.id} of {branches.at(-1)?.id}
+      <GitBranch size={14} /> branch {open.id} of {branches.at(-1)?.id}
       {other !== undefined && (
         <LinkButton onClick={() => void standBeside(other.id)}>
           Side by side with branch {other.id}
@@ -226,7 +226,7 @@ function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
   if (viewer === undefined) {
     return (
       <LinkButton title="(k)" onClick={() => void setLocalView(chosen)}>
-        <Eye size={14} aria-hidden="true" /> What R{chosen} knows
+        <Eye size={14} /> What R{chosen} knows
       </LinkButton>
     );
   }

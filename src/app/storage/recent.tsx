@@ -64,7 +64,7 @@ export function RecentList({ before, onOpened }: RecentProps) {
               title="Delete"
               onClick={() => void sessions.remove(record.id).then(list)}
             >
-              <Trash2 size={14} aria-hidden="true" />
+              <Trash2 size={14} />
             </Button>
           </li>
         ))}

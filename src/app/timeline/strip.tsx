@@ -2,7 +2,7 @@
  * The diagram with its canvas, minimap, tooltip and tools. It is one tab stop, and the arrow keys move
  * through the messages.
  */
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { useLectureZoom } from '../store/hooks/use-lecture.ts';
@@ -39,7 +39,7 @@ export function Strip(props: StripProps) {
   const zoom = useLectureZoom();
   const filter = useUi((state) => state.filter);
   const input = useSceneInput(props, size, scrolled);
-  const go = useGoing(layer);
+  const go = useEffectEvent(useClickHandler(layer));
   useEffect(() => {
     if (main.current === null || mini.current === null || box.current === null) return;
     const canvases = { main: main.current, mini: mini.current };
@@ -49,7 +49,7 @@ export function Strip(props: StripProps) {
     const targets = {
       hover: (a: number, c: number) => showTip(tip.current, made, made.hit(a, c)),
       leave: () => showTip(tip.current, made, null),
-      click: (a: number, c: number) => go.current?.(made.hit(a, c), made.positionAt(a)),
+      click: (a: number, c: number) => go(made.hit(a, c), made.positionAt(a)),
       scroll: (by: number) => setScrolled((before) => Math.max(0, before + by)),
     };
     const endGestures = listenToGestures(box.current, made, () => input.current?.geometry ?? null, targets);
@@ -62,8 +62,7 @@ export function Strip(props: StripProps) {
       made.destroy();
       layer.current = null;
     };
-  }, [loop, clock, input, go]);
-  useEffect(() => loop.invalidate());
+  }, [loop, clock, input]);
   const words = useMemo(() => {
     const { replicas, clients, length } = props.info;
     return diagramWords({ lanes: replicas + clients, events: length, level, axis: props.axis, filter });
@@ -90,10 +89,9 @@ export function Strip(props: StripProps) {
 }
 
 /** Handles a click: it selects a message, selects a mark and moves there, or moves to an empty place. */
-function useGoing(layer: React.RefObject<DiagramLayer | null>) {
+function useClickHandler(layer: React.RefObject<DiagramLayer | null>) {
   const { move, select } = useActions();
-  const go = useRef<((hit: Hit | null, position: number) => void) | null>(null);
-  go.current = (hit, position) => {
+  return (hit: Hit | null, position: number): void => {
     const scene = layer.current?.current()?.scene;
     if (scene === undefined) return;
     if (hit?.kind === 'row') {
@@ -116,5 +114,4 @@ function useGoing(layer: React.RefObject<DiagramLayer | null>) {
       void move({ ...target, ...(isBack && target.kind === 'event' && { back: true }) });
     }
   };
-  return go;
 }

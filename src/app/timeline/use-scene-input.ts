@@ -8,7 +8,7 @@ import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { usePalette } from '../store/hooks/use-theme.ts';
 import { parseSlot } from '../store/state/filter.ts';
 import { shownUpTo } from '../store/state/teaching.ts';
-import { PALETTES, type Palette } from '../theme/tokens.ts';
+import type { Palette } from '../theme/tokens.ts';
 import { useMedia } from '../widgets/use-media.ts';
 import type { Size } from '../widgets/use-size.ts';
 import type { SceneInput } from './drawing/diagram-layer.ts';
@@ -41,7 +41,8 @@ export function useSceneInput(
   const selection = useUi((state) => state.selection);
   const found = useUi((state) => state.search?.found ?? NONE);
   const seen = useUi(({ lecture }) => shownUpTo(lecture, figure ? frame.cursor : info.length, frame.cursor));
-  const palette = useInkPalette();
+  const palette = usePalette();
+  const isForced = useMedia('(forced-colors: active)');
   const [data, version] = useDiagramData(info);
   const lanes = useMemo(() => createLanes(info.clients, info.replicas), [info.clients, info.replicas]);
   const arrowFilter = useArrowFilter(info, found);
@@ -73,7 +74,7 @@ export function useSceneInput(
           styles: info.protocol.messages,
           inputs: info.task?.values,
           values: frame,
-          palette,
+          palette: isForced ? FORCED : palette,
           cursor: frame.cursor,
           seen,
           focus,
@@ -142,15 +143,7 @@ function useAxis(
   );
 }
 
-/** The system's colours if they are forced; the light palette for print. */
-function useInkPalette(): Palette {
-  const palette = usePalette();
-  const forced = useMedia('(forced-colors: active)');
-  const printed = useMedia('print');
-  if (forced) return FORCED;
-  return printed ? PALETTES.light : palette;
-}
-
+/** The system's colours, for a reader who forces them. */
 const FORCED: Palette = {
   paper: 'Canvas',
   surface: 'Canvas',

@@ -22,7 +22,7 @@ type IconButtonProps = ButtonProps & { readonly icon: LucideIcon; readonly label
 export function IconButton({ icon: Icon, label, look, ...props }: IconButtonProps) {
   return (
     <Button look={look ? `${look} icon` : 'icon'} aria-label={label} {...props}>
-      <Icon size={16} aria-hidden="true" />
+      <Icon size={16} />
     </Button>
   );
 }

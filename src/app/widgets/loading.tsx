@@ -2,7 +2,7 @@
  * What is drawn while a screen loads: an empty ring with a dot that goes round. index.html has the same
  * figure for the time before the first script has run.
  */
-import { type CSSProperties, useState } from 'react';
+import { useState } from 'react';
 
 /** It fills the nearest positioned box. */
 export function Loading() {
@@ -12,8 +12,7 @@ export function Loading() {
     return before ? Number(before.dataset.since ?? 0) : performance.now();
   });
   const [elapsed] = useState(() => performance.now() - since);
-  // React's types know no custom properties.
-  const style = { '--elapsed': `${Math.round(elapsed)}ms` } as CSSProperties;
+  const style = { '--elapsed': `${Math.round(elapsed)}ms` };
   return (
     <div className="loading" role="progressbar" aria-label="Loading" data-since={since} style={style}>
       <svg width="120" height="120" viewBox="-60 -60 120 120" aria-hidden="true">

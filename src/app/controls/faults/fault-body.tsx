@@ -148,7 +148,7 @@ function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica
         <h2>{endpointName(replica)}</h2>
         <span className="hint">{describeRole(seat)}</span>
         <Popover.Close className="button quiet icon" aria-label="Close">
-          <X size={16} aria-hidden="true" />
+          <X size={16} />
         </Popover.Close>
       </div>
       {listConditions(frame, seat, info).map(({ kind, text }) => (

@@ -107,7 +107,7 @@ interface LinkButtonProps extends ComponentProps<'button'> {
 function LinkButton({ link, state, wide, ...button }: LinkButtonProps) {
   return (
     <button type="button" aria-label={linkLabel(link, state)} {...button}>
-      {state.cut ? <Scissors size={14} aria-hidden="true" /> : state.flying === 0 ? '·' : state.flying}
+      {state.cut ? <Scissors size={14} /> : state.flying === 0 ? '·' : state.flying}
       {state.own !== null && <span>{wide ? state.own.shown : '*'}</span>}
     </button>
   );

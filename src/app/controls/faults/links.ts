@@ -3,6 +3,7 @@
  * replica means sending all groups again.
  */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName, endpointNames, othersThan } from '../../format/names.ts';
@@ -72,10 +73,7 @@ export function groupNumbers(groups: PartitionGroups, replicas: number): number[
 
 /** The command for an edited partition; `heal` if all replicas are in one group. */
 export function partitionCommand(numbers: readonly number[]): Intervention {
-  const groups = new Map<number, ReplicaId[]>();
-  numbers.forEach((group, id) => {
-    groups.set(group, [...(groups.get(group) ?? []), id]);
-  });
+  const groups = groupBy(numbers.keys(), (id) => numbers[id]);
   return groups.size < 2 ? { do: 'heal' } : { do: 'partition', groups: sortGroups([...groups.values()]) };
 }
 

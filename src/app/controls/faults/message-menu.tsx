@@ -41,7 +41,7 @@ export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
       <header className="ctl-head">
         <h2>{text}</h2>
         <Popover.Close className="button quiet icon" aria-label="Close">
-          <X size={16} aria-hidden="true" />
+          <X size={16} />
         </Popover.Close>
       </header>
       <MessageActions message={id} />

@@ -60,7 +60,7 @@ function Settings() {
   const limit = `, f = ${shareOfVotes(faulty.limit, faulty) ?? faulty.limit}${isWeight ? ' by weight' : ''}`;
   const face = (
     <>
-      <SlidersHorizontal size={16} aria-hidden="true" />
+      <SlidersHorizontal size={16} />
       <span>
         <span className="hdr-wide">Settings: </span>n = {info.replicas}
         {info.cluster.byWork !== true && <span className="hdr-wide">{limit}</span>}
@@ -93,7 +93,7 @@ function CoverButtons() {
       aria-pressed={cover === id}
       onClick={() => coverStage(cover === id ? null : id)}
     >
-      <Icon size={16} aria-hidden="true" /> {title}
+      <Icon size={16} /> {title}
     </Button>
   ));
 }
@@ -103,7 +103,7 @@ function TransferButton() {
   const [open, setOpen] = useState(false);
   const face = (
     <>
-      <ArrowLeftRight size={16} aria-hidden="true" /> Transfer
+      <ArrowLeftRight size={16} /> Transfer
     </>
   );
   return (
@@ -170,7 +170,7 @@ function InputsButton({ task }: { readonly task: Task }) {
   const label = task.sender === null ? 'Inputs' : 'Input';
   const face = (
     <>
-      <ListChecks size={16} aria-hidden="true" /> {label}
+      <ListChecks size={16} /> {label}
     </>
   );
   return (
@@ -206,7 +206,7 @@ function InputsForm({ task, onRestarted }: { readonly task: Task; readonly onRes
         onPut={(id, name) => setInputs(inputs.with(id, values.indexOf(name)))}
       />
       <button type="submit" className="button primary">
-        <RotateCcw size={14} aria-hidden="true" /> Restart
+        <RotateCcw size={14} /> Restart
       </button>
       <NoticeFor control="parameters" />
     </form>
@@ -245,7 +245,7 @@ function ProtocolButton(props: ComponentProps<'button'>) {
   const { title, paper } = protocol;
   return (
     <Button aria-label={`Protocol: ${title}`} title={paper} {...props}>
-      <span>{title}</span> <ChevronDown size={16} aria-hidden="true" />
+      <span>{title}</span> <ChevronDown size={16} />
     </Button>
   );
 }
@@ -261,7 +261,7 @@ function ScenarioPicker() {
     <>
       <strong>{shortTitle(title, info?.protocol.title)}</strong>
       {info !== null && changed && <span className="hint hdr-wide">changed</span>}
-      <ChevronDown size={16} aria-hidden="true" />
+      <ChevronDown size={16} />
     </>
   );
   return (

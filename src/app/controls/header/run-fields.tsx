@@ -89,7 +89,7 @@ export function RunFields({ info, onRestarted }: RunFieldsProps) {
       ))}
       <OwnFields {...{ info, own, setOwn, typed, setTyped, problems }} />
       <button type="submit" className="button primary" title="Restart this scenario with these settings">
-        <RotateCcw size={14} aria-hidden="true" /> Restart
+        <RotateCcw size={14} /> Restart
       </button>
       <NoticeFor control="parameters" />
     </form>

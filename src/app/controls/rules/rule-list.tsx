@@ -26,7 +26,7 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
     <ul className="network-rules" aria-label="Standing rules">
       {rules?.map((rule) => (
         <li key={patternId(rule.pattern)}>
-          {rule.by === undefined ? <MailX aria-hidden="true" /> : <Hourglass aria-hidden="true" />}
+          {rule.by === undefined ? <MailX /> : <Hourglass />}
           {sentenceCase(ruleClause(rule, viewWord))}.
           {editable && (
             <Button

@@ -18,7 +18,7 @@ export function MoreMoves() {
       <div className="transport-more">
         <div className="transport-group">
           <MoveButton move={{ kind: 'step', back: true }} title="One event back (←)">
-            <ChevronLeft size={16} aria-hidden="true" /> Back one step
+            <ChevronLeft size={16} /> Back one step
           </MoveButton>
           <UndoButton of="redo" />
         </div>

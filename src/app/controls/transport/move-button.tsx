@@ -54,7 +54,7 @@ export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
       aria-disabled={act === null}
       onClick={() => act !== null && void actions[of]()}
     >
-      <Icon size={16} aria-hidden="true" /> {word}
+      <Icon size={16} /> {word}
     </Button>
   );
 }

@@ -25,14 +25,14 @@ export function Transport() {
       <NoticeFor control="act" />
       <div className="transport-moves">
         <MoveButton move={{ kind: 'start' }} look="large icon" title="To the start">
-          <SkipBack size={16} aria-hidden="true" />
+          <SkipBack size={16} />
           <span className="visually-hidden">To the start</span>
         </MoveButton>
         <MoveButton move={{ kind: 'round', back: true }} look="large" title="Back one delivery (Shift ←)">
-          <ChevronLeft size={16} aria-hidden="true" /> Back
+          <ChevronLeft size={16} /> Back
         </MoveButton>
         <MoveButton move={{ kind: 'round' }} look="large primary" title="All that is on its way (Shift →)">
-          Deliver <ChevronsRight size={16} aria-hidden="true" />
+          Deliver <ChevronsRight size={16} />
         </MoveButton>
         <MoveButton move={{ kind: 'step' }} look="large" title="One event (→)">
           Step
@@ -56,7 +56,7 @@ function PlayButton() {
   const [Icon, word] = playing ? [Pause, 'Pause'] : [Play, 'Play'];
   return (
     <Button look="large transport-play" title={`${word} (Space)`} onClick={playing ? pause : play}>
-      <Icon size={16} aria-hidden="true" /> {word}
+      <Icon size={16} /> {word}
     </Button>
   );
 }
@@ -66,7 +66,7 @@ function TimelineButton() {
   const { setPanel } = useActions();
   return (
     <Button look="quiet transport-timeline" aria-expanded={open} onClick={() => setPanel('timeline', !open)}>
-      Timeline <ChevronUp size={16} aria-hidden="true" />
+      Timeline <ChevronUp size={16} />
     </Button>
   );
 }
@@ -84,7 +84,7 @@ function LongMove() {
         {words}: {groupDigits(events)} events, {inMs(at)}
       </p>
       <Button title="Stop (Esc)" onClick={stopSearch}>
-        <X size={16} aria-hidden="true" /> Stop
+        <X size={16} /> Stop
       </Button>
     </div>
   );

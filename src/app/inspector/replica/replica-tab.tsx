@@ -191,7 +191,7 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
       <div className="insp-title flex-line">
         <h2>
           {endpointName(replica.id)}
-          {leads && <Crown size={16} aria-hidden="true" />}
+          {leads && <Crown size={16} />}
         </h2>
         <span className="hint">{describeRole(replica)}</span>
         <Button aria-haspopup="dialog" onClick={(click) => openFaultMenu(replica.id, click.currentTarget)}>
@@ -211,7 +211,7 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
           const Icon = icons[kind];
           return (
             <li key={kind}>
-              <Icon size={16} aria-hidden="true" /> {text}
+              <Icon size={16} /> {text}
             </li>
           );
         })}

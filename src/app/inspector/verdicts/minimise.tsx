@@ -129,9 +129,7 @@ function LinkRow({ result }: { readonly result: Minimised }) {
         value={link}
         onFocus={(focus) => focus.target.select()}
       />
-      <Button onClick={() => void copy()}>
-        {copied === 'yes' ? <Check size={14} aria-hidden="true" /> : null} Copy link
-      </Button>
+      <Button onClick={() => void copy()}>{copied === 'yes' ? <Check size={14} /> : null} Copy link</Button>
       <p className="hint" role="status">
         {copied === 'yes' && 'Copied.'}
         {copied === 'refused' && COPY_REFUSED}

@@ -26,43 +26,25 @@ import {
 
 /** Measures text with the browser's fonts; null outside a browser. */
 const RULER = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
-
-/** The canvas's styles, which `save` keeps besides transform, dashes and clip. */
-const STYLE = {
-  fillStyle: '#000000' as Paint,
-  strokeStyle: '#000000' as Paint,
-  lineWidth: 1,
-  lineCap: 'butt',
-  lineJoin: 'miter',
-  font: '10px sans-serif',
-  textAlign: 'start',
-  textBaseline: 'alphabetic',
-  globalAlpha: 1,
-};
+/** What a canvas starts with, until a scene sets its font. */
+const INITIAL_FONT = '10px sans-serif';
 
 type Paint = string | TilePattern;
 
-interface SavedState {
-  readonly style: typeof STYLE;
-  readonly matrix: Matrix;
-  readonly dashes: readonly number[];
-  readonly clip: string | null;
-}
-
 /** `prefix` goes before the ids of clips and patterns, because ids must be unique in a document. */
 export class SvgPen {
-  fillStyle = STYLE.fillStyle;
-  strokeStyle = STYLE.strokeStyle;
-  lineWidth = STYLE.lineWidth;
-  lineCap = STYLE.lineCap;
-  lineJoin = STYLE.lineJoin;
-  font = STYLE.font;
-  textAlign = STYLE.textAlign;
-  textBaseline = STYLE.textBaseline;
-  globalAlpha = STYLE.globalAlpha;
+  fillStyle: Paint = '#000000';
+  strokeStyle: Paint = '#000000';
+  lineWidth = 1;
+  lineCap = 'butt';
+  lineJoin = 'miter';
+  font = INITIAL_FONT;
+  textAlign = 'start';
+  textBaseline = 'alphabetic';
+  globalAlpha = 1;
   private readonly prefix: string;
   private path = pathRound(DECIMALS);
-  private readonly stack: SavedState[] = [];
+  private readonly stack: object[] = [];
   private readonly defs: string[] = [];
   private readonly parts: string[] = [];
   private matrix: Matrix = IDENTITY;
@@ -79,22 +61,14 @@ export class SvgPen {
     return `${defs}${this.parts.join('\n')}`;
   }
 
+  /** Saves styles, transform, dashes and clip. The copy shares the lists, so what is drawn stays. */
   save(): void {
-    const { matrix, dashes, clipId } = this;
-    const { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, font } = this;
-    const { textAlign, textBaseline, globalAlpha } = this;
-    const lines = { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin };
-    const style = { ...lines, font, textAlign, textBaseline, globalAlpha };
-    this.stack.push({ style, matrix, dashes, clip: clipId });
+    this.stack.push({ ...this });
   }
 
+  /** As on a canvas, the current path stays. */
   restore(): void {
-    const kept = this.stack.pop();
-    if (kept === undefined) return;
-    Object.assign(this, kept.style);
-    this.matrix = kept.matrix;
-    this.dashes = kept.dashes;
-    this.clipId = kept.clip;
+    Object.assign(this, this.stack.pop(), { path: this.path });
   }
 
   setTransform(...matrix: Matrix): void {

@@ -3,7 +3,7 @@
  * stands out. While no slot has two values, the board stands in its place.
  */
 
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
@@ -31,10 +31,8 @@ export function Votes({ namesLiars = false }: VotesProps): ReactNode {
   const { viewer } = frame;
   const title =
     viewer === undefined ? `Signed votes for slot ${slot}` : `Votes that ${endpointName(viewer)} holds`;
-  // React's type of a style has no custom properties.
-  const style = { '--rows': frame.replicas.length } as CSSProperties;
   return (
-    <div className="rival-votes flex-fill" style={style}>
+    <div className="rival-votes flex-fill" style={{ '--rows': frame.replicas.length }}>
       <table>
         <thead>
           <tr>

@@ -1,6 +1,5 @@
 /** An attack on a user's protocol, step by step: the picture, and beside it the line that takes the step. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { useMemo } from 'react';
 import type { CustomAttack as Attack } from '../../../explore/custom/text/news.ts';
 import { customWords } from '../../../explore/custom/text/words.ts';
 import { explanationWords } from '../../../explore/explain/text/explanation.ts';
@@ -18,7 +17,7 @@ interface Props {
 
 export function CustomAttack({ attack }: Props) {
   const { told, fatal, event, session } = attack;
-  const source = useMemo(() => ({ kind: 'json', value: session }) as const, [session]);
+  const source = { kind: 'json', value: session } as const;
   const isOpen = usePlayed({ source, at: (fatal?.event ?? event) + 1 });
   return (
     <main className="own" aria-busy={!isOpen}>
@@ -97,10 +96,10 @@ function Stepper({ attack: { told, fatal, event } }: Props) {
   return (
     <div className="own-buttons flex-wrap" role="toolbar" aria-label="Playback" data-in-view>
       <button {...to(stops.findLast((stop) => stop < cursor))}>
-        <ChevronLeft size={16} aria-hidden="true" /> Back
+        <ChevronLeft size={16} /> Back
       </button>
       <button {...to(stops.find((stop) => stop > cursor))} className="button large primary">
-        Next <ChevronRight size={16} aria-hidden="true" />
+        Next <ChevronRight size={16} />
       </button>
       <button {...to(stops[0])} className="button large own-first">
         First step

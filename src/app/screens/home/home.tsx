@@ -73,7 +73,7 @@ function LiveRun() {
       <figcaption>
         A real run of {protocol}, in your browser
         <Button look="quiet" onClick={playing ? actions.pause : play}>
-          <Icon size={14} aria-hidden="true" /> {playing ? 'Pause' : 'Play'}
+          <Icon size={14} /> {playing ? 'Pause' : 'Play'}
         </Button>
       </figcaption>
     </>

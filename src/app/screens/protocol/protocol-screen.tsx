@@ -2,7 +2,7 @@
  * The page of a protocol, which a course links to: a live run with its board, and below it the protocol in
  * words. Each run and each part has an address.
  */
-import { useId, useMemo } from 'react';
+import { useId } from 'react';
 import type { About } from '../../../protocols/about.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { byKind, shortTitle } from '../../controls/header/sections.ts';
@@ -33,7 +33,6 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
   const chosen = (runs.find(({ id }) => id === place.run) ?? runs[0])?.id;
   const isUnknown = chosen !== undefined && place.run !== undefined && place.run !== chosen;
   useUnread(useHash(), isUnknown);
-  const source = useMemo(() => chosen && ({ kind: 'catalogue', id: chosen } as const), [chosen]);
   return (
     <main className="protocol" aria-busy={!isOpen}>
       <div className="protocol-first flex-column" id="run" tabIndex={-1}>
@@ -49,7 +48,11 @@ function ProtocolPage({ place, about }: { readonly place: ProtocolPlace; readonl
             {about.title} has no run “{place.run?.slice(0, 40)}”, so this is its first one.
           </p>
         )}
-        {source ? <Player source={source} autoplay={place.part === undefined} /> : <Loading />}
+        {chosen ? (
+          <Player source={{ kind: 'catalogue', id: chosen }} autoplay={place.part === undefined} />
+        ) : (
+          <Loading />
+        )}
       </div>
       {isOpen && <Reading place={place} about={about} runs={runs} />}
     </main>

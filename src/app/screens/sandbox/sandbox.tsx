@@ -3,7 +3,7 @@
  * the timeline open on request. Most components load after the picture is first drawn.
  */
 
-import { type CSSProperties, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { replayCaughtLiars } from '../../../course/path/ui/caught-liars.ts';
 import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
@@ -75,8 +75,7 @@ function Laboratory() {
     (state) => state.info?.notes.some((note) => note.cursor === selectCursor(state)) ?? false,
   );
   useTitle(title);
-  // React's types know no custom properties.
-  const style = { '--side': `${sizes.side}px`, '--timeline': `${sizes.timeline}px` } as CSSProperties;
+  const style = { '--side': `${sizes.side}px`, '--timeline': `${sizes.timeline}px` };
   return (
     <main className="sandbox flex-column" style={style}>
       <h1 className="visually-hidden">Sandbox</h1>

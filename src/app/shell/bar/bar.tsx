@@ -63,7 +63,7 @@ function SearchButton() {
   return (
     <>
       <Button look="top-search" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        <SearchIcon size={14} aria-hidden="true" /> Search{' '}
+        <SearchIcon size={14} /> Search{' '}
         <span className="top-key" aria-hidden="true">
           /
         </span>
@@ -97,7 +97,7 @@ function MenuButton({ pages }: { readonly pages: Pages }) {
         aria-expanded={isShown}
         onClick={isShown ? close : () => setOpen(true)}
       >
-        <Ellipsis size={16} aria-hidden="true" /> Menu
+        <Ellipsis size={16} /> Menu
       </Button>
       <FilePicker ref={picker} pages={pages} />
       {isShown && (

@@ -121,7 +121,7 @@ function List({ show, onOpenFile, onClose }: ListProps) {
     <>
       {items.map(({ title, Icon, act }) => (
         <Button key={title} look="quiet" onClick={act}>
-          <Icon size={16} aria-hidden="true" /> {title}
+          <Icon size={16} /> {title}
         </Button>
       ))}
       <Themes />

@@ -56,10 +56,10 @@ function ShareLink() {
           onFocus={(focus) => focus.target.select()}
         />
         <Button look="primary" disabled={!link} onClick={() => void copy(link ?? '', 'link')}>
-          {copied === 'link' ? <Check size={14} aria-hidden="true" /> : null} Copy
+          {copied === 'link' ? <Check size={14} /> : null} Copy
         </Button>
         <Button disabled={!link} onClick={() => void copy(markdown(), 'markdown')}>
-          {copied === 'markdown' ? <Check size={14} aria-hidden="true" /> : null} Copy as Markdown
+          {copied === 'markdown' ? <Check size={14} /> : null} Copy as Markdown
         </Button>
       </div>
       <p className="hint" role="status">

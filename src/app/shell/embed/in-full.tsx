@@ -25,7 +25,7 @@ export function InFull() {
   return (
     <aside aria-label="Quorumscope">
       <a className="button embed-full" href={link} target="_blank" rel="noreferrer" title="Open in full">
-        <span>Open in full</span> <ExternalLink size={14} aria-hidden="true" />
+        <span>Open in full</span> <ExternalLink size={14} />
       </a>
       {refused !== null && <Address link={refused} onClose={() => setRefused(null)} />}
     </aside>

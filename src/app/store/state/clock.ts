@@ -1,7 +1,9 @@
 /**
- * The simulated time on display. It is not in the store, because it changes in every animation frame and
- * React draws nothing that depends on it.
+ * The simulated time on display. It is not in the page's store, because it changes in every animation frame
+ * and React draws nothing that depends on it.
  */
+
+import { createStore } from 'zustand/vanilla';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 
 export interface Clock {
@@ -11,18 +13,6 @@ export interface Clock {
 }
 
 export function createClock(): Clock {
-  let time: TimeUs = 0;
-  const listeners = new Set<() => void>();
-  return {
-    time: () => time,
-    set(next) {
-      if (next === time) return;
-      time = next;
-      for (const listener of listeners) listener();
-    },
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-  };
+  const { getState, setState, subscribe } = createStore<TimeUs>(() => 0);
+  return { time: getState, set: setState, subscribe };
 }

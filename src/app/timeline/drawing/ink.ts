@@ -2,6 +2,8 @@
  * A pen whose coordinates are along and across the axis, so that the same drawing code serves a horizontal
  * and a vertical diagram. Text is never rotated.
  */
+
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { Shape } from '../../../core/kernel/present.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Pen } from '../../widgets/canvas/sprites.ts';
@@ -54,14 +56,9 @@ export function createInk(pen: Pen, turned: boolean): Ink {
 
 /** Width of a text in {@link FONT}, which the pen must have set. Cached, because every frame asks again. */
 export function measureWidth(pen: Pen, words: string): number {
-  const known = widths.get(pen) ?? new Map<string, number>();
-  widths.set(pen, known);
-  const found = known.get(words);
-  if (found !== undefined) return found;
+  const known = getOrInsert(widths, pen, () => new Map());
   if (known.size > MAX_WIDTHS) known.clear();
-  const { width } = pen.measureText(words);
-  known.set(words, width);
-  return width;
+  return getOrInsert(known, words, () => pen.measureText(words).width);
 }
 
 /** Breaks a text after each hyphen, "pre-prepared", for the narrow lanes of a vertical diagram. */

@@ -57,7 +57,7 @@ function BranchRow({ branch, alone }: { readonly branch: Branch; readonly alone:
       {!current && !alone && (
         <div className="branch-acts flex-wrap">
           <Button aria-pressed={beside} onClick={() => void standBeside(beside ? null : id)}>
-            <Columns2 size={16} aria-hidden="true" /> Side by side
+            <Columns2 size={16} /> Side by side
             <span className="visually-hidden"> with branch {id}</span>
           </Button>
           <Button onClick={() => void switchBranch(id)}>

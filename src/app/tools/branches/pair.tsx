@@ -47,7 +47,7 @@ export function PairHead() {
           onClick={() => void walkDifference(true)}
         />
         <Button title="Next difference (n)" onClick={() => void walkDifference(false)}>
-          Next difference <ChevronRight size={16} aria-hidden="true" />
+          Next difference <ChevronRight size={16} />
         </Button>
       </span>
       <div className="pair-sentence">

@@ -123,7 +123,7 @@ function Found({ search, info }: { readonly search: EventSearch; readonly info: 
           onClick={() => void walkFound(true)}
         />
         <Button title="The next one (n)" disabled={found.length === 0} onClick={() => void walkFound(false)}>
-          Next <ChevronRight size={16} aria-hidden="true" />
+          Next <ChevronRight size={16} />
         </Button>
       </span>
       <p role="status">{countWords(found.length, at, length)}</p>

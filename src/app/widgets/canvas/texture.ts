@@ -2,6 +2,8 @@
  * Textures that tell the values of a slot apart: the first is solid, the second has stripes, all others dots.
  * Patterns are created once per colour and theme.
  */
+
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { Palette, ValueColour } from '../../theme/tokens.ts';
 
 export type Texture = 'solid' | 'stripes' | 'dots';
@@ -20,11 +22,9 @@ export function fillStyleFor(
 ): string | CanvasPattern {
   const texture = textureForRank(rank);
   if (texture === 'solid') return palette[colour];
-  const known = patterns.get(palette) ?? new Map<string, CanvasPattern | null>();
-  patterns.set(palette, known);
-  const key = `${colour}/${texture}`;
-  if (!known.has(key)) known.set(key, createPattern(pen, palette[colour], palette.paper, texture));
-  return known.get(key) ?? palette[colour];
+  const known = getOrInsert(patterns, palette, () => new Map());
+  const create = () => createPattern(pen, palette[colour], palette.paper, texture);
+  return getOrInsert(known, `${colour}/${texture}`, create) ?? palette[colour];
 }
 
 const TILE = 4;

@@ -3,6 +3,7 @@
  * directions pass each other. A client's path bends around the replicas in its way.
  */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import { type Curve, linkCurve, type Point, pointAt } from './curve.ts';
 import { endpointPosition, type Layout } from './geometry.ts';
 
@@ -15,13 +16,9 @@ const BOWS = Array.from({ length: 21 }, (_, index) => (index % 2 === 0 ? 1 : -1)
 const SAMPLES = Array.from({ length: 25 }, (_, index) => index / 24);
 
 export function curveForLink(layout: Layout, from: Endpoint, to: Endpoint): Curve {
-  const known = curves.get(layout) ?? new Map<string, Curve>();
-  curves.set(layout, known);
-  const key = `${from}>${to}`;
+  const known = getOrInsert(curves, layout, () => new Map());
   const isLink = typeof from === 'number' && typeof to === 'number';
-  const found = known.get(key) ?? (isLink ? computeLane : clientCurve)(layout, from, to);
-  known.set(key, found);
-  return found;
+  return getOrInsert(known, `${from}>${to}`, () => (isLink ? computeLane : clientCurve)(layout, from, to));
 }
 
 /** Cached, because every animation frame needs the same curves. */

@@ -35,7 +35,7 @@ export function Head({ game }: { readonly game: GameView }) {
         </span>
       </div>
       <output aria-label="Judgement" data-outcome={outcome}>
-        {outcome === 'solved' && <Trophy className="challenge-trophy" size="1.8em" aria-hidden="true" />}
+        {outcome === 'solved' && <Trophy className="challenge-trophy" size="1.8em" />}
         {outcome !== null && (
           <span>
             <strong>{heading}</strong> {says ?? rest}

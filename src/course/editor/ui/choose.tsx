@@ -38,7 +38,7 @@ export function Choose({ label, look = '', choices }: ChooseProps) {
   };
   const face = (
     <>
-      {label} <ChevronDown size={14} aria-hidden="true" />
+      {label} <ChevronDown size={14} />
     </>
   );
   return (

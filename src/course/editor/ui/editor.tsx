@@ -237,7 +237,7 @@ function Findings({ review, onGo, onMend }: FindingsProps) {
       {review === null && <p>The file is being played.</p>}
       {review?.findings.length === 0 && (
         <p>
-          <Check size={18} aria-hidden="true" /> {review.says}
+          <Check size={18} /> {review.says}
         </p>
       )}
       {shown.map((finding) => {

@@ -49,10 +49,10 @@ export function HandOut({ text, hasMistake }: HandOutProps) {
         </>
       )}
       <Button onClick={() => download(name, text, 'text/plain')}>
-        <Download size={16} aria-hidden="true" /> Save the file
+        <Download size={16} /> Save the file
       </Button>
       <Button look="primary" onClick={() => void copy()} data-in-view>
-        <Link size={16} aria-hidden="true" /> Copy the students’ link
+        <Link size={16} /> Copy the students’ link
       </Button>
     </div>
   );

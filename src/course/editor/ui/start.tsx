@@ -79,7 +79,7 @@ function Drafts() {
                 aria-label={`Delete ${parseTitle(text)}`}
                 onClick={() => remove(id, parseTitle(text))}
               >
-                <Trash2 size={16} aria-hidden="true" /> Delete
+                <Trash2 size={16} /> Delete
               </Button>
             </li>
           ))}

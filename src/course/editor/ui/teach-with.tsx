@@ -30,7 +30,7 @@ export function CreateDraftMenu() {
   };
   const face = (
     <>
-      <GraduationCap className="hdr-alone" size={16} aria-hidden="true" />
+      <GraduationCap className="hdr-alone" size={16} />
       <span className="hdr-wide">Teach with it</span>
     </>
   );

@@ -78,7 +78,7 @@ function Outcome({ names, trials, isRunning, problem }: Progress) {
       ))}
       {!isRunning && (
         <p>
-          {isWhole && warnings.length === 0 && <Check size={18} aria-hidden="true" />}
+          {isWhole && warnings.length === 0 && <Check size={18} />}
           <span>
             {!isWhole &&
               `Stopped after ${groupDigits(trials.length)} of ${groupDigits(names.length)} seeds. `}

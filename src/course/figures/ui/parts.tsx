@@ -64,7 +64,7 @@ export function Outcome({ part, holds, reason, children }: OutcomeProps) {
     <div className="fig-outcome" data-outcome={part} data-holds={holds} {...useParts()(part)}>
       <p role="status">
         <strong>
-          <Icon size="1em" strokeWidth={3} aria-hidden="true" /> {word}
+          <Icon size="1em" strokeWidth={3} /> {word}
         </strong>{' '}
         <span>{reason}</span>
       </p>

@@ -1,5 +1,5 @@
 /** Plays the run behind a setting in a dialog. It has an engine of its own, so a lesson keeps its run. */
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { Player } from '../../../app/player/player.tsx';
 import { PageContext, usePage } from '../../../app/store/hooks/use-store.ts';
 import { CloseButton } from '../../../app/widgets/close-button.tsx';
@@ -13,7 +13,6 @@ interface WatchProps {
 export function Watch({ scenario, onClose }: WatchProps) {
   const page = usePage();
   const dialog = useRef<HTMLDialogElement>(null);
-  const source = useMemo(() => ({ kind: 'json', value: scenario }) as const, [scenario]);
   useEffect(() => dialog.current?.showModal(), []);
   return (
     <dialog className="fig-watch" aria-label={scenario.title} ref={dialog} onClose={onClose}>
@@ -22,7 +21,7 @@ export function Watch({ scenario, onClose }: WatchProps) {
         <CloseButton label="Back to the figure" onClose={() => dialog.current?.close()} />
       </header>
       <PageContext.Provider value={page.dialog ?? page}>
-        <Player source={source} autoplay />
+        <Player source={{ kind: 'json', value: scenario }} autoplay />
       </PageContext.Provider>
     </dialog>
   );

@@ -37,7 +37,7 @@ export function LessonFrame({ place, caption, back, tool, ...rest }: LessonFrame
       {tool}
       <FocusStatus />
       <Button look="quiet course-present" title={label} onClick={toggle}>
-        <Icon size={16} aria-hidden="true" /> {label}
+        <Icon size={16} /> {label}
       </Button>
     </div>
   );

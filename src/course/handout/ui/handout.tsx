@@ -45,7 +45,7 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
         <a href={lesson}>Open the lesson</a>
         <p role="status">{steps === null && 'The figures are being drawn.'}</p>
         <Button look="large primary" disabled={!steps} onClick={() => print()}>
-          <Printer size={16} aria-hidden="true" /> Print, or save as PDF
+          <Printer size={16} /> Print, or save as PDF
         </Button>
       </div>
       <article className="handout-sheet" style={PRINT_COLOURS}>

@@ -12,7 +12,7 @@ import {
   type LucideIcon,
   X,
 } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { NoticeArea } from '../../../app/controls/header/notice.tsx';
 import { inMs } from '../../../app/format/names.ts';
 import { routes } from '../../../app/routes/routes.ts';
@@ -47,8 +47,7 @@ export function LectureHall({ lecture, children }: HallProps) {
   const ending = useEnding();
   const sentence = useUi((state) => sentenceAt(state, ending));
   const cues = useCuesFromNotes(sentence);
-  // React's types know no custom properties.
-  const zoom = { '--lecture-zoom': useLectureZoom() } as CSSProperties;
+  const zoom = { '--lecture-zoom': useLectureZoom() };
   return (
     <main className="lecture" style={zoom}>
       <section className="lecture-sentence" aria-label="Lecture">
@@ -115,11 +114,11 @@ function LectureBar({ lecture, presenter }: LectureBarProps) {
           onPress={() => void move({ kind: 'round', back: true })}
         />
         <Button look="primary" title="Deliver (Shift →)" onClick={() => void move({ kind: 'round' })}>
-          Deliver <ChevronsRight size={24} aria-hidden="true" />
+          Deliver <ChevronsRight size={24} />
         </Button>
       </span>
       <Button title="Reveal what happened (r)" onClick={() => toggleReveal(page)}>
-        <RevealIcon size={24} aria-hidden="true" /> {lecture.revealed ? 'Cover' : 'Reveal'}
+        <RevealIcon size={24} /> {lecture.revealed ? 'Cover' : 'Reveal'}
       </Button>
       <Button
         title={lecture.diagram ? 'Show the picture (d)' : 'Show the diagram (d)'}
@@ -131,7 +130,7 @@ function LectureBar({ lecture, presenter }: LectureBarProps) {
       <span className="lecture-time">{inMs(at)}</span>
       {presenter}
       <Button look="quiet" title="Leave the lecture (l)" onClick={() => endLecture(page)}>
-        <X size={24} aria-hidden="true" />
+        <X size={24} />
         <span className="visually-hidden">Leave the lecture</span>
       </Button>
     </section>
@@ -211,7 +210,7 @@ interface ArrowProps {
 function Arrow({ act, press, icon: Icon, off = false, onPress }: ArrowProps) {
   return (
     <Button title={press === undefined ? act : `${act} (${press})`} disabled={off} onClick={onPress}>
-      <Icon size={24} aria-hidden="true" />
+      <Icon size={24} />
       <span className="visually-hidden">{act}</span>
     </Button>
   );

@@ -11,7 +11,7 @@ export function NoteStrip() {
   if (text === null) return null;
   return (
     <aside className="note-strip" aria-label="Note">
-      <MessageCircleQuestionMark size={20} aria-hidden="true" />
+      <MessageCircleQuestionMark size={20} />
       <p>{text}</p>
     </aside>
   );

@@ -58,7 +58,7 @@ export function NotesTab() {
         ))}
       </ol>
       <Button look="notes-lecture" title="The picture alone, enlarged (l)" onClick={() => beginLecture(page)}>
-        <Presentation size={16} aria-hidden="true" /> Give a lecture
+        <Presentation size={16} /> Give a lecture
       </Button>
     </section>
   );
@@ -99,7 +99,7 @@ function NoteItem({ note, isHere, onEdit, onDelete }: NoteItemProps) {
       </button>
       <span className="note-tools">
         <Button look="quiet icon" aria-label={`Change the note at ${place}`} title="Change" onClick={onEdit}>
-          <Pencil size={14} aria-hidden="true" />
+          <Pencil size={14} />
         </Button>
         <Button
           look="quiet icon"
@@ -107,7 +107,7 @@ function NoteItem({ note, isHere, onEdit, onDelete }: NoteItemProps) {
           title="Delete"
           onClick={onDelete}
         >
-          <Trash2 size={14} aria-hidden="true" />
+          <Trash2 size={14} />
         </Button>
       </span>
     </li>

@@ -40,7 +40,7 @@ export function Presenter({ cues }: { readonly cues: Cues }) {
   return (
     <>
       <Button look="quiet course-present" title="Speaker’s window" onClick={open}>
-        <NotebookText size={16} aria-hidden="true" /> <span>Speaker’s window</span>
+        <NotebookText size={16} /> <span>Speaker’s window</span>
       </Button>
       {blockedHash === at.hash && (
         <p className="presenter-blocked" role="alert">

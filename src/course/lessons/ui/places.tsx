@@ -39,7 +39,7 @@ export function Places({ answers, chosen, onChoose, cursor, fallback }: PlacesPr
   if (boxes === null) return fallback;
   return (
     <p className="places-hint">
-      <MousePointerClick size="1.3em" aria-hidden="true" />
+      <MousePointerClick size="1.3em" />
       {chosen === null ? 'Choose one of the framed places in the picture.' : `Your answer: ${chosen.text}`}
       {answers.map((answer, at) => (
         <button

@@ -1,5 +1,4 @@
 /** The page at `#/attack`: the search starts by itself, and what it finds plays here. */
-import { useMemo } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
@@ -77,9 +76,15 @@ function Search({ form }: { readonly form: AttackForm }) {
 const PLAYED_EVENTS = 400;
 
 function Played({ attack: { session, event } }: { readonly attack: Attack }) {
-  const source = useMemo(() => ({ kind: 'json', value: session }) as const, [session]);
   const plays = !useReducedMotion() && event < PLAYED_EVENTS;
-  return <Player source={source} at={plays ? undefined : event + 1} from={0} autoplay={plays} />;
+  return (
+    <Player
+      source={{ kind: 'json', value: session }}
+      at={plays ? undefined : event + 1}
+      from={0}
+      autoplay={plays}
+    />
+  );
 }
 
 type Choices = readonly { readonly id: string; readonly title: string }[];

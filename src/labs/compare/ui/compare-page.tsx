@@ -1,5 +1,5 @@
 /** The page at `#/compare`: one script under several protocols, with one clock for all runs. */
-import { useId, useMemo } from 'react';
+import { useId } from 'react';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabPage } from '../../../app/lab/lab-page.tsx';
 import { Player } from '../../../app/player/player.tsx';
@@ -73,13 +73,12 @@ interface OpenedProps {
 }
 
 function Opened({ run, at, back }: OpenedProps) {
-  const source = useMemo(() => ({ kind: 'json', value: run.session }) as const, [run]);
   return (
     <>
       <p className="compare-back">
         <b>{run.protocol.title}</b> <a href={back}>{compareWords.back}</a>
       </p>
-      <Player source={source} at={at} from={run.measures.messages.cursor} />
+      <Player source={{ kind: 'json', value: run.session }} at={at} from={run.measures.messages.cursor} />
     </>
   );
 }

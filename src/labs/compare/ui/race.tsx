@@ -1,7 +1,7 @@
 /** The runs below each other under one clock: each with its ring, its numbers and its phases. */
 import { scaleLinear } from 'd3';
 import { Pause, Play } from 'lucide-react';
-import { type CSSProperties, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
 import { useReducedMotion } from '../../../app/store/hooks/use-theme.ts';
 import { Button } from '../../../app/widgets/button.tsx';
@@ -83,7 +83,7 @@ export function Race({ results, protocols, isBusy }: RaceProps) {
       ))}
       <div className="compare-clock">
         <Button look="primary" onClick={toggle}>
-          <Icon size={14} aria-hidden="true" /> {isPlaying ? 'Pause' : 'Play'}
+          <Icon size={14} /> {isPlaying ? 'Pause' : 'Play'}
         </Button>
         <Axis end={end} at={at} goTo={goTo} />
       </div>
@@ -107,7 +107,7 @@ function Track({ result, at, end, most }: TrackProps) {
   return (
     <>
       <Ring run={result} replay={replay} at={at} />
-      <div className="compare-track" style={{ '--at': at / end } as CSSProperties}>
+      <div className="compare-track" style={{ '--at': at / end }}>
         <Lane run={result} replay={replay} end={end} most={most} />
         {trouble === null ? passed && <p className="compare-passed">{passed}</p> : <p>{trouble}</p>}
       </div>

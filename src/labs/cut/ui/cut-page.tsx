@@ -1,7 +1,6 @@
 /**
  * The page at `#/cut`: one cut under several protocols. The chosen one plays, and the others stand beside it.
  */
-import { useMemo } from 'react';
 import { endpointName } from '../../../app/format/names.ts';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabPage } from '../../../app/lab/lab-page.tsx';
@@ -75,9 +74,8 @@ export function CutPage() {
 }
 
 function Played({ run, at }: { readonly run: CutRun; readonly at: number }) {
-  const source = useMemo(() => ({ kind: 'json', value: run.session }) as const, [run]);
   return (
-    <Player source={source} at={at} from={0} speed={2}>
+    <Player source={{ kind: 'json', value: run.session }} at={at} from={0} speed={2}>
       <Picture />
       <PlayedLanes run={run} />
     </Player>

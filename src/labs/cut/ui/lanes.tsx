@@ -1,5 +1,5 @@
 /** What the client on each side of the cut was told, along the time of a run. */
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useActions, useUi } from '../../../app/store/hooks/use-store.ts';
 import { LinkButton } from '../../../app/widgets/button.tsx';
 import { payees } from '../model/cut.ts';
@@ -39,10 +39,8 @@ export interface LanesProps {
 }
 
 export function Lanes({ run: { payments, mended }, end, onGo, children }: LanesProps) {
-  // React's types know no custom properties.
-  const axis = { '--mended': `${(100 * mended.at) / end}%` } as CSSProperties;
   return (
-    <div className="cut-lanes" style={axis}>
+    <div className="cut-lanes" style={{ '--mended': `${(100 * mended.at) / end}%` }}>
       {payments.map((payment, client) => (
         <div key={payees[client]} className="cut-lane">
           <span>{cutWords.lane(client, payees[client] ?? 0)}</span>

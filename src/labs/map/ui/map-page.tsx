@@ -1,6 +1,6 @@
 /** The page at `#/map`: replicas in cities, and what the distances between them cost. */
 
-import { useMemo, useSyncExternalStore } from 'react';
+import { useSyncExternalStore } from 'react';
 import { PictureCard, useOpenCard } from '../../../app/card/open-card.ts';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Fold, LabPage } from '../../../app/lab/lab-page.tsx';
@@ -13,7 +13,6 @@ import { Alert } from '../../../app/widgets/alert.tsx';
 import { Button } from '../../../app/widgets/button.tsx';
 import { insideCityMs, usualStretch } from '../../../core/scenario/places/distance.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import type { SessionSource } from '../../../session/run/sources.ts';
 import { offeredCuts, type Placement, presets } from '../model/placement.ts';
 import { type MapRun, replicaProgress, stepsDone } from '../model/run.ts';
 import { mapWords, momentWords } from '../text/map.ts';
@@ -152,7 +151,7 @@ interface MapPlayerProps {
 
 /** The payment plays on the map. A sentence follows the message that the answer has to wait for. */
 function MapPlayer({ placement, run }: MapPlayerProps) {
-  const source = useMemo((): SessionSource => ({ kind: 'json', value: run.session }), [run]);
+  const source = { kind: 'json', value: run.session } as const;
   const isOpen = usePlayed({ source, at: run.cursor, autoplay: true, speed: playbackSpeed(run) });
   const frame = useUi((state) => (isOpen ? state.frame : null));
   const done = stepsDone(run, frame?.at ?? -1);

@@ -34,7 +34,7 @@ export function Cuts({ placement }: Props) {
           aria-pressed={hasCut(placement, cut)}
           onClick={() => showPlacement(toggleCut(placement, cut))}
         >
-          <Scissors size={14} aria-hidden="true" /> {name}
+          <Scissors size={14} /> {name}
         </Button>
       ))}
     </div>

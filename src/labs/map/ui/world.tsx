@@ -42,7 +42,7 @@ export function World(props: WorldProps) {
       {geometry !== null && <Layers {...props} geometry={geometry} />}
       {canZoom && (
         <Button look="map-zoom" onClick={() => setWantsWorld(!wantsWorld)}>
-          <Icon size={14} aria-hidden="true" /> {wantsWorld ? mapWords.zoomIn : mapWords.zoomOut}
+          <Icon size={14} /> {wantsWorld ? mapWords.zoomIn : mapWords.zoomOut}
         </Button>
       )}
     </section>

@@ -41,7 +41,6 @@ export function MiningPage() {
   );
   const shown = race ?? firstToShow(answers);
   const session = answers[shown - 1]?.session;
-  const source = useMemo(() => ({ kind: 'json', value: session }) as const, [session]);
   const enough = useMemo(() => enoughBlocks(attacker / 100), [attacker]);
   // On a phone the picture needs the room.
   const isPhone = useMedia('(max-width: 760px)');
@@ -71,7 +70,7 @@ export function MiningPage() {
       {session === undefined ? (
         problem === null && <p className="panel-wait">{words.running}</p>
       ) : (
-        <Player source={source} autoplay />
+        <Player source={{ kind: 'json', value: session }} autoplay />
       )}
       {!isPhone && races}
     </LabPage>

@@ -42,14 +42,14 @@ export function People({ end, side, roles = rollupRoles }: PeopleProps) {
         {person('alice')}
         {person('bob')}
       </div>
-      <ArrowRight aria-hidden="true" />
+      <ArrowRight />
       {person('sequencer')}
-      <ArrowRight aria-hidden="true" />
+      <ArrowRight />
       <p className="rlp-person is-ledger">
         <strong>{rollupHeadings.ledger}</strong>{' '}
         {end?.burned ? rollupHeadings.burned(dollarWords(end.burned)) : roles.ledger}
       </p>
-      <ArrowLeft aria-hidden="true" />
+      <ArrowLeft />
       {person('watcher')}
     </div>
   );

@@ -1,5 +1,4 @@
 /** The page at `#/worlds?army=three&tie=retreat`. With `play=2`, that world plays in the figure’s place. */
-import { useMemo } from 'react';
 import * as v from 'valibot';
 import { Choice } from '../../../app/lab/choice.tsx';
 import { Conclusion, Fold, LabPage } from '../../../app/lab/lab-page.tsx';
@@ -8,7 +7,7 @@ import { defineRoute, numberAmong, wordAmong } from '../../../app/routes/route.t
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { labCalls } from '../../../engine/lab-calls.ts';
-import { armies, type GeneralsWorld, ties, type WorldsSettings } from '../model/worlds.ts';
+import { armies, ties, type WorldsSettings } from '../model/worlds.ts';
 import type { service } from '../service.ts';
 import { answerWords, armyWords, lesson, proof, tieWords } from '../text/worlds.ts';
 import { entry } from './entry.tsx';
@@ -51,7 +50,11 @@ export function WorldsPage() {
       }
       details={<Proof />}
     >
-      {played ? <Played world={played} /> : worlds && <Worlds worlds={worlds} />}
+      {played ? (
+        <Player source={{ kind: 'json', value: played.session }} autoplay />
+      ) : (
+        worlds && <Worlds worlds={worlds} />
+      )}
     </LabPage>
   );
 }
@@ -90,11 +93,6 @@ function Choices({ setting: { army, tie }, play, choose }: ChoicesProps) {
       />
     </>
   );
-}
-
-function Played({ world }: { readonly world: GeneralsWorld }) {
-  const source = useMemo(() => ({ kind: 'json', value: world.session }) as const, [world]);
-  return <Player source={source} autoplay />;
 }
 
 function Proof() {

@@ -1,6 +1,6 @@
 /** The table of all protocols. On its page, it marks those that fit, and each cell is a link to a run. */
 import { Check } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { CLASSICS } from '../../../../app/routes/protocols.ts';
 import { TableHead } from '../../../../app/widgets/table-head.tsx';
 import type { ProtocolTableRow, TrialName } from '../../model/rows.ts';
@@ -78,8 +78,7 @@ function RowView({ row, table, chosen }: TableProps & { readonly row: ProtocolTa
     const text = valueText(name, own);
     const isBest = findBestRows(fitting, table.calm, name).includes(row);
     return (
-      // React's type for a style does not know custom properties.
-      <td className={isBest ? 'is-measure is-best' : 'is-measure'} style={share as CSSProperties}>
+      <td className={isBest ? 'is-measure is-best' : 'is-measure'} style={share}>
         {cell(name, text, <span>{text}</span>)}
       </td>
     );

@@ -1,5 +1,4 @@
 /** The run behind a cell of the table, with the other runs of its row. */
-import { useMemo } from 'react';
 import { Conclusion, LabPage } from '../../../../app/lab/lab-page.tsx';
 import { Player } from '../../../../app/player/player.tsx';
 import { useAsk } from '../../../../app/store/hooks/use-ask.ts';
@@ -33,13 +32,10 @@ export function TrialPage({ row, trial, chosen }: TrialProps) {
     calls(engine, 'compare').measured(row.id, trial as CompareScript),
   );
   const { value: run, problem, loading } = asked;
-  const source = useMemo(
-    () =>
-      id === null
-        ? run && ({ kind: 'json', value: run.session } as const)
-        : ({ kind: 'catalogue', id } as const),
-    [id, run],
-  );
+  const source =
+    id === null
+      ? run && ({ kind: 'json', value: run.session } as const)
+      : ({ kind: 'catalogue', id } as const);
   return (
     <LabPage
       entry={{ ...tableEntry, title: trialHeading(row, chosen.shows), says: chooseWords.runs }}

@@ -98,7 +98,7 @@ function AddBlock({ onAdd }: { readonly onAdd: (block: PayoffBlock) => void }) {
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger className="button quiet ctr-add">
-        <Plus size={16} aria-hidden="true" /> Add a part
+        <Plus size={16} /> Add a part
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content className="pop ctr-additions" align="start" sideOffset={4} collisionPadding={8}>

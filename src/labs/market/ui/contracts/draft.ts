@@ -1,8 +1,9 @@
 /** What a visitor has set on the page of contracts, and the link that holds it. */
 
+import * as v from 'valibot';
 import { clearText } from '../../../../core/scenario/formats/numbers.ts';
 import { decodeLink, encodeLink } from '../../../../core/scenario/links/encoding.ts';
-import type { BlockGroup, Payment, PayoffBlock } from './blocks.ts';
+import type { PayoffBlock } from './blocks.ts';
 import { readyMade } from './ready-made.ts';
 import { route } from './route.ts';
 
@@ -25,6 +26,35 @@ const usual = { spot: '60,000', volatility: '60', highest: '90,000', lookedAt: 8
 
 /** Blocks in a link. The ledger's limit is lower, so a contract that is a little too large can be shared. */
 const maxBlocks = 512;
+
+const text = v.pipe(v.string(), v.maxLength(40));
+const blocks: v.GenericSchema<readonly PayoffBlock[]> = v.lazy(() => v.array(block));
+const block = v.variant('kind', [
+  v.object({
+    kind: v.literal('pay'),
+    from: v.picklist(['writer', 'holder']),
+    what: v.picklist(['above', 'below', 'dollars', 'bitcoins']),
+    number: text,
+    days: text,
+  }),
+  v.object({ kind: v.picklist(['all', 'best']), parts: blocks }),
+  v.object({ kind: v.literal('times'), number: text, parts: blocks }),
+  v.object({
+    kind: v.literal('if'),
+    is: v.picklist(['at-least', 'below']),
+    number: text,
+    days: text,
+    parts: blocks,
+  }),
+]);
+const draftSchema = v.object({
+  parts: blocks,
+  paid: v.boolean(),
+  spot: text,
+  volatility: text,
+  highest: text,
+  lookedAt: v.pipe(v.number(), v.finite()),
+});
 
 export function startFrom(id: string): Draft | null {
   const found = readyMade.find((preset) => preset.id === id);
@@ -62,48 +92,12 @@ export function parseDraftHash(hash: string): Draft | null {
 /** In a link without `asTyped`, a point is always the decimal mark, so its 1.125 opens as 1.1250. */
 function clear(link: unknown): unknown {
   if ((link as { readonly asTyped?: true }).asTyped) return link;
-  return JSON.parse(JSON.stringify(link), (_key, value) => (isText(value) ? clearText(value) : value));
+  return JSON.parse(JSON.stringify(link), (_key, value) => (v.is(text, value) ? clearText(value) : value));
 }
 
 function parseDraft(value: unknown): Draft | null {
   if (JSON.stringify(value).split('"kind"').length > maxBlocks) return null;
-  const { parts, paid, spot, volatility, highest, lookedAt } = value as Draft;
-  const isRight = [spot, volatility, highest].every(isText) && typeof paid === 'boolean';
-  if (!isRight || !Number.isFinite(lookedAt) || !areBlocks(parts)) return null;
+  if (!v.is(draftSchema, value)) return null;
+  const { parts, paid, spot, volatility, highest, lookedAt } = value;
   return { parts, paid, spot, volatility, highest, lookedAt };
-}
-
-function areBlocks(value: unknown): value is readonly PayoffBlock[] {
-  return Array.isArray(value) && value.every(isBlock);
-}
-
-function isBlock(value: unknown): value is PayoffBlock {
-  const block = value as Partial<Record<keyof Payment | keyof BlockGroup | 'is', unknown>> | null;
-  switch (block?.kind) {
-    case 'pay':
-      return (
-        ['writer', 'holder'].includes(block.from as string) &&
-        ['above', 'below', 'dollars', 'bitcoins'].includes(block.what as string) &&
-        isText(block.number) &&
-        isText(block.days)
-      );
-    case 'all':
-    case 'best':
-      return areBlocks(block.parts);
-    case 'times':
-      return isText(block.number) && areBlocks(block.parts);
-    case 'if':
-      return (
-        ['at-least', 'below'].includes(block.is as string) &&
-        isText(block.number) &&
-        isText(block.days) &&
-        areBlocks(block.parts)
-      );
-    default:
-      return false;
-  }
-}
-
-function isText(value: unknown): value is string {
-  return typeof value === 'string' && value.length <= 40;
 }

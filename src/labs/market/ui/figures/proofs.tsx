@@ -97,7 +97,7 @@ function Signed({ proofs: { signers, total, traders }, owed, maxAmount }: Signed
       {traders.map(({ account, parts, accepts }) => (
         <Line key={account} name={words.account(account)} parts={parts} maxAmount={maxAmount}>
           <span className={accepts ? undefined : 'is-false'}>
-            {accepts ? <Check aria-hidden="true" /> : <X aria-hidden="true" />} {words.verdict(accepts)}
+            {accepts ? <Check /> : <X />} {words.verdict(accepts)}
           </span>
         </Line>
       ))}

@@ -44,18 +44,18 @@ export function LedgerPlayer({ run, children }: LedgerPlayerProps) {
       {market && children(market)}
       <div className="player-buttons flex-row" role="toolbar" aria-label="Playback">
         <Button look="large primary" onClick={toggle}>
-          <Icon size={16} aria-hidden="true" /> {isPlaying ? 'Pause' : 'Play'}
+          <Icon size={16} /> {isPlaying ? 'Pause' : 'Play'}
         </Button>
         {button(
           step - 1,
           <>
-            <ChevronLeft size={16} aria-hidden="true" /> Back
+            <ChevronLeft size={16} /> Back
           </>,
         )}
         {button(
           step + 1,
           <>
-            Next <ChevronRight size={16} aria-hidden="true" />
+            Next <ChevronRight size={16} />
           </>,
         )}
         <span>

@@ -35,13 +35,13 @@ export function LastCommand({ replica, market, onTab }: LastCommandProps) {
   return (
     <div className="market-last flex-row">
       <MoveButton label="The command before" move={{ kind: 'execution', target: replica, back: true }}>
-        <ChevronLeft size={16} aria-hidden="true" />
+        <ChevronLeft size={16} />
       </MoveButton>
       <MoveButton isOver={isEnd} move={{ kind: 'execution', target: replica }}>
-        Next command <ChevronRight size={16} aria-hidden="true" />
+        Next command <ChevronRight size={16} />
       </MoveButton>
       <MoveButton main isOver={isEnd} move={{ kind: 'turn', target: replica }}>
-        Next turning point <ChevronsRight size={16} aria-hidden="true" />
+        Next turning point <ChevronsRight size={16} />
       </MoveButton>
       {looking !== undefined ? <p>{looking} …</p> : <Outcome market={market} isEnd={isEnd} onTab={onTab} />}
       {busy && <progress aria-label="The replicas go on" />}

@@ -109,12 +109,12 @@ function NoMoneyYet() {
         <strong>seller of a promise</strong>
         <span>
           margin
-          <ArrowRight aria-hidden="true" />
+          <ArrowRight />
         </span>
         <strong>clearing house</strong>
         <span>
           what was promised
-          <ArrowRight aria-hidden="true" />
+          <ArrowRight />
         </span>
         <strong>buyer</strong>
       </div>
