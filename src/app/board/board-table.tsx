@@ -2,8 +2,7 @@
 import { isDigest } from '../../core/kernel/form.ts';
 import { endpointNames, shortDigest, wholeSentence } from '../../core/text/names.ts';
 import type { Board } from '../../session/frames/board.ts';
-import { CsvButton } from '../parts/export/csv-button.tsx';
-import type { DataTable } from '../parts/export/data-table.ts';
+import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
 import { describeCell, describeRowEnd, describeValue, rowRole } from './parts/words.ts';

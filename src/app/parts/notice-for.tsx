@@ -5,19 +5,13 @@ import type { ControlId } from '../store/state/state.ts';
 import { Button } from '../widgets/button.tsx';
 import '../widgets/controls.css';
 
-interface NoticeForProps {
-  readonly control: ControlId;
-  /** For `aria-describedby` of the control. */
-  readonly id?: string;
-}
-
-export function NoticeFor({ control, id }: NoticeForProps) {
+export function NoticeFor({ control }: { readonly control: ControlId }) {
   const notice = useUi((state) => state.notices[control]);
   const { notify } = useActions();
   if (notice === undefined) return null;
   return (
     <div className={notice.tone === 'problem' ? 'problem ctl-notice' : 'hint ctl-notice'}>
-      <p id={id} role={notice.tone === 'problem' ? 'alert' : 'status'}>
+      <p role={notice.tone === 'problem' ? 'alert' : 'status'}>
         {notice.text}
         {notice.offer !== undefined && (
           <>

@@ -1,7 +1,7 @@
 /**
  * The page's store. Its state is in state.ts and the actions that call the engine are in session-actions.ts;
  * this file has the actions that concern only the page. Changes that the next visit should keep call
- * `savePreferences`.
+ * `setPreference`.
  */
 import { createStore } from 'zustand/vanilla';
 import { createLocalViewActions } from './actions/local-view-actions.ts';
@@ -10,7 +10,7 @@ import { createSearchActions } from './actions/search-actions.ts';
 import { createSessionActions } from './actions/session-actions.ts';
 import { newComposing, nextVersion, versionFor } from './state/composing.ts';
 import type { Dependencies } from './state/dependencies.ts';
-import { loadPreferences, savePreferences } from './state/preferences.ts';
+import { loadPreferences, type Preferences, savePreferences } from './state/preferences.ts';
 import type { Selection } from './state/selection.ts';
 import {
   initialState,
@@ -20,18 +20,6 @@ import {
   type UiStore,
   type ViewActions,
   withNotice,
-} from './state/state.ts';
-
-export type { Selection } from './state/selection.ts';
-export type {
-  ControlId,
-  Notice,
-  OpenFaultMenu,
-  PanelName,
-  ThemeChoice,
-  UiActions,
-  UiState,
-  UiStore,
 } from './state/state.ts';
 
 export function createUiStore(dependencies: Dependencies): UiStore {
@@ -59,10 +47,8 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
       showSide: (side) => set({ side, faultMenu: null }),
       setPanel: (panel, open) => set({ panels: { ...get().panels, [panel]: open } }),
-      setSize: (panel, size) => {
-        set({ sizes: { ...get().sizes, [panel]: Math.round(size) } });
-        savePreferences(get());
-      },
+      setSize: (panel, size) =>
+        setPreference(store, { sizes: { ...get().sizes, [panel]: Math.round(size) } }),
       composeLie: (liar, also) =>
         set({
           side: 'compose',
@@ -74,19 +60,18 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       setGoal: (goal) => set({ goal }),
       setSwapped: (swapped) =>
         set({ swapped, panels: { ...get().panels, timeline: swapped || get().panels.timeline } }),
-      setTheme: (theme) => {
-        set({ theme });
-        savePreferences(get());
-      },
-      setLetterKeys: (letterKeys) => {
-        set({ letterKeys });
-        savePreferences(get());
-      },
+      setTheme: (theme) => setPreference(store, { theme }),
+      setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),
       openFaultMenu: (replica, anchor) => set({ faultMenu: { replica, anchor } }),
       closeFaultMenu: () => set({ faultMenu: null }),
     },
   }));
+}
+
+function setPreference(store: UiStore, change: Partial<Preferences>): void {
+  store.setState(change);
+  savePreferences(store.getState());
 }
 
 export function createViewActions({ setState: set, getState: get }: UiStore): ViewActions {

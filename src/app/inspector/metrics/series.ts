@@ -5,7 +5,7 @@
 import { bin } from 'd3';
 import type { Metrics } from '../../../session/timeline/metrics.ts';
 import { formatCount, groupDigits, inMs } from '../../format/names.ts';
-import type { DataTable } from '../../parts/export/data-table.ts';
+import type { DataTable } from '../../parts/export/csv-button.tsx';
 
 export interface SeriesPoint {
   readonly x: number;

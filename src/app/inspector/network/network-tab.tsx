@@ -14,8 +14,7 @@ import { LinkMatrix, type ReplicaLink } from '../../controls/faults/link-matrix.
 import { PartitionEditor } from '../../controls/faults/partition-editor.tsx';
 import { RuleForm } from '../../controls/rules/rule-form.tsx';
 import { endpointName, formatCount } from '../../format/names.ts';
-import { CsvButton } from '../../parts/export/csv-button.tsx';
-import type { DataTable } from '../../parts/export/data-table.ts';
+import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { FlightList } from '../evidence/flight-list.tsx';

@@ -9,8 +9,7 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName, endpointNames } from '../../format/names.ts';
 import { valueName } from '../../format/payments.ts';
 import { createLetterLookup, valueKey } from '../../format/values.ts';
-import { CsvButton } from '../../parts/export/csv-button.tsx';
-import type { DataTable } from '../../parts/export/data-table.ts';
+import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { SeatBox } from '../../parts/signers.tsx';
 import { TableHead } from '../../widgets/table-head.tsx';
 

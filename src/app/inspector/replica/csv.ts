@@ -2,7 +2,7 @@
 import type { StateTable } from '../../../core/kernel/application.ts';
 import type { LogTable } from '../../../core/kernel/present.ts';
 import type { Cell } from '../../../core/scenario/formats/csv.ts';
-import type { DataTable } from '../../parts/export/data-table.ts';
+import type { DataTable } from '../../parts/export/csv-button.tsx';
 import type { LedgerRow } from './ledger-rows.ts';
 
 export function recordsTable({ name, columns, records }: StateTable): DataTable {

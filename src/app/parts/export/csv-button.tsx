@@ -3,12 +3,12 @@
  * command line's tables.
  */
 
+import type { Cell } from '../../../core/scenario/formats/csv.ts';
 import { usePage } from '../../store/hooks/use-store.ts';
 import { notifyOnce, SENTENCES } from '../../store/state/browser-notices.ts';
 import { selectCursor } from '../../store/state/state.ts';
 import { LinkButton } from '../../widgets/button.tsx';
 import { download, fileName } from '../../widgets/download.ts';
-import type { DataTable } from './data-table.ts';
 
 interface CsvButtonProps {
   /** Name of the plot or table. */
@@ -38,4 +38,10 @@ export function CsvButton({ name, data }: CsvButtonProps) {
       CSV
     </LinkButton>
   );
+}
+
+/** A table of the page as rows for CSV. Each part of the page makes its own. */
+export interface DataTable {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly Cell[])[];
 }

@@ -12,7 +12,6 @@ import {
 } from '../../../course/lecture/ui/lecture-actions.ts';
 import type { SideView } from '../../store/state/side.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
-import type { StageOverlay } from '../../store/state/tools.ts';
 import { copyText } from '../../widgets/copy.ts';
 
 type Act = (store: UiStore) => void;
@@ -30,12 +29,12 @@ const toggleSide =
   };
 
 const CONTROL_KEYS: Readonly<Record<string, Act>> = {
-  ' ': (store) => togglePlay(store),
+  ' ': togglePlay,
   ArrowRight: move('step'),
   ArrowLeft: move('step', true),
   'Shift+ArrowRight': move('round'),
   'Shift+ArrowLeft': move('round', true),
-  Delete: (store) => dropSelected(store),
+  Delete: dropSelected,
 };
 
 const LETTER_KEYS: Readonly<Record<string, Act>> = {
@@ -43,8 +42,8 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+c': move('commit', true),
   v: move('view-change'),
   'Shift+v': move('view-change', true),
-  f: (store) => openFaults(store),
-  x: (store) => crashOrRecover(store),
+  f: openFaults,
+  x: crashOrRecover,
   z: (store) => void store.getState().actions.undo(),
   'Shift+z': (store) => void store.getState().actions.redo(),
   s: (store) => void copyLink(store),
@@ -60,12 +59,12 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   w: toggleSide('why'),
   b: toggleSide('branches'),
   h: toggleSide('mailbox'),
-  g: (store) => toggleCover(store, 'change'),
+  g: toggleChangeStory,
   k: takeSeat,
   'Shift+k': seatBeside,
   e: toggleSide('search'),
   '?': (store) => store.getState().actions.setPanel('keys', !store.getState().panels.keys),
-  Escape: (store) => closeOpen(store),
+  Escape: closeOpen,
 };
 
 /** Listens on the window. Returns a function that stops it. */
@@ -145,9 +144,9 @@ function openNotes(store: UiStore): void {
   focus(FOCUS_TRIES);
 }
 
-function toggleCover(store: UiStore, wanted: StageOverlay): void {
+function toggleChangeStory(store: UiStore): void {
   const { cover, actions } = store.getState();
-  actions.coverStage(cover === wanted ? null : wanted);
+  actions.coverStage(cover === 'change' ? null : 'change');
 }
 
 /** Moves through the differences between two branches, or else through the results of a search. */

@@ -13,8 +13,9 @@ import { NO_FILTER } from '../state/filter.ts';
 import { goalId, listGoals, moveTo } from '../state/goals.ts';
 import {
   type ControlId,
+  type MoveActions,
+  type RunActions,
   selectCursor,
-  type UiActions,
   type UiState,
   type UiStore,
   withNotice,
@@ -22,38 +23,9 @@ import {
 import { INITIAL_TOOLS } from '../state/tools.ts';
 import { adoptWords } from './minimise-text.ts';
 
-export type { Dependencies } from '../state/dependencies.ts';
-
-type MoveActions = Pick<
-  UiActions,
-  | 'move'
-  | 'untilGoal'
-  | 'stopSearch'
-  | 'jumpTo'
-  | 'scrubTo'
-  | 'play'
-  | 'pause'
-  | 'setSpeed'
-  | 'walkDifference'
->;
-type ActActions = Pick<
-  UiActions,
-  | 'open'
-  | 'restart'
-  | 'intervene'
-  | 'interveneAll'
-  | 'undo'
-  | 'redo'
-  | 'switchBranch'
-  | 'standBeside'
-  | 'compareProtocol'
-  | 'setLocalViewBeside'
-  | 'openMinimal'
->;
-
-export function createSessionActions(dependencies: Dependencies, store: UiStore): MoveActions & ActActions {
+export function createSessionActions(dependencies: Dependencies, store: UiStore): MoveActions & RunActions {
   const controller = new PlaybackController(dependencies, store);
-  return { ...moveActions(dependencies, store, controller), ...actActions(dependencies, store, controller) };
+  return { ...moveActions(dependencies, store, controller), ...runActions(dependencies, store, controller) };
 }
 
 function moveActions({ engine }: Dependencies, store: UiStore, controller: PlaybackController): MoveActions {
@@ -102,7 +74,7 @@ function fromStart(goal: PlayheadMove, start = 0): PlayheadMove {
   return goal.kind === 'event' ? { ...goal, target: Math.max(start, goal.target ?? 0) } : goal;
 }
 
-function actActions(dependencies: Dependencies, store: UiStore, controller: PlaybackController): ActActions {
+function runActions(dependencies: Dependencies, store: UiStore, controller: PlaybackController): RunActions {
   const { engine } = dependencies;
   const { getState: get } = store;
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
@@ -264,7 +236,6 @@ async function openMinimal(
     minimising: { ...minimising, branch: moved.info.branches.find(({ current }) => current)?.id ?? null },
     selection: { kind: 'event', event: result.event },
     beside: null,
-    tab: 'verdicts',
     spoken: `Open now: the minimal run. ${moved.stopped === null ? '' : stopWords(moved.stopped)}`.trim(),
   }));
 }

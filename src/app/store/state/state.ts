@@ -19,7 +19,7 @@ import { INITIAL_TEACHING, type TeachingState } from './teaching.ts';
 import { INITIAL_TOOLS, type ToolActions, type ToolState } from './tools.ts';
 
 export type PanelName = 'timeline' | 'keys';
-export type ThemeChoice = 'system' | 'light' | 'dark';
+type ThemeChoice = Preferences['theme'];
 
 /** The control that a notice belongs to and appears beside. */
 export type ControlId =
@@ -59,7 +59,7 @@ export interface OpenFaultMenu {
   readonly anchor: Element;
 }
 
-export interface UiState extends ToolState, TeachingState {
+export interface UiState extends Preferences, ToolState, TeachingState {
   /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
   /** Null until a session is open. Both change together. */
@@ -88,34 +88,14 @@ export interface UiState extends ToolState, TeachingState {
   /** What the side panel shows; null while it is closed. */
   readonly side: SideView | null;
   readonly panels: Readonly<Record<PanelName, boolean>>;
-  /** Widths and heights in CSS px. */
-  readonly sizes: Preferences['sizes'];
-  readonly theme: ThemeChoice;
   /** True if the diagram takes the picture's place. */
   readonly swapped: boolean;
-  readonly letterKeys: boolean;
   readonly notices: Readonly<Partial<Record<ControlId, Notice>>>;
   readonly faultMenu: OpenFaultMenu | null;
 }
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
-export interface UiActions extends ToolActions, ViewActions {
-  /** With a `viewer`, even the first picture shows only what that replica knows. */
-  open(source: SessionSource, at?: number, viewer?: ReplicaId): Promise<boolean>;
-  restart(changes: RestartWith, control?: ControlId): Promise<boolean>;
-  move(move: PlayheadMove): Promise<boolean>;
-  /** Shows a cursor at once. The clock gets a time from its event to the next one. */
-  jumpTo(cursor: number, time: TimeUs): Promise<boolean>;
-  scrubTo(cursor: number): void;
-  play(): void;
-  pause(): void;
-  setSpeed(speed: number): void;
-  /** Acts at the playhead. A future that was seen or planned there is kept as a branch. */
-  intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
-  /** Several parts as one act: announced and undone together. Ends at the first part that is refused. */
-  interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
-  undo(): Promise<boolean>;
-  redo(): Promise<boolean>;
+export interface UiActions extends MoveActions, RunActions, ToolActions, ViewActions {
   /**
    * Selects something and pauses the run. Anything but a replica also opens its details in the side panel.
    */
@@ -130,6 +110,46 @@ export interface UiActions extends ToolActions, ViewActions {
   notify(control: ControlId, notice: Notice | null): void;
   openFaultMenu(replica: ReplicaId, anchor: Element): void;
   closeFaultMenu(): void;
+}
+
+/** Actions that move the playhead. */
+export interface MoveActions {
+  move(move: PlayheadMove): Promise<boolean>;
+  /** Shows a cursor at once. The clock gets a time from its event to the next one. */
+  jumpTo(cursor: number, time: TimeUs): Promise<boolean>;
+  scrubTo(cursor: number): void;
+  play(): void;
+  pause(): void;
+  setSpeed(speed: number): void;
+  /** Moves to the next or the previous place of the chosen goal. */
+  untilGoal(back: boolean): Promise<boolean>;
+  /** Stops a long move. The playhead stays where the move started. */
+  stopSearch(): void;
+  /** Moves to the next or the previous difference between the two branches. */
+  walkDifference(back: boolean): Promise<boolean>;
+}
+
+/** Actions that open or change a run. */
+export interface RunActions {
+  /** With a `viewer`, even the first picture shows only what that replica knows. */
+  open(source: SessionSource, at?: number, viewer?: ReplicaId): Promise<boolean>;
+  restart(changes: RestartWith, control?: ControlId): Promise<boolean>;
+  /** Acts at the playhead. A future that was seen or planned there is kept as a branch. */
+  intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
+  /** Several parts as one act: announced and undone together. Ends at the first part that is refused. */
+  interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
+  undo(): Promise<boolean>;
+  redo(): Promise<boolean>;
+  /** Opens another branch at the same simulated time. If it is on the second stage, the two swap places. */
+  switchBranch(id: number): Promise<boolean>;
+  /** Shows a branch on the second stage; null closes the second stage. */
+  standBeside(id: number | null): Promise<void>;
+  /** Shows the same run under another protocol beside the open one. */
+  compareProtocol(protocol: string): Promise<boolean>;
+  /** Shows this replica's knowledge beside the true state; null shows the true state alone. */
+  setLocalViewBeside(viewer: ReplicaId | null): Promise<void>;
+  /** Opens the minimal run as a branch, at the event that violates the verdict. */
+  openMinimal(): Promise<boolean>;
 }
 
 /** Actions that only change what this store shows. */
@@ -206,11 +226,9 @@ export function initialState(kept: Preferences): UiState {
     pinnedSlot: null,
     side: null,
     panels: { timeline: false, keys: false },
-    sizes: kept.sizes,
     swapped: false,
-    theme: kept.theme,
-    letterKeys: kept.letterKeys,
     notices: {},
+    ...kept,
     ...INITIAL_TOOLS,
     ...INITIAL_TEACHING,
     faultMenu: null,

@@ -87,20 +87,6 @@ export interface ToolActions {
   /** Covers the stage, or shows it again for null. */
   coverStage(cover: StageOverlay | null): void;
   setGoal(goal: UntilGoal): void;
-  /** Moves to the next or the previous place of the chosen goal. */
-  untilGoal(back: boolean): Promise<boolean>;
-  /** Stops a long move. The playhead stays where the move started. */
-  stopSearch(): void;
-  /** Opens another branch at the same simulated time. If it is on the second stage, the two swap places. */
-  switchBranch(id: number): Promise<boolean>;
-  /** Shows a branch on the second stage; null closes the second stage. */
-  standBeside(id: number | null): Promise<void>;
-  /** Shows the same run under another protocol beside the open one. */
-  compareProtocol(protocol: string): Promise<boolean>;
-  /** Shows this replica's knowledge beside the true state; null shows the true state alone. */
-  setLocalViewBeside(viewer: ReplicaId | null): Promise<void>;
-  /** Moves to the next or the previous difference between the two branches. */
-  walkDifference(back: boolean): Promise<boolean>;
   /** Changes the filter of search and diagram, and searches after `restMs` without a change. */
   setFilter(changes: Partial<Filter>, restMs?: number): Promise<void>;
   clearFilter(): Promise<void>;
@@ -112,8 +98,6 @@ export interface ToolActions {
   minimise(verdict: Pick<Verdict, 'property' | 'event'>): Promise<void>;
   /** Ends the search with the smallest run found so far. */
   stopMinimising(): void;
-  /** Opens the minimal run as a branch, at the event that violates the verdict. */
-  openMinimal(): Promise<boolean>;
 }
 
 export const INITIAL_TOOLS: ToolState = {

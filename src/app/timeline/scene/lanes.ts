@@ -12,14 +12,12 @@ export interface Lane {
 
 export interface Lanes {
   readonly all: readonly Lane[];
-  /** Number of clients with a lane. The last lane also stands for all further clients. */
-  readonly clients: number;
   /** The lane of an endpoint, given its number in the columns. */
   ofPlace(place: number): number;
   of(end: Endpoint): number;
 }
 
-/** Most lanes for clients. */
+/** Most lanes for clients. The last lane also stands for all further clients. */
 const CLIENT_LANES = 3;
 
 export function createLanes(clients: number, replicas: number): Lanes {
@@ -35,7 +33,6 @@ export function createLanes(clients: number, replicas: number): Lanes {
     place >= FIRST_CLIENT ? Math.min(place - FIRST_CLIENT, own - 1) : own + place;
   return {
     all,
-    clients: own,
     ofPlace,
     of: (end) => ofPlace(typeof end === 'number' ? end : FIRST_CLIENT + Number(end.slice(1))),
   };

@@ -34,13 +34,12 @@ interface NumberFieldProps {
   /** In CSS px. */
   readonly width?: number;
   readonly problem?: string | null | undefined;
-  readonly disabled?: boolean;
   readonly onChange: (text: string) => void;
 }
 
 /** With a label, a unit and the problem, linked for screen readers. */
 export function NumberField(props: NumberFieldProps) {
-  const { label, spoken, unit, value, usual, width = 64, problem = null, disabled = false, onChange } = props;
+  const { label, spoken, unit, value, usual, width = 64, problem = null, onChange } = props;
   const id = useId();
   return (
     <div className="ctl-field flex-inline">
@@ -52,7 +51,6 @@ export function NumberField(props: NumberFieldProps) {
         aria-label={spoken}
         aria-invalid={problem !== null}
         aria-describedby={problem === null ? undefined : `${id}p`}
-        disabled={disabled}
         value={value}
         placeholder={usual}
         style={{ width }}

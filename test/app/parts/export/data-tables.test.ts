@@ -7,7 +7,7 @@ import { linksTable } from '../../../../src/app/inspector/network/network-tab.ts
 import { votesTable } from '../../../../src/app/inspector/quorum/vote-grid.tsx';
 import { ledgersTable, logTable, recordsTable } from '../../../../src/app/inspector/replica/csv.ts';
 import { ledgerRows } from '../../../../src/app/inspector/replica/ledger-rows.ts';
-import type { DataTable } from '../../../../src/app/parts/export/data-table.ts';
+import type { DataTable } from '../../../../src/app/parts/export/csv-button.tsx';
 import { messagesTable, replicasTable } from '../../../../src/app/stage/stage-table.tsx';
 import { changeTable } from '../../../../src/app/tools/view-change/change-rows.tsx';
 import { createEngine } from '../../../../src/engine/engine.ts';

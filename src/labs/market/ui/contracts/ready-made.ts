@@ -10,8 +10,8 @@ export interface ReadyMade {
 
 const days = '30';
 
-function pays(from: Payment['from'], what: Payment['what'], number: string, due = days): Payment {
-  return { kind: 'pay', from, what, number, days: due };
+function pays(from: Payment['from'], what: Payment['what'], number: string): Payment {
+  return { kind: 'pay', from, what, number, days };
 }
 
 export const readyMade: readonly ReadyMade[] = [

@@ -1,6 +1,6 @@
 /** The numbers of the market as tables for CSV files. Names of columns include the units. */
 
-import type { DataTable } from '../../../../app/parts/export/data-table.ts';
+import type { DataTable } from '../../../../app/parts/export/csv-button.tsx';
 import { usdText } from '../../../../core/kernel/assets.ts';
 import type { ListedOption, Risk, Trader } from '../../model/picture.ts';
 
