@@ -16,14 +16,12 @@ interface FeedListProps {
   readonly current: number;
   /** Fetches earlier lines; null if the first line is already loaded. */
   readonly earlier: (() => void) | null;
-  readonly onMove: (event: number) => void;
-  readonly onMessage: (id: string) => void;
 }
 
 /** The list counts as at its end within this distance, px. */
 const near = 56;
 
-export function FeedList({ lines, current, earlier, onMove, onMessage }: FeedListProps) {
+export function FeedList({ lines, current, earlier }: FeedListProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const rows = useVirtualizer({
     count: lines.length,
@@ -88,8 +86,6 @@ export function FeedList({ lines, current, earlier, onMove, onMessage }: FeedLis
               current={lines[row.index]?.event === current}
               sameTime={lines[row.index - 1]?.at === lines[row.index]?.at}
               stop={row.index === stop}
-              onMove={onMove}
-              onMessage={onMessage}
             />
           ))}
         </ol>

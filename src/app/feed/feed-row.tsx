@@ -2,6 +2,8 @@
 import { Mail } from 'lucide-react';
 import type { FeedLine } from '../../session/frames/frame.ts';
 import { inMs } from '../format/names.ts';
+import { useActions } from '../store/hooks/use-store.ts';
+import { LinkButton } from '../widgets/button.tsx';
 import { WeightMark } from '../widgets/marks.tsx';
 
 interface FeedRowProps {
@@ -17,12 +19,11 @@ interface FeedRowProps {
   readonly sameTime: boolean;
   /** True for the list's only tab stop. */
   readonly stop: boolean;
-  readonly onMove: (event: number) => void;
-  readonly onMessage: (id: string) => void;
 }
 
 export function FeedRow(props: FeedRowProps) {
   const { line, index, current, sameTime, stop } = props;
+  const { move, select } = useActions();
   if (line === undefined) return null;
   const { message } = line;
   return (
@@ -41,7 +42,7 @@ export function FeedRow(props: FeedRowProps) {
         data-row={index}
         tabIndex={stop ? 0 : -1}
         aria-current={current || undefined}
-        onClick={() => props.onMove(line.event)}
+        onClick={() => void move({ kind: 'event', target: line.event + 1 })}
       >
         <WeightMark weight={line.weight} />
         <span className="feed-text">
@@ -53,14 +54,13 @@ export function FeedRow(props: FeedRowProps) {
         </span>
       </button>
       {current && message !== null && (
-        <button
-          type="button"
-          className="feed-open link"
+        <LinkButton
+          look="feed-open"
           tabIndex={stop ? 0 : -1}
-          onClick={() => props.onMessage(message)}
+          onClick={() => select({ kind: 'message', id: message })}
         >
           <Mail size={14} /> open the message
-        </button>
+        </LinkButton>
       )}
     </li>
   );

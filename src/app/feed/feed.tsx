@@ -23,7 +23,7 @@ const address = /(#\/[a-z]+)/;
 export function FeedPanel() {
   const info = useUi((state) => state.info);
   const cursor = useCursor();
-  const { move, select } = useActions();
+  const { move } = useActions();
   const [quiet, setQuiet] = useState(false);
   const feed = useFeed();
   if (info === null) return <section className="feed flex-column" aria-label="Events" aria-busy="true" />;
@@ -36,13 +36,7 @@ export function FeedPanel() {
         <h3>Events</h3>
         <Checkbox label="every delivery" checked={quiet} onChange={setQuiet} />
       </div>
-      <FeedList
-        lines={lines}
-        current={cursor - 1}
-        earlier={feed.held.from > 0 ? feed.earlier : null}
-        onMove={(event) => void move({ kind: 'event', target: event + 1 })}
-        onMessage={(id) => select({ kind: 'message', id })}
-      />
+      <FeedList lines={lines} current={cursor - 1} earlier={feed.held.from > 0 ? feed.earlier : null} />
       <p className="feed-foot small-text flex-row">
         {cursor === 0 ? 'Nothing has happened yet.' : `${formatCount(cursor, 'event')} so far.`}
         {later > 0 && (

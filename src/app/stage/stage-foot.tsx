@@ -218,7 +218,7 @@ function BranchChip() {
 function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
   const selection = useUi((state) => state.selection);
   const isPair = useUi((state) => state.beside !== null);
-  const { setLocalView } = useActions();
+  const { setLocalView, setLocalViewBeside } = useActions();
   const { viewer } = frame;
   const chosen = selection?.kind === 'replica' ? selection.replica : 0;
   // Two stages have their own names and buttons.
@@ -239,20 +239,14 @@ function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
       <LinkButton title="(k)" onClick={() => void setLocalView(null)}>
         What is true
       </LinkButton>
-      <SideBySide viewer={viewer} />
-    </span>
-  );
-}
 
-function SideBySide({ viewer }: { readonly viewer: number }) {
-  const { setLocalViewBeside } = useActions();
-  return (
-    <LinkButton
-      aria-label={`What is true and what R${viewer} knows, side by side`}
-      title="(Shift k)"
-      onClick={() => void setLocalViewBeside(viewer)}
-    >
-      Side by side
-    </LinkButton>
+      <LinkButton
+        aria-label={`What is true and what R${viewer} knows, side by side`}
+        title="(Shift k)"
+        onClick={() => void setLocalViewBeside(viewer)}
+      >
+        Side by side
+      </LinkButton>
+    </span>
   );
 }

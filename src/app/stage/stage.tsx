@@ -215,11 +215,7 @@ function useWalk(box: RefObject<HTMLElement | null>, frame: Frame) {
 }
 
 function findFigures(box: HTMLElement | null): Element[] {
-  const all = [...(box?.querySelectorAll('[data-replica],[data-client]') ?? [])];
-  return [
-    ...all.filter((figure) => figure.hasAttribute('data-replica')),
-    ...all.filter((figure) => figure.hasAttribute('data-client')),
-  ];
+  return ['[data-replica]', '[data-client]'].flatMap((kind) => [...(box?.querySelectorAll(kind) ?? [])]);
 }
 
 /** The stroke under the pointer, and the effect that it would have. */

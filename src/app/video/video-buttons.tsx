@@ -58,19 +58,15 @@ export function VideoButtons() {
           {share === null ? 'Save a video' : 'Cancel'}
         </Button>
       </div>
-      <Result saved={saved} />
+
+      <p className="hint" role="status">
+        {saved?.said}{' '}
+        {saved?.saveWords && <LinkButton onClick={saved.saveWords}>Save its words as text</LinkButton>}
+      </p>
     </div>
   );
 }
 
-function Result({ saved }: { readonly saved: SavedVideo | null }) {
-  return (
-    <p className="hint" role="status">
-      {saved?.said}{' '}
-      {saved?.saveWords && <LinkButton onClick={saved.saveWords}>Save its words as text</LinkButton>}
-    </p>
-  );
-}
 async function saveVideo(
   page: PageServices,
   stretch: ClipRange,

@@ -50,7 +50,14 @@ export function DropDown({ button, look = 'quiet icon', ...props }: DropDownProp
         {button.face}
       </Button>
       {open && (
-        <Panel {...{ anchor, label, className, align, onOpenAutoFocus }} onClose={() => setOpen(false)}>
+        <Panel
+          anchor={anchor}
+          className={`pop ${className}`}
+          aria-label={label}
+          align={align}
+          onOpenAutoFocus={onOpenAutoFocus}
+          onClose={() => setOpen(false)}
+        >
           {children}
         </Panel>
       )}

@@ -5,7 +5,7 @@
 
 import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { faultBudget } from '../../../core/text/fault-budget.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -20,7 +20,6 @@ import { SayForm } from '../lies/say-form.tsx';
 import { CorruptForm } from './corrupt-form.tsx';
 import {
   commonFaults,
-  type FaultForm,
   type FaultItem,
   formParameters,
   keepingLies,
@@ -31,12 +30,6 @@ import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
 import { PartitionEditor } from './partition-editor.tsx';
 import { describeRole, listConditions } from './status.ts';
 
-/** The form that is open below an item. */
-interface OpenForm {
-  readonly item: string;
-  readonly form: FaultForm;
-}
-
 interface FaultBodyProps {
   readonly replica: ReplicaId;
   readonly onDone: () => void;
@@ -45,25 +38,29 @@ interface FaultBodyProps {
 export function FaultBody({ replica, onDone }: FaultBodyProps) {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const { interveneAll, composeLie } = useActions();
-  const [open, setOpen] = useState<OpenForm | null>(null);
+  const { interveneAll, composeLie, select, showSide } = useActions();
+  /** The id of the item whose form is open. */
+  const [open, setOpen] = useState<string | null>(null);
   const [more, setMore] = useState(false);
   const [also, setAlso] = useState(false);
   if (frame === null || info === null) return null;
   const onItem = async (item: FaultItem) => {
     if (item.form === 'tell') return composeLie(replica, also);
-    if (item.form !== null)
-      return setOpen(open?.item === item.id ? null : { item: item.id, form: item.form });
+    if (item.form !== null) return setOpen(open === item.id ? null : item.id);
     const runs = also ? item.runs.map((run) => keepingLies(run, replica)) : item.runs;
     if (await interveneAll(runs, 'faults')) onDone();
   };
+  const inspect = () => {
+    select({ kind: 'replica', replica });
+    showSide('replica');
+  };
   const itemOf = (item: FaultItem) => (
     <div key={item.id}>
-      <FaultButton item={item} expanded={open?.item === item.id} onPress={() => void onItem(item)} />
-      {open?.item === item.id && (
-        <InSight>
-          <FormFor form={open.form} item={item.id} {...{ replica, frame, info, also, onDone }} />
-        </InSight>
+      <FaultButton item={item} expanded={open === item.id} onPress={() => void onItem(item)} />
+      {open === item.id && (
+        <div ref={bringIntoView}>
+          <FormFor item={item} {...{ replica, frame, info, also, onDone }} />
+        </div>
       )}
     </div>
   );
@@ -96,7 +93,12 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
           </section>
         ))}
       </div>
-      <FaultFoot replica={replica} more={more} onMore={() => setMore(!more)} />
+      <div className="ctl-foot">
+        <Button aria-expanded={more} onClick={() => setMore(!more)}>
+          {more ? 'Less' : 'More'}
+        </Button>
+        <Button onClick={inspect}>Inspect</Button>
+      </div>
     </>
   );
 }
@@ -112,28 +114,6 @@ function Budget({ text }: { readonly text: string }) {
     <p ref={line} className="hint ctl-budget">
       {text}
     </p>
-  );
-}
-
-interface FaultFootProps {
-  readonly replica: ReplicaId;
-  readonly more: boolean;
-  readonly onMore: () => void;
-}
-
-function FaultFoot({ replica, more, onMore }: FaultFootProps) {
-  const { select, showSide } = useActions();
-  const inspect = () => {
-    select({ kind: 'replica', replica });
-    showSide('replica');
-  };
-  return (
-    <div className="ctl-foot">
-      <Button aria-expanded={more} onClick={onMore}>
-        {more ? 'Less' : 'More'}
-      </Button>
-      <Button onClick={inspect}>Inspect</Button>
-    </div>
   );
 }
 
@@ -178,25 +158,20 @@ function ItsLinks({ frame, replica }: { readonly frame: Frame; readonly replica:
   );
 }
 
-/** Scrolls a form into view if it opens below the edge of the menu. */
-function InSight({ children }: { readonly children: ReactNode }) {
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    box.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
-  return <div ref={box}>{children}</div>;
+/** A form may open below the edge of the menu. */
+function bringIntoView(form: HTMLElement | null): void {
+  form?.scrollIntoView({ block: 'nearest' });
 }
 
 interface FormForProps extends FaultBodyProps {
-  readonly form: FaultForm;
-  /** Id of the menu's item. For a lie's own form it is the name of the behaviour. */
-  readonly item: string;
+  /** For a lie's own form, its id is the name of the behaviour. */
+  readonly item: FaultItem;
   readonly frame: Frame;
   readonly info: RunInfo;
   readonly also: boolean;
 }
 
-function FormFor({ form, item, replica, frame, info, also, onDone }: FormForProps) {
+function FormFor({ item: { id, form }, replica, frame, info, also, onDone }: FormForProps) {
   if (form === 'corrupt') return <CorruptForm replica={replica} info={info} onDone={onDone} />;
   if (form === 'corrupt-disk') return <CorruptForm replica={replica} info={info} onDone={onDone} disk />;
   if (form === 'say' && info.task) return <SayForm replica={replica} task={info.task} onDone={onDone} />;
@@ -204,9 +179,9 @@ function FormFor({ form, item, replica, frame, info, also, onDone }: FormForProp
     return (
       <LieForm
         replica={replica}
-        as={item}
+        as={id}
         also={also}
-        parameters={formParameters(info, item)}
+        parameters={formParameters(info, id)}
         info={info}
         onDone={onDone}
       />

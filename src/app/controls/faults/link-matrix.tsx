@@ -4,7 +4,7 @@
  */
 
 import { Scissors } from 'lucide-react';
-import { type ComponentProps, type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame, LinkFrame } from '../../../session/frames/frame.ts';
 import { endpointName, othersThan } from '../../format/names.ts';
@@ -64,15 +64,17 @@ export function LinkMatrix({ frame, of, open, onPress }: LinkMatrixProps) {
                 const state = linkState(frame, link);
                 return (
                   <td key={key}>
-                    <LinkButton
-                      link={link}
-                      state={state}
-                      wide={ids.length <= MAX_WIDE}
+                    <button
+                      type="button"
+                      aria-label={linkLabel(link, state)}
                       tabIndex={key === stop ? 0 : -1}
                       aria-pressed={open === undefined ? state.cut : key === open.join('>')}
                       onFocus={() => setFocused(key)}
                       onClick={() => onPress(link, state.cut)}
-                    />
+                    >
+                      {state.cut ? <Scissors size={14} /> : state.flying || '·'}
+                      {state.own !== null && <span>{ids.length <= MAX_WIDE ? state.own.shown : '*'}</span>}
+                    </button>
                   </td>
                 );
               })}
@@ -97,21 +99,6 @@ function matrixRows(replica: ReplicaId, others: readonly ReplicaId[]): readonly 
 
 /** With more replicas than this, cells show a star for a link's own settings; the label has the details. */
 const MAX_WIDE = 5;
-
-interface LinkButtonProps extends ComponentProps<'button'> {
-  readonly link: ReplicaLink;
-  readonly state: LinkState;
-  readonly wide: boolean;
-}
-
-function LinkButton({ link, state, wide, ...button }: LinkButtonProps) {
-  return (
-    <button type="button" aria-label={linkLabel(link, state)} {...button}>
-      {state.cut ? <Scissors size={14} /> : state.flying === 0 ? '·' : state.flying}
-      {state.own !== null && <span>{wide ? state.own.shown : '*'}</span>}
-    </button>
-  );
-}
 
 interface LinkState {
   readonly cut: boolean;
@@ -142,13 +129,9 @@ function settingsWords(
   doubles: string,
 ): string {
   const time = delay === null ? null : [...new Set([delay.min / 1000, delay.max / 1000])].join('–');
-  const parts = [
-    time === null ? '' : `${time} ms`,
-    lossRate === null || lossRate === 0 ? '' : `${loses}${Number((lossRate * 100).toFixed(1))} %`,
-    duplicateRate === null || duplicateRate === 0
-      ? ''
-      : `${doubles}${Number((duplicateRate * 100).toFixed(1))} %`,
-  ];
+  const share = (word: string, rate: number | null) =>
+    rate ? `${word}${Number((rate * 100).toFixed(1))} %` : '';
+  const parts = [time === null ? '' : `${time} ms`, share(loses, lossRate), share(doubles, duplicateRate)];
   return parts.filter((part) => part !== '').join(' ');
 }
 

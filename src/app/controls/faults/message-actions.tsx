@@ -1,6 +1,7 @@
 /** The buttons that act on one message. An unavailable action is disabled, and the reason is shown. */
 import { useId, useState } from 'react';
 import { type Endpoint, parseEndpoint } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -54,21 +55,17 @@ export function MessageActions({ message }: { readonly message: string }) {
 /** Lists why actions are unavailable. Each reason appears once, with the actions that it applies to. */
 function Reasons({ id, items }: { readonly id: string; readonly items: readonly FaultItem[] }) {
   const refused = items.filter((item) => item.refused !== null);
-  const reasons = [...new Set(refused.map((item) => item.refused))];
+  const byReason = groupBy(refused, (item) => item.refused);
+  const nameOf = ({ label }: FaultItem) => label.replace('…', '');
   return (
     <div id={id}>
-      {reasons.map((reason) => (
+      {[...byReason].map(([reason, acts]) => (
         <p key={reason} className="hint">
-          {refused.length < items.length && <s>{labelsRefusedFor(refused, reason)}</s>} {reason}
+          {refused.length < items.length && <s>{acts.map(nameOf).join(', ')}</s>} {reason}
         </p>
       ))}
     </div>
   );
-}
-
-function labelsRefusedFor(refused: readonly FaultItem[], reason: string | null): string {
-  const acts = refused.filter((item) => item.refused === reason);
-  return acts.map(({ label }) => label.replace('…', '')).join(', ');
 }
 
 /** The receiver in a message's id: `r0>2#12` goes to replica 2. */

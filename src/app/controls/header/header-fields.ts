@@ -52,7 +52,20 @@ export function readFields(
     problems.maxDelay = `Expected at least the shortest delay, ${min}; found ${max}.`;
   }
   if (Object.keys(problems).length > 0) return { problems };
-  return { changes: changedFields(texts, open, { replicas, faults, seed, min, max, gst, count, everyMs }) };
+  // Only changed values are sent, so that the scenario's own settings for single links and clients stay.
+  const differs = (name: FieldName) => texts[name].trim() !== open[name];
+  const changes: RestartWith = {
+    ...(replicas !== undefined && differs('replicas') ? { replicas } : {}),
+    ...(differs('faults') ? { faults: faults ?? null } : {}),
+    ...(seed !== undefined && differs('seed') ? { seed } : {}),
+    ...(min !== undefined && max !== undefined && (differs('minDelay') || differs('maxDelay'))
+      ? { delayMs: { min, max } }
+      : {}),
+    ...(differs('gst') || (gst !== null && differs('delta')) ? { gst } : {}),
+    ...(count !== undefined && differs('count') ? { count } : {}),
+    ...(everyMs !== undefined && differs('everyMs') ? { everyMs } : {}),
+  };
+  return { changes };
 }
 
 /** Reads the fields of the protocol's own numbers that were typed into. An empty one means the default. */
@@ -66,32 +79,4 @@ export function readCounts(typed: Readonly<Record<string, string>>, counts: RunI
     else problems[name] = read;
   }
   return { own, problems };
-}
-
-interface ParsedFields {
-  readonly replicas: number | undefined;
-  readonly faults: number | undefined;
-  readonly seed: number | undefined;
-  readonly min: number | undefined;
-  readonly max: number | undefined;
-  readonly gst: NonNullable<RestartWith['gst']> | null;
-  readonly count: number | undefined;
-  readonly everyMs: number | undefined;
-}
-
-/** Sends only the changed values, so that the scenario's own settings for single links and clients stay. */
-function changedFields(texts: FieldTexts, open: FieldTexts, read: ParsedFields): RestartWith {
-  const { replicas, faults, seed, min, max, gst, count, everyMs } = read;
-  const differs = (name: FieldName) => texts[name].trim() !== open[name];
-  return {
-    ...(replicas !== undefined && differs('replicas') ? { replicas } : {}),
-    ...(differs('faults') ? { faults: faults ?? null } : {}),
-    ...(seed !== undefined && differs('seed') ? { seed } : {}),
-    ...(min !== undefined && max !== undefined && (differs('minDelay') || differs('maxDelay'))
-      ? { delayMs: { min, max } }
-      : {}),
-    ...(differs('gst') || (gst !== null && differs('delta')) ? { gst } : {}),
-    ...(count !== undefined && differs('count') ? { count } : {}),
-    ...(everyMs !== undefined && differs('everyMs') ? { everyMs } : {}),
-  };
 }

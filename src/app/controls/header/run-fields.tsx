@@ -58,6 +58,7 @@ export function RunFields({ info, onRestarted }: RunFieldsProps) {
   const open = fieldTexts(info);
   const [texts, setTexts] = useState(open);
   const [problems, setProblems] = useState<Readonly<Record<string, string>>>({});
+  // What was typed and switched in the options that only this protocol has.
   const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const [own, setOwn] = useState<Readonly<Record<string, boolean>>>({});
   const faults = members?.faults ?? info.cluster.tolerated;
@@ -87,35 +88,12 @@ export function RunFields({ info, onRestarted }: RunFieldsProps) {
           onChange={(text) => setTexts({ ...texts, [name]: text })}
         />
       ))}
-      <OwnFields {...{ info, own, setOwn, typed, setTyped, problems }} />
-      <button type="submit" className="button primary" title="Restart this scenario with these settings">
-        <RotateCcw size={14} /> Restart
-      </button>
-      <NoticeFor control="parameters" />
-    </form>
-  );
-}
-
-interface OwnFieldsProps {
-  readonly info: RunInfo;
-  /** What the user has switched and typed so far, and what is wrong with it, by option. */
-  readonly own: Readonly<Record<string, boolean>>;
-  readonly typed: Readonly<Record<string, string>>;
-  readonly problems: Readonly<Record<string, string>>;
-  readonly setOwn: (own: OwnFieldsProps['own']) => void;
-  readonly setTyped: (typed: OwnFieldsProps['typed']) => void;
-}
-
-/** The options that only this protocol has. */
-function OwnFields({ info, own, setOwn, typed, setTyped, problems }: OwnFieldsProps) {
-  return (
-    <>
-      {info.counts?.map(({ name, label, value, default: usual }) => (
+      {info.counts?.map(({ name, label, value, default: preset }) => (
         <NumberField
           key={name}
           label={label}
           width={72}
-          value={typed[name] ?? (value === usual ? '' : String(value))}
+          value={typed[name] ?? (value === preset ? '' : String(value))}
           problem={problems[name]}
           onChange={(text) => setTyped({ ...typed, [name]: text })}
         />
@@ -130,6 +108,10 @@ function OwnFields({ info, own, setOwn, typed, setTyped, problems }: OwnFieldsPr
           {name}
         </label>
       ))}
-    </>
+      <button type="submit" className="button primary" title="Restart this scenario with these settings">
+        <RotateCcw size={14} /> Restart
+      </button>
+      <NoticeFor control="parameters" />
+    </form>
   );
 }

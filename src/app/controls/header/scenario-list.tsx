@@ -65,11 +65,18 @@ export function ScenarioList({ catalogue, onChosen }: ScenarioListProps) {
           {isSearch && foundWords(entries.length, words)}
         </span>
       </div>
-      <Sections
-        titles={sections.map(({ title }) => title)}
-        shown={isSearch ? -1 : section}
-        onShow={showSection}
-      />
+      <div className="scenarios-sections flex-column">
+        {sections.map(({ title }, index) => (
+          <Button
+            key={title}
+            look="quiet"
+            aria-pressed={!isSearch && index === section}
+            onClick={() => showSection(index)}
+          >
+            {title}
+          </Button>
+        ))}
+      </div>
       <Entries {...{ id, groups, current, active }} onChoose={choose} />
     </>
   );
@@ -77,24 +84,6 @@ export function ScenarioList({ catalogue, onChosen }: ScenarioListProps) {
 
 function foundWords(count: number, words: string): string {
   return count === 0 ? `No scenario matches “${words.trim()}”.` : formatCount(count, 'scenario');
-}
-
-interface SectionsProps {
-  readonly titles: readonly string[];
-  readonly shown: number;
-  readonly onShow: (index: number) => void;
-}
-
-function Sections({ titles, shown, onShow }: SectionsProps) {
-  return (
-    <div className="scenarios-sections flex-column">
-      {titles.map((title, index) => (
-        <Button key={title} look="quiet" aria-pressed={index === shown} onClick={() => onShow(index)}>
-          {title}
-        </Button>
-      ))}
-    </div>
-  );
 }
 
 interface EntriesProps {

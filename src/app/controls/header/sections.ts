@@ -1,6 +1,8 @@
 /**
  * Sorts the catalogue for its list: the featured scenarios, then a section for each protocol and each lab.
  */
+
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
 import { sentenceCase } from '../../format/names.ts';
 
@@ -29,10 +31,7 @@ export function groupCatalogue(catalogue: readonly CatalogueEntry[]): readonly S
 
 /** A group for each protocol or lab, in the order of their first entries. */
 export function byOwner(entries: readonly CatalogueEntry[]): readonly ScenarioGroup[] {
-  return [...new Set(entries.map(ownerOf))].map((title) => ({
-    title,
-    entries: entries.filter((entry) => ownerOf(entry) === title),
-  }));
+  return [...groupBy(entries, ownerOf)].map(([title, owned]) => ({ title, entries: owned }));
 }
 
 function ownerOf({ lab, protocol, protocolTitle = protocol }: CatalogueEntry): string {

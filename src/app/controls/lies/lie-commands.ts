@@ -1,8 +1,10 @@
 /** Turns a composed lie into commands, or says what it still lacks. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ComposedLie, LieField } from '../../../core/kernel/lie.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { LieOptions, LieVote } from '../../../session/lies/lie-options.ts';
+import { othersThan } from '../../format/names.ts';
 import { type Composing, type Hears, type SupportingVotes, versionFor } from '../../store/state/composing.ts';
 
 /** The lie as a command for exactly this message, identified by type, view and slot. */
@@ -29,8 +31,7 @@ export function supportingVotes(
       (replica === composing.liar || versionFor(composing, replica) === 'truth') &&
       edits.every(([name, value]) => canSay(fields, name, value)),
   );
-  const replicas = [...new Set(able.map(({ replica }) => replica))];
-  return replicas.map((replica) => ({ replica, votes: able.filter((vote) => vote.replica === replica) }));
+  return [...groupBy(able, ({ replica }) => replica)].map(([replica, own]) => ({ replica, votes: own }));
 }
 
 function canSay(fields: readonly LieField[], name: string, value: unknown): boolean {
@@ -81,8 +82,7 @@ function messageSelector({ type, view, slot }: Pick<LieVote, 'type' | 'view' | '
 }
 
 function hearers(composing: Composing, replicas: number, wanted: Hears): ReplicaId[] {
-  const ids = Array.from({ length: replicas }, (_, id) => id).filter((id) => id !== composing.liar);
-  return ids.filter((id) => versionFor(composing, id) === wanted);
+  return othersThan(composing.liar, replicas).filter((id) => versionFor(composing, id) === wanted);
 }
 
 /** Says what is missing; null if the lie is complete. */

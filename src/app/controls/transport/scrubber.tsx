@@ -2,7 +2,7 @@
  * The scrubber: a native slider over the events, with the run's history painted below it: views as bands,
  * commits as ticks, faults and violations as marks.
  */
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { inMs } from '../../format/names.ts';
@@ -86,7 +86,7 @@ function Paint({ info, end }: { readonly info: RunInfo; readonly end: number }) 
           className="mark-at"
           aria-hidden="true"
         >
-          <MarkShape kind={mark.kind} />
+          {MARK_SHAPES[mark.kind]}
         </svg>
       ))}
       <ToolMarks x={x} length={start + length} />
@@ -139,20 +139,13 @@ function evenly<T>(entries: readonly T[]): readonly T[] {
   return entries.filter((_, index) => index % keep === 0);
 }
 
-function MarkShape({ kind }: { readonly kind: TimelineMark['kind'] }) {
-  switch (kind) {
-    case 'commit':
-      return <path className="tick" d="M0 6V14" />;
-    case 'accepted':
-      return <rect className="tick-accepted" x="-2.5" y="15" width="5" height="5" />;
-    case 'view':
-      return <path className="tick-view" d="M0 0L4 4L0 8L-4 4z" />;
-    case 'fault':
-      return <path className="tick-fault" d="M1 0L-3 6H0L-1 11L3 5H0z" />;
-    case 'violation':
-      return <path className="tick-violation" d="M-5 0H5V10H-5z" />;
-  }
-}
+const MARK_SHAPES: Readonly<Record<TimelineMark['kind'], ReactNode>> = {
+  commit: <path className="tick" d="M0 6V14" />,
+  accepted: <rect className="tick-accepted" x="-2.5" y="15" width="5" height="5" />,
+  view: <path className="tick-view" d="M0 0L4 4L0 8L-4 4z" />,
+  fault: <path className="tick-fault" d="M1 0L-3 6H0L-1 11L3 5H0z" />,
+  violation: <path className="tick-violation" d="M-5 0H5V10H-5z" />,
+};
 
 interface Band {
   readonly from: number;

@@ -2,13 +2,12 @@
  * Compares two certificates: the replicas that signed both, the arithmetic that proves there must be some,
  * and the conclusion.
  */
-import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName } from '../../format/names.ts';
 import { valueName } from '../../format/payments.ts';
 import { certificateName } from '../../format/quorums.ts';
-import { createLetterLookup, valueKey } from '../../format/values.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { SeatBox } from '../../parts/signers.tsx';
+import { useLetter } from '../../parts/value-letter.tsx';
 import { usePayments, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { TableHead } from '../../widgets/table-head.tsx';
@@ -23,7 +22,6 @@ interface CertificateOverlayProps {
 
 export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayProps) {
   const info = useUi((state) => state.info);
-  const letters = useLetters(kept, now);
   if (info === null) return null;
   const { replicas, faults, protocol } = info;
   const found = intersectCertificates(kept.certificate, now.certificate, replicas, faults, protocol.viewWord);
@@ -35,8 +33,8 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
         <table className="table insp-overlay">
           <TableHead names={[null, ...seats.map(endpointName)]} />
           <tbody>
-            <SeatRow row={kept} seats={seats} letter={letters[0]} segment="heard" />
-            <SeatRow row={now} seats={seats} letter={letters[1]} segment={differ ? 'other' : 'heard'} />
+            <SeatRow row={kept} seats={seats} segment="heard" />
+            <SeatRow row={now} seats={seats} segment={differ ? 'other' : 'heard'} />
             <tr>
               <th scope="row">in both</th>
               {seats.map((id) => (
@@ -56,29 +54,16 @@ export function CertificateOverlay({ kept, now, onForget }: CertificateOverlayPr
   );
 }
 
-/** The letters used on the stage; empty if the slot is not contested. */
-function useLetters(kept: KeptCertificate, now: KeptCertificate): readonly [string, string] {
-  const contested = useUi((state) => state.frame?.contested ?? NONE);
-  const letterOf = ({ certificate }: KeptCertificate): string | null => {
-    const key = valueKey(certificate.slot, votedValue(certificate));
-    return createLetterLookup({ contested }).get(key) ?? null;
-  };
-  return [letterOf(kept) ?? '', letterOf(now) ?? ''];
-}
-
-const NONE: Frame['contested'] = [];
-
 interface SeatRowProps {
   readonly row: KeptCertificate;
   readonly seats: readonly number[];
-  /** Letter of the certificate's value; may be empty. */
-  readonly letter: string;
   /** A second value is striped. */
   readonly segment: 'heard' | 'other';
 }
 
-function SeatRow({ row, seats, letter, segment }: SeatRowProps) {
+function SeatRow({ row, seats, segment }: SeatRowProps) {
   const signers = signersOf(row.certificate);
+  const letter = useLetter(row.certificate.slot, votedValue(row.certificate)) ?? '';
   const name = valueName(votedValue(row.certificate), usePayments());
   return (
     <tr>

@@ -23,21 +23,14 @@ export function CauseTree({ causes, self, consequences }: CauseTreeProps) {
   const later = consequences.slice(NEAREST);
   return (
     <div className="tree">
-      {earlier.length > 0 && (
-        <More lines={earlier} words={`${formatCount(earlier.length, 'earlier cause')}`} />
-      )}
+      {earlier.length > 0 && <More lines={earlier} words={formatCount(earlier.length, 'earlier cause')} />}
       {causes.length === 0 && <p className="hint">It has no earlier cause in this run.</p>}
-      <Nested lines={shown} self={self}>
+      <Nested lines={shown}>
+        <p className="tree-self">{self}</p>
         {consequences.length === 0 ? (
           <p className="hint">It has no known direct effect.</p>
         ) : (
-          <ul className="tree-leaves">
-            {consequences.slice(0, NEAREST).map((line) => (
-              <li key={line.event}>
-                <TreeLine line={line} />
-              </li>
-            ))}
-          </ul>
+          <ul className="tree-leaves">{consequences.slice(0, NEAREST).map(renderItem)}</ul>
         )}
         {later.length > 0 && (
           <More lines={later} words={`${formatCount(later.length, 'more event')} it caused`} />
@@ -50,23 +43,16 @@ export function CauseTree({ causes, self, consequences }: CauseTreeProps) {
 interface NestedProps {
   /** The first cause first. */
   readonly lines: readonly FeedLine[];
-  readonly self: string;
   readonly children: React.ReactNode;
 }
 
-function Nested({ lines, self, children }: NestedProps) {
+function Nested({ lines, children }: NestedProps) {
   const [line, ...inner] = lines;
   return (
     <ul className="tree-level">
       <li>
-        {line === undefined ? <p className="tree-self">{self}</p> : <TreeLine line={line} />}
-        {line === undefined ? (
-          children
-        ) : (
-          <Nested lines={inner} self={self}>
-            {children}
-          </Nested>
-        )}
+        {line !== undefined && <TreeLine line={line} />}
+        {line === undefined ? children : <Nested lines={inner}>{children}</Nested>}
       </li>
     </ul>
   );
@@ -88,17 +74,19 @@ function TreeLine({ line }: { readonly line: FeedLine }) {
   );
 }
 
+function renderItem(line: FeedLine) {
+  return (
+    <li key={line.event}>
+      <TreeLine line={line} />
+    </li>
+  );
+}
+
 function More({ lines, words }: { readonly lines: readonly FeedLine[]; readonly words: string }) {
   return (
     <details className="tree-more">
       <summary>{words}</summary>
-      <ul>
-        {lines.map((line) => (
-          <li key={line.event}>
-            <TreeLine line={line} />
-          </li>
-        ))}
-      </ul>
+      <ul>{lines.map(renderItem)}</ul>
     </details>
   );
 }

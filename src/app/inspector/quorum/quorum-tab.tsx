@@ -3,6 +3,7 @@
  * view change, and an exercise about the intersection of quorums.
  */
 import { useState } from 'react';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { DescribedAccusation } from '../../../session/accountability/service.ts';
 import { endpointName } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
@@ -73,8 +74,7 @@ function Convicted() {
   const asked = useAsk<readonly DescribedAccusation[]>(`${cursor}|${run}`, (engine) =>
     engine.accusations(cursor),
   );
-  const all = asked.value ?? [];
-  const replicas = [...new Set(all.map(({ replica }) => replica))];
+  const byReplica = groupBy(asked.value ?? [], ({ replica }) => replica);
   return (
     <section className="insp-section">
       <h3>Convicted by what they signed</h3>
@@ -82,13 +82,9 @@ function Convicted() {
         The proof consists of signed statements that correct replicas hold. Anybody can check them without
         knowing who lies. A replica that lost its disk may contradict itself in good faith.
       </p>
-      {replicas.length === 0 && <p>Nobody.</p>}
-      {replicas.map((replica) => (
-        <Proofs
-          key={replica}
-          replica={replica}
-          proofs={all.filter((accusation) => accusation.replica === replica)}
-        />
+      {byReplica.size === 0 && <p>Nobody.</p>}
+      {[...byReplica].map(([replica, proofs]) => (
+        <Proofs key={replica} replica={replica} proofs={proofs} />
       ))}
     </section>
   );

@@ -31,15 +31,14 @@ export function TwoCertificates({ chosen }: { readonly chosen: number }) {
     firstCertificate.kept === null || secondCertificate.kept === null
       ? null
       : [firstCertificate.kept, secondCertificate.kept];
+  const problem = firstCertificate.problem ?? secondCertificate.problem;
   return (
     <section className="insp-section">
       <h3>Two certificates</h3>
       <p className="hint">Choose two certificates of this run to see which replicas signed both.</p>
       <Pick name="First" picked={first} replicas={replicas} onPick={setFirst} />
       <Pick name="Second" picked={second} replicas={replicas} onPick={setSecond} />
-      {(firstCertificate.problem ?? secondCertificate.problem) !== null && (
-        <p className="problem">{firstCertificate.problem ?? secondCertificate.problem}</p>
-      )}
+      {problem !== null && <p className="problem">{problem}</p>}
       {pair !== null && (
         <>
           <CertificateOverlay kept={pair[0]} now={pair[1]} />
@@ -131,33 +130,27 @@ function useMoment() {
 
 /** For each replica that signed both certificates, its two statements. */
 function SignedTwice({ pair: [first, second] }: { readonly pair: CertificatePair }) {
+  const payments = usePayments();
+  const statement = ({ certificate }: KeptCertificate, id: number) => {
+    const vote = certificate.votes.find(({ signer }) => signer === id);
+    return (
+      vote && (
+        <>
+          {voteText(vote, payments)} <ValueLetter slot={vote.slot} digest={vote.digest} />
+        </>
+      )
+    );
+  };
   const both = signersOf(first.certificate).filter((id) => signersOf(second.certificate).includes(id));
   if (both.length === 0) return null;
   return (
     <ul className="quorum-statements small-text" aria-label="What the replicas in both signed">
       {both.map((id) => (
         <li key={id}>
-          <span className="quorum-signed">signed {endpointName(id)}</span>{' '}
-          <Statement certificate={first.certificate} signer={id} /> and{' '}
-          <Statement certificate={second.certificate} signer={id} />
+          <span className="quorum-signed">signed {endpointName(id)}</span> {statement(first, id)} and{' '}
+          {statement(second, id)}
         </li>
       ))}
     </ul>
-  );
-}
-
-interface StatementProps {
-  readonly certificate: CertificateInspection;
-  readonly signer: number;
-}
-
-function Statement({ certificate, signer }: StatementProps) {
-  const payments = usePayments();
-  const vote = certificate.votes.find((candidate) => candidate.signer === signer);
-  if (vote === undefined) return null;
-  return (
-    <>
-      {voteText(vote, payments)} <ValueLetter slot={vote.slot} digest={vote.digest} />
-    </>
   );
 }

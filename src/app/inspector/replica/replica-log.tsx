@@ -6,7 +6,6 @@ import { valueName } from '../../format/payments.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
 import { useLetter, useTexture, ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments } from '../../store/hooks/use-store.ts';
-import type { Texture } from '../../widgets/canvas/texture.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { logTable } from './csv.ts';
 import { type Changes, cellWords } from './differences.ts';
@@ -55,10 +54,9 @@ interface RowProps extends Omit<ReplicaLogProps, 'table'> {
   readonly viewWord: string;
 }
 
-function Row({ row, columns, viewWord, changes, versus, onCell }: RowProps) {
+function Row({ viewWord, ...props }: RowProps) {
+  const { row, columns, changes, versus } = props;
   const moved = changes.get(`${row.slot}/value`);
-  const letter = useLetter(row.slot, row.digest);
-  const texture = useTexture(row.slot, row.digest);
   const payments = usePayments();
   const value = row.isNoOp ? noOpWords : valueName(row.digest, payments);
   return (
@@ -72,37 +70,24 @@ function Row({ row, columns, viewWord, changes, versus, onCell }: RowProps) {
       </tr>
       <tr>
         {row.cells.map((cell, column) => (
-          <Cell
-            key={columns[column]}
-            cell={cell}
-            column={columns[column]}
-            name={`${columns[column]}, slot ${row.slot}${letter === null ? '' : `, value ${letter}`}`}
-            letter={letter}
-            texture={texture}
-            change={changes.get(`${row.slot}/${column}`)}
-            versus={versus}
-            onOpen={() => onCell(row.slot, column)}
-          />
+          <Cell key={columns[column]} cell={cell} column={column} {...props} />
         ))}
       </tr>
     </tbody>
   );
 }
 
-interface CellProps {
+interface CellProps extends Omit<RowProps, 'viewWord'> {
   readonly cell: LogCell;
-  readonly column: string | undefined;
-  readonly name: string;
-  /** Letter of the row's value, if the slot is contested. */
-  readonly letter: string | null;
-  readonly texture: Texture;
-  readonly change: string | null | undefined;
-  readonly versus: string;
-  readonly onOpen: () => void;
+  readonly column: number;
 }
 
-function Cell({ cell, column, name, letter, texture, change, versus, onOpen }: CellProps) {
-  const words = cellWords(cell, column, usePayments());
+function Cell({ cell, column, row: { slot, digest }, columns, changes, versus, onCell }: CellProps) {
+  const letter = useLetter(slot, digest);
+  const texture = useTexture(slot, digest);
+  const change = changes.get(`${slot}/${column}`);
+  const name = `${columns[column]}, slot ${slot}${letter === null ? '' : `, value ${letter}`}`;
+  const words = cellWords(cell, columns[column], usePayments());
   const level = cell.reached ? `insp-level is-full is-${texture}` : 'insp-level';
   const inside = (
     <>
@@ -125,7 +110,7 @@ function Cell({ cell, column, name, letter, texture, change, versus, onOpen }: C
           type="button"
           className="insp-cell"
           aria-label={`${name}: ${words}. Open the evidence`}
-          onClick={onOpen}
+          onClick={() => onCell(slot, column)}
         >
           {inside}
         </button>

@@ -216,20 +216,16 @@ export function ReplicaHead({ frame, replica }: { readonly frame: Frame; readonl
           );
         })}
       </ul>
-      {replica.timers.length > 0 && <Timers frame={frame} replica={replica} />}
+      {replica.timers.length > 0 && (
+        <ul className="hint">
+          {replica.timers.map((timer) => (
+            <li key={timer.name}>
+              Its {timerName(timer.name)} fires in {inMs(Math.max(0, timer.dueAt - frame.at))}
+              {timer.idle && ' (idle)'}
+            </li>
+          ))}
+        </ul>
+      )}
     </section>
-  );
-}
-
-function Timers({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaFrame }) {
-  return (
-    <ul className="hint">
-      {replica.timers.map((timer) => (
-        <li key={timer.name}>
-          Its {timerName(timer.name)} fires in {inMs(Math.max(0, timer.dueAt - frame.at))}
-          {timer.idle && ' (idle)'}
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -1,7 +1,7 @@
 /** The search of the bar: one field, and below it what fits. The arrows choose, and Enter opens. */
 import { type KeyboardEvent, useId, useState } from 'react';
 import { useAsk } from '../../store/hooks/use-ask.ts';
-import { placesAbout, type SearchResult } from './places.ts';
+import { placesAbout } from './places.ts';
 import './search.css';
 
 const MAX_TYPED = 200;
@@ -46,7 +46,19 @@ export function Search({ onClose }: { readonly onClose: () => void }) {
       />
       <div id={id} role="listbox" aria-label="Found" hidden={found.length === 0}>
         {found.map((place, index) => (
-          <Option key={place.hash} id={`${id}${index}`} place={place} isChosen={index === chosen} />
+          <a
+            key={place.hash}
+            id={`${id}${index}`}
+            ref={index === chosen ? bringIntoView : null}
+            role="option"
+            aria-selected={index === chosen}
+            href={place.hash}
+            tabIndex={-1}
+          >
+            <strong>{place.title}</strong>
+            <small>{place.kind}</small>
+            <span>{place.says}</span>
+          </a>
         ))}
       </div>
       <p role="status" className={found.length === 0 ? undefined : 'visually-hidden'}>
@@ -55,31 +67,6 @@ export function Search({ onClose }: { readonly onClose: () => void }) {
           : `${found.length} found.`}
       </p>
     </dialog>
-  );
-}
-
-function Option({
-  id,
-  place,
-  isChosen,
-}: {
-  readonly id: string;
-  readonly place: SearchResult;
-  readonly isChosen: boolean;
-}) {
-  return (
-    <a
-      id={id}
-      ref={isChosen ? bringIntoView : null}
-      role="option"
-      aria-selected={isChosen}
-      href={place.hash}
-      tabIndex={-1}
-    >
-      <strong>{place.title}</strong>
-      <small>{place.kind}</small>
-      <span>{place.says}</span>
-    </a>
   );
 }
 

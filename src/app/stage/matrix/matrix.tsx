@@ -11,6 +11,7 @@ import { formatFlights } from '../../../session/playback/text/announcements.ts';
 import { endpointName } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
+import type { Selection } from '../../store/state/selection.ts';
 import { registerPrintable } from '../../widgets/canvas/printable.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
@@ -110,11 +111,9 @@ function useDrawing(
   }, [canvas, side, zoom, frame, info, newest, chosen, palette]);
 }
 
-function selectedId(
-  selection: { readonly kind: string; readonly replica?: number; readonly id?: string } | null,
-): number | string | null {
-  if (selection?.kind === 'replica') return selection.replica ?? null;
-  return selection?.kind === 'message' ? (selection.id ?? null) : null;
+function selectedId(selection: Selection | null): number | string | null {
+  if (selection?.kind === 'replica') return selection.replica;
+  return selection?.kind === 'message' ? selection.id : null;
 }
 
 function tooltipText(

@@ -2,33 +2,19 @@
  * The store for the second stage: a copy of the page's store with the other branch's frame. It follows the
  * page and refuses every act, because acts go to the open branch.
  */
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { focusSlot } from '../../../session/frames/focus.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { UiActions, UiState, UiStore } from '../../store/state/state.ts';
-import type { Beside } from '../../store/state/tools.ts';
 
 /** The other branch's frame for the time on the clock; null until the first one has loaded. */
 export function useBesideFrame(): Frame | null {
   const { clock } = usePage();
   const beside = useUi((state) => state.beside);
-  const [index, setIndex] = useState(() => indexAt(beside, clock.time()));
-  useEffect(() => {
-    const follow = () => setIndex(indexAt(beside, clock.time()));
-    follow();
-    return clock.subscribe(follow);
-  }, [clock, beside]);
-  return beside?.way[Math.min(index, beside.way.length - 1)] ?? null;
-}
-
-function indexAt(beside: Beside | null, time: number): number {
-  if (beside === null) return 0;
-  return Math.max(
-    0,
-    beside.way.findLastIndex((frame) => frame.at <= time),
-  );
+  const frameNow = () => beside?.way.findLast(({ at }) => at <= clock.time()) ?? beside?.way[0] ?? null;
+  return useSyncExternalStore(clock.subscribe, frameNow, frameNow);
 }
 
 /** Creates one store, which lasts as long as the second stage is open. */

@@ -3,6 +3,7 @@ import type { OpenFaultMenu } from '../../../app/store/state/state.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { AnchoredPopover } from '../../../app/widgets/popover.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Offer, PlayerTurn } from '../model/challenge-state.ts';
 
 interface OffersProps {
@@ -58,8 +59,7 @@ export function Offers({ offers, onTurn }: OffersProps) {
       {choice ?? label}
     </Button>
   );
-  return [...new Set(offers.map(({ label }) => label))].map((label) => {
-    const row = offers.filter((offer) => offer.label === label);
+  return [...groupBy(offers, ({ label }) => label)].map(([label, row]) => {
     if (row.every(({ choice }) => choice === null)) return row.map(button);
     return (
       <div key={label} className="act-row flex-line">

@@ -99,13 +99,11 @@ interface LectureBarProps {
 function LectureBar({ lecture, presenter }: LectureBarProps) {
   const page = usePage();
   const { move } = useActions();
-  const notes = useUi((state) => state.info?.notes ?? NONE);
-  const cursor = useCursor();
   const at = useUi((state) => state.frame?.at ?? 0);
   const RevealIcon = lecture.revealed ? EyeOff : Eye;
   return (
     <section className="lecture-bar flex-row" aria-label="Lecture controls">
-      <CueButtons notes={notes} from={cursor} onWalk={(back) => void walkCue(page, back)} />
+      <CueButtons />
       <span className="lecture-group flex-line">
         <Arrow
           act="Back one delivery"
@@ -165,13 +163,10 @@ function SlotChoice() {
   );
 }
 
-interface CueButtonsProps {
-  readonly notes: readonly Note[];
-  readonly from: number;
-  readonly onWalk: (back: boolean) => void;
-}
-
-function CueButtons({ notes, from, onWalk }: CueButtonsProps) {
+function CueButtons() {
+  const page = usePage();
+  const notes = useUi((state) => state.info?.notes ?? NONE);
+  const from = useCursor();
   const cues = notes.filter((note) => note.cue === true);
   if (cues.length === 0) return null;
   const place = cues.filter((note) => note.cursor <= from).length;
@@ -182,7 +177,7 @@ function CueButtons({ notes, from, onWalk }: CueButtonsProps) {
         press="PageUp"
         icon={ChevronLeft}
         off={nextCue(notes, from, true) === null}
-        onPress={() => onWalk(true)}
+        onPress={() => void walkCue(page, true)}
       />
       <span className="lecture-place">
         cue {place} / {cues.length}
@@ -192,7 +187,7 @@ function CueButtons({ notes, from, onWalk }: CueButtonsProps) {
         press="PageDown"
         icon={ChevronRight}
         off={nextCue(notes, from, false) === null}
-        onPress={() => onWalk(false)}
+        onPress={() => void walkCue(page, false)}
       />
     </span>
   );

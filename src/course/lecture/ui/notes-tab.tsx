@@ -44,7 +44,12 @@ export function NotesTab() {
         onCancel={() => setEdited(null)}
       />
       <Alert text={problem} />
-      {notes.length === 0 ? <Explanation /> : null}
+      {notes.length === 0 && (
+        <p className="hint">
+          A note belongs to the moment at the playhead. Links and files keep it. The link opens at the note,
+          so it can ask a question; in a lecture it is a cue.
+        </p>
+      )}
       <ol className="notes-list" aria-label="Notes of this session">
         {notes.map((note, index) => (
           <NoteItem
@@ -61,15 +66,6 @@ export function NotesTab() {
         <Presentation size={16} /> Give a lecture
       </Button>
     </section>
-  );
-}
-
-function Explanation() {
-  return (
-    <p className="hint">
-      A note belongs to the moment at the playhead. Links and files keep it. The link opens at the note, so it
-      can ask a question; in a lecture it is a cue.
-    </p>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The lessons and their chapters, with what this browser has done: for Learn, cards and the search. */
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { chapterNumber, type LessonOutline } from '../../path/model/path.ts';
 import { path } from '../../path/ui/built-in.ts';
@@ -44,20 +45,17 @@ export function lessonEntries(): readonly LessonEntry[] {
 
 /** Chapter 3 has the lessons 3.1, 3.2 and so on. */
 export function chapterEntries(): readonly Chapter[] {
-  const all = lessonEntries();
-  return [...new Set(path.map(chapterNumber))].map((number) => {
-    const lessons = all.filter(({ outline }) => chapterNumber(outline) === number);
-    return {
-      number,
-      lessons,
-      hash: `#/learn/${number}`,
-      endHash: chapterEndHash(number),
-      title: `${number}. ${lessons[0]?.outline.chapter}`,
-      says: summariseLessons(lessons),
-      figure: chapterFigures[number],
-      done: lessons.every(({ done }) => done),
-    };
-  });
+  const chapters = groupBy(lessonEntries(), ({ outline }) => chapterNumber(outline));
+  return [...chapters].map(([number, lessons]) => ({
+    number,
+    lessons,
+    hash: `#/learn/${number}`,
+    endHash: chapterEndHash(number),
+    title: `${number}. ${lessons[0]?.outline.chapter}`,
+    says: summariseLessons(lessons),
+    figure: chapterFigures[number],
+    done: lessons.every(({ done }) => done),
+  }));
 }
 
 /** "5 lessons, 32 minutes", and later "2 of 5 done, 19 minutes left". */

@@ -69,7 +69,7 @@ function PaymentFields({ block, flaw, onChange }: FieldsProps<Payment>) {
         onChange={(number) => onChange({ ...block, number }, false)}
       />
       <span>{block.what === 'bitcoins' ? 'BTC' : 'USD'}</span>
-      <Days days={block.days} flaw={flaw} onChange={(days) => onChange({ ...block, days }, false)} />
+      <Days block={block} flaw={flaw} onChange={onChange} />
     </>
   );
 }
@@ -93,29 +93,23 @@ function ConditionFields({ block, flaw, onChange }: FieldsProps<PayoffBlock & { 
         onChange={(number) => onChange({ ...block, number }, false)}
       />
       <span>USD</span>
-      <Days days={block.days} flaw={flaw} onChange={(days) => onChange({ ...block, days }, false)} />
+      <Days block={block} flaw={flaw} onChange={onChange} />
     </>
   );
 }
 
-interface DaysProps {
-  readonly days: string;
-  readonly flaw: Flaw | null;
-  readonly onChange: (days: string) => void;
-}
-
 const aboutDays = ['days', 'early', 'late'];
 
-function Days({ days, flaw, onChange }: DaysProps) {
+function Days({ block, flaw, onChange }: FieldsProps<Extract<PayoffBlock, { readonly days: string }>>) {
   return (
     <span className="ctr-together">
       in{' '}
       <Typed
         name="Days from today"
         width={48}
-        value={days}
+        value={block.days}
         isWrong={flaw !== null && aboutDays.includes(flaw.rule)}
-        onChange={onChange}
+        onChange={(days) => onChange({ ...block, days }, false)}
       />{' '}
       days
     </span>

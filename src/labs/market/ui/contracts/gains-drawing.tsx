@@ -39,10 +39,16 @@ export function GainsDrawing({ analysis, size, price }: GainsDrawingProps) {
     ([, value]) => y(value),
   );
   const [at, gain, end] = [x(dollars(price)), dollars(gainAt(price)), dollars(gainAt(prices.high))];
+  const priceLabel = (tick: number) => (Math.abs(x(tick) - at) > besideGrip ? amount(tick) : null);
   const mirrored = points.map(([there, value]) => [there, -value] as const);
   return (
     <svg width={width} height={size.height} aria-hidden="true" className="ctr-svg">
-      <PriceAxes x={x} y={y} grip={at} />
+      <Axes
+        x={{ scale: x, ticks: width - margins.right < 480 ? 3 : 6, label: priceLabel }}
+        y={{ scale: y, ticks: 5, label: (tick) => (tick === 0 ? '0' : signed(tick)) }}
+        xName="USD for one bitcoin on the last day"
+        below={22}
+      />
       <path className="ctr-today" d={`M${x(dollars(spot))} ${top}V${height}`} />
       <text x={x(dollars(spot))} y={top - 6} textAnchor="middle">
         today
@@ -71,25 +77,6 @@ const signed = format('+,.12~g');
 
 /** Half as wide as the grip and the prices beside it need. */
 const besideGrip = 64;
-
-interface AxesProps {
-  readonly x: Scale;
-  readonly y: Scale;
-  readonly grip: number;
-}
-
-function PriceAxes({ x, y, grip }: AxesProps) {
-  const [, right = 0] = x.range();
-  const price = (tick: number) => (Math.abs(x(tick) - grip) > besideGrip ? amount(tick) : null);
-  return (
-    <Axes
-      x={{ scale: x, ticks: right < 480 ? 3 : 6, label: price }}
-      y={{ scale: y, ticks: 5, label: (tick) => (tick === 0 ? '0' : signed(tick)) }}
-      xName="USD for one bitcoin on the last day"
-      below={22}
-    />
-  );
-}
 
 /** Names at the right end of both lines, which may meet there. */
 function EndLabels({ y, end, left }: { readonly y: Scale; readonly end: number; readonly left: number }) {
