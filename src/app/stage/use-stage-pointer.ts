@@ -14,7 +14,7 @@ import {
 import type { ClientId } from '../../core/kernel/ids.ts';
 import { useActions, usePage } from '../store/hooks/use-store.ts';
 import type { Selection } from '../store/state/selection.ts';
-import { selectPlaying, type UiActions, type UiStore } from '../store/state/state.ts';
+import { selectPlaying } from '../store/state/state.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { type LinkEnds, linkAt, linkKey } from '../widgets/geometry/link-words.ts';
@@ -37,6 +37,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
   const { store } = usePage();
   const actions = useActions();
   const pressed = useRef<number | undefined>(undefined);
+  /** True from the opening of a menu by a long press until the finger is lifted. */
   const held = useRef(false);
   const [link, setLink] = useState<LinkEnds | null>(null);
   const [menu, setMenu] = useState<OpenMessageMenu | null>(null);
@@ -61,7 +62,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     setMenu({ id, anchor: { getBoundingClientRect: () => place }, opener: document.activeElement });
   };
 
-  const move = {
+  const handlers = {
     onPointerMove(event: ReactPointerEvent) {
       if (stroke.extend(pointOf(event))) return;
       const target = under(event);
@@ -86,31 +87,6 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       layer.current?.point(null);
       showLink(null);
     },
-  };
-  const press = pressHandlers({ under, pointOf, openMessage, pressed, held, stroke, editable, onReplica });
-  return { handlers: { ...move, ...press(actions, store) }, link, menu, setMenu, stroke: stroke.shown };
-}
-
-interface PressTools {
-  readonly under: (event: ReactMouseEvent) => Target | null;
-  readonly pointOf: (event: ReactMouseEvent) => Point;
-  readonly openMessage: (id: string, at: ClientPoint) => void;
-  readonly pressed: RefObject<number | undefined>;
-  /** True from the opening of a menu by a long press until the finger is lifted. */
-  readonly held: RefObject<boolean>;
-  readonly stroke: ReturnType<typeof useStroke>;
-  readonly editable: boolean;
-  readonly onReplica: ReturnType<typeof useReplicaClick>;
-}
-
-interface ClientPoint {
-  readonly clientX: number;
-  readonly clientY: number;
-}
-
-const pressHandlers =
-  ({ under, pointOf, openMessage, pressed, held, stroke, editable, onReplica }: PressTools) =>
-  (actions: UiActions, store: UiStore) => ({
     onPointerDown(event: ReactPointerEvent) {
       if (!editable) return;
       const target = under(event);
@@ -152,7 +128,14 @@ const pressHandlers =
       else onReplica(figure.replica, figure.element);
       event.preventDefault();
     },
-  });
+  };
+  return { handlers, link, menu, setMenu, stroke: stroke.shown };
+}
+
+interface ClientPoint {
+  readonly clientX: number;
+  readonly clientY: number;
+}
 
 interface Figure {
   readonly element: Element;

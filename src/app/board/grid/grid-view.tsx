@@ -3,24 +3,20 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
-import { useContext, useId, useState } from 'react';
-import type { Board, BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
+import { useId, useState } from 'react';
+import type { Board, BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
-import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
-import { useCursor, useUi } from '../../store/hooks/use-store.ts';
-import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useUi } from '../../store/hooks/use-store.ts';
 import { CellBox, padBox } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { endHead, patternWidth, RowEndView, RowName } from '../parts/row-parts.tsx';
-import { BoardSideContext } from '../parts/side.ts';
+import { Why } from '../parts/why.tsx';
 import { describeCell, describeRow } from '../parts/words.ts';
 import { CellText, cellFit } from './cell-text.tsx';
 import { BRACKETS, computeRowHeight, type Fit, HEAD } from './fit.ts';
 import { useCellFocus } from './use-cell-focus.ts';
-
-const WhyPopover = lazyPart(() => import('../parts/why-popover.tsx'), 'WhyPopover');
 
 interface GridViewProps {
   readonly board: GridBoard;
@@ -37,7 +33,8 @@ export function GridView({ board, fit, room }: GridViewProps) {
   );
   const [top, height] = [HEAD * room.font, computeRowHeight(board, room)];
   const active = `${id}${focus.row}-${focus.column}`;
-  const [replica, column] = [board.rows[focus.row]?.replicas[0], fit.columns[focus.column]];
+  const replica = board.rows[focus.row]?.replicas[0];
+  const column = board.columns[fit.columns[focus.column]?.index ?? -1];
   return (
     <>
       <Heads board={board} fit={fit} y={top / 2} />
@@ -64,7 +61,7 @@ export function GridView({ board, fit, room }: GridViewProps) {
       </g>
       <Brackets board={board} fit={fit} top={top} rowHeight={height} width={room.width} />
       {focus.isAsking && replica !== undefined && column !== undefined && (
-        <Why cell={active} replica={replica} column={column} onClose={focus.close} />
+        <Why element={active} about={{ replica, column }} onClose={focus.close} />
       )}
     </>
   );
@@ -160,26 +157,6 @@ function changeMark(box: Parameters<typeof padBox>[0], isPlain: boolean, font: n
   const size = 0.6 * font;
   const y = isPlain ? Math.max(box.y, box.y + box.height / 2 - 1.15 * font) : box.y - size / 3;
   return { x: box.x + box.width - (2 * size) / 3, y, width: size, height: size, rx: size / 2 };
-}
-
-interface WhyProps {
-  /** The id of the cell's element. */
-  readonly cell: string;
-  readonly replica: number;
-  readonly column: BoardColumn;
-  readonly onClose: () => void;
-}
-
-function Why({ cell, replica, column: { name, slot }, onClose }: WhyProps) {
-  const cursor = useCursor();
-  const viewer = useUi((state) => state.frame?.viewer);
-  const side = useContext(BoardSideContext);
-  const column = { name, ...(slot !== undefined && { slot }) };
-  const { value } = useAsk(`${cursor} ${viewer} ${replica} ${name}`, (engine) =>
-    engine.whyCell(cursor, replica, column, side),
-  );
-  const anchor = document.getElementById(cell);
-  return value && anchor && <WhyPopover anchor={anchor} why={value} onClose={onClose} />;
 }
 
 /** The board on which the running move began, or the last move if none runs. */

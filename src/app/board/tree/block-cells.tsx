@@ -1,4 +1,4 @@
-/** The blocks of a tree as cells that keys walk, and that say why they are as they are. */
+/** The blocks of a tree or a graph as cells that keys walk, and that say why they are as they are. */
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no table, and only SVG can be saved as a figure.
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
@@ -7,7 +7,7 @@ import { type ReactNode, useId } from 'react';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useCellFocus } from '../grid/use-cell-focus.ts';
-import { WhyBlock } from '../parts/why-block.tsx';
+import { Why } from '../parts/why.tsx';
 
 interface BlockCell {
   /** The digest of its block. */
@@ -20,13 +20,24 @@ interface BlockCell {
   readonly onOpen?: () => void;
 }
 
-export function BlockCells({ cells }: { readonly cells: readonly BlockCell[] }) {
+interface BlockGridProps {
+  readonly cells: readonly BlockCell[];
+  readonly focus: ReturnType<typeof useCellFocus>;
+  /** What Enter does, for screen readers. */
+  readonly enter: string;
+  readonly beside?: 'left' | undefined;
+}
+
+/** The cells of a tree, whose layout does not depend on the focus. */
+export function BlockCells({ cells }: Pick<BlockGridProps, 'cells'>) {
+  const ids = cells.map(({ id }) => id);
+  const focus = useCellFocus([[0]], ids);
+  return <BlockGrid cells={cells} focus={focus} enter="says why, or opens a fold" />;
+}
+
+export function BlockGrid({ cells, focus, enter, beside }: BlockGridProps) {
   const id = useId();
   const mark = useMarks();
-  const focus = useCellFocus(
-    [[0]],
-    cells.map((cell) => cell.id),
-  );
   const active = cells[focus.column];
   if (active === undefined) return null;
   return (
@@ -34,7 +45,7 @@ export function BlockCells({ cells }: { readonly cells: readonly BlockCell[] }) 
       <g
         role="grid"
         tabIndex={0}
-        aria-label="Blocks. Arrow keys walk them; Enter says why, or opens a fold"
+        aria-label={`Blocks. Arrow keys walk them; Enter ${enter}`}
         aria-activedescendant={`${id}${active.id}`}
         onKeyDown={(event) => {
           if (event.key === 'Enter' || event.key === ' ') active.onOpen?.();
@@ -60,7 +71,9 @@ export function BlockCells({ cells }: { readonly cells: readonly BlockCell[] }) 
           ))}
         </g>
       </g>
-      {focus.isAsking && <WhyBlock element={`${id}${active.id}`} block={active.id} onClose={focus.close} />}
+      {focus.isAsking && (
+        <Why element={`${id}${active.id}`} about={active.id} beside={beside} onClose={focus.close} />
+      )}
     </>
   );
 }

@@ -3,11 +3,12 @@
  * applies it, Escape cancels it.
  */
 
-import { type PointerEvent as ReactPointerEvent, useEffect, useRef, useState } from 'react';
+import { type PointerEvent as ReactPointerEvent, useRef, useState } from 'react';
 import { useActions, usePage } from '../../store/hooks/use-store.ts';
 import { selectPlaying } from '../../store/state/state.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { beginStroke, extendStroke, interpretStroke, type Stroke, type StrokeMeaning } from './stroke.ts';
 
 /** Shorter strokes are clicks, px. */
@@ -29,7 +30,14 @@ export function useStroke(layout: Layout) {
     current.current = null;
     setShown(null);
   };
-  useEscape(shown !== null, drop);
+  /** Escape during a stroke only cancels the stroke. */
+  const onKey = (event: KeyboardEvent) => {
+    if (shown === null || event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    drop();
+  };
+  useWindowEvent('keydown', onKey, true);
 
   return {
     shown,
@@ -66,21 +74,4 @@ export function useStroke(layout: Layout) {
       return was;
     },
   };
-}
-
-/** Escape during a stroke only cancels the stroke. */
-function useEscape(drawing: boolean, drop: () => void): void {
-  const act = useRef(drop);
-  act.current = drop;
-  useEffect(() => {
-    if (!drawing) return;
-    const onKey = (event: globalThis.KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.preventDefault();
-      event.stopPropagation();
-      act.current();
-    };
-    window.addEventListener('keydown', onKey, { capture: true });
-    return () => window.removeEventListener('keydown', onKey, { capture: true });
-  }, [drawing]);
 }
