@@ -18,7 +18,7 @@ export const loaded = {
   protocols: {} as Readonly<Record<string, Manifest>>,
   packs: [] as readonly Pack[],
   /** The ids of the protocols from a user's files, and a first scenario for each. */
-  ownIds: [] as readonly string[],
+  customIds: [] as readonly string[],
   customScenarios: [] as NonNullable<Known['scenarios']>,
   ledgerModules: [] as readonly LedgerModule[],
   /** What files and the page know of the ledger with these modules. */

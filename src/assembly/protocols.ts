@@ -18,7 +18,7 @@ export function register(custom: readonly Manifest[]): void {
   const added = byId(custom);
   protocols = { ...added, ...builtIn, ...added };
   loaded.protocols = protocols;
-  loaded.ownIds = Object.keys(added);
+  loaded.customIds = Object.keys(added);
 }
 
 /** Adds the lies that every protocol has. */

@@ -1,6 +1,6 @@
 /**
  * Loads the captions of the catalogue when a scenario is opened. A pack or a lab exports them from its
- * `scenarios/captions.ts`, which nothing else imports. So no other bundle carries them, and no link.
+ * `scenarios/captions.ts`, which nothing else imports. So other bundles and shared links leave them out.
  */
 import { loaded } from '../assembly/loaded.ts';
 import type { Commentaries } from '../core/scenario/captions.ts';
@@ -14,12 +14,12 @@ export async function loadCommentary(id: string): Promise<Commentary> {
 }
 
 async function importCaptions(id: string): Promise<{ readonly captions: Commentaries } | null> {
-  const isIt = (scenario: { readonly id: string }): boolean => scenario.id === id;
+  const hasId = (scenario: { readonly id: string }): boolean => scenario.id === id;
   const pack = loaded.packs.find(
-    ({ scenarios, plantedBugs }) => scenarios.some(isIt) || plantedBugs.some(isIt),
+    ({ scenarios, plantedBugs }) => scenarios.some(hasId) || plantedBugs.some(hasId),
   );
-  if (pack !== undefined && !loaded.ownIds.includes(pack.definition.id))
+  if (pack !== undefined && !loaded.customIds.includes(pack.definition.id))
     return import(`../protocols/${pack.definition.id}/scenarios/captions.ts`);
-  const lab = labs.find(({ scenarios }) => scenarios?.some(isIt));
+  const lab = labs.find(({ scenarios }) => scenarios?.some(hasId));
   return lab === undefined ? null : import(`../labs/${lab.id}/scenarios/captions.ts`);
 }

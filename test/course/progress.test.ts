@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { runKey } from '../../src/app/store/state/teaching.ts';
+import { sessionKey } from '../../src/app/store/state/teaching.ts';
 import { nextCue, noteAt } from '../../src/course/lecture/ui/note-actions.ts';
 import { chapterEntries, lessonEntries, lessonToResume } from '../../src/course/pages/ui/course.ts';
 import { readProgress } from '../../src/course/path/model/progress.ts';
@@ -133,7 +133,7 @@ describe('notes', () => {
   it('do not make another session', () => {
     const session = { scenario: 'first-light', seed: 1, commands: [] };
     const noted = { version: 1, session: { ...session, notes } };
-    expect(runKey(noted)).toBe(runKey({ version: 1, session }));
-    expect(runKey(noted)).not.toBe(runKey({ version: 1, session: { ...session, seed: 2 } }));
+    expect(sessionKey(noted)).toBe(sessionKey({ version: 1, session }));
+    expect(sessionKey(noted)).not.toBe(sessionKey({ version: 1, session: { ...session, seed: 2 } }));
   });
 });

@@ -11,7 +11,7 @@ import type { Flight, Frame } from '../../session/frames/frame.ts';
 import type { Problem } from '../../session/open/call.ts';
 import type { Keyframe, Pace, PaceRequest } from '../../session/playback/pace.ts';
 import type { PageServices } from '../store/hooks/use-store.ts';
-import { runKey } from '../store/state/teaching.ts';
+import { sessionKey } from '../store/state/teaching.ts';
 
 export interface Clip extends PaceRequest {
   /** A session file. */
@@ -160,7 +160,7 @@ export class ClipPlayer {
     const { info, frame, actions } = store.getState();
     const isOpen =
       this.state.getState().clip !== null &&
-      runKey(info?.session) === runKey(session) &&
+      sessionKey(info?.session) === sessionKey(session) &&
       frame?.viewer === viewer;
     if (isOpen || (await actions.open({ kind: 'json', value: session }, cursor, viewer)))
       return engine.pace({ from, to, highlights, maxMs });

@@ -9,7 +9,7 @@ import { markKey } from '../../session/frames/step-focus.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { useMarks } from '../store/hooks/use-focus.ts';
 import { useActions, usePage, useUi } from '../store/hooks/use-store.ts';
-import { runKey } from '../store/state/teaching.ts';
+import { sessionKey } from '../store/state/teaching.ts';
 import { useSize } from '../widgets/use-size.ts';
 import { createDiagramLayer, type DiagramLayer } from './drawing/diagram-layer.ts';
 import { computePhases } from './drawing/draw-phases.ts';
@@ -30,7 +30,7 @@ export function DiagramFigure({ from = 0 }: { readonly from?: TimeUs | undefined
   const info = useUi((state) => state.info);
   const frame = useUi((state) => state.frame);
   const run = useUi((state) => state.info?.session);
-  const key = useMemo(() => runKey(run), [run]);
+  const key = useMemo(() => sessionKey(run), [run]);
   return info && frame && <Figure key={key} info={info} frame={frame} from={from} />;
 }
 

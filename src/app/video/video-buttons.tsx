@@ -1,7 +1,7 @@
 /** Saves the run as a video for a slide. Closing the menu cancels that. */
 import { useEffect, useId, useRef, useState } from 'react';
 import { type PageServices, useCursor, usePage, useUi } from '../store/hooks/use-store.ts';
-import { runKey } from '../store/state/teaching.ts';
+import { sessionKey } from '../store/state/teaching.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { download, fileName } from '../widgets/download.ts';
 import { type ClipRange, MAX_SECONDS } from './storyboard.ts';
@@ -78,7 +78,7 @@ async function saveVideo(
   actions.pause();
   // Frames of another run or another view must not get into the file.
   const stopWatching = page.store.subscribe(({ info: now }) => {
-    if (runKey(now?.session) !== runKey(info.session) || now?.viewer !== info.viewer) work.abort();
+    if (sessionKey(now?.session) !== sessionKey(info.session) || now?.viewer !== info.viewer) work.abort();
   });
   try {
     const { recordVideo } = await import('./record.ts');

@@ -30,7 +30,7 @@ export function loadedIds(): readonly string[] {
 export function findSource(id: unknown, { scenarios = [] }: Known) {
   return (
     scenarios.find((source) => source.id === id) ??
-    loadedSources().find((source) => source.id === id && !loaded.ownIds.includes(source.protocol.id))
+    loadedSources().find((source) => source.id === id && !loaded.customIds.includes(source.protocol.id))
   );
 }
 

@@ -13,13 +13,13 @@ const STEP_MS = 500;
 const ROUND_MS = 900;
 const FAR_MS = 2400;
 /** Most frames fetched for one move, and most messages in all of them together. */
-const WAYPOINTS = 60;
-const WAYPOINT_MESSAGES = 6000;
+const MAX_FRAMES = 60;
+const MAX_MESSAGES = 6000;
 
 /** Both ends and the frames between them: one for each event, or a selection on a long way. */
 export async function framesBetween(engine: EngineApi, from: Frame, to: Frame): Promise<Frame[]> {
   const busiest = Math.max(1, from.inFlight.length, to.inFlight.length);
-  const max = Math.min(WAYPOINTS, Math.ceil(WAYPOINT_MESSAGES / busiest));
+  const max = Math.min(MAX_FRAMES, Math.ceil(MAX_MESSAGES / busiest));
   const found = await Promise.all(
     waypoints(from.cursor, to.cursor, max).map((cursor) => engine.frame(cursor)),
   );
@@ -47,7 +47,7 @@ export function hasEnded(frame: Frame): boolean {
   );
 }
 
-/** True if, besides, the load is used up, no command is planned and no honest replica is behind. */
+/** True if the run has ended, its load is used up, no command is planned and no honest replica is behind. */
 export function isAllDone(frame: Frame, { load, planned = 0 }: RunInfo): boolean {
   const { clients, replicas, at } = frame;
   if (frame.task !== undefined) return hasEnded(frame) && at >= planned;

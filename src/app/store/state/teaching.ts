@@ -45,7 +45,7 @@ export const INITIAL_TEACHING: TeachingState = {
 };
 
 /** Identifies a session's run. Neither notes nor the order of keys change it. */
-export function runKey(session: unknown): string {
+export function sessionKey(session: unknown): string {
   const file = session as { readonly session?: object } | null | undefined;
   return canonicalText({ ...file?.session, notes: undefined });
 }

@@ -48,7 +48,7 @@ export function copyMarks<M extends Sized>(
   if (sprite !== null) copy(pen, batch.members, scale, sprite);
 }
 
-/** Replaces what the canvas shows in that area, so it must be called before anything else is drawn. */
+/** Overwrites the pixels around the marks too, so it must be called before anything else is drawn. */
 export function writeMarks<M extends Sized>(
   pen: Pen,
   batches: readonly SpriteBatch<M>[],
@@ -56,17 +56,17 @@ export function writeMarks<M extends Sized>(
   drawOne: DrawOne<M>,
 ): void {
   const scale = pen.getTransform().a;
-  const sheet = getSpriteSheet(pen.canvas);
-  const cutOff: (() => void)[] = [];
+  const sheet = getPixelBuffer(pen.canvas);
+  const edgeDraws: (() => void)[] = [];
   sheet.clear();
   for (const batch of batches) {
     const sprite = getSprite(batch, scale, palette, drawOne);
     if (sprite === null) continue;
     const outside = sheet.write(batch.members, scale, sprite.pixels);
-    if (outside.length > 0) cutOff.push(() => copy(pen, outside, scale, sprite));
+    if (outside.length > 0) edgeDraws.push(() => copy(pen, outside, scale, sprite));
   }
   sheet.put(pen);
-  for (const draw of cutOff) draw();
+  for (const draw of edgeDraws) draw();
 }
 
 function copy(pen: Pen, marks: readonly Point[], scale: number, { picture, half }: Sprite): void {
@@ -82,7 +82,7 @@ function copy(pen: Pen, marks: readonly Point[], scale: number, { picture, half 
 /** One sheet per canvas, of the canvas's size. */
 const sheets = new WeakMap<HTMLCanvasElement, PixelBuffer>();
 
-function getSpriteSheet(canvas: HTMLCanvasElement): PixelBuffer {
+function getPixelBuffer(canvas: HTMLCanvasElement): PixelBuffer {
   const known = sheets.get(canvas);
   if (known?.width === canvas.width && known.height === canvas.height) return known;
   const made = new PixelBuffer(canvas.width, canvas.height);

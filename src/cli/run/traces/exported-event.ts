@@ -21,10 +21,10 @@ export interface ExportedEvent {
 /** Writes one file, line by line. */
 export type TraceFormat = (
   write: (line: string) => void,
-  cast: { readonly replicas: readonly string[]; readonly clients: readonly string[] },
-) => { add(happening: ExportedEvent): void; end?(): void };
+  endpoints: { readonly replicas: readonly string[]; readonly clients: readonly string[] },
+) => { add(event: ExportedEvent): void; end?(): void };
 
-export function toTraceEntry(event: TraceEvent, { summary }: Manifest): ExportedEvent {
+export function toExportedEvent(event: TraceEvent, { summary }: Manifest): ExportedEvent {
   const at = eventEndpoint(event);
   const input = describeInput(event, summary);
   const received = typeof input === 'string' ? null : input;

@@ -7,7 +7,7 @@ import type { Scenario } from '../../../core/scenario/types.ts';
 import { endpointName } from '../../../core/text/names.ts';
 import type { Lines } from '../../cli.ts';
 import { createMermaidWriter, createShivizWriter } from './diagrams.ts';
-import { type TraceFormat, toTraceEntry } from './exported-event.ts';
+import { type TraceFormat, toExportedEvent } from './exported-event.ts';
 import { createItfWriter } from './itf.ts';
 import { traceLine } from './json-lines.ts';
 
@@ -29,7 +29,7 @@ export function traceFile(lines: Lines, format: TraceFormat, { protocol, workloa
     clients: Array.from({ length: workload.clients }, (_, id) => `c${id}`),
   });
   return {
-    add: (event) => writer.add(toTraceEntry(event, manifest)),
+    add: (event) => writer.add(toExportedEvent(event, manifest)),
     close() {
       writer.end?.();
       return lines.close();

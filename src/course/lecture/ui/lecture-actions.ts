@@ -4,7 +4,7 @@
  */
 import type { PageServices } from '../../../app/store/hooks/use-store.ts';
 import { selectCursor, type UiStore } from '../../../app/store/state/state.ts';
-import { type LectureCue, runKey } from '../../../app/store/state/teaching.ts';
+import { type LectureCue, sessionKey } from '../../../app/store/state/teaching.ts';
 import type { NoteCue } from './channel.ts';
 import { nextCue, noteAt } from './note-actions.ts';
 
@@ -50,7 +50,7 @@ export async function walkCue({ store }: Stage, back: boolean): Promise<boolean>
   if (info === null || lecture === null) return false;
   // After an excursion into another branch, the cues of the original session apply.
   const left = lecture.cue;
-  if (left !== null && runKey(left.session) !== runKey(info.session)) await returnToCue({ store });
+  if (left !== null && sessionKey(left.session) !== sessionKey(info.session)) await returnToCue({ store });
   const now = store.getState();
   const from = left === null ? cursor : selectCursor(now);
   const notes = now.info?.notes ?? [];
@@ -67,7 +67,7 @@ export function notesAtCue({ store }: Stage): Pick<NoteCue, 'notes' | 'next'> {
   const cursor = selectCursor(store.getState());
   const cue = lecture?.cue;
   const { notes, cursor: at } =
-    cue && runKey(cue.session) !== runKey(info?.session) ? cue : { notes: info?.notes ?? [], cursor };
+    cue && sessionKey(cue.session) !== sessionKey(info?.session) ? cue : { notes: info?.notes ?? [], cursor };
   const [first, next] = [nextCue(notes, at + 1, true), nextCue(notes, at, false)];
   const between = notes.filter(
     (note) => note.cursor >= (first?.cursor ?? 0) && note.cursor < (next?.cursor ?? Infinity),
@@ -81,7 +81,7 @@ export async function returnToCue({ store }: Stage): Promise<boolean> {
   const cursor = selectCursor(store.getState());
   const cue = lecture?.cue ?? null;
   if (cue === null || info === null) return false;
-  const isElsewhere = runKey(info.session) !== runKey(cue.session);
+  const isElsewhere = sessionKey(info.session) !== sessionKey(cue.session);
   if (!isElsewhere && cursor === cue.cursor) return false;
   if (isElsewhere) await backToSession(store, cue);
   const { actions } = store.getState();
@@ -93,11 +93,11 @@ export async function returnToCue({ store }: Stage): Promise<boolean> {
 
 /** Undo keeps the excursion for redo. The session is opened again only if undo does not lead back to it. */
 async function backToSession(store: UiStore, { session, cursor }: LectureCue): Promise<void> {
-  const wanted = runKey(session);
-  while (store.getState().info?.canUndo === true && runKey(store.getState().info?.session) !== wanted) {
+  const wanted = sessionKey(session);
+  while (store.getState().info?.canUndo === true && sessionKey(store.getState().info?.session) !== wanted) {
     if (!(await store.getState().actions.undo())) break;
   }
-  if (runKey(store.getState().info?.session) === wanted) return;
+  if (sessionKey(store.getState().info?.session) === wanted) return;
   await store.getState().actions.open({ kind: 'json', value: session }, cursor);
 }
 

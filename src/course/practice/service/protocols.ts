@@ -15,7 +15,7 @@ export interface LoadedPractice {
 
 /** A user's protocol with the name of a pack has another state, so the pack's practice does not fit it. */
 async function loadData(pack: Pack | undefined): Promise<LoadedPractice | null> {
-  if (!pack?.practice || loaded.ownIds.includes(pack.definition.id)) return null;
+  if (!pack?.practice || loaded.customIds.includes(pack.definition.id)) return null;
   return { pack, practice: (await pack.practice()).practice };
 }
 

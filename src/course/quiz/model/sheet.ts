@@ -12,7 +12,7 @@ import type { Quiz, QuizQuestion } from '../../practice/model/quiz.ts';
 import type { PracticeChoice, PracticeRule } from '../../practice/model/round.ts';
 
 export interface QuizSheet {
-  /** It follows from the content, so that a course site never takes one quiz for another. */
+  /** A hash of the content, so that a course site never takes one quiz for another. */
   readonly id: string;
   readonly title: string;
   /** How to draw the same questions again. It is for the teacher, because it leads to the key. */
@@ -36,8 +36,8 @@ export interface SheetOption {
 }
 
 /** @param page the address of the page that the links open, without a `#` */
-export function buildSheet(quiz: Quiz, page: string, ownTitle: string): QuizSheet {
-  const title = ownTitle.trim() || `${quiz.title} quiz`;
+export function buildSheet(quiz: Quiz, page: string, customTitle: string): QuizSheet {
+  const title = customTitle.trim() || `${quiz.title} quiz`;
   const items = quiz.questions.map((question, index) => ({
     number: index + 1,
     body: questionBody(question, quiz.title),

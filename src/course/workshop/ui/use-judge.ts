@@ -14,22 +14,22 @@ export interface JudgedCode {
   readonly judgement: StageJudgement | null;
 }
 
-/** The learner has run this code during this visit, so the next stage may attack it without a press. */
+/** The learner has run this code during this visit, so the next stage may attack it by itself. */
 let lastPassed: string | null = null;
 
 export function useJudge({ stage, draftKey, start, source }: OpenedStage) {
   const [judged, setJudged] = useState<JudgedCode | null>(null);
-  const latest = useRef({ number: 0, work: new AbortController() });
+  const latest = useRef({ number: 0, controller: new AbortController() });
   const judge = async (code: string, isOpening = false): Promise<void> => {
-    latest.current.work.abort();
-    latest.current = { number: latest.current.number + 1, work: new AbortController() };
-    const { number, work } = latest.current;
+    latest.current.controller.abort();
+    latest.current = { number: latest.current.number + 1, controller: new AbortController() };
+    const { number, controller } = latest.current;
     const show = (judgement: StageJudgement | null) => {
-      if (!work.signal.aborted) setJudged({ number, code, isOpening, judgement });
+      if (!controller.signal.aborted) setJudged({ number, code, isOpening, judgement });
     };
     show(null);
     const request = { stage: stage.text, search: !isOpening };
-    const judgement = await judgeDraft(code, request, show, work.signal);
+    const judgement = await judgeDraft(code, request, show, controller.signal);
     show(judgement);
     if (judgement?.status !== 'passed' || isOpening) return;
     lastPassed = code;
@@ -39,15 +39,15 @@ export function useJudge({ stage, draftKey, start, source }: OpenedStage) {
     const drafts = useDrafts.getState();
     const draft = drafts[draftKey];
     if (source !== 'built-in' || (draft !== undefined && draft.passed === draft.code)) return;
-    const own = drafts[stageBefore(stage)?.id ?? '']?.passed;
-    if (draft === undefined && own) replaceCode(draftKey, own);
-    const code = draft?.code ?? own ?? start;
+    const previous = drafts[stageBefore(stage)?.id ?? '']?.passed;
+    if (draft === undefined && previous) replaceCode(draftKey, previous);
+    const code = draft?.code ?? previous ?? start;
     void judge(code === lastPassed ? code : start, true);
   });
   useEffect(() => {
     warmUp();
     open();
-    return () => latest.current.work.abort();
+    return () => latest.current.controller.abort();
   }, []);
   return { judged, judge };
 }

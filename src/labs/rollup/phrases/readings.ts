@@ -10,40 +10,40 @@ const names = { sequencer: 'the sequencer', watcher: 'the challenger' } as const
 const sides = ['sequencer', 'watcher'] as const;
 
 export const claims: LabPhrases['claims'] = [
-  reading('the batch waits', ({ batch }) => batch === 'waits'),
+  statusPhrase('the batch waits', ({ batch }) => batch === 'waits'),
   ...(['disputed', 'final', 'taken back'] as const).map((state) =>
-    reading(`the batch is ${state}`, ({ batch }) => batch === state),
+    statusPhrase(`the batch is ${state}`, ({ batch }) => batch === state),
   ),
-  reading('a disputed step is false', ({ searches }) => {
-    const now = searches.at(-1);
-    return now !== undefined && isAgreed(now.low) && !isAgreed(now.high);
+  statusPhrase('a disputed step is false', ({ searches }) => {
+    const latest = searches.at(-1);
+    return latest !== undefined && isAgreed(latest.low) && !isAgreed(latest.high);
   }),
 ];
 
 export const values: LabPhrases['values'] = [
-  reading('ticks left', ({ ticksLeft }) => ticksLeft),
-  reading('steps of the batch', ({ searches }) => searches.at(-1)?.steps ?? null),
-  reading('first disputed step', ({ searches }) => {
-    const now = searches.at(-1);
-    return now === undefined ? null : now.low.step + 1;
+  statusPhrase('ticks left', ({ ticksLeft }) => ticksLeft),
+  statusPhrase('steps of the batch', ({ searches }) => searches.at(-1)?.steps ?? null),
+  statusPhrase('first disputed step', ({ searches }) => {
+    const latest = searches.at(-1);
+    return latest === undefined ? null : latest.low.step + 1;
   }),
-  reading('middle step', ({ searches }) => searches.at(-1)?.middle?.step ?? null),
-  reading('last disputed step', ({ searches }) => searches.at(-1)?.high.step ?? null),
-  reading('halvings', ({ searches }) => Math.max(0, searches.length - 1)),
+  statusPhrase('middle step', ({ searches }) => searches.at(-1)?.middle?.step ?? null),
+  statusPhrase('last disputed step', ({ searches }) => searches.at(-1)?.high.step ?? null),
+  statusPhrase('halvings', ({ searches }) => Math.max(0, searches.length - 1)),
   ...sides.flatMap((side) => [
-    reading(`balance of Alice by ${names[side]}`, ({ searches }) => {
-      const claim = searches.at(-1)?.high;
-      return inUsd(claim?.alice[claim[side]]);
+    statusPhrase(`balance of Alice by ${names[side]}`, ({ searches }) => {
+      const roots = searches.at(-1)?.high;
+      return inUsd(roots?.alice[roots[side]]);
     }),
-    reading(`bond of ${names[side]}`, () =>
+    statusPhrase(`bond of ${names[side]}`, () =>
       inUsd(side === 'watcher' ? limits.challengerBond : limits.sequencerBond),
     ),
-    reading(`gain of ${names[side]}`, ({ end }) => inUsd(end?.gains[side])),
+    statusPhrase(`gain of ${names[side]}`, ({ end }) => inUsd(end?.gains[side])),
   ]),
-  reading('gain of Alice', ({ end }) => inUsd(end?.gains.alice)),
+  statusPhrase('gain of Alice', ({ end }) => inUsd(end?.gains.alice)),
 ];
 
-function reading<Result>(form: string, read: (standing: BatchStatus) => Result): LabPhrase<Result> {
+function statusPhrase<Result>(form: string, read: (status: BatchStatus) => Result): LabPhrase<Result> {
   return {
     form,
     example: form,

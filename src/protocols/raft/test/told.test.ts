@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { goldenWords } from '../../../../test/support/golden-words.ts';
 import { pageSession, runTo, scenarioFrom } from '../../../../test/support/pages.ts';
-import { toTraceEntry } from '../../../cli/run/traces/exported-event.ts';
+import { toExportedEvent } from '../../../cli/run/traces/exported-event.ts';
 import { listMessageStyles } from '../../../core/kernel/present.ts';
 import type { ScenarioCommand } from '../../../core/scenario/types.ts';
 import { whyAt } from '../../../session/frames/why.ts';
@@ -31,7 +31,9 @@ describe('a pre-vote', () => {
       types,
     );
     expect(listMessageStyles(manifest).map(({ type }) => type)).toEqual(expect.arrayContaining(types));
-    const exported = run.recording.slice(0).map((event) => toTraceEntry(event, manifest).text.split(' ')[0]);
+    const exported = run.recording
+      .slice(0)
+      .map((event) => toExportedEvent(event, manifest).text.split(' ')[0]);
     expect(inOrder(exported)).toEqual(types);
     const tallies = frames.map(({ replicas: [first] }) => first?.glyph?.change);
     expect(inOrder(tallies.map((tally) => `${tally?.ring.label} ${tally?.target}`))).toEqual([

@@ -20,7 +20,7 @@ import { outOfDomain } from '../../model/pricing/black-scholes.ts';
 import { flawWords } from '../../text/contracts.ts';
 import { type Flaw, start, termsOf } from './blocks.ts';
 import type { Draft } from './draft.ts';
-import { type AmountNotation, typedUnits, waysToWrite } from './typed-amounts.ts';
+import { type AmountNotation, parseContractAmount, waysToWrite } from './typed-amounts.ts';
 
 export interface Secured extends Security {
   readonly gaps: readonly IntRange[];
@@ -50,7 +50,7 @@ const pricer = createPricer();
 export function problemsOf(draft: Draft): Problems | null {
   const { flaw } = termsOf(draft.parts);
   const [spot, highest] = [wadOf(draft.spot), wadOf(draft.highest)];
-  const volatility = typedUnits(draft.volatility, 'percent');
+  const volatility = parseContractAmount(draft.volatility, 'percent');
   const price = 'Expected a price up to 1,000,000 USD.';
   const problems = {
     flaw,
@@ -72,11 +72,11 @@ export function analyseContract(draft: Omit<Draft, 'lookedAt'>): ContractAnalysi
   const { payoff } = termsOf(draft.parts);
   const quote = {
     spot: wadOf(draft.spot) ?? 0n,
-    volatility: typedUnits(draft.volatility, 'percent') ?? 0n,
+    volatility: parseContractAmount(draft.volatility, 'percent') ?? 0n,
     rate: 0n,
     time: start,
   };
-  const spot = typedUnits(draft.spot, 'dollars') ?? 0n;
+  const spot = parseContractAmount(draft.spot, 'dollars') ?? 0n;
   const exact = worthToday(payoff, quote, pricer);
   // People pay whole cents.
   const worth = exact && (exact / cent) * cent;
@@ -92,7 +92,7 @@ export function analyseContract(draft: Omit<Draft, 'lookedAt'>): ContractAnalysi
     line: payoffLine(whole, prices),
     gainAt: (price) => payoffAt(whole, price),
     debtAt: (price) => debtAt(payoff, start, price),
-    escrow: secured(securityInEscrow(payoff, typedUnits(draft.highest, 'dollars') ?? 0n, quote)),
+    escrow: secured(securityInEscrow(payoff, parseContractAmount(draft.highest, 'dollars') ?? 0n, quote)),
     clearing: secured(securityByClearing(payoff, quote, pricer)),
   };
 }
@@ -109,7 +109,7 @@ function pricesToShow(payoff: Payoff, spot: bigint): IntRange {
 
 /** Dollars with the 18 decimals of the pricer. */
 function wadOf(text: string): bigint | null {
-  const units = typedUnits(text, 'dollars');
+  const units = parseContractAmount(text, 'dollars');
   return units === null ? null : units * 10n ** BigInt(18 - usd.decimals);
 }
 

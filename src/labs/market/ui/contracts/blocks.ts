@@ -10,7 +10,7 @@ import { bitcoin, dollar, type Payoff } from '../../model/contracts/payoff.ts';
 import { checkPayoff } from '../../model/contracts/payoff-bounds.ts';
 import { larger } from '../../model/pricing/fixed-point.ts';
 import type { ContractFlaw } from '../../text/contracts.ts';
-import { typedUnits, waysToWrite } from './typed-amounts.ts';
+import { parseContractAmount, waysToWrite } from './typed-amounts.ts';
 
 /** `above` and `below`: what bitcoin costs above or below the number, and nothing on the other side of it. */
 export type What = 'above' | 'below' | 'dollars' | 'bitcoins';
@@ -63,7 +63,7 @@ export function termsOf(blocks: readonly PayoffBlock[]): {
     rule: 'amount' | 'days' | 'times',
     measure: keyof typeof ones,
   ) => {
-    const units = typedUnits(text, measure);
+    const units = parseContractAmount(text, measure);
     if (units !== null && units >= 0n && units <= maxNumber * ones[measure]) return units;
     flaws.push({ place, rule, expected: maxNumber, found: text, ways: waysToWrite(text, measure) });
     return 0n;

@@ -21,7 +21,7 @@ import { GainsDrawing, margins } from './gains-drawing.tsx';
 import { readyMade } from './ready-made.ts';
 import { type AnalysedDraft, comparison, Safety } from './safety.tsx';
 import { playOf, scenarioOf } from './sending.ts';
-import { typedUnits } from './typed-amounts.ts';
+import { parseContractAmount } from './typed-amounts.ts';
 import { type DraftEditor, useDraft } from './use-draft.ts';
 
 export function ContractsPage() {
@@ -47,7 +47,7 @@ function Composer() {
   const id = presetName(draft);
   const price = unitsOfDollars(Math.min(draft.lookedAt, dollars(analysis.prices.high)));
   const scenario = () => {
-    const play = playOf(analysis.whole, typedUnits(draft.highest, 'dollars') ?? 0n, price);
+    const play = playOf(analysis.whole, parseContractAmount(draft.highest, 'dollars') ?? 0n, price);
     if (typeof play === 'string') return refusals[play];
     return scenarioOf(play, contractStory(play.price, analysis.gainAt(play.price)));
   };

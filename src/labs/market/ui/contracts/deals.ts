@@ -9,7 +9,7 @@ import type { Term } from '../../model/contracts/escrow.ts';
 import { dollar } from '../../model/contracts/payoff.ts';
 import { purchase, securedLoan } from '../../model/contracts/processes.ts';
 import { route } from './route.ts';
-import { typedUnits } from './typed-amounts.ts';
+import { parseContractAmount } from './typed-amounts.ts';
 
 interface DealField {
   readonly before: string;
@@ -90,6 +90,6 @@ export function hashOfDeal({ id, fields }: Deal, typed: readonly string[]): stri
 
 /** In the smallest units of USD; null for anything but an amount from 0.01 to a thousand million dollars. */
 export function amountOf(typed: string): bigint | null {
-  const units = typedUnits(typed, 'dollars');
+  const units = parseContractAmount(typed, 'dollars');
   return units !== null && units >= cent && units <= 10n ** 15n ? units : null;
 }
