@@ -9,15 +9,16 @@ import { isCount, isRequest } from '../../core/kernel/crypto/signed.ts';
 import type { Effect } from '../../core/kernel/effect.ts';
 import { isClient } from '../../core/kernel/ids.ts';
 import type { Input } from '../../core/kernel/input.ts';
+import { remembered } from '../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../core/kernel/message.ts';
+import type { ProtocolOptions } from '../../core/kernel/options.ts';
 import type { Protocol, StepContext } from '../../core/kernel/protocol.ts';
 import type { Spec } from '../../core/kernel/spec.ts';
-import { unusedDraws } from '../../core/kernel/verdicts/values.ts';
+import { inputAt, unusedDraws } from '../../core/kernel/verdicts/values.ts';
 import { contentWords } from '../../core/text/content.ts';
 import { groupDigits } from '../../core/text/names.ts';
 import { limits } from './limits.ts';
 import { freeze, freezeState, isEqual } from './plain-data.ts';
-import { createPrivateContext } from './private-context.ts';
 import type { CodeTracker } from './watch.ts';
 
 /** What the checks know of the definition. */
@@ -190,4 +191,27 @@ function checkEffect(effect: Effect, input: Input, { self, replicas }: StepConte
     return 'expected a commit with request, slot, view and certificate, found one of them wrong or missing';
   const isAgain = input.kind === 'applied' && input.slot === slot;
   return isAgain ? `expected a commit of the next slot, found slot ${slot} again` : null;
+}
+
+/** The context that a file's step gets. It shows no other replica's input, and has no place to leave one. */
+function createPrivateContext(spec: Spec | undefined): (ctx: StepContext) => StepContext {
+  if (!spec?.values) return (ctx) => ctx;
+  const { solves, sender } = spec;
+  const optionsBy = remembered((_all: ProtocolOptions): ProtocolOptions[] => []);
+  const bugsBy = remembered((_all: ReadonlySet<string>): ReadonlySet<string>[] => []);
+
+  /** In a broadcast, only the sender has an input. */
+  function hideInputs({ options, self }: StepContext): ProtocolOptions {
+    const input = solves === 'broadcast' && self !== sender ? 0 : inputAt(options, self);
+    return Object.freeze({ ...options, own: Object.freeze({ ...options.own, inputs: `${input}` }) });
+  }
+
+  return (ctx) => {
+    const [{ self }, options, bugs] = [ctx, optionsBy(ctx.options), bugsBy(ctx.bugs)];
+    // All replicas share this function.
+    if (options[self] === undefined) Object.freeze(ctx.verify);
+    options[self] ??= hideInputs(ctx);
+    bugs[self] ??= new Set(ctx.bugs);
+    return { ...ctx, options: options[self], bugs: bugs[self] };
+  };
 }

@@ -7,7 +7,7 @@ import { detectFileKind } from '../../../src/course/pages/model/file-kind.ts';
 import { openCourseFile, progressText } from '../../../src/course/pages/ui/open-file.ts';
 import { encodeStageLink } from '../../../src/course/workshop/model/stage-link.ts';
 import { recordPass, replaceCode, typeCode, useDrafts } from '../../../src/course/workshop/ui/drafts.ts';
-import { completeApi } from '../../../src/course/workshop/ui/editor/completion.ts';
+import { completeApi } from '../../../src/course/workshop/ui/editor/code-editor.tsx';
 import { layOutReplay } from '../../../src/course/workshop/ui/replay/layout.ts';
 import { builtInStages, openBuiltIn, openLink } from '../../../src/course/workshop/ui/stages.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';

@@ -11,7 +11,7 @@ import { type Finder, getFinder } from './class/finder.ts';
 import { exactKey } from './class/spelling.ts';
 import { limits } from './limits.ts';
 import { plainCell } from './reports.ts';
-import { groupBy } from './row.ts';
+import { listGroups } from './row.ts';
 import type { Submission } from './sources/submission.ts';
 
 export interface Decision {
@@ -119,7 +119,7 @@ function createLocator(found: readonly Submission[]): (decision: Decision) => re
   const paths = found.map(({ source }) => plain(source));
   const nameOf = (path = ''): string => path.slice(path.lastIndexOf('/'));
   const byName = new Map(
-    groupBy([...found.keys()], (at) => nameOf(paths[at])).map((group) => [
+    listGroups([...found.keys()], (at) => nameOf(paths[at])).map((group) => [
       nameOf(paths[group[0] ?? 0]),
       group,
     ]),

@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../../core/text/names.ts';
 import { hasOwnSeed, seedOfName } from '../../challenges/model/seed.ts';
 import { accentedWords, exactKey } from './class/spelling.ts';
 import { listedSpellings, type Match, seedOwners } from './match.ts';
-import { type Graded, type GradeRow, groupBy } from './row.ts';
+import { type Graded, type GradeRow, listGroups } from './row.ts';
 
 export interface GradedEntry {
   readonly graded: Graded;
@@ -22,7 +22,7 @@ export function withRemarks(all: readonly GradedEntry[]): readonly GradeRow[] {
   // With a seed of their own, many honest students find the same moves.
   const copies = findDuplicates(read, seedsKey);
   const repeats = new Map(
-    groupBy(read, ({ row, author }) => row.name && `${row.challenge} ${author}`).flatMap((group) =>
+    listGroups(read, ({ row, author }) => row.name && `${row.challenge} ${author}`).flatMap((group) =>
       group.map((entry) => [entry, group.length]),
     ),
   );
@@ -101,8 +101,8 @@ function findDuplicates(
 ): ReadonlyMap<GradedEntry, { number: number; others: string }> {
   const courseOf = ({ graded, graded: { grade }, row }: GradedEntry) =>
     grade.ok && grade.value.course !== '' ? `${row.challenge} ${also(graded)} ${grade.value.course}` : '';
-  const groups = groupBy(read, courseOf)
-    .map((group) => groupBy(group, ({ author }) => author))
+  const groups = listGroups(read, courseOf)
+    .map((group) => listGroups(group, ({ author }) => author))
     .filter((authors) => authors.length > 1);
   return new Map(
     groups.flatMap((authors, at) =>

@@ -1,6 +1,6 @@
 /** A hand-in with its grade, and a line of the gradebook. */
 
-import { groupBy as groupByKey } from '../../../core/kernel/maps/group-by.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Checked } from '../../../core/scenario/problem.ts';
 import type { Grade } from '../../challenges/model/grade.ts';
 import type { Score } from '../../challenges/model/score.ts';
@@ -58,6 +58,6 @@ export function roundPoints(points: number): number {
 }
 
 /** The items that share a key, in the order of their first ones. An empty key is shared with nobody. */
-export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
-  return [...groupByKey(items, keyOf)].flatMap(([key, group]) => (key === '' ? [] : [group]));
+export function listGroups<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] {
+  return [...groupBy(items, keyOf)].flatMap(([key, group]) => (key === '' ? [] : [group]));
 }

@@ -10,7 +10,7 @@ import type { ClassList, Student } from './class/class-list.ts';
 import { accentedWords, plainWords } from './class/spelling.ts';
 import { getMatcher, type Match, NO_MATCH } from './match.ts';
 import { type GradedEntry, withRemarks } from './remarks.ts';
-import { type Graded, type GradeRow, groupBy } from './row.ts';
+import { type Graded, type GradeRow, listGroups } from './row.ts';
 import { senderKey } from './sources/sender.ts';
 import { NO_HAND_IN } from './sources/submission.ts';
 
@@ -125,7 +125,7 @@ function findNamesakes(all: readonly Graded[]): ReadonlySet<Graded> {
   const isCalledSo = (graded: Graded): boolean =>
     graded.sender.texts.some((text) => letters(text) === letters(nameKey(graded)));
   return new Set(
-    groupBy(all, nameKey).flatMap((group) => (group.length > 1 && group.every(isCalledSo) ? group : [])),
+    listGroups(all, nameKey).flatMap((group) => (group.length > 1 && group.every(isCalledSo) ? group : [])),
   );
 }
 
@@ -142,7 +142,7 @@ function withPoints(entries: readonly GradedEntry[]): readonly GradedEntry[] {
   // A stranger's solution keeps its point under its own name.
   const competes = ({ row }: GradedEntry): boolean =>
     row.status !== 'unreadable' && row.outcome !== 'ignored' && row.candidates.length === 0;
-  const groups = groupBy(entries.filter(competes), ({ row, author }) => `${row.challenge} ${author}`);
+  const groups = listGroups(entries.filter(competes), ({ row, author }) => `${row.challenge} ${author}`);
   const best = new Set(groups.map((group) => group.toSorted(byMerit)[0]));
   return entries.map((entry) => {
     const { row } = entry;
@@ -193,7 +193,7 @@ function withoutAsides(
   const senderOf = ({ row, graded }: GradedEntry): string =>
     row.student ? `${row.student.lines}` : senderKey(graded.sender);
   const asides = new Map<GradedEntry, string>();
-  for (const group of groupBy(entries, senderOf)) {
+  for (const group of listGroups(entries, senderOf)) {
     const read = group.filter(({ row }) => row.status !== 'unreadable' && row.outcome !== 'ignored');
     const hasAll = isSet && read.filter(({ row }) => row.points === 1).length >= challenges.length;
     for (const entry of group.filter(

@@ -3,7 +3,7 @@
 import type { Challenge } from '../../challenges/model/challenge.ts';
 import { DELIVER, NEXT_TRY, type PlayerTurn, WAIT } from '../../challenges/model/challenge-state.ts';
 import { isRound } from '../../practice/model/assigned.ts';
-import { type Graded, groupBy } from './row.ts';
+import { type Graded, listGroups } from './row.ts';
 
 export interface Way {
   readonly acts: readonly PlayerTurn[];
@@ -21,7 +21,7 @@ export function groupSolutions(all: readonly Graded[], challenge: Challenge): re
     const acts = turns.filter((turn) => ![DELIVER, WAIT, NEXT_TRY].includes(turn));
     return { acts, solved: graded.grade.value.solved, first };
   });
-  return groupBy(ways, ({ solved, acts }) => JSON.stringify([solved, acts.toSorted()]))
+  return listGroups(ways, ({ solved, acts }) => JSON.stringify([solved, acts.toSorted()]))
     .flatMap(([way, ...rest]) => (way === undefined ? [] : { ...way, count: rest.length + 1 }))
     .sort((a, b) => Number(b.solved) - Number(a.solved) || b.count - a.count);
 }

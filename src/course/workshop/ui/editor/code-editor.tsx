@@ -1,7 +1,11 @@
 /** CodeMirror as a component: the code, the lines that are marked in it, and the line to scroll to. */
+
 import {
   acceptCompletion,
   autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
   closeBrackets,
   closeBracketsKeymap,
   insertBracket,
@@ -13,7 +17,7 @@ import { Annotation, Compartment, EditorState } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { completeApi } from './completion.ts';
+import { apiReference } from '../../model/api-reference.ts';
 import './editor.css';
 
 export interface MarkedLine {
@@ -115,4 +119,27 @@ function decorate(marks: readonly MarkedLine[]) {
 
 function lineStart({ doc }: EditorState, line: number): number {
   return doc.line(Math.max(1, Math.min(line, doc.lines))).from;
+}
+
+/** Completes the names of the API, and the types of messages that the code declares. */
+export function completeApi(context: CompletionContext): CompletionResult | null {
+  const { from, text: word } = context.matchBefore(/\w*/) ?? { from: context.pos, text: '' };
+  const code = context.state.doc.toString();
+  const before = code.slice(context.state.doc.lineAt(from).from, from);
+  const offer = (options: readonly Completion[]) => ({ from, options, validFor: /^\w*$/ });
+  if (before.includes('//')) return null;
+  if (/\bme\.$/.test(before)) return offer(membersOf('me'));
+  if (/[([]['"]$/.test(before)) {
+    const types = new Set(code.match(/\b[A-Z][A-Z_]+(?=\s*:)/g));
+    return offer([...types].map((label) => ({ label })));
+  }
+  if (/\b(msg|message)\.$/.test(before)) return offer(membersOf('message'));
+  if (before.endsWith('.') || (word === '' && !context.explicit)) return null;
+  return offer(membersOf(/^ {1,2}$/.test(before) ? 'protocol' : 'kit'));
+}
+
+function membersOf(owner: (typeof apiReference)[number]['owner']): readonly Completion[] {
+  return apiReference
+    .filter((entry) => entry.owner === owner)
+    .map(({ name, signature, text }) => ({ label: name, info: `${signature}\n${text.replaceAll('`', '')}` }));
 }
