@@ -55,6 +55,19 @@ describe('a flood', { timeout: 240_000 }, () => {
     await expect(run).rejects.toThrow(naming('flood of CHANGE', source));
   });
 
+  it('is blamed on the broadcast, and not on a single message after it', async () => {
+    const source = withPing(began, ping(), `if (n > 0) return; ${ping()} // here\n${reply('1')}`);
+    await expect(warningsFor(source)).rejects.toThrow(naming('flood of PING', source));
+  });
+
+  it('is not one broadcast of the small API in a large cluster', async () => {
+    const source = `import { protocol } from 'quorumscope/protocol';
+      const start = (me) => void (me.id === 0 && me.broadcast('PING', { view: 0 }));
+      protocol({ messages: { PING: { view: 'view' } }, start, on: { PING() {} } });`;
+    const { id } = (await scenarioFor(source)).protocol;
+    expect(await warningsFor(source, { protocol: { id, replicas: 100 } })).toEqual([]);
+  });
+
   it('is not a slow link full of heartbeats', async () => {
     const beat = `fire(turn) { for (let i = 0; i < 10; i++) ${ping()} q.arm(turn, 'view', 10_000); },`;
     const source = withPing(began, '', '').replace(/fire: .*/, beat);

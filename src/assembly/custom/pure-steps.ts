@@ -148,6 +148,7 @@ export function pureSteps(
       if (slots > limits.slots) throw watch.mistake(`expected commits that end, found ${slots} in one event`);
       let sent = 0;
       const drawn = draws;
+      let lastBroadcast: string | undefined;
       step.effects.forEach((effect, at) => {
         const message = 'message' in effect ? effect.message : undefined;
         const problem =
@@ -155,7 +156,9 @@ export function pureSteps(
         if (problem !== null) throw watch.mistake(problem, findLine(state, input, ctx, at));
         const malformed = message && checkMessage?.(message);
         if (malformed) throw watch.mistake(malformed, findLine(state, input, ctx, at, message));
-        if (message)
+        if (effect.kind === 'broadcast') lastBroadcast = effect.message.type;
+        // A broadcast is likelier to cause a flood than a single message of its type.
+        if (message && (effect.kind === 'broadcast' || message.type !== lastBroadcast))
           onSend?.(message, input, () => {
             draws = drawn;
             return findLine(state, input, ctx, at);

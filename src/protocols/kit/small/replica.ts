@@ -131,7 +131,10 @@ function sendToAll(step: Step, type: WireType, given: unknown): Done {
   if (++step.broadcasts > limits.broadcasts)
     broken(`expected at most ${limits.broadcasts} messages in one step, found a flood of ${type.type}`);
   // A full inbox has no line, so the sender is stopped before it fills one.
-  const maxOwn = Math.floor(limits.inbox / turn.ctx.replicas) - limits.broadcasts;
+  const maxOwn = Math.max(
+    limits.broadcasts,
+    Math.floor(limits.inbox / turn.ctx.replicas) - limits.broadcasts,
+  );
   if (inbox.length >= maxOwn && inbox.filter(({ replica }) => replica === turn.ctx.self).length >= maxOwn)
     broken(`expected at most ${maxOwn} messages from one replica, found a flood of ${type.type}`);
   const fields = toWireFields(messages, type.type, given, { inbox, replicas: turn.ctx.replicas });
