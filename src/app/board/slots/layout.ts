@@ -31,6 +31,7 @@ export interface SlotsLayout {
 
 export interface PlacedBlock extends CellRect {
   readonly block: BoardBlock;
+  readonly lane: number;
   /** It has room for its weight. */
   readonly isWide: boolean;
   /** It leads to no replica's head. */
@@ -88,7 +89,7 @@ function laidOut(
   let y = base + (hasNumbers ? 2 : 1) * LINE * small + 0.3 * font;
   for (const [lane, blocks] of lanes.entries()) {
     for (const block of blocks)
-      marks.push({ ...blockBox(block, columns, y, font), block, isBeside: !chosen.has(block.id) });
+      marks.push({ ...blockBox(block, columns, y, font), block, lane, isBeside: !chosen.has(block.id) });
     y += BLOCK * font + 0.15 * small;
     const own = wishes.filter(({ block }) => blocks.includes(block));
     if (lane === 0) own.unshift(...finalBefore(board.blocks, blocks[0], epochs, columns.first));
