@@ -25,7 +25,7 @@ export class TrafficWatch {
   private readonly maxMessages: number;
   private readonly liars = new Set<Endpoint>();
   private last: TraceEvent | undefined;
-  /** The count begins again and again, because a slow link rightly holds many old messages. */
+  /** Only recent messages count, because a slow link rightly holds many old messages. */
   private recent = { since: 0, inFlight: 0, steps: new Set<number>(), byType: new Map<string, number>() };
   /** By event: how many answers in a row have led to it. */
   private readonly answers: number[] = [];

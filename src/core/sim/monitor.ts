@@ -84,7 +84,7 @@ export interface Monitor {
   firstViolation(): Verdict | null;
   /** The verdict of this name, if it is violated. */
   violationOf(property: string): Verdict | null;
-  /** The inferred promises that this run has shown not to be made. They have no verdicts. */
+  /** The inferred promises that this run broke before any fork. They have no verdicts. */
   withdrawn(): readonly string[];
   /** True while the passing of time can violate a verdict. */
   isWaiting(): boolean;

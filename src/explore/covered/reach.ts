@@ -46,7 +46,7 @@ export class Reach {
     this.acts.add(kind);
   }
 
-  /** A run has been judged. */
+  /** Records the promises that a run withdrew, and its warning. */
   judged(withdrawn: readonly string[], warning?: string | null): void {
     for (const name of withdrawn) this.withdrawn.add(name);
     if (warning) this.warnings.add(warning);

@@ -8,7 +8,7 @@ import { type Checkpoint, type EventReaders, RecordedRange } from './recorded-ra
 import type { Segment } from './segments.ts';
 import { versionAfter } from './versions.ts';
 
-/** The result simulates up to a segment's last event. Later events of that instant belong to the next one. */
+/** Returns a function that simulates a segment again. It stops at the last event, even within an instant. */
 export function createAgain(
   assembly: Assembly,
   commands: readonly ScenarioCommand[],

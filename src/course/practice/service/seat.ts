@@ -43,7 +43,7 @@ function treeOf({ state }: SeatContext): BlockTree<ChainBlock> {
   return (state as { readonly tree: BlockTree<ChainBlock> }).tree;
 }
 
-/** Without a fixed order, it is the leader that the replica would show in that view. */
+/** If the manifest has no `rotation`, this is the leader that the replica would show in that view. */
 function leaderOf(view: View, seat: SeatContext, { viewField }: PackPractice): ReplicaId | null {
   const { manifest, state } = seat;
   const rotation = manifest.rotation?.(seat);

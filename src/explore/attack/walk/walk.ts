@@ -122,7 +122,7 @@ class Walker {
     return pathOf(cluster, start);
   }
 
-  /** Equal messages are one in a walk, so none multiply. The engine follows each new kind of answer. */
+  /** A walk merges equal messages, which hides a flood. So the engine replays each new kind of answer. */
   private async checkForFlood(cluster: WalkCluster): Promise<void> {
     const known = this.answers.size;
     for (const { move, sent } of cluster.actions)

@@ -10,7 +10,7 @@ export interface SearchReach {
   readonly refusals: readonly string[];
   /** The types of message that the protocol's own code sent. */
   readonly messages: readonly string[];
-  /** The inferred promises that a run has shown not to be made. */
+  /** The inferred promises that a run broke before any fork. */
   readonly withdrawn: readonly string[];
   /** Sentences about what may be a slip in a protocol file. */
   readonly warnings: readonly string[];
