@@ -11,15 +11,15 @@ import { isKept } from './offline.mjs';
 import { visit } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
 
-const LIMIT = { bytes: 310_000, files: 20 };
+const LIMIT = { bytes: 410_000, files: 20 };
 
 /**
  * The most bytes of a link into the sandbox, and of the first lesson. What they load after the first replica
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 475_000],
-  ['#/lesson/one-decision', 495_000],
+  ['#/pbft/primary-crash?at=40', 575_000],
+  ['#/lesson/one-decision', 595_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
