@@ -15,6 +15,7 @@ import { createClock } from './app/store/state/clock.ts';
 import { sharePreferences } from './app/store/state/preferences.ts';
 import type { UiStore } from './app/store/state/state.ts';
 import { createUiStore } from './app/store/store.ts';
+import { loadTypeface } from './app/theme/typeface.ts';
 import { createLoop } from './app/widgets/canvas/loop.ts';
 import { lazyPart } from './app/widgets/lazy-part.tsx';
 import { createEngineClient } from './engine/client.ts';
@@ -24,6 +25,7 @@ import './app/theme/loading.css';
 
 const Embed = lazyPart(() => import('./app/shell/embed/embed.tsx'), 'Embed');
 
+loadTypeface();
 const isEmbed = prepareEmbed();
 const element = document.getElementById('root');
 if (element === null) throw new Error('index.html: expected an element with id "root", found none');

@@ -4,6 +4,9 @@
  */
 import type { Hue } from '../../core/kernel/present.ts';
 
+/** The value of `--sans`, for text on a canvas and in exported files. */
+export const SANS = "Inter, Arial, 'Liberation Sans', Roboto, sans-serif";
+
 export type ThemeName = 'light' | 'dark';
 
 /**
@@ -32,46 +35,46 @@ export type Palette = Readonly<Record<TokenName, string>>;
 
 export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
   light: {
-    paper: '#FBFAF7',
+    paper: '#F3F4F7',
     surface: '#FFFFFF',
-    band: '#F1EEE6',
-    ink: '#16181D',
-    muted: '#565C66',
-    line: '#7F848D',
-    hair: '#D9D6CE',
+    band: '#F3F4F7',
+    ink: '#151926',
+    muted: '#596175',
+    line: '#838B9E',
+    hair: '#E0E3EA',
     onAccent: '#FFFFFF',
-    onHue: '#16181D',
+    onHue: '#151926',
     proposal: '#161AB0',
     vote1: '#D16E0F',
     vote2: '#2A9977',
     vote3: '#5C003C',
     change: '#BD4EDC',
     contra: '#B20429',
-    neutral: '#5F6672',
-    valueA: '#1747B8',
-    valueB: '#D16E0F',
+    neutral: '#63666E',
+    valueA: '#2150CE',
+    valueB: '#D9710A',
     valueC: '#004A08',
-    valueD: '#C05BDE',
+    valueD: '#CC62DC',
   },
   dark: {
-    paper: '#15171B',
-    surface: '#1D2025',
-    band: '#1B1F25',
-    ink: '#F1EFEA',
-    muted: '#AEB4BD',
-    line: '#737A85',
-    hair: '#33373E',
+    paper: '#0C0F17',
+    surface: '#151A26',
+    band: '#1E2433',
+    ink: '#EEF0F6',
+    muted: '#A0A8BD',
+    line: '#6B7590',
+    hair: '#293044',
     onAccent: '#FFFFFF',
-    onHue: '#15171B',
+    onHue: '#0C0F17',
     proposal: '#4073D6',
     vote1: '#FCAB32',
     vote2: '#86E0B3',
-    vote3: '#AC4880',
+    vote3: '#B04A83',
     change: '#FAC0FD',
     contra: '#EE6167',
-    neutral: '#9AA3AF',
-    valueA: '#3B6FDB',
-    valueB: '#FFB23E',
+    neutral: '#9FA8B5',
+    valueA: '#5087F7',
+    valueB: '#FFBA58',
     valueC: '#08860C',
     valueD: '#F0BDFB',
   },
@@ -83,8 +86,8 @@ export const HUES: readonly Hue[] = ['neutral', 'proposal', ...ROUNDS, 'change']
 
 /** The colour of a letter on a value's colour. */
 export function textOn(colour: ValueColour): TokenName {
-  if (colour === 'neutral') return 'paper';
-  return colour === 'valueA' || colour === 'valueC' ? 'onAccent' : 'onHue';
+  if (colour === 'neutral' || colour === 'valueA') return 'surface';
+  return colour === 'valueC' ? 'onAccent' : 'onHue';
 }
 
 /** The CSS variable of a token: `onAccent` is `--on-accent`. */

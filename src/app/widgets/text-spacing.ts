@@ -1,6 +1,6 @@
 /**
  * The spacing that a reader's own style sheet adds to text (WCAG 2.2, 1.4.12). SVG lays out no text, so the
- * drawings add it to the widths of their words.
+ * drawings add it to the widths of their words. They also measure again when the typeface arrives.
  */
 import { useSyncExternalStore } from 'react';
 
@@ -8,6 +8,7 @@ import { useSyncExternalStore } from 'react';
 let spacing = { letter: 0, word: 0 };
 const PROBE_FONT = 100;
 const listeners = new Set<() => void>();
+let probeWidth = 0;
 let hasProbe = false;
 
 /** The width that the spacing adds to a text. */
@@ -16,13 +17,14 @@ export function addedWidth(text: string, font: number): number {
   return font * (letter * text.length + (word && word * (text.split(/\s/).length - 1)));
 }
 
-/** Returns a key that changes with the spacing. */
+/** Returns a key that changes with the spacing and the typeface. */
 export function useTextSpacing(): string {
   return useSyncExternalStore(subscribe, spacingKey, spacingKey);
 }
 
-function spacingKey(): string {
-  return `${spacing.letter} ${spacing.word}`;
+/** Measured widths of text are valid for as long as this key stays the same. */
+export function spacingKey(): string {
+  return `${spacing.letter} ${spacing.word} ${probeWidth}`;
 }
 
 function subscribe(listener: () => void): () => void {
@@ -31,7 +33,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** No event tells of a new style sheet. But a hidden text changes its width with the spacing. */
+/** No event tells of a new style sheet. But a hidden text changes its width with spacing and typeface. */
 function addProbe(): void {
   hasProbe = true;
   const element = document.createElement('span');
@@ -40,6 +42,7 @@ function addProbe(): void {
     const { letterSpacing, wordSpacing } = getComputedStyle(element);
     const share = (length: string): number => (Number(length.replace('px', '')) || 0) / PROBE_FONT;
     spacing = { letter: share(letterSpacing), word: share(wordSpacing) };
+    probeWidth = element.offsetWidth;
     for (const listener of listeners) listener();
   }).observe(element);
   document.body.append(element);

@@ -50,7 +50,12 @@ describe.each(THEMES)('%s palette', (theme) => {
     expect(contrast(palette, token, ground)).toBeGreaterThanOrEqual(3);
   });
 
-  it('reads on the primary button', () => {
+  it.each(['holds', 'contra'])('%s reads on its tint', (name) => {
+    const sheet = stylesheet(theme);
+    expect(contrast(sheet, `--${name}`, `--${name}-tint`)).toBeGreaterThanOrEqual(4.5);
+  });
+
+  it('reads on the accent', () => {
     expect(contrast(palette, 'onAccent', 'proposal')).toBeGreaterThanOrEqual(4.5);
   });
 
@@ -97,7 +102,7 @@ describe.each(THEMES)('%s palette', (theme) => {
   });
 
   it('is the same in the stylesheet', () => {
-    expect(stylesheet(theme)).toEqual(
+    expect(stylesheet(theme)).toMatchObject(
       Object.fromEntries(
         Object.entries(palette).map(([token, value]) => [cssName(token as TokenName), value.toLowerCase()]),
       ),

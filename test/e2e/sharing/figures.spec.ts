@@ -116,7 +116,7 @@ test(
       expect(inFlight).toContain('3 PRE-PREPAREs');
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
       // Marks of one kind are one path in the colour of their value: three squares.
-      const marks = /<path d="([^"]+)" fill="#1747B8"\/>/.exec(svg)?.[1] ?? '';
+      const marks = /<path d="([^"]+)" fill="#2150CE"\/>/.exec(svg)?.[1] ?? '';
       expect(marks.match(/Z/g)).toHaveLength(3);
       expect(svg).not.toContain('<image');
     },

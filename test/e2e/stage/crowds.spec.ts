@@ -24,7 +24,7 @@ test(
     'a crowd of messages is saved as vectors': async (page) => {
       await expect(page.getByRole('img', { name: /In flight: 90 COMMITs/ })).toBeVisible();
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
-      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#1747B8"\/>/g)]
+      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2150CE"\/>/g)]
         .map(([, path]) => path)
         .join('');
       // One mark for each broadcast, and a dot for each copy.

@@ -1,5 +1,6 @@
 /** The widths of texts on the board. A board is SVG, so that it can be saved, and SVG lays out no text. */
-import { addedWidth } from '../../widgets/text-spacing.ts';
+import { SANS } from '../../theme/tokens.ts';
+import { addedWidth, spacingKey } from '../../widgets/text-spacing.ts';
 
 /** The room for one kind of board, in CSS px. Its drawing begins at 0, 0. */
 export interface Room {
@@ -19,7 +20,7 @@ const widths = new Map<string, number>();
 let pen: CanvasRenderingContext2D | null | undefined;
 
 export function textWidth(text: string, font: number, isBold = false): number {
-  const key = `${isBold ? 600 : 400} ${text}`;
+  const key = `${spacingKey()} ${isBold ? 600 : 400} ${text}`;
   if (widths.size > MAX_KEPT) widths.clear();
   const width = widths.get(key) ?? measureText(text, isBold);
   widths.set(key, width);
@@ -34,8 +35,8 @@ export function widestText(texts: readonly string[], font: number, isBold = fals
 function measureText(text: string, isBold: boolean): number {
   pen ??= typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
   if (pen === null) return text.length * MEASURED_AT * (isBold ? 0.66 : 0.58);
-  pen.font = `${isBold ? 600 : 400} ${MEASURED_AT}px ${getComputedStyle(document.body).fontFamily}`;
-  // The page gives all digits the width of a zero.
+  pen.font = `${isBold ? 600 : 400} ${MEASURED_AT}px ${SANS}`;
+  // Every digit counts as a zero, so that a layout stays still while its numbers change.
   return pen.measureText(text.replace(/\d/g, '0')).width;
 }
 

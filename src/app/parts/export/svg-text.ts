@@ -1,9 +1,9 @@
 /** Elements and text of an SVG file, and a canvas's font and alignment as SVG attributes. */
 import { escapeXml } from '../../../core/text/markup.ts';
+import { SANS } from '../../theme/tokens.ts';
 
 /** The page's fonts. The file does not embed them, so each reader sees their own. */
-export const FONT =
-  "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', 'DejaVu Sans', sans-serif";
+export const FONT = SANS;
 
 export type Attributes = Readonly<Record<string, string | number>>;
 

@@ -2,8 +2,9 @@
  * The current theme: the visitor's choice or the system's. It is set on the document's root element for
  * theme.css; canvas scenes take their palette from here.
  */
-import { useEffect } from 'react';
+import { useEffect, useMemo } from 'react';
 import { PALETTES, type Palette, type ThemeName } from '../../theme/tokens.ts';
+import { useTextSpacing } from '../../widgets/text-spacing.ts';
 import { useMedia } from '../../widgets/use-media.ts';
 import { useUi } from './use-store.ts';
 
@@ -17,8 +18,11 @@ function useThemeName(): ThemeName {
   return choice === 'system' ? (dark && !lecture ? 'dark' : 'light') : choice;
 }
 
+/** Returns a new object when the typeface arrives, so that every canvas draws its text again. */
 export function usePalette(): Palette {
-  return PALETTES[useThemeName()];
+  const [theme, spacing] = [useThemeName(), useTextSpacing()];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the spacing changes with the typeface.
+  return useMemo(() => ({ ...PALETTES[theme] }), [theme, spacing]);
 }
 
 /** Call this once, in the page's root component. */
