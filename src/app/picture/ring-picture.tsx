@@ -13,6 +13,8 @@ const RuleList = lazyPart(() => import('../controls/rules/rule-list.tsx'), 'Rule
 export interface RingPictureProps extends Gestures {
   /** Stands beside the ring, or below it. */
   readonly board?: ReactNode;
+  /** False if the screen shows the board somewhere else. */
+  readonly isAlone?: boolean;
   /** Lies over the ring, in a box of the ring's size. */
   readonly children?: ReactNode;
 }
@@ -24,7 +26,7 @@ const BESIDE_RATIO = 1.25;
 const LOW_WIDTH = 440;
 const LOW_RATIO = 1.6;
 
-export function RingPicture({ board, children, ...gestures }: RingPictureProps) {
+export function RingPicture({ board, isAlone = !board, children, ...gestures }: RingPictureProps) {
   const part = useUi(({ focus }) => focus?.part);
   const hasRules = useUi(({ frame }) => frame?.rules !== undefined);
   const card = useOpenCard(gestures.editable);
@@ -39,7 +41,7 @@ export function RingPicture({ board, children, ...gestures }: RingPictureProps) 
           data-figure={board ? 'Ring and board' : undefined}
         >
           <div className="picture-ring">
-            <Stage isAlone={!board} hasCard={card !== null} />
+            <Stage isAlone={isAlone} hasCard={card !== null} />
             {hasRules && <RuleList editable={gestures.editable} />}
             {children}
           </div>

@@ -6,7 +6,7 @@
 
 import * as v from 'valibot';
 import type { Selection } from '../store/state/selection.ts';
-import { SIDE_PARTS, type SideView, type Tool } from '../store/state/side.ts';
+import { isTool, MORE_VIEWS, PANEL_TABS, type SideView, TOOL_VIEWS, type Tool } from '../store/state/side.ts';
 import { matching } from './route.ts';
 
 export interface LinkedView {
@@ -37,8 +37,7 @@ export const NOWHERE: LinkedView = {
   beside: null,
 };
 
-const TOOLS = [...SIDE_PARTS.Tools, 'compose'] as const;
-const TABS = [...SIDE_PARTS.Inspect, ...SIDE_PARTS.Verdicts, ...SIDE_PARTS.Story];
+const TABS = [...PANEL_TABS, ...MORE_VIEWS].filter((view) => !isTool(view));
 
 /** `at=184&select=R2`; empty for {@link NOWHERE}. */
 export function placeText({ at, selection, tab, panels, slot, drawer, seat, beside }: LinkedView): string {
@@ -68,7 +67,7 @@ const WORDS: Readonly<Record<string, v.GenericSchema<string, Partial<LinkedView>
     (text) => ({ selection: readSelection(text) }),
   ),
   tab: word(oneOf(TABS), (tab) => ({ tab })),
-  tool: word(oneOf(TOOLS), (drawer) => ({ drawer })),
+  tool: word(oneOf(TOOL_VIEWS), (drawer) => ({ drawer })),
   seat: word(matching(/^R\d{1,3}$/, 'a replica R2'), (text) => ({ seat: Number(text.slice(1)) })),
   beside: word(
     matching(

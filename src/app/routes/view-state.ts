@@ -6,7 +6,7 @@
 import type { CatalogueEntry } from '../../session/run/sources.ts';
 import { groupDigits } from '../format/names.ts';
 import type { Selection } from '../store/state/selection.ts';
-import { isTool, partForView, type SideView } from '../store/state/side.ts';
+import { isTool, type SideView } from '../store/state/side.ts';
 import { selectCursor, type UiState, type UiStore } from '../store/state/state.ts';
 import { isLabOverlay } from '../store/state/tools.ts';
 import { formatBesideParam } from './beside-link.ts';
@@ -25,7 +25,7 @@ const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as c
 
 function sideViewName(view: SideView): keyof typeof SIDE_NAMES {
   if (view === 'table') return view;
-  return partForView(view) === 'Story' ? 'feed' : 'inspector';
+  return ['events', 'protocol', 'notes'].includes(view) ? 'feed' : 'inspector';
 }
 
 /** The view that a place names; null for none. */

@@ -1,26 +1,20 @@
-/**
- * The line below the picture: the legend of the messages in flight, the faults, links that the run has made
- * useful, and what the picture simplifies.
- */
+/** The line below the ring: why the run stopped, links that it has made useful, and what is simplified. */
 
-import { Eye, GitBranch } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { Eye, GitBranch, Info } from 'lucide-react';
 import { weightOf } from '../../core/kernel/members.ts';
 import { faultyCount } from '../../core/text/fault-budget.ts';
 import { tooManyFaulty } from '../../core/text/faults.ts';
 import { shareOfVotes } from '../../core/text/member-changes.ts';
-import { pluralOf, wholeSentence } from '../../core/text/names.ts';
+import { wholeSentence } from '../../core/text/names.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
 import { groupDigits } from '../format/names.ts';
-import { MessageMark } from '../parts/message-mark.tsx';
 import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
-import { LinkButton } from '../widgets/button.tsx';
-import { useDismiss } from '../widgets/use-dismiss.ts';
-import { groupWords } from './links/sides.ts';
+import { Button, LinkButton } from '../widgets/button.tsx';
+import { DropDown } from '../widgets/drop-down.tsx';
 import './stage-foot.css';
 
 export function StageFoot() {
@@ -28,19 +22,16 @@ export function StageFoot() {
   const info = useUi((state) => state.info);
   if (frame === null || info === null) return null;
   return (
-    <div className="stage-foot flex-row">
-      <PinnedSlot frame={frame} />
-      <InFlight frame={frame} info={info} />
-      <Faulty frame={frame} />
-      <Groups frame={frame} />
-      <Remark frame={frame} info={info} />
-      <HeldBack frame={frame} />
-      <BranchChip />
-      <ChangeChip frame={frame} info={info} />
-      <div className="stage-foot-end flex-wrap">
-        <LocalViewSwitch frame={frame} />
-        <Simplified info={info} />
+    <div className="stage-foot flex-line">
+      <div className="stage-foot-notes flex-row">
+        <PinnedSlot frame={frame} />
+        <Remark frame={frame} />
+        <HeldBack frame={frame} />
+        <BranchChip />
+        <ChangeChip frame={frame} info={info} />
       </div>
+      <LocalViewSwitch frame={frame} />
+      <Simplified info={info} />
     </div>
   );
 }
@@ -56,14 +47,10 @@ function PinnedSlot({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** Why the run stopped, or else how one acts. A broken promise is described above the picture instead. */
-function Remark({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }) {
+/** Why the run stopped. The caption describes a violation. */
+function Remark({ frame }: { readonly frame: Frame }) {
   const stopped = useUi((state) => state.stopped);
-  const isComposing = useUi((state) => state.composing !== null);
-  if (frame.broken !== undefined || isComposing) return null;
-  if (stopped !== null) return <p>{wholeSentence(stopWords(stopped))}</p>;
-  const isUntouched = info.interventions.length + frame.faulty.now.length === 0 && frame.viewer === undefined;
-  return isUntouched && <p>Click a replica to make it fail or lie.</p>;
+  return stopped !== null && frame.broken === undefined && <p>{wholeSentence(stopWords(stopped))}</p>;
 }
 
 function HeldBack({ frame }: { readonly frame: Frame }) {
@@ -71,27 +58,6 @@ function HeldBack({ frame }: { readonly frame: Frame }) {
   const held = frame.inFlight.filter(({ atSender }) => atSender).length;
   if (held === 0) return null;
   return <LinkButton onClick={() => showSide('mailbox')}>Mailbox: {held} held back</LinkButton>;
-}
-
-/** The messages in flight by type, which also explains their marks. */
-function InFlight({ frame, info }: { readonly frame: Frame; readonly info: RunInfo }) {
-  const counts = new Map<string, number>();
-  for (const { summary } of frame.inFlight) counts.set(summary.type, (counts.get(summary.type) ?? 0) + 1);
-  if (frame.wayHidden === true) return null;
-  if (counts.size === 0)
-    return (
-      <span className="chip">{frame.viewer === undefined ? 'nothing in flight' : 'nothing sent lately'}</span>
-    );
-  return [...counts].map(([type, count]) => {
-    const style = info.protocol.messages.find((message) => message.type === type);
-    const name = count === 1 ? type : pluralOf(type);
-    return (
-      <span key={type} className="chip" title={`${name}: ${style?.says ?? ''}`}>
-        <MessageMark type={type} />
-        {groupDigits(count)} {name}
-      </span>
-    );
-  });
 }
 
 /** The link to the story of a view change. Protocols that change views by the clock have none. */
@@ -102,7 +68,7 @@ function ChangeChip({ frame, info }: { readonly frame: Frame; readonly info: Run
   if (!(changed && info.protocol.tellsChanges) && !open) return null;
   return (
     <LinkButton title="(g)" onClick={() => coverStage(open ? null : 'change')}>
-      {open ? 'Back to the stage' : 'The view change, told'}
+      {open ? 'Back to the stage' : 'Explain the view change'}
     </LinkButton>
   );
 }
@@ -139,12 +105,6 @@ export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
   );
 }
 
-function Groups({ frame }: { readonly frame: Frame }) {
-  if (frame.groups.length === 0) return null;
-  const parts = frame.groups.map(groupWords);
-  return <span className="chip">network in parts: {parts.join(' | ')}</span>;
-}
-
 /** What the picture leaves out with many replicas, and where to find it. */
 function crowdNote(replicas: number): string | null {
   return CROWD_NOTES.find(([from]) => replicas >= from)?.[1] ?? null;
@@ -155,9 +115,9 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
   [
     32,
     'a table instead of a ring: row sends to column, a cell is the newest message; ' +
-      'Inspect shows the votes',
+      'More › Quorums shows the votes',
   ],
-  [11, 'a broadcast is one line with one mark, and links and votes are left out: Inspect shows them'],
+  [11, 'a broadcast is one line with one mark, and links and votes are left out: More › Quorums shows them'],
   [6, 'among many messages, a broadcast is one line with one mark: point at it to see its messages'],
 ];
 
@@ -168,23 +128,21 @@ function Simplified({ info }: { readonly info: RunInfo }) {
     crowdNote(info.replicas),
     ...info.protocol.simplified,
   ].filter((note) => note !== null);
-  const whole = useRef<HTMLDetailsElement>(null);
-  const [isOpen, setOpen] = useState(false);
-  useDismiss(whole, isOpen, setOpen);
+  const label = 'What is simplified';
+  const face = (
+    <>
+      <Info size={14} /> <span className="stage-foot-word">{label}</span>
+    </>
+  );
   return (
-    <details
-      ref={whole}
-      className="simplified"
-      open={isOpen}
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
-      <summary className="link">What is simplified</summary>
+    <DropDown button={{ label, face }} look="quiet" label={label} className="simplified">
+      <h2 className="pop-title">{label}</h2>
       <ul>
         {[...new Set(notes)].map((note) => (
           <li key={note}>{note}</li>
         ))}
       </ul>
-    </details>
+    </DropDown>
   );
 }
 
@@ -225,9 +183,14 @@ function LocalViewSwitch({ frame }: { readonly frame: Frame }) {
   if (isPair) return null;
   if (viewer === undefined) {
     return (
-      <LinkButton title="(k)" onClick={() => void setLocalView(chosen)}>
-        <Eye size={14} /> What R{chosen} knows
-      </LinkButton>
+      <Button
+        look="quiet"
+        title="(k)"
+        aria-label={`What R${chosen} knows`}
+        onClick={() => void setLocalView(chosen)}
+      >
+        <Eye size={14} /> <span className="stage-foot-word">What R{chosen} knows</span>
+      </Button>
     );
   }
   return (

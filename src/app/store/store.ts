@@ -45,10 +45,15 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         set({ selection, side: sideFor(selection, get().side), notices });
       },
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
-      showSide: (side) => set({ side, faultMenu: null }),
+      showSide: (side) => {
+        const { enlarged } = get();
+        set({ side, faultMenu: null, enlarged: side === null && enlarged === 'panel' ? null : enlarged });
+      },
       setPanel: (panel, open) => set({ panels: { ...get().panels, [panel]: open } }),
-      setSize: (panel, size) =>
-        setPreference(store, { sizes: { ...get().sizes, [panel]: Math.round(size) } }),
+      enlarge: (enlarged) => {
+        set({ enlarged });
+        if (enlarged !== null) set({ side: enlarged === 'panel' ? (get().side ?? 'inside') : null });
+      },
       composeLie: (liar, also) =>
         set({
           side: 'compose',
@@ -95,6 +100,6 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
 /** A replica has a menu of its own, so it opens no panel. It only replaces the evidence of something else. */
 function sideFor(selection: Selection | null, side: UiState['side']): UiState['side'] {
   if (selection === null) return side;
-  if (selection.kind === 'replica') return side === 'evidence' ? 'replica' : side;
+  if (selection.kind === 'replica') return side === 'evidence' ? null : side;
   return selection.kind === 'client' ? 'replica' : 'evidence';
 }

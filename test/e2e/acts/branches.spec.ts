@@ -44,7 +44,7 @@ test(
       await expect(replica(page, 3)).toHaveAccessibleName(/^R3, down/);
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
 
-      const branches = await side(page, 'Tools', 'Branches');
+      const branches = await side(page, 'Branches');
       await expect(branches.getByRole('listitem')).toHaveText([
         /^Branch 1.*first run/,
         /^Branch 2.*open.*R3 crashes/,
@@ -111,7 +111,7 @@ test(
       await expect(spoken(page)).toContainText('this is branch');
 
       await page.keyboard.press('b');
-      await expect(page.getByRole('region', { name: 'Tools' })).toBeFocused();
+      await expect(page.getByRole('region', { name: 'Details' })).toBeFocused();
       await tabTo(page, button(page, 'Side by side with branch 1').last());
       await page.keyboard.press('Enter');
       await expect(spoken(page)).toContainText('stands beside');

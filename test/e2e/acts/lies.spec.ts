@@ -5,7 +5,7 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { allFaults, button, replica, side, spoken, tabTo, verdict } from '../support/page.ts';
 
-const panel = (page: Page) => page.getByRole('region', { name: 'Tools' });
+const panel = (page: Page) => page.getByRole('region', { name: 'Details' });
 const hears = (page: Page, id: number) => panel(page).getByRole('group', { name: `R${id} hears` });
 
 test(
@@ -118,7 +118,7 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
 /** Both liars are named with what they signed, and one undo makes them honest again. */
 async function expectForkAndWayBack(page: Page): Promise<void> {
   await expect(verdict(page)).toContainText(/R2.*B \(.*slot 2.*R3.*A \(/s);
-  await side(page, 'Inspect', 'Quorum');
+  await side(page, 'Quorum');
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
   for (const id of [0, 1]) {
     const proofs = quorum.getByRole('heading', { name: `R${id}`, exact: true }).locator('..');
@@ -156,7 +156,7 @@ async function expectViewChangeWithB(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await expect(story).toBeHidden();
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
-  await side(page, 'Inspect', 'Quorum');
+  await side(page, 'Quorum');
   await expect(quorum.getByRole('heading', { name: 'R0', exact: true })).toBeVisible();
   for (const id of [1, 2, 3])
     await expect(quorum.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);

@@ -7,7 +7,7 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { allFaults, expectCursor } from '../support/page.ts';
 
-const mailbox = (page: Page) => page.getByRole('region', { name: 'Tools' });
+const mailbox = (page: Page) => page.getByRole('region', { name: 'Details' });
 const order = (page: Page) => mailbox(page).getByRole('region', { name: 'Order of arrival' });
 const held = (page: Page) => mailbox(page).getByRole('region', { name: 'Held back' });
 const senders = async (page: Page) =>

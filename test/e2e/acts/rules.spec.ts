@@ -22,7 +22,7 @@ test(
       await expectNoAxeViolations(list(page));
     },
     'the form adds a rule, and each rule is lifted alone': async (page) => {
-      await side(page, 'Inspect', 'Network');
+      await side(page, 'Network');
       const form = page.getByRole('form', { name: 'A new standing rule' });
       await form.getByLabel('action').selectOption({ label: 'delay' });
       await form.getByLabel('type').selectOption({ label: 'COMMIT' });

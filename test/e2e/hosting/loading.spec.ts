@@ -36,7 +36,7 @@ test(
     'a panel that cannot be loaded says so in its place; the picture stays, and goes on': async (page) => {
       await openPage(page);
       await page.route(/inspector-[^/]*\.(js|css)$/, (route) => route.abort());
-      await side(page, 'Inspect');
+      await side(page, 'Log and ledger');
       const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
       await expect(said).toBeVisible();
       await expect(replica(page, 0)).toBeVisible();

@@ -202,7 +202,7 @@ async function afterUpdate(page: Page, check: () => Promise<void>): Promise<void
 async function withoutNetwork(page: Page): Promise<void> {
   await round(page);
   // Everything that loads later is there too: panels, menus, links, figures.
-  await side(page, 'Inspect', 'Replica');
+  await side(page, 'Log and ledger');
   await page.keyboard.press('1');
   await expect(page.getByRole('heading', { name: 'Statecharts' })).toBeVisible();
   await fromMenu(page, 'Share');

@@ -82,7 +82,7 @@ test(
     'metrics are plots and tables; two ledgers stand side by side': async (page) => {
       await openPage(page, '#/fault-free');
       await waitForMove(page, () => runUntil(page, 'quiet'));
-      await side(page, 'Verdicts', 'Metrics');
+      await side(page, 'Metrics');
       const plot = page.getByRole('group', { name: /^Messages per decision/ });
       await plot.focus();
       await page.keyboard.press('ArrowRight');
@@ -100,7 +100,7 @@ test(
         .first()
         .click();
       await page.getByRole('dialog').locator('form').getByRole('button').last().click();
-      await side(page, 'Inspect');
+      await side(page, 'Log and ledger');
       await page.getByRole('combobox', { name: /^Marked/ }).selectOption('1');
       await expect(page.getByText(/^They differ at slot \d+, first in account \d+, USD: /)).toBeVisible();
       await expect(page.getByRole('table', { name: 'Ledgers of R2 and R1' })).toContainText(

@@ -53,7 +53,7 @@ test(
       await expect(search.getByRole('status')).toHaveText(/^\d+ of \d+$/);
       await expect(search).toContainText('R2 holds PREPAREs');
       await expectNoAxeViolations(search);
-      await side(page, 'Inspect', 'Evidence');
+      await side(page, 'Evidence');
       await expect(page.getByRole('heading', { name: /^Event \d+$/ })).toBeVisible();
       await expect(page.getByRole('heading', { name: /^The rules?$/ })).toBeVisible();
       await expectNoAxeViolations(areas(page, 'side'));
@@ -90,7 +90,7 @@ test(
     'typing in a panel that is open does not act on the run': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6&select=R1');
       const over = page.locator('[role=dialog], [role=menu]');
-      for (const name of [/^Protocol:/, /^Transfer/, /^Settings/, 'More moves']) {
+      for (const name of [/^Protocol:/, /^Pay/, /^Settings/, 'More moves']) {
         await page.getByRole('main').getByRole('button', { name }).click();
         await expect(over).toBeVisible();
         // The panel itself, not a field in it.

@@ -138,7 +138,7 @@ test(
         return (await textOf(download)).split('\n');
       };
       expect(await csvOf('Replicas')).toHaveLength(4 + 2);
-      await side(page, 'Verdicts', 'Metrics');
+      await side(page, 'Metrics');
       expect((await csvOf('Latency of accepted requests')).slice(0, 2)).toEqual([
         'accepted_ms,latency_ms',
         '100,100',

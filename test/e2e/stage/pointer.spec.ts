@@ -164,7 +164,7 @@ test(
     'a transfer that waits for its turn says so, until one goes on': async (page) => {
       await openPage(page);
       await round(page);
-      await button(page, 'Transfer').click();
+      await button(page, 'Pay').click();
       await page.getByRole('button', { name: 'Send the transfer' }).click();
       const said = page.getByRole('status').filter({ hasText: /^c0 has taken it and sends it later/ });
       await expect(said).toBeVisible();

@@ -15,17 +15,18 @@ export function spoken(page: Page): Locator {
   return page.getByRole('status', { name: 'What just happened' });
 }
 
-/** Opens a part of the side panel, and one of its tabs. Returns the panel. */
-export async function side(page: Page, part: string, tab?: string): Promise<Locator> {
-  const opener = page.locator('.hdr-parts').getByRole('button', { name: part });
-  if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click();
-  const panel = page.getByRole('region', { name: part, exact: true });
+/** Opens a view of the panel by its title, from its tab or from the list under More. Returns the panel. */
+export async function side(page: Page, title: string): Promise<Locator> {
+  const panel = page.getByRole('region', { name: 'Details', exact: true });
+  await expect(panel.or(button(page, 'Details')).first()).toBeVisible();
+  if (!(await panel.isVisible())) await button(page, 'Details').click();
+  await expect(panel).toBeVisible();
   // A tab that was pressed keeps the arrow keys.
-  if (
-    tab !== undefined &&
-    (await panel.getByRole('tab', { name: tab }).getAttribute('aria-selected')) !== 'true'
-  )
-    await panel.getByRole('tab', { name: tab }).click();
+  if (title !== 'Inside' && (await panel.getByRole('tab', { name: title, selected: true }).isVisible()))
+    return panel;
+  const hasTab = ['Inside', 'Events', 'Network', 'Verdicts', 'More'].includes(title);
+  await panel.getByRole('tab', { name: hasTab ? new RegExp(`^${title}`) : 'More' }).click();
+  if (!hasTab) await panel.getByRole('button', { name: title }).click();
   return panel;
 }
 
@@ -114,7 +115,7 @@ export async function restartWith(page: Page, numbers: Readonly<Record<string, s
 /** The tables that say what the stage shows, as text. */
 export async function twin(page: Page): Promise<string> {
   const tables = page.getByRole('region', { name: 'The stage as tables' });
-  await side(page, 'Inspect', 'Table');
+  await side(page, 'Table');
   await expect(tables.getByRole('table').first()).toBeVisible();
   return tables.innerText();
 }

@@ -1,22 +1,17 @@
-/** The line that says where one is: protocol, scenario and settings. Transfer and the side panel follow. */
+/** The line above the stage: the protocol, the scenario and its settings, and the state of the guarantees. */
 
-import { ArrowLeftRight, ChevronDown, ListChecks, RotateCcw, SlidersHorizontal } from 'lucide-react';
+import { ChevronDown, Link, ListChecks, RotateCcw, Send, SlidersHorizontal } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useState } from 'react';
-import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
-import { shareOfVotes } from '../../../core/text/member-changes.ts';
-import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { availableOverlays } from '../../routes/labs.ts';
 import { isUnchanged } from '../../routes/session-link.ts';
 import { useCatalogue } from '../../store/hooks/use-catalogue.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { PARTS, partForView, SIDE_PARTS } from '../../store/state/side.ts';
 import { Button } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
-import { VerdictMark } from '../../widgets/marks.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { OperationForm } from '../operations/operation-form.tsx';
 import { ReadForm } from '../operations/read-form.tsx';
@@ -42,11 +37,12 @@ export function HeaderBar({ children }: { readonly children?: ReactNode }) {
         <ProtocolPicker />
         <ScenarioPicker />
       </div>
-      <Settings />
       {task ? <InputsButton task={task} /> : <TransferButton />}
+      <Settings />
       <CoverButtons />
       {children}
-      <SideButtons />
+      <div className="hdr-status" />
+      <ShareButton />
     </div>
   );
 }
@@ -54,17 +50,10 @@ export function HeaderBar({ children }: { readonly children?: ReactNode }) {
 function Settings() {
   const [open, setOpen] = useState(false);
   const info = useUi((state) => state.info);
-  const faulty = useUi((state) => state.frame?.faulty);
-  if (info === null || faulty === undefined) return null;
-  const isWeight = faulty.weights?.some((weight) => weight > 1);
-  const limit = `, f = ${shareOfVotes(faulty.limit, faulty) ?? faulty.limit}${isWeight ? ' by weight' : ''}`;
+  if (info === null) return null;
   const face = (
     <>
-      <SlidersHorizontal size={16} />
-      <span>
-        <span className="hdr-wide">Settings: </span>n = {info.replicas}
-        {info.cluster.byWork !== true && <span className="hdr-wide">{limit}</span>}
-      </span>
+      <SlidersHorizontal size={16} /> <span className="hdr-word">Settings</span>
     </>
   );
   return (
@@ -90,10 +79,11 @@ function CoverButtons() {
     <Button
       key={id}
       look="quiet"
+      aria-label={title}
       aria-pressed={cover === id}
       onClick={() => coverStage(cover === id ? null : id)}
     >
-      <Icon size={16} /> {title}
+      <Icon size={16} /> <span className="hdr-word">{title}</span>
     </Button>
   ));
 }
@@ -103,12 +93,12 @@ function TransferButton() {
   const [open, setOpen] = useState(false);
   const face = (
     <>
-      <ArrowLeftRight size={16} /> Transfer
+      <Send size={16} /> <span className="hdr-word">Pay</span>
     </>
   );
   return (
     <DropDown
-      button={{ label: 'Transfer', face }}
+      button={{ label: 'Pay', face }}
       look="quiet"
       label="Send one more transfer"
       align="start"
@@ -123,43 +113,13 @@ function TransferButton() {
   );
 }
 
-/** A button for each part of the side panel. The one for the verdicts also shows the worst of them. */
-function SideButtons() {
-  const open = useUi(({ side }) => side && partForView(side));
-  const { showSide } = useActions();
+function ShareButton(): ReactNode {
+  const { setPanel } = useActions();
   return (
-    <div className="hdr-parts">
-      {PARTS.map((part) => (
-        <Button
-          key={part}
-          look="quiet"
-          aria-expanded={part === open}
-          onClick={() => showSide(part === open ? null : SIDE_PARTS[part][0])}
-        >
-          {part}
-          {part === 'Verdicts' && <Lamp />}
-        </Button>
-      ))}
-    </div>
+    <Button look="quiet hdr-share" aria-haspopup="dialog" onClick={() => setPanel('share', true)}>
+      <Link size={16} /> Share
+    </Button>
   );
-}
-
-function Lamp() {
-  const worst = useUi((state) => worstVerdict(state.verdicts));
-  if (worst === undefined) return null;
-  const { property, verdict } = worst;
-  const words = verdict === 'holds' ? 'all hold so far' : `${nameOfProperty(property).title} ${verdict}`;
-  return (
-    <span className="hdr-lamp" title={words}>
-      <VerdictMark verdict={verdict} />
-      <span className="visually-hidden">: {words}</span>
-    </span>
-  );
-}
-
-function worstVerdict(verdicts: readonly Verdict[]): Verdict | undefined {
-  const first = (kind: Verdict['verdict']) => verdicts.find(({ verdict }) => verdict === kind);
-  return first('violated') ?? first('pending') ?? verdicts[0];
 }
 
 type Task = NonNullable<RunInfo['task']>;
@@ -170,7 +130,7 @@ function InputsButton({ task }: { readonly task: Task }) {
   const label = task.sender === null ? 'Inputs' : 'Input';
   const face = (
     <>
-      <ListChecks size={16} /> {label}
+      <ListChecks size={16} /> <span className="hdr-word">{label}</span>
     </>
   );
   return (

@@ -91,7 +91,9 @@ function findLayers(root: HTMLElement | SVGElement): readonly Layer[] {
   if (root instanceof SVGSVGElement) return [root];
   return Array.from(root.querySelectorAll<Layer>('svg, canvas')).filter(
     (layer) =>
-      layer.parentElement?.closest('svg, button') === null && layer.getBoundingClientRect().width > 0,
+      layer.parentElement?.closest('svg, button') === null &&
+      !root.contains(layer.closest('[data-not-in-figure]')) &&
+      layer.getBoundingClientRect().width > 0,
   );
 }
 

@@ -48,7 +48,7 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+z': (store) => void store.getState().actions.redo(),
   s: (store) => void copyLink(store),
   t: toggleSide('table'),
-  i: toggleSide('replica'),
+  i: toggleSide('inside'),
   l: (store) => toggleLecture({ store }),
   m: openNotes,
   d: (store) => swapPicture({ store }),
@@ -179,6 +179,7 @@ function closeOpen(store: UiStore): void {
   else if (cover !== null) actions.coverStage(null);
   else if (lecture !== null) void returnToCue({ store });
   else if (side !== null) actions.showSide(null);
+  else if (state.enlarged !== null) actions.enlarge(null);
   else if (selection !== null) actions.select(null);
   else if (beside?.viewer !== undefined) void actions.setLocalViewBeside(null);
   else if (beside !== null) void actions.standBeside(null);

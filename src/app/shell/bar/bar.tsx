@@ -76,17 +76,17 @@ function SearchButton() {
 const TAKES_LETTERS =
   'input:not([type=range], [type=radio], [type=checkbox]), textarea, select, [role=textbox], [role=dialog]';
 
-/** The key "?" of the sandbox opens the menu too, at its list of keys. */
+/** The sandbox opens the menu too: at its list of keys with the key "?", and at its links with Share. */
 function MenuButton({ pages }: { readonly pages: Pages }) {
   const [isOpen, setOpen] = useState(false);
-  const showsKeys = useUi((state) => state.panels.keys);
+  const requested = useUi(({ panels }) => (['keys', 'share'] as const).find((name) => panels[name]));
   const { setPanel } = useActions();
   const button = useRef<HTMLButtonElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const isShown = isOpen || showsKeys;
+  const isShown = isOpen || requested !== undefined;
   const close = () => {
     setOpen(false);
-    if (showsKeys) setPanel('keys', false);
+    if (requested) setPanel(requested, false);
   };
   return (
     <>
@@ -101,12 +101,7 @@ function MenuButton({ pages }: { readonly pages: Pages }) {
       </Button>
       <FilePicker ref={picker} pages={pages} />
       {isShown && (
-        <Menu
-          {...{ button, picker }}
-          sandbox={pages.sandbox}
-          first={showsKeys ? 'keys' : 'list'}
-          onClose={close}
-        />
+        <Menu {...{ button, picker }} sandbox={pages.sandbox} first={requested ?? 'list'} onClose={close} />
       )}
     </>
   );

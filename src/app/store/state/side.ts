@@ -1,24 +1,37 @@
-/** The sandbox's one side panel: its four parts, and the views that each part has as tabs. */
+/** The cards of the sandbox, and the views of its panel. */
 
-export const SIDE_PARTS = {
-  Story: ['events', 'protocol', 'notes'],
-  Inspect: ['replica', 'evidence', 'quorum', 'network', 'table'],
-  Verdicts: ['verdicts', 'metrics'],
-  Tools: ['why', 'search', 'branches', 'mailbox', 'members'],
-} as const;
+export type CardName = 'stage' | 'board' | 'panel';
 
-export type SidePart = keyof typeof SIDE_PARTS;
-/** `compose` has no tab. It opens from the menu of the replica that is to lie. */
-export type SideView = (typeof SIDE_PARTS)[SidePart][number] | 'compose';
-export type Tool = (typeof SIDE_PARTS.Tools)[number] | 'compose';
+/** The panel's tabs. The last one lists the other views. */
+export const PANEL_TABS = ['inside', 'events', 'network', 'verdicts', 'more'] as const;
 
-// Object.keys forgets the type of the keys.
-export const PARTS = Object.keys(SIDE_PARTS) as readonly SidePart[];
+export const MORE_VIEWS = [
+  'replica',
+  'quorum',
+  'evidence',
+  'why',
+  'search',
+  'metrics',
+  'branches',
+  'mailbox',
+  'members',
+  'protocol',
+  'notes',
+  'table',
+] as const;
 
-export function partForView(view: SideView): SidePart {
-  return PARTS.find((part) => SIDE_PARTS[part].some((candidate) => candidate === view)) ?? 'Tools';
+/** The views that an address names with `tool=`. It names all others with `tab=`. */
+export const TOOL_VIEWS = ['why', 'search', 'branches', 'mailbox', 'members', 'compose'] as const;
+
+export type PanelTab = (typeof PANEL_TABS)[number];
+/** `compose` is not listed. It opens from the menu of the replica that is to lie. */
+export type SideView = PanelTab | (typeof MORE_VIEWS)[number] | 'compose';
+export type Tool = (typeof TOOL_VIEWS)[number];
+
+export function tabForView(view: SideView): PanelTab {
+  return PANEL_TABS.find((tab) => tab === view) ?? 'more';
 }
 
 export function isTool(view: SideView | null): view is Tool {
-  return view !== null && partForView(view) === 'Tools';
+  return TOOL_VIEWS.some((tool) => tool === view);
 }

@@ -14,11 +14,11 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../../../sessio
 import type { PlayerMode } from './player.ts';
 import type { Preferences } from './preferences.ts';
 import type { Selection } from './selection.ts';
-import type { SideView } from './side.ts';
+import type { CardName, SideView } from './side.ts';
 import { INITIAL_TEACHING, type TeachingState } from './teaching.ts';
 import { INITIAL_TOOLS, type ToolActions, type ToolState } from './tools.ts';
 
-export type PanelName = 'timeline' | 'keys';
+export type PanelName = 'timeline' | 'keys' | 'share';
 type ThemeChoice = Preferences['theme'];
 
 /** The control that a notice belongs to and appears beside. */
@@ -85,7 +85,9 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   readonly selection: Selection | null;
   /** The slot that the visitor pinned; null follows the run. */
   readonly pinnedSlot: Slot | null;
-  /** What the side panel shows; null while it is closed. */
+  /** The card of the sandbox that the visitor has enlarged. */
+  readonly enlarged: CardName | null;
+  /** The view that the visitor has opened in the panel. */
   readonly side: SideView | null;
   readonly panels: Readonly<Record<PanelName, boolean>>;
   /** True if the diagram takes the picture's place. */
@@ -103,7 +105,7 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
   pinSlot(slot: Slot | null): void;
   showSide(view: SideView | null): void;
   setPanel(panel: PanelName, open: boolean): void;
-  setSize(panel: keyof Preferences['sizes'], size: number): void;
+  enlarge(card: CardName | null): void;
   setSwapped(swapped: boolean): void;
   setTheme(theme: ThemeChoice): void;
   setLetterKeys(on: boolean): void;
@@ -224,8 +226,9 @@ export function initialState(kept: Preferences): UiState {
     captioned: false,
     selection: null,
     pinnedSlot: null,
+    enlarged: null,
     side: null,
-    panels: { timeline: false, keys: false },
+    panels: { timeline: false, keys: false, share: false },
     swapped: false,
     notices: {},
     ...kept,

@@ -12,7 +12,7 @@ test(
   journey({
     'weights are set and changed, and one press crashes a firm': async (page) => {
       await openPage(page, '#/tendermint/tendermint-first');
-      const panel = await side(page, 'Tools', 'Members');
+      const panel = await side(page, 'Members');
       const press = (name: string) => panel.getByRole('button', { name }).click();
       await panel.getByLabel('Votes of R0').fill('5');
       for (const id of [2, 3]) await panel.getByLabel(`Operator of R${id}`).fill('Acme');
@@ -31,7 +31,7 @@ test(
     },
     'a pasted list of voting powers begins a run, and no digit is cut off': async (page) => {
       await openPage(page, '#/tendermint/tendermint-first');
-      const panel = await side(page, 'Tools', 'Members');
+      const panel = await side(page, 'Members');
       await panel.getByText('Load the voting powers').click();
       const lines = [
         '"Acme, Inc.",21686020',

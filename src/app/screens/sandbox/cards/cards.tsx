@@ -1,0 +1,134 @@
+/**
+ * The cards between the header and the transport: the stage with its caption and tools, the board, and the
+ * panel. A small window shows one of them at a time.
+ */
+import { PanelRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Board } from '../../../board/board.tsx';
+import { STAGE_ID } from '../../../parts/skip-to-stage.tsx';
+import { Caption } from '../../../picture/caption.tsx';
+import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
+import { labOverlays } from '../../../routes/labs.ts';
+import { LiveSentence } from '../../../stage/live-sentence.tsx';
+import { StageFoot } from '../../../stage/stage-foot.tsx';
+import { VerdictBar } from '../../../stage/verdict-bar.tsx';
+import { useActions, useUi } from '../../../store/hooks/use-store.ts';
+import type { CardName } from '../../../store/state/side.ts';
+import { selectCursor, type UiState } from '../../../store/state/state.ts';
+import { Stages } from '../../../tools/branches/stages.tsx';
+import { Button } from '../../../widgets/button.tsx';
+import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
+import { useMedia } from '../../../widgets/use-media.ts';
+import { CardSwitch, EnlargeButton } from './card-buttons.tsx';
+import { selectLayout, selectShowsRing } from './layout.ts';
+import './cards.css';
+
+const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
+
+const PayAgainButton = lazyPart(() => import('../pay-again.tsx'), 'PayAgainButton');
+const SidePanel = lazyPart(() => import('./side-panel.tsx'), 'SidePanel', <div className="side surface" />);
+const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
+const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
+const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');
+
+const labPanels = new Map(labOverlays.map(({ id, panel }) => [id, lazyPart(panel, (Panel) => Panel)]));
+
+export function SandboxCards(): ReactNode {
+  const layout = useUi(selectLayout);
+  const boardKind = useUi(({ frame }) => frame?.board?.kind);
+  const isCrowded = useUi(({ info }) => (info?.replicas ?? 0) > 5);
+  const isSmall = useMedia(SMALL_WINDOW);
+  const only = useUi((state) => (isSmall ? selectOnlyCard(state) : null));
+  const hasBoard = !isSmall && (layout === 'all' || layout === 'tall-panel' || layout === 'large-board');
+  return (
+    <div
+      className="sandbox-body flex-fill"
+      data-layout={isSmall ? 'stage-only' : layout}
+      data-only={only}
+      data-board={boardKind}
+      data-crowded={isCrowded || undefined}
+      data-figure={hasBoard ? 'Ring and board' : undefined}
+    >
+      <StageCard only={only} />
+      {hasBoard && <BoardCard />}
+      {!isSmall && layout !== 'stage-only' && <SidePanel />}
+    </div>
+  );
+}
+
+function selectOnlyCard(state: UiState): CardName {
+  if (state.side !== null) return 'panel';
+  return selectLayout(state) === 'large-board' ? 'board' : 'stage';
+}
+
+/** @param only the card that a small window shows in the ring's place; null in a large window */
+function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
+  const hasNote = useUi((state) => state.info?.notes.some(({ cursor }) => cursor === selectCursor(state)));
+  const showsRing = useUi(selectShowsRing);
+  const isCovered = useUi(({ cover }) => cover !== null);
+  const isAlone = useUi((state) => selectLayout(state) === 'stage-only');
+  const { showSide } = useActions();
+  const Content = { stage: StageContent, board: BoardCard, panel: SidePanel }[only ?? 'stage'];
+  return (
+    <div className="sandbox-stage surface" id={STAGE_ID} tabIndex={-1}>
+      <div className="sandbox-caption">
+        {hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />}
+        <VerdictBar />
+      </div>
+      {Content === StageContent && !isCovered && <div className="sandbox-tools" data-not-in-figure />}
+      <div className="stage-place flex-column">
+        <PartBoundary>
+          <Content />
+        </PartBoundary>
+      </div>
+      <div className="sandbox-foot flex-line" data-not-in-figure>
+        {only !== null && <CardSwitch shown={only} />}
+        <StageFoot />
+        {only === null && isAlone && (
+          <Button look="quiet" onClick={() => showSide('inside')}>
+            <PanelRight size={14} /> Details
+          </Button>
+        )}
+      </div>
+      {showsRing && <EnlargeButton card="stage" />}
+      <LiveSentence />
+    </div>
+  );
+}
+
+function StageContent(): ReactNode {
+  const showsRing = useUi(selectShowsRing);
+  const swapped = useUi((state) => state.swapped);
+  if (showsRing) return <RingPicture editable isAlone={false} />;
+  if (!swapped) return <PictureOrPanel />;
+  // A small ring stays beside the diagram, so that the tools still have their targets.
+  return (
+    <div className="large-diagram flex-fill">
+      <section className="sandbox-timeline" aria-label="Timeline">
+        <Timeline />
+      </section>
+      <RingPicture editable />
+    </div>
+  );
+}
+
+/** Shows the picture, unless a lab's panel or the explanation of a view change replaces it. */
+export function PictureOrPanel(): ReactNode {
+  const cover = useUi((state) => state.cover);
+  if (cover === null) return <Stages />;
+  const Panel = labPanels.get(cover) ?? ChangeStory;
+  return <Panel />;
+}
+
+function BoardCard(): ReactNode {
+  return (
+    <div className="sandbox-board surface">
+      <div className="picture-board" ref={fillParent}>
+        <PartBoundary>
+          <Board />
+        </PartBoundary>
+      </div>
+      <EnlargeButton card="board" />
+    </div>
+  );
+}

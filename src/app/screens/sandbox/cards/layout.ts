@@ -1,0 +1,30 @@
+/** Decides which of the sandbox's cards are shown, and which of them gets the most room. */
+import { tabForView } from '../../../store/state/side.ts';
+import type { UiState } from '../../../store/state/state.ts';
+
+export type CardLayout =
+  /** The stage, with the board and the panel beside it. */
+  | 'all'
+  /** The same, but a long view of the panel may take the board's room. */
+  | 'tall-panel'
+  | 'large-board'
+  | 'large-panel'
+  | 'stage-only'
+  | 'stage-and-panel';
+
+type StageState = Pick<UiState, 'beside' | 'cover' | 'swapped'>;
+
+/** False while the stage shows two runs, a lab's panel, the story of a view change or the large diagram. */
+export function selectShowsRing({ beside, cover, swapped }: StageState): boolean {
+  return beside === null && cover === null && !swapped;
+}
+
+/** A view that the visitor has opened is always shown, whichever card was enlarged before. */
+export function selectLayout(state: StageState & Pick<UiState, 'side' | 'enlarged'>): CardLayout {
+  const { side, enlarged } = state;
+  if (enlarged === 'panel' && side !== null) return 'large-panel';
+  if (enlarged === 'stage' || !selectShowsRing(state))
+    return side === null ? 'stage-only' : 'stage-and-panel';
+  if (side === null) return enlarged === 'board' ? 'large-board' : 'all';
+  return tabForView(side) === side ? 'all' : 'tall-panel';
+}

@@ -1,0 +1,90 @@
+/**
+ * The sandbox's panel, with five tabs. Until the visitor opens a view, it shows the inside of a replica, or
+ * only its tabs where room is short.
+ */
+
+import { Tabs } from 'radix-ui';
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
+import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
+import { isTool, PANEL_TABS, type SideView, tabForView } from '../../../store/state/side.ts';
+import { CloseButton } from '../../../widgets/close-button.tsx';
+import { EnlargeButton } from './card-buttons.tsx';
+import { VIEWS } from './panel-views.tsx';
+import '../../../widgets/shared.css';
+import '../../../inspector/inspector.css';
+import './side-panel.css';
+
+export function SidePanel(): ReactNode {
+  const { store } = usePage();
+  const { showSide } = useActions();
+  const side = useUi((state) => state.side);
+  const replica = useUi(
+    ({ frame, selection }) => frame?.viewer ?? (selection?.kind === 'replica' ? selection.replica : 0),
+  );
+  // A view may remember a replica or a certificate that another run does not have.
+  const run = useUi(({ info }) => `${info?.scenario.id} ${info?.protocol.id} ${info?.replicas}`);
+  const box = useFocusWhileOpen(side);
+  const view = side ?? 'inside';
+  const tab = tabForView(view);
+  const { title, Body } = VIEWS[view];
+  const onKeyDown = (press: KeyboardEvent): void => {
+    if (press.key !== 'Escape' || press.defaultPrevented) return;
+    if (side === null || store.getState().progress !== null) return;
+    press.preventDefault();
+    showSide(null);
+  };
+  return (
+    <section
+      className={side === null ? 'side surface' : 'side surface is-open'}
+      ref={box}
+      tabIndex={-1}
+      aria-label="Details"
+      data-not-in-figure
+      onKeyDown={onKeyDown}
+    >
+      <Tabs.Root value={tab} onValueChange={(next) => showSide(PANEL_TABS.find((id) => id === next) ?? null)}>
+        <div className="side-head flex-line">
+          <Tabs.List aria-label="Details">
+            {PANEL_TABS.map((name) => (
+              // A click on the selected tab unfolds the panel, or returns to the list of views.
+              <Tabs.Trigger key={name} value={name} onClick={() => showSide(name)}>
+                {name === 'inside' ? `Inside R${replica}` : VIEWS[name].title}
+                {name === tab && view !== tab && <span className="visually-hidden">: {title}</span>}
+              </Tabs.Trigger>
+            ))}
+          </Tabs.List>
+          {side !== null && <CloseButton label="Close the panel" onClose={() => showSide(null)} />}
+          <EnlargeButton card="panel" />
+        </div>
+        {view !== tab && <p className="side-title">{title}</p>}
+        <Tabs.Content value={tab} className={`side-body flex-fill${isTool(view) ? ' is-tools' : ''}`}>
+          <Body key={run} />
+        </Tabs.Content>
+      </Tabs.Root>
+    </section>
+  );
+}
+
+/** Takes the focus whenever a view opens, and returns it on closing. */
+function useFocusWhileOpen(view: SideView | null): RefObject<HTMLElement | null> {
+  const box = useRef<HTMLElement>(null);
+  const opener = useRef<Element | null>(null);
+  const isOpen = view !== null;
+  useEffect(() => {
+    // A view whose code is loaded already may have put the focus into its own field by now.
+    if (view === null || box.current?.contains(document.activeElement)) return;
+    opener.current = document.activeElement;
+    box.current?.focus({ preventScroll: true });
+  }, [view]);
+  useEffect(() => (isOpen ? () => returnFocus(box.current, opener.current) : undefined), [isOpen]);
+  return box;
+}
+
+/** If the opener has gone, as the item of a menu has, the focus goes to the picture. */
+function returnFocus(panel: Element | null, opener: Element | null): void {
+  const { activeElement, body } = document;
+  if (activeElement !== body && !panel?.contains(activeElement)) return;
+  const isThere = opener !== body && opener?.isConnected;
+  const back = isThere ? opener : document.querySelector('[data-replica][tabindex="0"]');
+  if (back instanceof HTMLElement || back instanceof SVGElement) back.focus();
+}
