@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { placeText, readPlace } from '../../../src/app/routes/place.ts';
 import { applyPlace, placeNow } from '../../../src/app/routes/view-state.ts';
-import { SIDE_PARTS } from '../../../src/app/store/state/side.ts';
+import { MORE_VIEWS, PANEL_TABS } from '../../../src/app/store/state/side.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 async function openQuery(query: string) {
@@ -31,7 +31,7 @@ it('the timeline and the diagram open beside any view', async () => {
 });
 
 it('every view comes back from its link', async () => {
-  for (const side of [...Object.values(SIDE_PARTS).flat(), 'compose' as const]) {
+  for (const side of [...PANEL_TABS, ...MORE_VIEWS, 'compose' as const]) {
     const link = placeText(placeNow({ ...(await openQuery('')), side }));
     expect((await openQuery(link)).side, link).toBe(side);
   }

@@ -172,7 +172,6 @@ describe('preferences', () => {
     expect(readPreferences(released)).toEqual({
       theme: 'dark',
       letterKeys: true,
-      sizes: { side: 640, timeline: DEFAULT_PREFERENCES.sizes.timeline },
     });
   });
 });

@@ -322,7 +322,7 @@ describe('panels', () => {
     actions.select({ kind: 'message', id: 'r0>1#1' });
     expect(store.getState().side).toBe('evidence');
     actions.select({ kind: 'replica', replica: 0 });
-    expect(store.getState().side).toBe('replica');
+    expect(store.getState().side).toBeNull();
   });
 
   it('close if they belong to the run before', async () => {

@@ -24,12 +24,12 @@ test(
       expect(await twin(page)).toBe(start);
       await expectNoAxeViolations(areas(page, 'side'));
     },
-    'a part of the side panel takes the focus, and Escape brings it back': async (page) => {
+    'a view of the panel takes the focus, and Escape brings it back': async (page) => {
       await openPage(page);
-      for (const name of ['Story', 'Inspect', 'Verdicts', 'Tools']) {
-        const opener = areas(page, 'header').getByRole('button', { name });
-        await opener.press('Enter');
-        await expect(page.getByRole('region', { name, exact: true })).toBeFocused();
+      for (const key of ['i', 't', 'w', 'b']) {
+        const opener = button(page, 'Step');
+        await opener.press(key);
+        await expect(areas(page, 'side')).toBeFocused();
         await page.keyboard.press('Escape');
         await expect(opener).toBeFocused();
       }
@@ -113,7 +113,7 @@ async function traceHashAtQuiet(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'On until quiet' }).focus();
   await moveByKey(page, 'Enter');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Verdicts/ }).press('Enter');
+  await page.getByRole('tab', { name: 'Verdicts' }).press('Enter');
   const section = hashSection(page);
   await expect(section.getByText(/^[0-9a-f]{64}$/)).toBeVisible();
   return section.innerText();

@@ -70,7 +70,7 @@ export const JOURNEY: Readonly<Record<string, Step>> = {
     await expect.poll(executedSlots).toEqual([1, 1, 1, 0]);
     await visitor.see('.board tspan');
     expect(await visitor.evaluate(baselineOfKey)).toBe('central');
-    await visitor.press('.hdr button', 'Verdicts');
+    await visitor.press('.side-head button', 'Verdicts');
     await visitor.see('.side-body section, .side-body li');
     await visitor.settle();
   },

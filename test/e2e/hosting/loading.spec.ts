@@ -35,7 +35,7 @@ test(
     },
     'a panel that cannot be loaded says so in its place; the picture stays, and goes on': async (page) => {
       await openPage(page);
-      await page.route(/inspector-[^/]*\.(js|css)$/, (route) => route.abort());
+      await page.route(/inspector-[^/]*\.js$/, (route) => route.abort());
       await side(page, 'Log and ledger');
       const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
       await expect(said).toBeVisible();
@@ -54,7 +54,7 @@ test(
       await page.unrouteAll();
       await again.click();
       await expect(again).toBeHidden();
-      await expect(page.getByRole('tab', { name: 'Replica' })).toBeVisible();
+      await expect(page.getByRole('tab', { name: 'Log and ledger' })).toBeVisible();
       await expectCursor(page, at);
     },
     'the page refuses code made from text': async (page) => {

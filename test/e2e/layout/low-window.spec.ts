@@ -31,7 +31,7 @@ test(
   journeyOnNewPage({
     'the sandbox': async (page) => {
       await expectWhole(page, '#/sandbox', '.picture', '.transport');
-      for (const name of ['Inspect', 'Tools', 'Deliver']) await expect(button(page, name)).toBeInViewport();
+      for (const name of ['Crash', 'Details', 'Deliver']) await expect(button(page, name)).toBeInViewport();
     },
     'a lesson and a challenge': async (page) => {
       for (const hash of ['#/lesson/why-four/2', '#/challenge/fork-with-two'])

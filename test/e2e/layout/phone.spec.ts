@@ -1,11 +1,10 @@
 /** The sandbox on a phone: the transport covers nothing, and whatever a finger presses is 44 px. */
 import { expect, type Page } from '@playwright/test';
-import { SIDE_PARTS } from '../../../src/app/store/state/side.ts';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { resize, stillBox } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, replica, restartWith, side } from '../support/page.ts';
+import { button, replica, restartWith, side, viewTitles } from '../support/page.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
@@ -40,14 +39,19 @@ test(
     },
     'every view of the panel comes into sight, with room for a finger': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=262&select=R1&open=timeline');
-      for (const part of Object.keys(SIDE_PARTS)) {
-        const panel = await side(page, part);
+      for (const title of await viewTitles(page)) {
+        const panel = await side(page, title);
         await expect(panel.getByRole('tablist')).toBeInViewport({ ratio: 1 });
-        for (const tab of await panel.getByRole('tab').all()) {
-          await tab.tap();
-          await expect(page.locator('.panel-wait')).toHaveCount(0);
-          await expect.poll(() => tooSmall(page), await tab.innerText()).toEqual([]);
-        }
+        await expect(page.locator('.panel-wait')).toHaveCount(0);
+        await expect.poll(() => tooSmall(page), title).toEqual([]);
+      }
+    },
+    'one card shows at a time': async (page) => {
+      const cards = ['Stage', 'Board', 'Details'];
+      for (const shown of cards) {
+        await button(page, shown).tap();
+        for (const name of cards)
+          await expect(page.getByRole('region', { name, exact: true })).toHaveCount(Number(name === shown));
       }
     },
   }),

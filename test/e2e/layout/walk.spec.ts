@@ -19,7 +19,7 @@ import { resize } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { expectReadable, layoutFaults } from '../support/layout-faults.ts';
 import { hasten } from '../support/open.ts';
-import { button } from '../support/page.ts';
+import { side } from '../support/page.ts';
 import { cardsOf, visit } from '../support/screens.ts';
 
 const WINDOWS = [
@@ -125,7 +125,7 @@ test(
         await visit(page, ofToday(`#/pbft/${run}`));
         await look(page, run);
       }
-      await button(page, 'Inspect').click();
+      await side(page, 'Log and ledger');
       await look(page, 'the side panel');
     },
 

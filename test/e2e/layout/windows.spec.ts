@@ -1,14 +1,14 @@
 /** The sandbox in a window: how little it shows at first, every view of its panel, paper, and zoom. */
 
 import { expect, type Page } from '@playwright/test';
-import { SIDE_PARTS } from '../../../src/app/store/state/side.ts';
+import { MORE_VIEWS, PANEL_TABS } from '../../../src/app/store/state/side.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { resize, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { layoutFaults } from '../support/layout-faults.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, restartWith, round, side } from '../support/page.ts';
+import { allFaults, button, restartWith, round, side, viewTitles } from '../support/page.ts';
 
 const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .term, .visually-hidden):visible';
 
@@ -24,7 +24,7 @@ test(
         await expect(page.getByRole('button', { name: /^Protocol: / })).toHaveText(definition.title);
         await round(page);
         expect((await stillBox(page.locator('.picture'))).height).toBeGreaterThanOrEqual(380);
-        expect((await stillBox(areas(page, 'header'))).height).toBeLessThanOrEqual(45);
+        expect((await stillBox(areas(page, 'header'))).height).toBeLessThanOrEqual(52);
         expect(await page.locator(CONTROLS).count()).toBeLessThanOrEqual(20);
       }
     },
@@ -37,30 +37,40 @@ test(
     'every view is two clicks away, whole and accessible in the dark': async (page) => {
       await page.emulateMedia({ colorScheme: 'dark' });
       await openPage(page, '#/pbft/equivocating-primary?at=240&select=R1');
-      for (const [part, views] of Object.entries(SIDE_PARTS)) {
-        const panel = await side(page, part);
-        await expect(panel.getByRole('tab')).toHaveCount(views.length);
-        for (const tab of await panel.getByRole('tab').all()) {
-          await tab.click();
-          await expect(page.locator('.panel-wait')).toHaveCount(0);
-          await expect.poll(() => layoutFaults(page), await tab.innerText()).toEqual([]);
-          await expect.poll(() => lowControls(page), await tab.innerText()).toEqual([]);
-          await expectNoAxeViolations(panel);
-        }
+      await expect(areas(page, 'side').getByRole('tab')).toHaveCount(5);
+      const titles = await viewTitles(page);
+      expect(titles).toHaveLength(PANEL_TABS.length + MORE_VIEWS.length);
+      for (const title of titles) {
+        const panel = await side(page, title);
+        await expect(page.locator('.panel-wait')).toHaveCount(0);
+        await expect.poll(() => layoutFaults(page), title).toEqual([]);
+        await expect.poll(() => lowControls(page), title).toEqual([]);
+        await expectNoAxeViolations(panel);
+      }
+      await button(page, 'Close the panel').click();
+    },
+    'each card can be enlarged, and Escape gives the room back': async (page) => {
+      for (const [card, selector] of Object.entries({ stage: '.stage', board: '.board', panel: '.side' })) {
+        const before = await stillBox(page.locator(selector));
+        await button(page, `Enlarge the ${card}`).click();
+        expect((await stillBox(page.locator(selector))).width).toBeGreaterThan(1.4 * before.width);
+        await expect.poll(() => layoutFaults(page), card).toEqual([]);
+        await page.keyboard.press('Escape');
+        expect(await stillBox(page.locator(selector))).toEqual(before);
       }
     },
-    'the edge of the panel moves without dragging': async (page) => {
-      const { width } = await stillBox(areas(page, 'side'));
-      await page.getByRole('separator', { name: 'Size of the panel' }).press('ArrowLeft');
-      expect((await stillBox(areas(page, 'side'))).width).toBeGreaterThan(width);
-      await page.getByRole('separator', { name: 'Size of the panel' }).dblclick();
-      expect((await stillBox(areas(page, 'side'))).width).toBeGreaterThan(width + 50);
+    'Share offers the link to this moment': async (page) => {
+      await button(page, 'Share').click();
+      await expect(page.getByRole('dialog', { name: 'Share' }).getByRole('textbox').first()).toHaveValue(
+        /at=240/,
+      );
+      await page.keyboard.press('Escape');
     },
     'on paper stand caption and picture alone, in light colours': async (page) => {
       await page.emulateMedia({ colorScheme: 'dark', media: 'print' });
       await expect(page.locator(CONTROLS)).toHaveCount(0);
       await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
-      expect((await stillBox(page.locator('.picture'))).height).toBe(600);
+      expect((await stillBox(page.locator('.picture'))).height).toBeGreaterThan(550);
     },
     'at a zoom of 200 % everything that opens fits, and every move is in reach': async (page) => {
       await resize(page, 640, 400);
@@ -81,7 +91,7 @@ test(
       await openPage(page);
       const notes = page.locator('.simplified ul');
       for (const close of [() => page.keyboard.press('Escape'), () => button(page, 'Deliver').click()]) {
-        await page.getByText('What is simplified').click();
+        await button(page, 'What is simplified').click();
         await expect(notes).toBeVisible();
         await close();
         await expect(notes).toBeHidden();

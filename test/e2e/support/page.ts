@@ -30,6 +30,12 @@ export async function side(page: Page, title: string): Promise<Locator> {
   return panel;
 }
 
+/** The titles of all views of the panel. */
+export async function viewTitles(page: Page): Promise<string[]> {
+  const listed = (await side(page, 'More')).locator('.side-more button');
+  return ['Inside', 'Events', 'Network', 'Verdicts', 'More', ...(await listed.allInnerTexts())];
+}
+
 /** Opens the transport's rarer controls, and returns them. */
 export async function moreMoves(page: Page): Promise<Locator> {
   const more = page.getByRole('dialog', { name: 'More moves' });

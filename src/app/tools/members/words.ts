@@ -48,5 +48,5 @@ export const memberTexts = {
   slotsNeeded: 'Each slot needs a request. If none waits, send a transfer.',
   unchanged: 'These are the members already. Change one of them first.',
   noOperators: 'Give some replicas the same operator. They can then lie or crash together.',
-  inLocalView: 'A replica knows the members only from its own log. Its variables under Inspect name them.',
+  inLocalView: 'A replica knows the members only from its own log. They are listed under Log and ledger.',
 } as const;

@@ -1,0 +1,30 @@
+/** Which cards the sandbox shows after the visitor has enlarged one or opened a view. */
+import { expect, it } from 'vitest';
+import { selectLayout } from '../../../src/app/screens/sandbox/cards/layout.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+
+it.each([
+  ['stage', 'stage-only', 'stage-and-panel', 'stage-only'],
+  ['board', 'large-board', 'tall-panel', 'large-board'],
+  ['panel', 'large-panel', 'large-panel', 'all'],
+])('an enlarged %s does not hide the message that one selects', (card, enlarged, selected, closed) => {
+  const { store, actions } = pageOnFake();
+  const layout = () => selectLayout(store.getState());
+  actions.showSide('events');
+  expect(layout()).toBe('all');
+  actions.enlarge(card);
+  expect(layout()).toBe(enlarged);
+  actions.select({ kind: 'message', id: 'r0>1#1' });
+  expect(layout()).toBe(selected);
+  actions.showSide(null);
+  expect(layout()).toBe(closed);
+});
+
+it('the large diagram and the story of a view change take the whole width', () => {
+  for (const open of [(actions) => actions.setSwapped(true), (actions) => actions.coverStage('change')]) {
+    const { store, actions } = pageOnFake();
+    actions.enlarge('board');
+    open(actions);
+    expect(selectLayout(store.getState())).toBe('stage-only');
+  }
+});
