@@ -49,6 +49,7 @@ function loadersFor(name: string): readonly LoadCalls[] {
     if (/^practice/.test(name))
       return [(await import('../course/practice/service/practice.ts')).practiceService];
     if (name === 'timeFigure') return [(await import('../course/figures/service/figures.ts')).figureService];
+    if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
     if (name === 'pace') return [(await import('../session/playback/pace-service.ts')).paceService];
     if (/challenge/i.test(name))
       return [(await import('../course/challenges/service/challenges.ts')).challengeService];

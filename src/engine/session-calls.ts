@@ -5,6 +5,7 @@ import { accountabilityService } from '../session/accountability/service.ts';
 import { actsService } from '../session/branches/acts-service.ts';
 import { comparisonService } from '../session/branches/comparison-service.ts';
 import { branchService } from '../session/branches/service.ts';
+import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
 import { lieService } from '../session/lies/service.ts';
 import { localViewService } from '../session/local-view/service.ts';
@@ -16,6 +17,7 @@ export const sessionServices = [
   comparisonService,
   timelineService,
   inspectionService,
+  insideService,
   accountabilityService,
   lieService,
   localViewService,

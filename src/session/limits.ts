@@ -80,6 +80,11 @@ export const limits = {
   /** The most events of a replica that are examined for them, and how far back the search goes. */
   transitionEvents: 200,
   transitionsWithin: 5_000,
+  /** The tab "Inside" marks a transition for this many of the replica's events. */
+  recentEvents: 16,
+  /** The most steps that it offers, and the most rules of one step. */
+  lastSteps: 8,
+  rulesOfStep: 20,
   /** The most receipts that the Inspector lists, newest first. */
   receipts: 100,
   /** The most feed lines per call. */

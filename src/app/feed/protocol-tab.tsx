@@ -10,6 +10,9 @@ import { clusterWords } from '../format/quorums.ts';
 import { scenarioHash } from '../routes/scenario-hash.ts';
 import { useAsk } from '../store/hooks/use-ask.ts';
 import { useUi } from '../store/hooks/use-store.ts';
+import { sentenceCase } from '../../core/text/names.ts';
+import { listRegions } from '../../session/frames/charts.ts';
+import { layoutChart } from '../widgets/statechart/layout.ts';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
 import '../widgets/shared.css';
 import './protocol-tab.css';
@@ -75,14 +78,12 @@ export function Rules({ book }: { readonly book: RuleBook }) {
       </section>
       <section>
         <h3>Statecharts</h3>
-        {charts.map((graph) => (
-          <figure key={graph.of} className="proto-chart">
-            <figcaption className="hint">
-              {graph.of === 'slot' ? 'Each slot of the log' : 'A whole replica'}
-            </figcaption>
-            <ChartView graph={graph} label={`${title}: ${graph.of}`} lit={NONE} taken={NONE} />
-          </figure>
-        ))}
+{listRegions(charts).map((region) => (
+// biome-ignore lint/a11y/noNoninteractiveTabindex: a wide chart scrolls, also by keyboard.
+<figure key={region.name} className="proto-chart" tabIndex={0}>
+<figcaption className="hint">{region.of === 'slot' ? 'Each slot of the log' : sentenceCase(region.name)}</figcaption>
+<ChartView layout={layoutChart(region, 'labelled')} name={`${title}: ${region.name}`} />
+</figure>))}
       </section>
       <section>
         <h3>What is simplified here</h3>
@@ -112,8 +113,6 @@ function Messages({ styles }: { readonly styles: readonly MessageStyle[] }) {
     </ul>
   );
 }
-
-const NONE: ReadonlySet<never> = new Set();
 
 function Listing({
   listing,

@@ -4,9 +4,9 @@
  * exactly one that fits.
  */
 import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
-import type { ChartGraph, ChartMove } from '../../core/kernel/present.ts';
-import type { Manifest } from '../../core/kernel/protocol.ts';
+import type { ChartMove } from '../../core/kernel/present.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { type ChartRegion, initialLeaf, listRegions, movesTaken } from '../frames/charts.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 
@@ -14,34 +14,38 @@ export interface Transition {
   /** The cursor just after the event that caused it. */
   readonly cursor: number;
   readonly at: TimeUs;
+  readonly region: string;
   /** Null for the chart of the whole replica. */
   readonly slot: number | null;
   readonly from: string;
   readonly to: string;
+  /** The transitions of the chart that it has certainly taken. */
+  readonly moves: readonly ChartMove[];
   /** The signal or timer that triggered it; null when several transitions lead there. */
   readonly on: string | null;
   readonly says: string;
 }
 
-export function listTransitions(run: PageRun, cursor: number, replica: ReplicaId): readonly Transition[] {
-  const { manifest } = run.assembly;
+/** @param events how many of the replica's events are examined */
+export function listTransitions(run: PageRun, cursor: number, replica: ReplicaId, events: number = limits.transitionEvents): readonly Transition[] {
+  const regions = listRegions(run.assembly.manifest.charts);
   const found: Transition[] = [];
   let before: Phases | null = null;
   // In forward order, because each version is computed from the one before it.
-  for (const event of recentEvents(run, cursor, replica)) {
+  for (const event of recentEvents(run, cursor, replica, events)) {
     before ??= phasesAt(run, event.index, replica);
     const now = phasesAt(run, event.index + 1, replica);
-    if (before !== null && now !== null) found.push(...movesBetween(before, now, event, manifest));
+    if (before !== null && now !== null) found.push(...movesBetween(before, now, event, regions));
     before = now;
   }
   return found.slice(-limits.transitions).reverse();
 }
 
 /** The replica's last events up to the cursor, in order, with commands that changed it from outside. */
-function recentEvents({ recording }: PageRun, cursor: number, replica: ReplicaId): readonly TraceEvent[] {
+function recentEvents({ recording }: PageRun, cursor: number, replica: ReplicaId, count: number): readonly TraceEvent[] {
   const found: TraceEvent[] = [];
   const end = Math.max(0, cursor - limits.transitionsWithin);
-  for (let at = cursor - 1; at >= end && found.length < limits.transitionEvents; at--) {
+  for (let at = cursor - 1; at >= end && found.length < count; at--) {
     const event = recording.glance(at);
     if (event !== undefined && concerns(event, replica)) found.push(event);
   }
@@ -60,7 +64,7 @@ interface Phases {
 }
 
 /** Null while the replica is down. */
-function phasesAt(run: PageRun, cursor: number, self: ReplicaId): Phases | null {
+export function phasesAt(run: PageRun, cursor: number, self: ReplicaId): Phases | null {
   const { manifest } = run.assembly;
   const state = run.recording.stateAt(self, cursor);
   if (state === null) return null;
@@ -72,55 +76,28 @@ function phasesAt(run: PageRun, cursor: number, self: ReplicaId): Phases | null 
   };
 }
 
-function movesBetween(before: Phases, now: Phases, event: TraceEvent, manifest: Manifest): Transition[] {
-  const base = { cursor: event.index + 1, at: event.at };
-  const byTimer = event.kind === 'replica' && event.input.kind === 'timer';
-  const graphOf = (of: ChartGraph['of']) => manifest.charts?.find((chart) => chart.of === of);
-  const transitionsBetween = (
-    of: ChartGraph['of'],
-    slot: number | null,
-    from: string,
-    to: string,
-  ): Transition[] =>
-    from === to ? [] : [{ ...base, slot, from, to, ...namedMove(graphOf(of), from, to, byTimer) }];
-  const whole = now.whole.flatMap((to, region) =>
-    transitionsBetween('replica', null, before.whole[region] ?? to, to),
-  );
-  const start = graphOf('slot')?.states.find(({ initial, parent }) => initial && parent === null)?.path;
-  // Without a chart of a slot, the phases of slots are only derived, and make no moves.
-  if (start === undefined) return whole;
-  const slots = [...now.slots].flatMap(([slot, to]) =>
-    transitionsBetween('slot', slot, before.slots.get(slot) ?? start, to),
-  );
-  return [...whole, ...slots];
+function movesBetween(before: Phases, now: Phases, event: TraceEvent, regions: readonly ChartRegion[]): Transition[] {
+  const input = event.kind === 'replica' ? event.input : null;
+  const timer = input?.kind === 'timer' ? input.timer : null;
+  return regions.flatMap((region) => {
+    const between = (slot: number | null, from: string | null, to: string | null): Transition[] => {
+      if (from === null || to === null || from === to) return [];
+      const moves = input === null || input.kind === 'recover' ? [] : movesTaken(region, from, to, timer);
+      return [{ cursor: event.index + 1, at: event.at, region: region.name, slot, from, to, moves, ...namedMove(moves) }];
+    };
+    if (region.of === 'replica') return between(null, activeState(region, before), activeState(region, now));
+    return [...now.slots].flatMap(([slot, to]) => between(slot, before.slots.get(slot) ?? initialLeaf(region, null), to));
+  });
+}
+
+/** The active state in a region of the replica's own chart. */
+export function activeState({ states }: ChartRegion, { whole }: Phases): string | null {
+  return states.find(({ path }) => whole.includes(path))?.path ?? null;
 }
 
 /** The trigger of a transition and its meaning, when exactly one transition fits. */
-function namedMove(
-  graph: ChartGraph | undefined,
-  from: string,
-  to: string,
-  byTimer: boolean,
-): Pick<Transition, 'on' | 'says'> {
-  const ways = (graph?.moves ?? []).filter(
-    (move) => within(from, move.from) && (to === move.to || to.startsWith(`${move.to}.`)),
-  );
-  const timed = ways.filter(({ timer }) => timer === byTimer);
-  const [only, ...others] = innermostTransitions(timed.length > 0 ? timed : ways);
+function namedMove([only, ...others]: readonly ChartMove[]): Pick<Transition, 'on' | 'says'> {
   return only === undefined || others.length > 0
     ? { on: null, says: '' }
     : { on: only.timer ? `timer ${only.on}` : only.on, says: only.says };
-}
-
-function within(path: string, outer: string | null): boolean {
-  return outer === null || path === outer || path.startsWith(`${outer}.`);
-}
-
-/** The innermost transitions, because a chart handles a signal in the innermost state that knows it. */
-function innermostTransitions(moves: readonly ChartMove[]): readonly ChartMove[] {
-  const depth = ({ from, to }: ChartMove) => [from?.length ?? 0, to.length] as const;
-  const deepest = Math.max(...moves.map((move) => depth(move)[1]));
-  const reached = moves.filter((move) => depth(move)[1] === deepest);
-  const inner = Math.max(...reached.map((move) => depth(move)[0]));
-  return reached.filter((move) => depth(move)[0] === inner);
 }

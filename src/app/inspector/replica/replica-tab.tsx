@@ -1,5 +1,5 @@
 /**
- * The Replica tab: condition, statecharts, variables, log and ledger. It marks the changes by the last event,
+ * A replica in full: its condition, log, variables and ledger. It marks the changes by the last event,
  * or the differences from a second replica.
  */
 
@@ -26,7 +26,7 @@ import { Select } from '../../widgets/fields/select.tsx';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
 import { countDifferences, diffDetails } from './differences.ts';
 import { SeatPicker } from './picker.tsx';
-import { ReplicaCharts } from './replica-charts.tsx';
+import { ChartHistory } from './chart-history.tsx';
 import { ReplicaLedger } from './replica-ledger.tsx';
 import { ReplicaLog } from './replica-log.tsx';
 import { ReplicaVariables } from './replica-variables.tsx';
@@ -101,7 +101,7 @@ interface ReplicaStateProps {
 function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
   const cursor = useCursor();
   const run = useRunKey();
-  const drawn = useUi((state) => (state.info?.protocol.charts ?? []).length > 0);
+  const hasCharts = useUi((state) => (state.info?.protocol.charts ?? []).length > 0);
   const hasLedger = useUi((state) => state.info?.task === undefined);
   const now = useAsk(`${id}@${cursor}|${run}`, (engine) => engine.replica(cursor, id));
   const [other, at] = against === null ? [id, cursor - 1] : [against, cursor];
@@ -132,8 +132,8 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
           onCell={(slot, column) => onCertificate({ replica: id, slot, column })}
         />
       )}
-      <ReplicaCharts now={value} before={against === null && fits ? compared.value : null} />
-      <ReplicaVariables drawn={drawn} chart={value.detail} changes={changes} versus={versus} />
+<ReplicaVariables chart={value.detail} changes={changes} versus={versus} />
+{hasCharts && <ChartHistory replica={id} />}
       {hasLedger && (
         <ReplicaLedger
           inspection={value}

@@ -10,11 +10,9 @@ interface ReplicaVariablesProps {
   readonly chart: ReplicaDetail;
   readonly changes: Differences;
   readonly versus: string;
-  /** True if the statecharts are drawn, so that the state needs no line here. */
-  readonly drawn: boolean;
 }
 
-export function ReplicaVariables({ chart, changes, versus, drawn }: ReplicaVariablesProps) {
+export function ReplicaVariables({ chart, changes, versus }: ReplicaVariablesProps) {
   const [meanings, setMeanings] = useState(false);
   return (
     <section className="insp-section">
@@ -22,11 +20,10 @@ export function ReplicaVariables({ chart, changes, versus, drawn }: ReplicaVaria
         <h3>Variables</h3>
         <Checkbox label="say what they mean" checked={meanings} onChange={setMeanings} />
       </div>
-      {drawn ? null : (
+      
         <p className={changes.chart ? 'insp-chart flex-row is-changed' : 'insp-chart flex-row'}>
           <span className="hint">state</span> {chart.chart}
         </p>
-      )}
       <Tooltip.Provider delayDuration={200} disableHoverableContent>
         <dl className="insp-variables">
           {chart.variables.map((variable) => {

@@ -1,98 +1,104 @@
 /**
- * Draws a statechart: active states have a heavy frame, the last event's transitions are bold, and timers
- * show the time left. Tooltips explain states and transitions.
+ * Draws a statechart. The active state is lit, the state before it is dashed, and the transitions between
+ * them are bold. Tooltips explain states and transitions.
  */
-import { useMemo } from 'react';
-import type { ChartGraph, ChartMove } from '../../../core/kernel/present.ts';
-import { type ChartBox, type ChartWire, LINE, layoutChart, nameLines } from './layout.ts';
+import type { ReactNode } from 'react';
+import type { ChartMove } from '../../../core/kernel/present.ts';
+import { joinWithAnd } from '../../../core/text/names.ts';
+import { isWithin, stateName } from '../../../session/frames/charts.ts';
+import type { ValueColour } from '../../theme/tokens.ts';
+import { triggerName } from './arrows.ts';
+import { type ChartBox, type ChartLayout, type ChartWire, LINE, type Point } from './layout.ts';
 import './chart-view.css';
 
-interface ChartViewProps {
-  readonly graph: ChartGraph;
-  /** Accessible name of the picture. */
-  readonly label: string;
-  readonly lit: ReadonlySet<string>;
-  readonly taken: ReadonlySet<ChartMove>;
-  /** The second line in a state's box, by the state's path. */
-  readonly notes?: ReadonlyMap<string, string>;
-  /** Time left, by the timer's name. */
-  readonly timers?: ReadonlyMap<string, string>;
+interface Activity {
+  /** The path of the active state. */
+  readonly active?: string | null;
+  readonly entered?: { readonly from: string; readonly moves: readonly ChartMove[] } | null;
 }
 
-export function ChartView({ graph, label, lit, taken, notes, timers }: ChartViewProps) {
-  const layout = useMemo(() => layoutChart(graph, graph.of === 'slot' ? 40 : 28), [graph]);
-  const { width, height, boxes, wires } = layout;
+interface ChartViewProps extends Activity {
+  readonly layout: ChartLayout;
+  /** The name of the picture, also in the list of figures to export. */
+  readonly name: string;
+  readonly colour?: ValueColour;
+  readonly scale?: number;
+}
+
+export function ChartView({ layout, name, colour = 'neutral', scale = 1, ...activity }: ChartViewProps): ReactNode {
+  const { x, y, width, height, boxes, wires } = layout;
   return (
     <svg
       className="chart"
-      viewBox={`0 0 ${width} ${height}`}
-      width={width}
-      height={height}
+      viewBox={`${x} ${y} ${width} ${height}`}
+      width={width * scale}
+      height={height * scale}
       role="img"
-      aria-label={label}
-      data-figure={`Statechart: ${label}`}
+      aria-label={`${name}. ${chartInWords(layout, activity)}`}
+      data-figure={`Statechart: ${name}`}
+      data-colour={colour}
     >
       {boxes.map((box) => (
-        <Box key={box.state.path} box={box} lit={lit.has(box.state.path)} note={notes?.get(box.state.path)} />
+        <State key={box.state.path} box={box} {...activity} />
       ))}
       {wires.map((wire) => (
-        <Wire
-          key={`${wire.moves[0].from}>${wire.moves[0].to}`}
-          wire={wire}
-          taken={wire.moves.some((move) => taken.has(move))}
-          timers={timers}
-        />
+        <Wire key={wire.points.join()} wire={wire} {...activity} />
       ))}
     </svg>
   );
 }
 
-interface BoxProps {
-  readonly box: ChartBox;
-  readonly lit: boolean;
-  readonly note: string | undefined;
+function chartInWords({ boxes }: ChartLayout, { active, entered }: Activity): string {
+  const nameOf = (path: string): string =>
+    boxes.flatMap(({ state }) => (isWithin(path, state.path) ? stateName(state.path) : [])).join(': ');
+  const states = `The states are ${joinWithAnd(boxes.flatMap(({ leaf, state }) => (leaf ? nameOf(state.path) : [])))}.`;
+  if (!active) return states;
+  return `The active state is ${nameOf(active)}${entered ? `, after ${nameOf(entered.from)}` : ''}. ${states}`;
 }
 
-function Box({ box, lit, note }: BoxProps) {
-  const { x, y, width, height, leaf, name, state } = box;
+function State({ box, active, entered }: Activity & { readonly box: ChartBox }): ReactNode {
+  const { x, y, width, height, leaf, state } = box;
+  const past = entered?.from === state.path ? ' is-left' : '';
   return (
-    <g className={`chart-state${leaf ? ' is-leaf' : ''}${lit ? ' is-lit' : ''}`}>
+    <g className={`${leaf ? 'chart-state' : 'chart-group'}${active && isWithin(active, state.path) ? ' is-lit' : past}`}>
       <title>{state.says}</title>
-      <rect x={x} y={y} width={width} height={height} rx="2" />
-      {state.initial && leaf && <circle className="chart-start" cx={x} cy={y + 13} r="3" />}
-      <text x={x + 8} y={y + 17}>
-        {name}
+      <rect x={x} y={y} width={width} height={height} rx={leaf ? height / 2 : 12} />
+      <text x={leaf ? x + width / 2 : x + 10} y={leaf ? y + height / 2 + 4 : y + 13}>
+        {stateName(state.path)}
       </text>
-      {note !== undefined && (
-        <text className="chart-note" x={x + 8} y={y + 33}>
-          {note}
-        </text>
-      )}
     </g>
   );
 }
 
-interface WireProps {
-  readonly wire: ChartWire;
-  readonly taken: boolean;
-  readonly timers: ReadonlyMap<string, string> | undefined;
-}
-
-function Wire({ wire, taken, timers }: WireProps) {
-  const { moves, points, name } = wire;
-  const [x, y] = points.at(-1) ?? [0, 0];
-  const says = moves.map((move) => move.says).filter((text) => text !== '');
+function Wire({ wire, active, entered }: Activity & { readonly wire: ChartWire }): ReactNode {
+  const { kind, moves, points, lines, label } = wire;
+  const isTaken = moves.some(({ from, to }) => entered?.moves.some((move) => move.from === from && move.to === to));
+  const isNext = moves.some(({ from }) => active && isWithin(active, from));
+  // Without labels, many detours would be a tangle.
+  if (kind === 'detour' && lines.length === 0 && !isTaken && !isNext) return null;
   return (
-    <g className={taken ? 'chart-move is-taken' : 'chart-move'}>
-      <title>{says.join(' ')}</title>
-      <polyline points={points.map((point) => point.join(',')).join(' ')} />
-      <path className="chart-head" d={`M${x} ${y}l6 -4v8z`} />
-      {nameLines(moves, timers).map((text, index, { length }) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two lines may have the same text.
-        <text key={index} x={name[0]} y={name[1] - LINE * (length - 1 - index)}>
+    <g className={`chart-move${isTaken ? ' is-taken' : ''}${isNext ? ' is-next' : ''}`}>
+      <title>{moves.map((move) => move.says || triggerName(move)).join('\n')}</title>
+      <path d={arrowPath(points)} />
+      {lines.map((text, index) => (
+        <text key={text} x={label.x + label.width / 2} y={label.y + LINE * (index + 1) - 4}>
           {text}
         </text>
       ))}
     </g>
   );
+}
+
+/** A line with round corners and an arrowhead. Its segments are horizontal or vertical. */
+function arrowPath(points: readonly Point[]): string {
+  const parts = points.map(([x, y], index) => {
+    const toward = ([a, b]: Point): Point => [4 * Math.sign(a - x), 4 * Math.sign(b - y)];
+    const [before, after] = [points[index - 1], points[index + 1]];
+    if (before === undefined) return `M${x} ${y}`;
+    const [dx, dy] = toward(before);
+    if (after === undefined) return `L${x} ${y}m${dx + 0.8 * dy} ${dy + 0.8 * dx}L${x} ${y}l${dx - 0.8 * dy} ${dy - 0.8 * dx}`;
+    const [nx, ny] = toward(after);
+    return `L${x + dx} ${y + dy}Q${x} ${y} ${x + nx} ${y + ny}`;
+  });
+  return parts.join('');
 }

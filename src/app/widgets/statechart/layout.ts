@@ -1,187 +1,192 @@
 /**
- * Lays out a statechart: states are nested boxes from top to bottom, and each transition is a line that
- * leaves its box on the right, runs in its own vertical track, and enters the other box. Lines never overlap,
- * and each has its name on it.
+ * Lays out a statechart as a row of states, with a frame around nested ones. Neighbours are joined directly,
+ * and other arrows run in tracks below the row. A column is the same layout with its axes swapped.
  */
-
-import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { ChartGraph, ChartMove, ChartNode } from '../../../core/kernel/present.ts';
+import { listLeaves, stateName } from '../../../session/frames/charts.ts';
+import { type Arrow, labelGap, listArrows, textWidth } from './arrows.ts';
 
-export interface ChartLayout {
-  /** In CSS px. */
-  readonly width: number;
-  readonly height: number;
-  readonly boxes: readonly ChartBox[];
-  readonly wires: readonly ChartWire[];
-}
+/** Only `labelled` names the arrows, and draws those that stay in a state or come from any state. */
+export type ChartForm = 'labelled' | 'row' | 'column';
 
-export interface ChartBox {
-  readonly state: ChartNode;
-  /** The last part of the state's path. */
-  readonly name: string;
-  readonly leaf: boolean;
+export interface Rectangle {
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly height: number;
 }
 
-/** Transitions between the same two states share one line. */
+export interface ChartLayout extends Rectangle {
+  /** Parents before their children. */
+  readonly boxes: readonly ChartBox[];
+  readonly wires: readonly ChartWire[];
+}
+
+export interface ChartBox extends Rectangle {
+  readonly state: ChartNode;
+  readonly leaf: boolean;
+}
+
+export type Point = readonly [x: number, y: number];
+
 export interface ChartWire {
-  readonly moves: readonly [ChartMove, ...ChartMove[]];
-  readonly points: readonly (readonly [x: number, y: number])[];
-  /** Start of the baseline of the name's last line. */
-  readonly name: readonly [x: number, y: number];
+  readonly kind: Arrow['kind'];
+  readonly moves: readonly ChartMove[];
+  readonly points: readonly Point[];
+  readonly lines: readonly string[];
+  readonly label: Rectangle;
 }
 
-/** The most that a letter takes, px. */
-const letter = 8;
-const inset = 8;
-export const LINE = 16;
-const gap = 8;
-const trackPitch = 8;
-const margin = 4;
+export const LINE = 15;
+const STATE_HEIGHT = 26;
+const PADDING = 9;
+const FRAME = 4;
+const HEADING = 17;
+const LOOP = 11;
+const TRACK = 6;
+/** How far two opposite arrows between neighbours are from the middle of the row. */
+const APART = 4;
 
-/** @param leafHeight least height of a state without children, px */
-export function layoutChart(graph: ChartGraph, leafHeight: number): ChartLayout {
-  const wires = [...groupBy(graph.moves, ({ from, to }) => `${from}>${to}`).values()];
-  const needs = (state: ChartNode) =>
-    letter * stateName(state).length + 2 * inset * state.path.split('.').length;
-  const boxWidth = Math.max(128, ...graph.states.map(needs));
-  // The first track leaves room for the names beside the boxes.
-  const longest = Math.max(14, ...wires.flatMap((moves) => nameLines(moves)).map((text) => text.length));
-  const trackFirst = margin + boxWidth + 20 + letter * longest;
-  const rows = placeStates(graph, wires, leafHeight, boxWidth);
-  const routed = routes(wires, rows, boxWidth, trackFirst);
-  const right = Math.max(trackFirst, ...routed.map(({ points }) => Math.max(...points.map(([x]) => x))));
-  const height = Math.max(0, ...[...rows.values()].map(({ box }) => box.y + box.height));
-  return {
-    width: right + margin,
-    height: height + margin,
-    boxes: [...rows.values()].map(({ box }) => box),
-    wires: routed,
-  };
-}
-
-/** The lines of a wire's name. `timers` holds the time that is left, by the timer's name. */
-export function nameLines(
-  moves: readonly ChartMove[],
-  timers?: ReadonlyMap<string, string>,
-): readonly string[] {
-  return moves.flatMap(({ from, on, timer }) => {
-    if (from === null) return [`${on},`, 'in any state'];
-    if (!timer) return on;
-    const left = timers?.get(on);
-    return [on, left === undefined ? 'timer' : `in ${left}`];
-  });
-}
-
-type Moves = readonly [ChartMove, ...ChartMove[]];
-
-/** A state's box and the heights at which lines enter and leave it. */
+/** The states and the arrows above them. The middle of the row is at y = 0. */
 interface Row {
-  readonly box: ChartBox;
-  readonly enter: number;
-  readonly leave: ReadonlyMap<Moves, number>;
+  readonly boxes: ChartBox[];
+  readonly wires: ChartWire[];
+  /** The middle of the gap after each innermost state. */
+  readonly gaps: number[];
 }
 
-/** Places the boxes from top to bottom in the chart's order, children inside their parent. */
-function placeStates(
-  graph: ChartGraph,
-  wires: readonly Moves[],
-  leafHeight: number,
-  boxWidth: number,
-): Map<string, Row> {
-  const rows = new Map<string, Row>();
-  const children = (parent: string | null) => graph.states.filter((state) => state.parent === parent);
-  const place = (state: ChartNode, depth: number, top: number): number => {
-    const { enter, leave, end } = ports(state, wires, top);
-    const inner = children(state.path);
-    const leaf = inner.length === 0;
-    let bottom = leaf ? Math.max(top + leafHeight, end) : Math.max(top + LINE + gap, end);
-    const own = { state, name: stateName(state), leaf, x: margin + depth * inset, y: top };
-    const width = boxWidth - 2 * depth * inset;
-    rows.set(state.path, { box: { ...own, width, height: 0 }, enter, leave });
-    for (const child of inner) bottom = place(child, depth + 1, bottom) + gap;
-    rows.set(state.path, { box: { ...own, width, height: bottom - top }, enter, leave });
-    return bottom;
+export function layoutChart(graph: ChartGraph, form: ChartForm): ChartLayout {
+  const arrows = listArrows(graph, form === 'labelled');
+  const row = placeStates(graph, arrows, form === 'column');
+  const direct = [...row.wires, ...routeStraight(arrows, row)];
+  const { y, height } = enclose([...row.boxes, ...direct.map(({ label }) => label)], 0);
+  const wires = [...direct, ...routeDetours(arrows, row, y + height)];
+  const bounds = enclose([...row.boxes, ...wires.map(({ label }) => label)], 3);
+  const layout = { ...bounds, boxes: row.boxes, wires };
+  if (form !== 'column') return layout;
+  return {
+    ...swapAxes(bounds),
+    boxes: row.boxes.map(swapAxes),
+    wires: wires.map((wire) => ({ ...wire, points: wire.points.map(([a, b]) => [b, a]) })),
   };
-  let top = margin;
-  for (const state of children(null)) top = place(state, 0, top) + gap;
-  return rows;
 }
 
-/**
- * The heights at a state's right edge: first the entry, then one for each transition that leaves, and for
- * each one into it that any state can take.
- */
-function ports(state: ChartNode, wires: readonly Moves[], top: number) {
-  const leave = new Map<Moves, number>();
-  const enters = wires.some(([move]) => move.to === state.path && move.from !== null);
-  let y = top + (enters ? LINE / 2 : -LINE / 4);
-  const enter = y;
-  for (const wire of wires) {
-    const [{ from, to }] = wire;
-    if (from === state.path || (from === null && to === state.path)) {
-      y += LINE * nameLines(wire).length;
-      leave.set(wire, y);
+function placeStates(graph: ChartGraph, arrows: readonly Arrow[], isColumn: boolean): Row {
+  const row: Row = { boxes: [], wires: [], gaps: [] };
+  const thickness = isColumn ? textWidth(graph.states.map(({ path }) => stateName(path))) + 2 * PADDING : STATE_HEIGHT;
+  const leaves = listLeaves(graph);
+  let x = 0;
+  // Each of these returns the room that it has taken, which a frame around it must enclose.
+  const placeGap = (): Rectangle[] => {
+    const here = arrows.filter((arrow) => arrow.start !== arrow.end && labelGap(arrow) === row.gaps.length);
+    const width = Math.max(20, textWidth(here.flatMap(({ lines }) => lines)) + 10);
+    const middle = x + width / 2;
+    row.gaps.push(middle);
+    x += width;
+    return here.filter(({ kind }) => kind === 'straight').map((arrow) => straightLabel(arrow, middle));
+  };
+  const placeChildren = (parent: string | null): Rectangle[] =>
+    graph.states
+      .filter((state) => state.parent === parent)
+      .flatMap((state, index) => [...(index > 0 ? placeGap() : []), ...place(state)]);
+  const place = (state: ChartNode): Rectangle[] => {
+    const [left, position, leaf] = [x, row.boxes.length, leaves.includes(state)];
+    const above = arrows.filter(({ from, to }) => from === to && to === state.path);
+    const name = isColumn ? STATE_HEIGHT : textWidth([stateName(state.path)]) + 2 * PADDING;
+    let [y, height] = [-thickness / 2, thickness];
+    if (!leaf) {
+      x += isColumn ? HEADING : FRAME;
+      const inner = enclose(placeChildren(state.path), FRAME);
+      const heading = isColumn ? 0 : HEADING - FRAME;
+      [y, height] = [inner.y - heading, inner.height + heading];
     }
-  }
-  return { enter, leave, end: y + gap };
+    x = Math.max(x + FRAME, left + name, left + widthAbove(above));
+    const box = { state, leaf, x: left, y, width: x - left, height };
+    const wires = routeAbove(above, box);
+    row.boxes.splice(position, 0, box);
+    row.wires.push(...wires);
+    return [box, ...wires.map(({ label }) => label)];
+  };
+  placeChildren(null);
+  return row;
 }
 
-function routes(
-  wires: readonly Moves[],
-  rows: ReadonlyMap<string, Row>,
-  boxWidth: number,
-  trackFirst: number,
-): ChartWire[] {
-  const tracks: [number, number][][] = [];
-  const ends = wires.flatMap((moves) => {
-    const [{ from, to }] = moves;
-    const [source, goal] = [rows.get(from ?? to), rows.get(to)];
-    const start = source?.leave.get(moves);
-    return source === undefined || goal === undefined || start === undefined
-      ? []
-      : [{ moves, source, goal, start }];
+function widthAbove(arrows: readonly Arrow[]): number {
+  return arrows.reduce((sum, { lines }) => sum + Math.max(24, textWidth(lines)) + FRAME, 0);
+}
+
+function routeAbove(arrows: readonly Arrow[], box: Rectangle): ChartWire[] {
+  const left = box.x + (box.width - widthAbove(arrows)) / 2;
+  return arrows.map((arrow, index) => {
+    const x = left + widthAbove(arrows.slice(0, index)) + widthAbove([arrow]) / 2;
+    const top = box.y - LOOP;
+    const points = arrow.kind === 'loop' ? uTurn([x - 8, box.y], top, [x + 8, box.y]) : [top, box.y].map((y): Point => [x, y]);
+    return { ...arrow, points, label: labelAbove(arrow, x, top - 1) };
   });
-  const length = (end: (typeof ends)[number]) => Math.abs(end.goal.enter - end.start);
-  return ends
-    .toSorted((a, b) => length(a) - length(b))
-    .map(({ moves, source, goal, start }) => {
-      const out = source.box.x + source.box.width;
-      const name = [margin + boxWidth + 12, start - 3] as const;
-      // A transition from any state is a short line that only enters.
-      if (moves[0].from === null)
-        return {
-          moves,
-          name,
-          points: [
-            [trackFirst - 8, start],
-            [out, start],
-          ],
-        };
-      const track = trackFirst + trackPitch * freeTrack(tracks, start, goal.enter);
-      const back = goal.box.x + goal.box.width;
-      const points = [
-        [out, start],
-        [track, start],
-        [track, goal.enter],
-        [back, goal.enter],
-      ] as const;
-      return { moves, name, points };
-    });
 }
 
-/** Takes the innermost track that is free between the two heights. */
-function freeTrack(tracks: [number, number][][], a: number, b: number): number {
-  const [from, to] = [Math.min(a, b), Math.max(a, b)];
-  let index = tracks.findIndex((taken) => taken.every(([low, high]) => to < low || from > high));
-  if (index < 0) index = tracks.push([]) - 1;
-  tracks[index]?.push([from, to]);
-  return index;
+function routeStraight(arrows: readonly Arrow[], { boxes, gaps }: Row): ChartWire[] {
+  const straight = arrows.filter(({ kind }) => kind === 'straight');
+  return straight.map((arrow) => {
+    const [from, to] = [boxOf(boxes, arrow.from), boxOf(boxes, arrow.to)];
+    const hasOpposite = straight.some(({ start, end }) => start === arrow.end && end === arrow.start);
+    const y = hasOpposite ? APART * (arrow.start - arrow.end) : 0;
+    const ends = arrow.start < arrow.end ? [from.x + from.width + 2, to.x - 2] : [from.x - 2, to.x + to.width + 2];
+    return { ...arrow, points: ends.map((x) => [x, y]), label: straightLabel(arrow, gaps[labelGap(arrow)] ?? 0) };
+  });
 }
 
-function stateName(state: ChartNode): string {
-  return state.path.slice(state.path.lastIndexOf('.') + 1);
+/** A label stands above an arrow to the right, and below an arrow to the left. */
+function straightLabel(arrow: Arrow, x: number): Rectangle {
+  const distance = APART + 2;
+  return labelAbove(arrow, x, arrow.start < arrow.end ? -distance : distance + LINE * arrow.lines.length);
+}
+
+/** Each detour passes below the shorter ones that it would otherwise touch. */
+function routeDetours(arrows: readonly Arrow[], { boxes, gaps }: Row, bottom: number): ChartWire[] {
+  const detours = arrows.filter(({ kind }) => kind === 'detour');
+  const leaves = boxes.filter(({ leaf }) => leaf);
+  const port = (arrow: Arrow, position: number, path: string): Point => {
+    const toLeft = detours.filter(({ start, end }) => Math.max(start, end) === position);
+    const toRight = detours.filter(({ start, end }) => Math.min(start, end) === position);
+    const order = [...toLeft, ...toRight.reverse()];
+    const box = boxOf(boxes, path);
+    const { x, width } = leaves[position] ?? box;
+    return [x + (width * (order.indexOf(arrow) + 1)) / (order.length + 1), box.y + box.height + 1];
+  };
+  const tracks: { left: number; right: number; y: number }[] = [];
+  return detours.map((arrow) => {
+    const [from, to] = [port(arrow, arrow.start, arrow.from), port(arrow, arrow.end, arrow.to)];
+    const [left, right] = [Math.min(from[0], to[0]), Math.max(from[0], to[0])];
+    const inside = tracks.filter((track) => track.left < right && left < track.right);
+    const top = Math.max(arrow.lines.length > 0 ? bottom : bottom + FRAME, ...inside.map((track) => track.y));
+    const y = top + Math.max(TRACK, LINE * arrow.lines.length + 3);
+    tracks.push({ left, right, y });
+    return { ...arrow, points: uTurn(from, y, to), label: labelAbove(arrow, gaps[labelGap(arrow)] ?? 0, y - 1) };
+  });
+}
+
+function uTurn(from: Point, y: number, to: Point): readonly Point[] {
+  return [from, [from[0], y], [to[0], y], to];
+}
+
+function labelAbove({ lines }: Arrow, x: number, y: number): Rectangle {
+  const [width, height] = [textWidth(lines), LINE * lines.length];
+  return { x: x - width / 2, y: y - height, width, height };
+}
+
+function boxOf(boxes: readonly ChartBox[], path: string): Rectangle {
+  return boxes.find(({ state }) => state.path === path) ?? enclose(boxes, 0);
+}
+
+function enclose(parts: readonly Rectangle[], margin: number): Rectangle {
+  const x = Math.min(...parts.map((part) => part.x)) - margin;
+  const y = Math.min(...parts.map((part) => part.y)) - margin;
+  const right = Math.max(...parts.map((part) => part.x + part.width)) + margin;
+  const bottom = Math.max(...parts.map((part) => part.y + part.height)) + margin;
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+function swapAxes<Part extends Rectangle>(part: Part): Part {
+  return { ...part, x: part.y, y: part.x, width: part.height, height: part.width };
 }

@@ -1,0 +1,100 @@
+/** The tab "Inside": the selected replica's statecharts, what it needs next, and its last step. */
+import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { sentenceCase, timerName } from '../../../core/text/names.ts';
+import { type ChartRegion, listRegions } from '../../../session/frames/charts.ts';
+import type { Inside, LiveChart } from '../../../session/inspection/inside/inside.ts';
+import { useValueColour } from '../../parts/value-chip.tsx';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { Button } from '../../widgets/button.tsx';
+import { ChartView } from '../../widgets/statechart/chart-view.tsx';
+import { useSize } from '../../widgets/use-size.ts';
+import { type ChartFit, fitCharts } from './fit.ts';
+import { LastStep, Words } from './last-step.tsx';
+import { useInside } from './use-inside.ts';
+import './inside.css';
+
+export function InsideReplica(): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const inside = useInside();
+  const { store } = usePage();
+  const run = useUi(({ info }) => `${info?.protocol.id} ${info?.generation}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every frame brings a copy of the run's charts.
+  const regions = useMemo(() => listRegions(store.getState().info?.protocol.charts), [run]);
+  const fit = useMemo(() => size && fitCharts(regions, size), [regions, size]);
+  return (
+    <div className="inside" ref={box}>
+      {inside && fit && <InsideView inside={inside} regions={regions} fit={fit} />}
+    </div>
+  );
+}
+
+interface InsideViewProps {
+  readonly inside: Inside;
+  readonly regions: readonly ChartRegion[];
+  readonly fit: ChartFit;
+}
+
+export function InsideView({ inside, regions, fit }: InsideViewProps): ReactNode {
+  // Choosing the chart that matters now makes the card follow the run again.
+  const [chosen, setChosen] = useState<number | null>(null);
+  const shown = fit.kind === 'all' ? inside.main : (chosen ?? inside.main);
+  const titles = regions.map(({ name }) => (name === 'slot' ? `Slot ${inside.slot}` : sentenceCase(name)));
+  const room = fit.kind === 'column' ? { width: fit.width } : { minHeight: fit.height };
+  return (
+    <div className={`inside-view is-${fit.kind}`} style={{ fontSize: `${fit.textScale}em` }}>
+      <div className="inside-charts" style={room}>
+        {regions.length === 0 && <p className="hint">This protocol does not define a statechart.</p>}
+        {titles.map((title, index) => {
+          const [live, drawing] = [inside.charts[index], fit.charts[index]];
+          if (!live || !drawing || (fit.kind !== 'all' && index !== shown)) return null;
+          return (
+            <figure key={regions[index]?.name}>
+              {fit.kind === 'all' && titles.length > 1 && <figcaption>{title}</figcaption>}
+              <Chart name={`${title} of R${inside.replica}`} live={live} {...drawing} />
+            </figure>
+          );
+        })}
+      </div>
+      <div className="inside-next flex-line">
+        <Needs inside={inside} shown={shown} region={regions[shown]} />
+        {fit.kind !== 'all' && titles.length > 1 && (
+          <fieldset className="inside-switch flex-line" aria-label="Statechart">
+            {regions.map(({ name }, index) => (
+              <Button key={name} look="quiet" aria-pressed={index === shown} onClick={() => setChosen(index === inside.main ? null : index)}>
+                {titles[index]}
+              </Button>
+            ))}
+          </fieldset>
+        )}
+      </div>
+      <LastStep inside={inside} />
+    </div>
+  );
+}
+
+type ChartProps = ChartFit['charts'][number] & { readonly name: string; readonly live: LiveChart };
+
+function Chart({ live: { active, entered, value }, ...drawing }: ChartProps): ReactNode {
+  return <ChartView {...drawing} active={active} entered={entered} colour={useValueColour(value)} />;
+}
+
+interface NeedsProps {
+  readonly inside: Inside;
+  readonly shown: number;
+  readonly region: ChartRegion | undefined;
+}
+
+/** What the replica waits for, or else what its state means. */
+function Needs({ inside, shown, region }: NeedsProps): ReactNode {
+  const { active, timer } = inside.charts[shown] ?? {};
+  const needs = shown === inside.main || !active ? inside.needs : null;
+  const meaning = region?.states.find(({ path }) => path === active)?.says;
+  return (
+    <p className="inside-needs">
+      {needs === null ? meaning : <strong><Words text={needs} /></strong>}
+      {timer && ` The ${timerName(timer.name)} expires in ${inMs(timer.left)}.`}
+    </p>
+  );
+}

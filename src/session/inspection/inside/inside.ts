@@ -1,0 +1,40 @@
+/** What the tab "Inside" shows of one replica at one moment. Plain data. */
+import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import type { Transition } from '../transitions.ts';
+import type { Sentence, StepRule } from '../text/inside.ts';
+
+export interface Inside {
+  readonly replica: ReplicaId;
+  /** The slot that a chart of slots shows. */
+  readonly slot: Slot;
+  /** In the order of `listRegions()`. */
+  readonly charts: readonly LiveChart[];
+  /** The index of the chart that matters now. */
+  readonly main: number;
+  /** What the replica needs to go on. Null if it waits for nothing. */
+  readonly needs: Sentence | null;
+  /** Newest first, without housekeeping. */
+  readonly steps: readonly ReplicaStep[];
+}
+
+export interface LiveChart {
+  /** The path of the active state. Null while the replica is down. */
+  readonly active: string | null;
+  /** The name of the value that the state is about. */
+  readonly value: string | null;
+  /** How the replica entered the state, if it did so recently. */
+  readonly entered: Transition | null;
+  /** The running timer that would end the state, and the microseconds that are left. */
+  readonly timer: { readonly name: string; readonly left: number } | null;
+}
+
+export interface ReplicaStep {
+  /** The index of its event. */
+  readonly event: number;
+  readonly input: Sentence;
+  readonly rules: readonly StepRule[];
+  /** The index of the rule to show if there is room for only one. */
+  readonly mainRule: number;
+  /** Null if it could reveal a hidden liar. */
+  readonly effect: Sentence | null;
+}

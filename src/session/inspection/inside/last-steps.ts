@@ -1,0 +1,53 @@
+/** Reads a replica's latest steps from the trace: the input, the rules that it cited, and the effect. */
+import type { Effect } from '../../../core/kernel/effect.ts';
+import type { Message } from '../../../core/kernel/message.ts';
+import type { Manifest } from '../../../core/kernel/protocol.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import { limits } from '../../limits.ts';
+import type { LocalView } from '../../open/open-session.ts';
+import { effectSentence, inputWords, stepRule } from '../text/inside.ts';
+import type { ReplicaStep } from './inside.ts';
+import type { ReplicaMoment } from './live-charts.ts';
+
+/** Newest first. */
+export function lastSteps({ run, frame, own, nameOf, transitions }: ReplicaMoment, view: LocalView | null): readonly ReplicaStep[] {
+  const { recording } = run;
+  const { manifest } = run.assembly;
+  const wording = { manifest, nameOf, replicas: frame.replicas.length };
+  const steps: ReplicaStep[] = [];
+  const end = Math.max(0, frame.cursor - limits.transitionsWithin);
+  for (let index = frame.cursor - 1; index >= end && steps.length < limits.lastSteps; index--) {
+    const event = recording.log.index.isAt(index, own.id) ? recording.glance(index) : undefined;
+    if (event?.kind !== 'replica') continue;
+    const hasMoved = transitions.some(({ cursor }) => cursor === index + 1);
+    // Even the choice of steps must not depend on what a hidden liar sends.
+    if (!hasMoved && isHousekeeping(view?.hidesLiar ? { ...event, sent: [] } : event, manifest)) continue;
+    const reasons = event.effects.filter((effect) => effect.kind === 'cite' || effect.kind === 'refuse');
+    const rules = reasons.slice(0, limits.rulesOfStep).map((reason) => stepRule(reason, wording));
+    const decisive = rules.findIndex(({ id, isRefusal }) => isRefusal || manifest.rules[id]?.state !== undefined);
+    const isLying = view === null && recording.pictureAt(index).replicas[own.id]?.behaviour !== 'honest';
+    steps.push({
+      event: index,
+      input: inputWords(event, wording),
+      rules,
+      mainRule: decisive < 0 ? rules.length - 1 : decisive,
+      effect: view?.hidesLiar ? null : effectSentence(event, isLying, wording),
+    });
+  }
+  return steps;
+}
+
+const LASTING: ReadonlySet<Effect['kind']> = new Set(['commit', 'execute', 'rollback', 'restore', 'stable']);
+
+/** A heartbeat, a repeated message or a routine timer that led to nothing new. */
+function isHousekeeping({ input, effects, sent }: ReplicaEvent, manifest: Manifest): boolean {
+  const isIdle = (message: Message): boolean => manifest.idleTypes.includes(manifest.summary(message).type);
+  if (effects.some(({ kind }) => LASTING.has(kind))) return false;
+  if (sent.some(({ resend, message }) => !resend && !isIdle(message))) return false;
+  const cites = effects.some(({ kind }) => kind === 'cite');
+  if (input.kind === 'timer') return !cites || manifest.idleTimers.includes(input.timer);
+  if (input.kind !== 'message') return false;
+  const { message, resend } = input.envelope;
+  const isForwarded = manifest.messages.some(({ type, small }) => small && type === manifest.summary(message).type);
+  return isIdle(message) || (!cites && (resend || isForwarded));
+}

@@ -1,0 +1,80 @@
+/** Finds the active state of each of a replica's charts, and the chart that matters now. */
+import type { Slot } from '../../../core/kernel/ids.ts';
+import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
+import { type ChartRegion, initialLeaf, isWithin, listLeaves, listRegions } from '../../frames/charts.ts';
+import { focusSlot, slotGlyph } from '../../frames/focus.ts';
+import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { ValueName } from '../text/inside.ts';
+import { activeState, phasesAt, type Transition } from '../transitions.ts';
+import type { Inside, LiveChart } from './inside.ts';
+
+/** One replica at one moment, with its recent transitions, newest first. */
+export interface ReplicaMoment {
+  readonly run: PageRun;
+  readonly frame: Frame;
+  readonly own: ReplicaFrame;
+  readonly nameOf: ValueName;
+  readonly transitions: readonly Transition[];
+}
+
+/** The slot that the replica waits for, or else the one that the stage shows. */
+export function slotInWork(frame: Frame, { waiting, glyph }: ReplicaFrame): Slot {
+  const { slot, block } = waiting?.subject ?? {};
+  if (typeof slot === 'number') return slot;
+  return glyph?.slots.find(({ digest }) => digest === block)?.slot ?? focusSlot(frame, null);
+}
+
+export function liveCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'charts' | 'main'> {
+  const { run, frame, own, nameOf, transitions } = moment;
+  const { glyph } = own;
+  const regions = listRegions(run.assembly.manifest.charts);
+  const phases = phasesAt(run, frame.cursor, own.id);
+  const states = regions.map((region) => {
+    if (glyph === null || phases === null) return null;
+    return region.of === 'slot' ? slotState(region, glyph, slot) : activeState(region, phases);
+  });
+  const main = mainChart(regions, states, glyph);
+  const value = own.decided ?? nameOf(slotGlyph(glyph, slot)?.digest);
+  const charts = regions.map((region, index): LiveChart => {
+    const active = states[index] ?? null;
+    const isOfSlot = region.of === 'slot';
+    const last = transitions.find((found) => found.region === region.name && (!isOfSlot || found.slot === slot));
+    const exits = exitsOf(region, active);
+    const timer = own.timers.find(({ name }) => exits.some((move) => move.timer && move.on === name));
+    return {
+      active,
+      value: isOfSlot || (index === main && glyph?.change === null) ? value : null,
+      entered: last?.to === active ? last : null,
+      timer: timer === undefined ? null : { name: timer.name, left: Math.max(0, timer.dueAt - frame.at) },
+    };
+  });
+  return { charts, main };
+}
+
+/** A replica holds no record of a slot that has not begun, or that it executed long ago. */
+function slotState(region: ChartRegion, glyph: ReplicaGlyph, slot: Slot): string | null {
+  const phase = slotGlyph(glyph, slot)?.phase;
+  if (phase !== undefined) return region.states.some(({ path }) => path === phase) ? phase : null;
+  return slot > glyph.executedSlot ? initialLeaf(region, null) : (listLeaves(region).at(-1)?.path ?? null);
+}
+
+function exitsOf({ moves }: ChartRegion, active: string | null): ChartRegion['moves'] {
+  return moves.filter(({ from, to }) => active !== null && isWithin(active, from) && !isWithin(active, to));
+}
+
+/**
+ * The chart of the slot, unless something like a view change interrupts the work on it. If slots have no
+ * chart, it is the largest chart that has not finished.
+ */
+function mainChart(regions: readonly ChartRegion[], states: readonly (string | null)[], glyph: ReplicaGlyph | null): number {
+  const charts = regions.map((region, index) => ({ region, index, active: states[index] ?? null }));
+  const ofSlot = charts.find(({ region }) => region.of === 'slot');
+  if (ofSlot === undefined) {
+    const open = charts.filter(({ region, active }) => active === null || exitsOf(region, active).length > 0);
+    const [largest] = open.sort((a, b) => b.region.states.length - a.region.states.length);
+    return (largest ?? charts.at(-1))?.index ?? 0;
+  }
+  if (glyph === null || glyph.mode === 'normal') return ofSlot.index;
+  return (charts.findLast(({ region, active }) => active !== initialLeaf(region, null)) ?? ofSlot).index;
+}

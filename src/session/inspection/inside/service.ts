@@ -1,0 +1,45 @@
+/** The call behind the tab "Inside". That tab is open by default, so it loads without the other services. */
+import { invariant } from '../../../core/kernel/assert.ts';
+import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import { buildBoard } from '../../board/board-of.ts';
+import { letterOf } from '../../board/key.ts';
+import { createBoardSource } from '../../board/source.ts';
+import { limits } from '../../limits.ts';
+import { visibleFrame } from '../../local-view/shown.ts';
+import { type Call, defineCall, noSuchReplica, type Problem, refuseOtherReplica } from '../../open/call.ts';
+import type { OpenSession } from '../../open/open-session.ts';
+import { needsSentence, type ValueName } from '../text/inside.ts';
+import { listTransitions } from '../transitions.ts';
+import type { Inside } from './inside.ts';
+import { lastSteps } from './last-steps.ts';
+import { liveCharts, slotInWork } from './live-charts.ts';
+
+type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null];
+
+export const insideService = (session: OpenSession): { inside: Call<Question, Inside | Problem> } => ({
+  inside: defineCall<Question, Inside | Problem>({
+    full: (cursor, replica, pinned) =>
+      noSuchReplica(session.run, replica) ?? lookInside(session, session.within(cursor), replica, pinned),
+    local: (view, full, _cursor, replica) => refuseOtherReplica(view, replica) ?? full(),
+  }),
+});
+
+function lookInside({ run, view }: OpenSession, cursor: number, replica: ReplicaId, pinned: Slot | null): Inside {
+  const frame = view === null ? run.frame(cursor) : visibleFrame(view, run.frame(cursor));
+  const source = createBoardSource(run, frame);
+  // Drawing the board hands out the small letters of a local view.
+  if (view !== null) buildBoard(source);
+  const nameOf: ValueName = (digest) => (digest ? letterOf(source, digest) : null);
+  const own = frame.replicas[replica];
+  invariant(own !== undefined, `expected a replica of the run, found ${replica}`);
+  const slot = pinned ?? slotInWork(frame, own);
+  const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
+  const context = { run, frame, own, nameOf, transitions };
+  return {
+    replica,
+    slot,
+    ...liveCharts(context, slot),
+    needs: needsSentence(own, nameOf),
+    steps: lastSteps(context, view),
+  };
+}

@@ -1,0 +1,147 @@
+/** The sentences of the tab "Inside": what a replica needs, and the input, rules and effect of a step. */
+import type { Effect } from '../../../core/kernel/effect.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { Message } from '../../../core/kernel/message.ts';
+import type { Manifest } from '../../../core/kernel/protocol.ts';
+import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import { fill, type NameOf } from '../../../core/text/fill.ts';
+import { endpointName, endpointNames, joinWithAnd, plural, pluralOf, timerName, wholeSentence } from '../../../core/text/names.ts';
+import { subjectWords, waitingLines } from '../../../core/text/waiting.ts';
+import type { ReplicaFrame } from '../../frames/frame.ts';
+import { hasValue } from '../../frames/letters.ts';
+import { taskOf } from '../../frames/task.ts';
+import { reasonWords } from '../../frames/text/explain.ts';
+import { effectWords } from './inspected.ts';
+
+/** Text with the names of values in it, which the page draws as chips. */
+export type Sentence = readonly (string | { readonly value: string })[];
+
+/** A rule that fired, or the reason for a refusal. */
+export interface StepRule {
+  readonly id: string;
+  readonly isRefusal: boolean;
+  readonly text: Sentence;
+  /** The paper and its section. Empty if the protocol names none. */
+  readonly source: string;
+}
+
+/** The letter of a value, or the name of an input. Null if it has none. */
+export type ValueName = (digest: Digest | null | undefined) => string | null;
+
+interface StepWording {
+  readonly manifest: Manifest;
+  readonly nameOf: ValueName;
+  readonly replicas: number;
+}
+
+/** It encloses the name of a value while a sentence is put together. */
+const MARK = '\u0000';
+/** Longer lists are only counted. */
+const MAX_LISTED = 4;
+
+function chip(name: string | null, before = ''): string {
+  return name === null ? '' : `${before}${MARK}${name}${MARK}`;
+}
+
+function toSentence(text: string): Sentence {
+  return text.split(MARK).map((part, index) => (index % 2 === 0 ? part : { value: part }));
+}
+
+/** "Slot 1 needs 1 more PREPARE for B." */
+export function needsSentence({ id, status, waiting, glyph }: ReplicaFrame, nameOf: ValueName): Sentence | null {
+  if (status === 'crashed') return [`R${id} has crashed, so it takes no steps until it restarts.`];
+  if (status === 'paused') return [`R${id} is paused, so it takes no steps until it resumes.`];
+  if (waiting === null) return null;
+  const { block, slot } = waiting.subject;
+  const parts = Object.keys(waiting.subject).length;
+  const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
+  const subject = named || (parts === 0 ? `R${id}` : subjectWords(waiting.subject));
+  // The votes of a round may be for any value, or for none.
+  const value = parts === 1 ? nameOf(glyph?.slots.find((held) => held.slot === slot)?.digest) : null;
+  return toSentence(wholeSentence(`${subject} ${missingWords(waiting, value)}`));
+}
+
+function missingWords(waiting: Waiting, value: string | null): string {
+  if ('message' in waiting) return `needs the ${waiting.message} from R${waiting.of}`;
+  const [, ...needed] = waitingLines(waiting);
+  if (!('needs' in waiting)) return `is waiting for ${needed.join(' ')}`;
+  const { needs, type, from, proposal, weights } = waiting;
+  const missing = needs - weightOf(waiting, from) - (proposal === undefined ? 0 : 1);
+  if (missing <= 0) return `needs ${needed.join(' and ')}`;
+  const count = missing === needs ? `${missing}` : `${missing} more`;
+  const votes = weights?.some((weight) => weight > 1)
+    ? `${pluralOf(type)} worth ${count}`
+    : `${count} ${plural(missing, type, pluralOf(type))}`;
+  return `needs ${votes}${chip(value, ' for ')}`;
+}
+
+/** "PREPARE A from R2" */
+export function inputWords({ input, replica }: ReplicaEvent, wording: StepWording): Sentence {
+  if (input.kind === 'timer') return [`the ${timerName(input.timer)} expires`];
+  if (input.kind !== 'message') return [`R${replica} ${input.kind === 'start' ? 'starts' : 'restarts'}`];
+  return toSentence(`${messageName(input.envelope.message, wording)} from ${endpointName(input.envelope.from)}`);
+}
+
+function messageName(message: Message, { manifest, nameOf }: StepWording): string {
+  const summary = manifest.summary(message);
+  if (summary.answer !== undefined) return `${summary.type} (${summary.answer})`;
+  return `${summary.type}${chip(hasValue(summary) ? nameOf(summary.digest) : null, ' ')}`;
+}
+
+export function stepRule(reason: Extract<Effect, { kind: 'cite' | 'refuse' }>, wording: StepWording): StepRule {
+  const { manifest, nameOf } = wording;
+  const withChips: NameOf = (digest, noun) => chip(nameOf(digest), noun ? `${noun} ` : '') || undefined;
+  if (reason.kind === 'cite') {
+    const { sentence = reason.rule, source = '' } = manifest.rules[reason.rule] ?? {};
+    return { id: reason.rule, isRefusal: false, source, text: toSentence(wholeSentence(fill(sentence, reason.because, withChips))) };
+  }
+  const { why, because, kept } = reason;
+  const rule = manifest.refusalRules?.[`${because.type} ${why}`] ?? manifest.refusalRules?.[why];
+  const subject = kept === undefined ? 'It' : `An earlier ${messageName(kept, wording)}`;
+  const text = toSentence(wholeSentence(`${subject} is refused: ${reasonWords(reason, manifest, withChips)}`));
+  return { id: why, isRefusal: true, source: manifest.rules[rule ?? '']?.source ?? '', text };
+}
+
+/** "R1 commits A in slot 1 and sends REPLY to c0." A liar's messages need not be those of the rule. */
+export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: StepWording): Sentence {
+  const { manifest } = wording;
+  const changes = event.effects.flatMap((effect) =>
+    ['execute', 'rollback', 'restore', 'stable'].includes(effect.kind) ? (effectWords(effect, manifest) ?? []) : [],
+  );
+  const actions = [...commitWords(event, wording), ...changes.slice(0, MAX_LISTED), ...timerWords(event, manifest), `sends ${sentWords(event, wording)}`];
+  return toSentence(`R${event.replica}${isLying ? ', a liar,' : ''} ${joinWithAnd(actions)}.`);
+}
+
+function commitWords({ effects }: ReplicaEvent, { manifest, nameOf }: StepWording): readonly string[] {
+  const [first, ...others] = effects.filter((effect) => effect.kind === 'commit');
+  if (first === undefined) return [];
+  if (others.length > 0) return [`commits ${others.length + 1} slots`];
+  const value = chip(nameOf(first.digest));
+  const task = taskOf(manifest);
+  if (task) return [`${task.did === 'decided' ? 'decides' : 'delivers'} ${value || 'no value'}`];
+  return [`commits ${value && `${value} in `}slot ${first.slot}`];
+}
+
+/** The timers that the step has started and that would lead to another state. */
+function timerWords({ effects }: ReplicaEvent, { charts = [] }: Manifest): readonly string[] {
+  const timers = charts.flatMap(({ moves }) => moves.filter(({ timer, from, to }) => timer && from !== to));
+  return [...new Set(timers.map(({ on }) => on))]
+    .filter((name) => effects.findLast((effect) => 'timer' in effect && effect.timer === name)?.kind === 'arm')
+    .map((name) => `starts its ${timerName(name)}`);
+}
+
+function sentWords({ sent }: ReplicaEvent, wording: StepWording): string {
+  const copies = sent.filter(({ duplicate }) => !duplicate);
+  const groups = [...groupBy(copies, ({ message }) => messageName(message, wording))];
+  if (groups.length > MAX_LISTED) return `${copies.length} messages`;
+  const parts = groups.map(([name, envelopes]) => {
+    const receivers = [...new Set(envelopes.map(({ to }) => to))];
+    const isToAll = receivers.filter((to) => typeof to === 'number').length === wording.replicas - 1;
+    if (isToAll && receivers.length > 2) return `${name} to all`;
+    return `${name} to ${receivers.length > MAX_LISTED ? `${receivers.length} others` : endpointNames(receivers)}`;
+  });
+  return parts.join(', and ') || 'nothing';
+}
