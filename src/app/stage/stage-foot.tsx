@@ -15,6 +15,7 @@ import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
+import { GstStatus } from './gst-status.tsx';
 import './stage-foot.css';
 
 export function StageFoot() {
@@ -24,6 +25,7 @@ export function StageFoot() {
   return (
     <div className="stage-foot flex-line">
       <div className="stage-foot-notes flex-row">
+        <GstStatus frame={frame} info={info} />
         <PinnedSlot frame={frame} />
         <Remark frame={frame} />
         <HeldBack frame={frame} />

@@ -113,7 +113,12 @@ function gstLines({ gst }: RunReport): readonly string[] {
   if (gst === undefined) return [];
   const { atMs, deltaMs, firstDecisionMs: first } = gst;
   const decision = first === null ? 'no decision after it' : `first decision ${groupDigits(first)} ms later`;
-  return [`GST at ${groupDigits(atMs)} ms, Δ = ${groupDigits(deltaMs)} ms: ${decision}`];
+  return [
+    `GST at ${groupDigits(atMs)} ms, Δ = ${groupDigits(deltaMs)} ms: ${decision}`,
+    ...(gst.stableBefore
+      ? ['No link is slower than Δ before GST. For an unstable network, raise delayMs or leave out deltaMs.']
+      : []),
+  ];
 }
 
 /** The counts, and a line for each reason for which the ledger rejected requests. */

@@ -2,7 +2,13 @@
 
 import type { RuleId, TimeUs } from './ids.ts';
 import type { Members } from './members.ts';
-import { type OwnOptions, type OwnValue, ownValues, type ProtocolOptions } from './options.ts';
+import {
+  type OwnOptions,
+  type OwnValue,
+  ownValues,
+  type ProtocolOptions,
+  type WrittenOption,
+} from './options.ts';
 import {
   faultsAmong,
   majority,
@@ -61,7 +67,7 @@ export interface ClusterRules {
 /** The rules of a run. `written` are the protocol's own options as its scenario has them. */
 export function clusterWith(
   { cluster, options = {} }: { readonly cluster: ClusterRules; readonly options?: OwnOptions },
-  written?: Readonly<Record<string, OwnValue>>,
+  written?: Readonly<Record<string, WrittenOption>>,
 ): ClusterRules {
   return cluster.withOptions?.(ownValues(options, written)) ?? cluster;
 }

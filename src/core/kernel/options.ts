@@ -1,5 +1,5 @@
 /** A protocol's options as replicas and verdicts read them. */
-import type { TimeUs } from './ids.ts';
+import type { ReplicaId, TimeUs } from './ids.ts';
 
 /** The options of a run, with times in microseconds. A protocol reads only those that it knows. */
 export interface ProtocolOptions {
@@ -20,9 +20,26 @@ export interface ProtocolOptions {
    * `Ms` of their name. Absent when the protocol declares none.
    */
   readonly own?: Readonly<Record<string, OwnValue>>;
+  /**
+   * By name: the timeouts that the scenario gives as a range, or as a list by replica. A replica's own
+   * options then hold its shortest time, and those of the verdicts hold the longest time of any replica.
+   */
+  readonly ranges?: Readonly<Record<string, readonly TimeRange[]>>;
 }
 
 export type OwnValue = number | boolean | string;
+
+/** The shortest and the longest time that a timeout can take. */
+export interface TimeRange {
+  readonly min: number;
+  readonly max: number;
+}
+
+/** A timeout in a file, in milliseconds. A list has an entry for each replica, and a short one repeats. */
+export type WrittenTime = number | TimeRange | readonly (number | TimeRange)[];
+
+/** The value of an option in a file. */
+export type WrittenOption = OwnValue | WrittenTime;
 
 /** An option that only one protocol has: used to check files, build forms and fill in defaults. */
 export type OwnOption = { readonly says: string } & (
@@ -34,8 +51,14 @@ export type OwnOption = { readonly says: string } & (
 );
 
 /** Milliseconds in files, where the name ends in `Ms`; whole microseconds in code. */
-interface TimeOption {
+export interface TimeOption {
   readonly kind: 'ms';
+  /** Its label in the page's Settings. Default: its name. */
+  readonly label?: string;
+  /** All replicas must have the same value, as for the length of a round. */
+  readonly shared?: true;
+  /** The protocol reads it with `randomTime`, so a scenario can give it any range. */
+  readonly random?: true;
   readonly default: number;
   readonly least: number;
   readonly most: number;
@@ -52,6 +75,8 @@ interface CountOption {
 
 interface FlagOption {
   readonly kind: 'flag';
+  /** Its label in the page's Settings. Default: its name. */
+  readonly label?: string;
   readonly default: boolean;
   /** The protocol keeps its promises only with the default, so a search for an attack leaves it alone. */
   readonly essential?: true;
@@ -74,34 +99,77 @@ interface DigitsOption {
 export type OwnOptions = Readonly<Record<string, OwnOption>>;
 
 /** A time that replicas wait. Half of the shortest one is still a whole microsecond. */
-export function waitingTime(ms: number, says: string, least = 0.002): OwnOption {
+export function waitingTime(ms: number, says: string, least = 0.002): OwnOption & TimeOption {
   return { kind: 'ms', default: ms, least, most: 60_000, says };
 }
 
 /** The value of every declared option: as written in the file, or its default. `written` has been checked. */
 export function ownValues(
   declared: OwnOptions,
-  written: Readonly<Record<string, OwnValue>> = {},
+  written: Readonly<Record<string, WrittenOption>> = {},
 ): Readonly<Record<string, OwnValue>> {
   return Object.fromEntries(
     Object.entries(declared).map(([name, option]) => {
       const value = written[name] ?? option.default;
-      return option.kind === 'ms'
-        ? [name.replace(/Ms$/, ''), Math.round(1_000 * Number(value))]
-        : [name, value];
+      if (typeof value === 'object') return [nameInCode(name), longestTime(value)];
+      return option.kind === 'ms' ? [nameInCode(name), longestTime(Number(value))] : [name, value];
     }),
   );
 }
 
+/** In code, a time is in microseconds and loses the `Ms` of its name. */
+export function nameInCode(name: string): string {
+  return name.replace(/Ms$/, '');
+}
+
+/** The entries of a timeout in a file, as ranges of milliseconds. */
+export function timeRanges(written: WrittenTime): readonly TimeRange[] {
+  return [written].flat().map((time) => (typeof time === 'number' ? { min: time, max: time } : time));
+}
+
+/** The longest time that a file gives to any replica. */
+export function longestTime(written: WrittenTime): TimeUs {
+  return Math.round(1_000 * Math.max(...timeRanges(written).map(({ max }) => max)));
+}
+
+/** The options as one replica sees them. Without a replica, each timeout is the shortest of all. */
+export function withShortestTimes(options: ProtocolOptions, replica?: ReplicaId): ProtocolOptions {
+  if (options.ranges === undefined) return options;
+  const times = Object.entries(options.ranges).map(([name, ranges]): [string, TimeUs] => {
+    const chosen = ranges.filter((_, at) => replica === undefined || at === replica % ranges.length);
+    return [name, Math.min(...chosen.map(({ min }) => min))];
+  });
+  const { requestTimeout = options.requestTimeout, ...own } = Object.fromEntries(times);
+  return { ...options, requestTimeout, own: { ...options.own, ...own } };
+}
+
+/**
+ * The length of a random timeout at this replica. `share` goes from 0 for the shortest to 1 for the longest.
+ * If the scenario gives a single time T, the range is T to 2 T.
+ */
+export function randomTime(
+  { options, self }: { readonly options: ProtocolOptions; readonly self: ReplicaId },
+  name: string,
+  share: number,
+): TimeUs {
+  const ranges = options.ranges?.[name];
+  const range = ranges?.[self % ranges.length];
+  if (range === undefined) return Math.round(Number(options.own?.[name]) * (1 + share));
+  return Math.round(range.min + share * (range.max - range.min));
+}
+
 /** The expected value in words, or null when `value` is valid. */
-export function findOwnOptionValueError(option: OwnOption, value: OwnValue): string | null {
+export function findOwnOptionValueError(option: OwnOption, value: WrittenOption): string | null {
   switch (option.kind) {
     case 'flag':
       return typeof value === 'boolean' ? null : 'true or false';
     case 'choice':
-      return option.choices.includes(String(value)) ? null : `one of ${option.choices.join(', ')}`;
+      return typeof value !== 'object' && option.choices.includes(String(value))
+        ? null
+        : `one of ${option.choices.join(', ')}`;
     case 'digits':
-      return new RegExp(`^[0-${option.below - 1}](, ?[0-${option.below - 1}]){0,127}$`).test(String(value))
+      return typeof value !== 'object' &&
+        new RegExp(`^[0-${option.below - 1}](, ?[0-${option.below - 1}]){0,127}$`).test(String(value))
         ? null
         : `numbers from 0 to ${option.below - 1} with commas between them, such as "1,0"`;
     case 'count':
@@ -117,7 +185,7 @@ export function findOwnOptionValueError(option: OwnOption, value: OwnValue): str
 
 function isWithin(
   { least, most }: { readonly least: number; readonly most: number },
-  value: OwnValue,
+  value: WrittenOption,
 ): value is number {
   return typeof value === 'number' && value >= least && value <= most;
 }

@@ -79,6 +79,8 @@ export interface Manifest<S = unknown> {
   /** Message types and timers that do not count as activity, for `quiet` and Deliver. */
   readonly idleTypes: readonly string[];
   readonly idleTimers: readonly TimerName[];
+  /** True if its replicas have no timers, so that only messages move them. */
+  readonly asynchronous?: true;
   /** The statecharts of its replicas, for the page. */
   readonly charts?: readonly ChartGraph[];
   readonly rules: Readonly<Record<RuleId, RuleText>>;

@@ -12,6 +12,7 @@ import type { Digest, ReplicaId, TimeUs } from '../kernel/ids.ts';
 import type { Applied, Input } from '../kernel/input.ts';
 import type { Behaviour, Copy, LieEdits, LieRefusal, LieTurn } from '../kernel/lie.ts';
 import type { Message } from '../kernel/message.ts';
+import { withShortestTimes } from '../kernel/options.ts';
 import type { Manifest, PropertyConfig, Step, StepContext } from '../kernel/protocol.ts';
 import { drawAt, streamKey } from '../kernel/random.ts';
 import { ApplicationStep, type Inside } from './application-step.ts';
@@ -201,7 +202,7 @@ function createContext(config: ReplicaConfig) {
     self,
     replicas,
     faults,
-    options,
+    options: withShortestTimes(options, self),
     bugs,
     now: 0,
     draw(stream) {

@@ -6,7 +6,7 @@ import type { Authenticator } from '../kernel/crypto/authenticator.ts';
 import { digestValue } from '../kernel/crypto/hash.ts';
 import type { Digest } from '../kernel/ids.ts';
 import { changeOperation, firstMembers, type Members, weightOf } from '../kernel/members.ts';
-import { ownValues, type ProtocolOptions } from '../kernel/options.ts';
+import { longestTime, nameInCode, ownValues, type ProtocolOptions, timeRanges } from '../kernel/options.ts';
 import type { Manifest } from '../kernel/protocol.ts';
 import { encodeRead } from '../kernel/reads.ts';
 import type { LedgerModule } from '../ledger/module.ts';
@@ -112,14 +112,19 @@ function resolveOptions(
   { protocol: { options, weights } }: Scenario,
   { options: declared }: Pick<Manifest, 'options'>,
 ): ProtocolOptions {
+  const written = Object.entries({ requestTimeoutMs: options.requestTimeoutMs, ...options.own });
+  const ranges = written.flatMap(([name, value]) =>
+    typeof value === 'object' ? [[nameInCode(name), timeRanges(value).map(toDelayRange)] as const] : [],
+  );
   return {
     checkpointInterval: options.checkpointInterval,
     windowSlots: options.windowSlots,
-    requestTimeout: toMicroseconds(options.requestTimeoutMs),
+    requestTimeout: longestTime(options.requestTimeoutMs),
     clientRetry: toMicroseconds(options.clientRetryMs),
     tentative: options.tentative,
     ...(weights && { weights }),
     ...(declared !== undefined && { own: ownValues(declared, options.own) }),
+    ...(ranges.length > 0 && { ranges: Object.fromEntries(ranges) }),
   };
 }
 

@@ -28,7 +28,14 @@ const bandwidth = between(0.001, 1_000_000, 'Mbit/s of each one-way link. Defaul
 const gst = object(
   {
     atMs: milliseconds(0, limits.untilMs, 'The global stabilisation time, GST.'),
-    deltaMs: milliseconds(0.001, limits.delayMs, 'Δ, the longest delay after GST.'),
+    deltaMs: v.exactOptional(
+      milliseconds(
+        0.001,
+        limits.delayMs,
+        'Δ, the longest delay after GST. Without it, Δ is the longest of `delayMs`, ' +
+          'and a message before GST takes up to half of `atMs`.',
+      ),
+    ),
   },
   'Partial synchrony: what is sent at t arrives by max(t, GST) + Δ.',
 );

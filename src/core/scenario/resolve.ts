@@ -1,7 +1,9 @@
 /** Fills in the defaults that depend on other fields, after the shape has been checked. */
+
 import type * as v from 'valibot';
 import type { Endpoint } from '../kernel/ids.ts';
 import type { delaySchema } from './command-schema.ts';
+import { limits } from './limits.ts';
 import type { WrittenCommand, WrittenScenario } from './schema.ts';
 import type { DelayMs, Region, Scenario, ScenarioCommand, ScenarioLink } from './types.ts';
 
@@ -49,13 +51,25 @@ function toList(ends: number | string | readonly (number | string)[]): readonly 
   return [...new Set([ends].flat())] as Endpoint[];
 }
 
-function resolveNetwork({ regions, ...network }: WrittenScenario['network']): Scenario['network'] {
+function resolveNetwork({ regions, gst, ...network }: WrittenScenario['network']): Scenario['network'] {
   return {
     ...network,
-    delayMs: resolveDelay(network.delayMs),
+    ...resolveGst(resolveDelay(network.delayMs), gst),
     ...(regions !== undefined && { regions: regions.map(resolveRegion) }),
     links: network.links.map(resolveLink),
   };
+}
+
+/** A GST without Δ makes the network slow before it. Otherwise it would change nothing. */
+function resolveGst(
+  delayMs: DelayMs,
+  gst: WrittenScenario['network']['gst'],
+): Pick<Scenario['network'], 'delayMs' | 'gst'> {
+  if (gst === undefined) return { delayMs };
+  const { atMs, deltaMs } = gst;
+  if (deltaMs !== undefined) return { delayMs, gst: { atMs, deltaMs } };
+  const max = Math.max(delayMs.max, Math.min(Math.round(atMs / 2), limits.delayMs));
+  return { delayMs: { ...delayMs, max }, gst: { atMs, deltaMs: delayMs.max } };
 }
 
 function resolveRegion({

@@ -3,6 +3,7 @@
  * but never changed. This file defines shapes, ranges and defaults; cross-check.ts checks fields against each
  * other.
  */
+
 import * as v from 'valibot';
 import type { Declaration } from '../kernel/operation.ts';
 import { sharedProperties } from '../kernel/verdicts/property.ts';
@@ -27,46 +28,11 @@ import {
 } from './fields.ts';
 import { limits } from './limits.ts';
 import { networkSchema } from './network-schema.ts';
+import { optionsSchema } from './options-schema.ts';
 import { formatList } from './problem.ts';
 import { createDamageEntries, createOpeningSchema, createRowSchema } from './rows/row-schema.ts';
 
 const name = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
-
-const ownOptions = record(
-  matching(/^[a-z][A-Za-z0-9]{0,31}$/, 'the name of an option'),
-  v.union([orQuoted(v.number()), orQuoted(v.boolean()), v.string()], 'a number, true, false or a text'),
-);
-
-const options = object(
-  {
-    checkpointInterval: v.optional(
-      integer(1, limits.checkpointInterval, 'K: slots from checkpoint to checkpoint.'),
-      4,
-    ),
-    windowSlots: v.exactOptional(
-      integer(
-        1,
-        limits.windowSlots,
-        'L: how far slots may run ahead of the stable checkpoint. Default: 2 K.',
-      ),
-    ),
-    requestTimeoutMs: v.optional(
-      milliseconds(0.001, limits.delayMs, 'First timeout of a waiting request.'),
-      400,
-    ),
-    clientRetryMs: v.optional(
-      milliseconds(0.001, limits.delayMs, 'Time after which a client without a result asks all replicas.'),
-      300,
-    ),
-    authenticator: v.optional(
-      withDescription(choice(['simulated', 'ed25519']), 'How messages are signed.'),
-      'simulated',
-    ),
-    tentative: v.optional(flag('Execute when prepared, before commit.'), false),
-    own: v.exactOptional(withDescription(ownOptions, 'Options that only this protocol has.')),
-  },
-  'Options of the protocol.',
-);
 
 const replicas = v.pipe(list(replica, limits.maxReplicas), v.minLength(1, 'at least one replica'));
 
@@ -90,7 +56,7 @@ const protocol = object(
       list(object({ name: operatorName, replicas }), limits.maxReplicas, 'Who runs which replicas.'),
     ),
     bugs: v.optional(list(matching(name, 'the name of a bug'), 64, 'Rules removed from the protocol.'), []),
-    options: v.optional(options, {}),
+    options: v.optional(optionsSchema, {}),
   },
   'Which protocol runs, on how many replicas.',
 );

@@ -7,6 +7,7 @@ import type { Snapshot } from '../kernel/application.ts';
 import { createElectorate } from '../kernel/cluster.ts';
 import type { Digest, Endpoint } from '../kernel/ids.ts';
 import { firstMembers } from '../kernel/members.ts';
+import { withShortestTimes } from '../kernel/options.ts';
 import type { Manifest, PropertyConfig } from '../kernel/protocol.ts';
 import type { TraceEvent } from '../kernel/trace.ts';
 import type { Accusation } from '../kernel/verdicts/evidence.ts';
@@ -186,10 +187,13 @@ function sharedProperties(config: MonitorConfig): readonly SharedProperty[] {
 
 function createWaitPolicy({ plan, manifest, explain }: MonitorConfig): WaitPolicy {
   const { replicas, faults, options } = plan;
+  // Long timeouts make a wait longer, and short ones can keep it from ever ending.
+  const extremes = options.ranges ? [options, withShortestTimes(options)] : [options];
   return {
     bound(wait) {
       const longestTimer = Math.max(wait.longestTimer, options.requestTimeout);
-      return manifest.progressBound({ replicas, faults, options, ...wait, longestTimer });
+      const config = { replicas, faults, ...wait, longestTimer };
+      return Math.max(...extremes.map((times) => manifest.progressBound({ ...config, options: times })));
     },
     explain: explain ?? (() => null),
   };

@@ -65,6 +65,8 @@ export interface GstEntry {
   readonly deltaMs: number;
   /** From GST until a correct replica first executes a new slot. Null if none did. */
   readonly firstDecisionMs: number | null;
+  /** True if no link of the scenario is slower than Δ before GST either. */
+  readonly stableBefore?: true;
 }
 
 export interface Tolerance {

@@ -1,4 +1,5 @@
 /** Builds the report of a run from the engine's counts and verdicts. */
+
 import type { Application } from '../kernel/application.ts';
 import type { TimeUs } from '../kernel/ids.ts';
 import { areEqual } from '../kernel/members.ts';
@@ -6,6 +7,7 @@ import { listFaulty } from '../kernel/verdicts/tolerance.ts';
 import type { AcceptedRequest, CommitCount, Counts } from './counts.ts';
 import type { Engine } from './engine.ts';
 import type { Gst } from './network/network-config.ts';
+import { isStableBeforeGst } from './network/network-config.ts';
 import type {
   ClientCounts,
   CommitEntry,
@@ -35,7 +37,12 @@ export function createReport(engine: Engine, replicas: readonly ReplicaEntry[]):
     simulatedMs: milliseconds(state.now),
     messages: summariseMessages(counts, state.held.length),
     commits: summariseCommits(counts.commits),
-    ...(plan.network.gst && { gst: summariseGst(plan.network.gst, counts.commits) }),
+    ...(plan.network.gst && {
+      gst: {
+        ...summariseGst(plan.network.gst, counts.commits),
+        ...(isStableBeforeGst(plan.network) && { stableBefore: true }),
+      },
+    }),
     replicas,
     clients: summariseClients(engine),
     verdicts: state.monitor.verdicts().map(({ template: _, ...verdict }) => verdict),

@@ -13,7 +13,11 @@ import {
 export const slotsPerEpoch = 4;
 
 export const ownOptions = {
-  slotMs: waitingTime(180, 'Length of a slot. A block must arrive within its first third.', 0.003),
+  slotMs: {
+    ...waitingTime(180, 'Length of a slot. A block must arrive within its first third.', 0.003),
+    label: 'Length of a slot',
+    shared: true,
+  },
   boost: {
     kind: 'count',
     label: 'Proposer boost in %',
@@ -24,6 +28,7 @@ export const ownOptions = {
   },
   leak: {
     kind: 'flag',
+    label: 'Inactive validators lose stake',
     default: false,
     essential: true,
     says: 'The inactivity leak: the absent lose stake. A long cut then makes two chains final.',

@@ -114,6 +114,7 @@ function createManifest<M extends Message, State, Recheck>(
     variants: messages.variants,
     idleTypes: idle.types,
     idleTimers: idle.timers,
+    ...(steps.fire === undefined && { asynchronous: true }),
     charts: (['slot', 'replica'] as const).flatMap((of) => (charts[of] ? describeChart(charts[of], of) : [])),
     rules: rules.rules,
     pseudoCode: rules.pseudoCode,

@@ -96,7 +96,9 @@ export function optionsFor(spec: Spec): OwnOptions {
   const first = solves === 'decision' ? '0,1' : '1';
   return {
     ...(values && { inputs: { kind: 'digits', default: first, below: values.length, says } }),
-    ...(isLockStep(spec) && { roundMs: waitingTime(100, 'The length of a round.') }),
+    ...(isLockStep(spec) && {
+      roundMs: { ...waitingTime(100, 'The length of a round.'), label: 'Length of a round', shared: true },
+    }),
   };
 }
 

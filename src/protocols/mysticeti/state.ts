@@ -21,7 +21,10 @@ import { type Committee, emptyGraph, type Graph, type Vertex } from './graph.ts'
 import { type Block, maxPayload, type Round } from './messages.ts';
 
 export const ownOptions = {
-  timeoutMs: waitingTime(300, 'How long a replica waits for the leader of a round, and for its votes.'),
+  timeoutMs: {
+    ...waitingTime(300, 'How long a replica waits for the leader of a round, and for its votes.'),
+    label: 'Leader timeout',
+  },
   batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
 } satisfies OwnOptions;
 

@@ -19,7 +19,11 @@ import { minerChart } from './charts.ts';
 import { type Block, genesisDigest } from './messages.ts';
 
 export const ownOptions = {
-  blockMs: waitingTime(1_000, 'Time in which all miners together find one block on average.'),
+  blockMs: {
+    ...waitingTime(1_000, 'Time in which all miners together find one block on average.'),
+    label: 'Average time per block',
+    shared: true,
+  },
   confirmations: {
     kind: 'count',
     default: 6,
@@ -27,7 +31,12 @@ export const ownOptions = {
     most: 100,
     says: 'A payment counts when its block and those after it are this many.',
   },
-  always: { kind: 'flag', default: false, says: 'Mine also while no payment waits, as the paper does.' },
+  always: {
+    kind: 'flag',
+    label: 'Keep mining when no payment waits',
+    default: false,
+    says: 'Mine also while no payment waits, as the paper does.',
+  },
 } satisfies OwnOptions;
 
 type WithOptions = Pick<StepContext, 'options'>;

@@ -2,7 +2,15 @@
  * The proposer in a replica, as a statechart. It starts and stops every timer. The acceptor and the learner
  * have no phases: they answer in every state.
  */
-import { type ChartStateOf, createChart, driverOf, setup, type TimeUs, type TurnOf } from '../kit/index.ts';
+import {
+  type ChartStateOf,
+  createChart,
+  driverOf,
+  randomTime,
+  setup,
+  type TimeUs,
+  type TurnOf,
+} from '../kit/index.ts';
 
 export type Times = Readonly<Record<'election' | 'backoff' | 'heartbeat', TimeUs>>;
 
@@ -64,11 +72,11 @@ export function roleOf({ mode }: WithMode): Role {
 
 /** §2.4: only timeouts or chance can leave one proposer alone. */
 function drawTimes({ ctx }: RoleTurn): Times {
-  const { election, backoff, heartbeat, random } = ctx.options.own ?? {};
+  const { heartbeat, random } = ctx.options.own ?? {};
   const drawn = random === false ? null : ctx.draw('wait');
   return {
-    election: Math.round(Number(election) * (1 + (drawn ?? ctx.self / ctx.replicas))),
-    backoff: Math.round(Number(backoff) * (1 + (drawn ?? 0))),
+    election: randomTime(ctx, 'election', drawn ?? ctx.self / ctx.replicas),
+    backoff: randomTime(ctx, 'backoff', drawn ?? 0),
     heartbeat: Number(heartbeat),
   };
 }

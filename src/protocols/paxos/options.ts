@@ -15,18 +15,35 @@ import {
 const size = { kind: 'count', default: 0, least: 0, most: 128 } as const;
 
 export const ownOptions = {
-  electionMs: waitingTime(400, 'T: who hears no leader for T to 2 T begins a ballot.'),
-  backoffMs: waitingTime(400, 'B: a proposer that is outbid waits for B to 2 B.'),
-  heartbeatMs: waitingTime(100, 'Time between two heartbeats of a leader, well below T.'),
-  random: { kind: 'flag', default: true, says: 'Draw these waits. If not, replica 0 has T, and all have B.' },
+  electionMs: {
+    ...waitingTime(400, 'T: who hears no leader for T to 2 T begins a ballot.'),
+    label: 'Election timeout',
+    random: true,
+  },
+  backoffMs: {
+    ...waitingTime(400, 'B: a proposer that is outbid waits for B to 2 B.'),
+    label: 'Wait when outbid',
+    random: true,
+  },
+  heartbeatMs: {
+    ...waitingTime(100, 'Time between two heartbeats of a leader, well below T.'),
+    label: 'Heartbeat interval',
+    shared: true,
+  },
+  random: {
+    kind: 'flag',
+    label: 'Choose each timeout at random',
+    default: true,
+    says: 'Draw these waits. If not, replica 0 has T, and all have B.',
+  },
   promises: {
     ...size,
-    label: 'promises, if not a majority',
+    label: 'Promises needed',
     says: 'The promises that a proposer needs. 0 means a majority.',
   },
   acceptances: {
     ...size,
-    label: 'acceptances, if not a majority',
+    label: 'Acceptances needed',
     says: 'The acceptances that choose a value. 0 means a majority.',
   },
 } satisfies OwnOptions;

@@ -13,7 +13,7 @@ export const ownOptions = {
     default: 0,
     least: 0,
     most: 128,
-    label: 'quorum, if not the usual one',
+    label: 'Quorum size',
     says: 'The votes that a decision needs. 0 means ⌊(n + f) / 2⌋ + 1.',
   },
 } satisfies OwnOptions;

@@ -8,6 +8,7 @@ import {
   type Done,
   driverOf,
   moveMode,
+  randomTime,
   setup,
   type TimeUs,
   type TurnOf,
@@ -104,7 +105,7 @@ function drawTimes({ ctx }: RoleTurn): Times {
   let share = random === false ? ctx.self / ctx.replicas : ctx.draw('election');
   if (isPlanted(ctx, 'equal-timeouts')) share = 0;
   const lease = Number(election);
-  return { election: Math.round(lease * (1 + share)), heartbeat: Number(heartbeat), lease };
+  return { election: randomTime(ctx, 'election', share), heartbeat: Number(heartbeat), lease };
 }
 
 /** Both move the chart, which starts the timer of the state that it enters. */

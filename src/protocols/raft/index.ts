@@ -22,13 +22,37 @@ import { describeReplica, glyphOf, waitingFor } from './view.ts';
 
 /** The options that a scenario can give Raft under `protocol.options.own`. */
 export const ownOptions = {
-  electionMs: waitingTime(400, 'T: who hears no leader for T to 2 T asks for votes.'),
-  heartbeatMs: waitingTime(100, 'Time between two heartbeats of a leader, well below T.'),
-  random: { kind: 'flag', default: true, says: 'Draw the time from T to 2 T. If not, replica 0 has T.' },
-  noOp: { kind: 'flag', default: true, says: 'A new leader begins with an entry without a request.' },
-  preVote: { kind: 'flag', default: false, says: 'Ask whether an election can be won before a term begins.' },
+  electionMs: {
+    ...waitingTime(400, 'T: who hears no leader for T to 2 T asks for votes.'),
+    label: 'Election timeout',
+    random: true,
+  },
+  heartbeatMs: {
+    ...waitingTime(100, 'Time between two heartbeats of a leader, well below T.'),
+    label: 'Heartbeat interval',
+    shared: true,
+  },
+  random: {
+    kind: 'flag',
+    label: 'Choose each timeout at random',
+    default: true,
+    says: 'Draw the time from T to 2 T. If not, replica 0 has T.',
+  },
+  noOp: {
+    kind: 'flag',
+    label: 'A new leader appends an empty entry',
+    default: true,
+    says: 'A new leader begins with an entry without a request.',
+  },
+  preVote: {
+    kind: 'flag',
+    label: 'Hold a pre-vote before each election',
+    default: false,
+    says: 'Ask whether an election can be won before a term begins.',
+  },
   checkQuorum: {
     kind: 'flag',
+    label: 'A leader without a majority steps down',
     default: false,
     says: 'A leader that hears no majority for T steps down. Whoever hears a leader ignores candidates.',
   },

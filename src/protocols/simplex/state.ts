@@ -30,7 +30,10 @@ import { heightChart } from './charts.ts';
 import { type Counted, genesisDigest, type Height, maxPayload, type Propose } from './messages.ts';
 
 export const ownOptions = {
-  deltaMs: waitingTime(100, 'Δ, the longest delay that the protocol allows for. A height has 3 Δ.'),
+  deltaMs: {
+    ...waitingTime(100, 'Δ, the longest delay that the protocol allows for. A height has 3 Δ.'),
+    label: 'Assumed delay (⅓ of the timeout)',
+  },
   batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
 } satisfies OwnOptions;
 

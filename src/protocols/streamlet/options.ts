@@ -11,18 +11,24 @@ import {
 import { type Epoch, maxPayload } from './messages.ts';
 
 export const ownOptions = {
-  epochMs: waitingTime(
-    200,
-    'Length of an epoch: 2 Δ, where Δ is the longest delay that the protocol allows for.',
-  ),
+  epochMs: {
+    ...waitingTime(
+      200,
+      'Length of an epoch: 2 Δ, where Δ is the longest delay that the protocol allows for.',
+    ),
+    label: 'Length of an epoch',
+    shared: true,
+  },
   echo: {
     kind: 'flag',
+    label: 'Replicas echo every new message',
     default: true,
     essential: true,
     says: 'Replicas pass on every message that they see for the first time.',
   },
   everyEpoch: {
     kind: 'flag',
+    label: 'Propose even when no request waits',
     default: false,
     says: 'Propose in every epoch, as the paper does, and not only while a request waits.',
   },

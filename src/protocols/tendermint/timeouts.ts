@@ -9,9 +9,19 @@ import {
 } from '../kit/index.ts';
 
 export const ownOptions = {
-  timeoutProposeMs: waitingTime(300, 'How long a replica waits for the proposal of round 0.'),
-  timeoutVotesMs: waitingTime(150, 'How long it waits for more votes of a divided quorum.'),
-  timeoutDeltaMs: waitingTime(100, 'How much longer both are in each further round.', 0),
+  timeoutProposeMs: {
+    ...waitingTime(300, 'How long a replica waits for the proposal of round 0.'),
+    label: 'Proposal timeout',
+  },
+  timeoutVotesMs: {
+    ...waitingTime(150, 'How long it waits for more votes of a divided quorum.'),
+    label: 'Vote timeout',
+  },
+  timeoutDeltaMs: {
+    ...waitingTime(100, 'How much longer both are in each further round.', 0),
+    label: 'Increase in each round',
+    shared: true,
+  },
 } satisfies OwnOptions;
 
 export interface Timeouts {

@@ -20,6 +20,7 @@ import { startCursor } from '../run/run-start.ts';
 import { isSameRun, sessionFile } from '../run/session-data.ts';
 import type { Branches, KeptBranch, Visit } from './branches.ts';
 import type { Branch, RunInfo, Sayable } from './run-info.ts';
+import { describeSettings } from './settings-of.ts';
 import { branchWords, doneWords } from './text/acts.ts';
 
 export function runInfo(run: PageRun, branches: Branches): RunInfo {
@@ -65,8 +66,7 @@ export function runInfo(run: PageRun, branches: Branches): RunInfo {
     traceHash: engine.traceHash,
     application: loaded.declaration,
     accounts: listAccounts(run),
-    switches: listSwitchOptions(run),
-    counts: listCountOptions(run),
+    ...describeSettings(run),
     ledgerModules: listModules(run.assembly.plan).map(({ id }) => id),
     session: sessionFile(session),
     notes: session.notes,
@@ -167,20 +167,6 @@ function describeRounds({
   const begun = Math.min(count ?? ROUNDS_NAMED, ROUNDS_NAMED, Math.floor(engine.state.now / length) + 1);
   const starts = Array.from({ length: begun }, (_, before) => recording.log.index.cursorAt(before * length));
   return { rounds: { length, count, starts } };
-}
-
-function listCountOptions({ assembly: { manifest, plan } }: PageRun): NonNullable<RunInfo['counts']> {
-  return Object.entries(manifest.options ?? {}).flatMap(([name, option]) => {
-    if (option.kind !== 'count' || option.label === undefined) return [];
-    const { label, least, most } = option;
-    return { name, label, least, most, default: option.default, value: Number(plan.options.own?.[name]) };
-  });
-}
-
-function listSwitchOptions({ assembly: { manifest, plan } }: PageRun): NonNullable<RunInfo['switches']> {
-  return Object.entries(manifest.options ?? {}).flatMap(([name, { kind, says }]) =>
-    kind === 'flag' ? { name, says, isOn: plan.options.own?.[name] === true } : [],
-  );
 }
 
 /** Commands are sorted by time. */

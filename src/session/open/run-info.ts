@@ -4,6 +4,7 @@ import type { ClusterRules, Shortfall } from '../../core/kernel/cluster.ts';
 import type { Digest, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import type { LieParameter } from '../../core/kernel/lie.ts';
 import type { Declaration } from '../../core/kernel/operation.ts';
+import type { TimeOption, TimeRange } from '../../core/kernel/options.ts';
 import type { ChartGraph, MessageStyle } from '../../core/kernel/present.ts';
 import type { ProblemName } from '../../core/kernel/spec.ts';
 import type { Neighbours, Topology } from '../../core/kernel/topology.ts';
@@ -68,7 +69,12 @@ export interface RunInfo {
   /** Absent if the protocol takes requests. `inputs` has a value for each replica. */
   readonly task?: InputTask & { readonly inputs: readonly number[]; readonly sayable: readonly Sayable[] };
   /** The protocol's own options that are on or off. */
-  readonly switches?: readonly { readonly name: string; readonly says: string; readonly isOn: boolean }[];
+  readonly switches?: readonly OwnSwitch[];
+  readonly timing?: TimingModel;
+  /** The times that replicas and clients wait, with the most important one first. */
+  readonly timeouts?: readonly TimeoutSetting[];
+  /** The run has a GST, but no link of the scenario is slower than Δ before it. */
+  readonly stableBeforeGst?: true;
   /** Its own numbers that the page can set. */
   readonly counts?: readonly OwnCount[];
   readonly operators?: readonly ReplicaOperator[];
@@ -174,4 +180,22 @@ export interface Rounds {
 export interface OwnCount extends Readonly<Record<'value' | 'default' | 'least' | 'most', number>> {
   readonly name: string;
   readonly label: string;
+}
+
+export interface OwnSwitch extends Readonly<Record<'name' | 'label' | 'says', string>> {
+  readonly isOn: boolean;
+}
+
+/** How a protocol relies on time. With `timeouts` or a `shared-clock`, it assumes partial synchrony. */
+export type TimingModel = 'synchronous' | 'asynchronous' | 'timeouts' | 'shared-clock';
+
+/** A timeout that the page can set, in milliseconds. */
+export interface TimeoutSetting extends Pick<TimeOption, 'least' | 'most' | 'shared' | 'random'> {
+  readonly name: string;
+  readonly label: string;
+  readonly says: string;
+  /** False for an option that all protocols have. */
+  readonly isOwn: boolean;
+  /** By replica. A short list repeats, so a single range holds for all. */
+  readonly ranges: readonly TimeRange[];
 }

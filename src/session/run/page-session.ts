@@ -27,7 +27,7 @@ import {
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
 import type { Problem } from './problem.ts';
-import { longerLoad, withFewerReplicas } from './resize.ts';
+import { changeOptions, longerLoad, withFewerReplicas } from './resize.ts';
 import type { RestartWith, RowsUpload, SessionSource } from './sources.ts';
 
 export interface PageSession {
@@ -128,10 +128,7 @@ export function restartSession(
         replicas: replicas ?? scenario.protocol.replicas,
         ...resizeMembers(protocol, replicas),
         ...changes.members,
-        ...withInputs(protocol.options, changes.inputs),
-        ...(changes.own && {
-          options: { ...protocol.options, own: { ...protocol.options.own, ...changes.own } },
-        }),
+        options: changeOptions(protocol.options, changes),
         bugs: bugs ?? scenario.protocol.bugs,
       },
       commands,
@@ -166,10 +163,6 @@ function withAnyCount({ until, expect, workload }: Scenario, count: number) {
   const { commits: _last, ms, ...end } = until;
   const longer = ms && { ms: Math.min(limits.untilMs, ms * Math.ceil(count / Math.max(1, before))) };
   return { expect: expected, until: { ...end, ...longer } };
-}
-
-function withInputs(options: Scenario['protocol']['options'], inputs: RestartWith['inputs']) {
-  return inputs && { options: { ...options, own: { ...options.own, inputs: inputs.join() } } };
 }
 
 /** Weights and operators for another number of replicas. A new replica has one vote and no operator. */

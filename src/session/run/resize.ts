@@ -1,6 +1,8 @@
 /** Fits a scenario to a user who asks for more requests or fewer replicas than it has. */
-import type { OperationRow, Scenario, ScenarioWorkload } from '../../core/scenario/types.ts';
+
+import type { OperationRow, Scenario, ScenarioOptions, ScenarioWorkload } from '../../core/scenario/types.ts';
 import { limits } from '../limits.ts';
+import type { RestartWith } from './sources.ts';
 
 /** The added payments are of 1, 2, … up to this amount, so that neighbours in the log differ. */
 const MAX_AMOUNT = 9;
@@ -56,5 +58,24 @@ export function withFewerReplicas({ commands, network }: Scenario, replicas: num
   return {
     commands: commands.flatMap(withoutMissingReplicas),
     links: network.links.flatMap(withoutMissingReplicas),
+  };
+}
+
+/** The options after a restart. A list of timeouts loses the entries of replicas that are gone. */
+export function changeOptions(
+  { own: before, ...shared }: ScenarioOptions,
+  { own, options, inputs, replicas }: RestartWith,
+): object {
+  const resized = (values: object): object =>
+    Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [
+        name,
+        Array.isArray(value) ? value.slice(0, replicas) : value,
+      ]),
+    );
+  const allOwn = { ...before, ...own, ...(inputs && { inputs: inputs.join() }) };
+  return {
+    ...resized({ ...shared, ...options }),
+    ...((before ?? own ?? inputs) && { own: resized(allOwn) }),
   };
 }

@@ -1,6 +1,7 @@
 /** The sources from which a session can be opened, and the changes with which it can be restarted. */
 
 import type { CataloguePlacement } from '../../assembly/catalogue/sections.ts';
+import type { WrittenOption } from '../../core/kernel/options.ts';
 import type { ProblemName } from '../../core/kernel/spec.ts';
 import type { ColumnMapping } from '../../core/scenario/rows/columns.ts';
 import type { OperationRow, ReplicaBug, Scenario } from '../../core/scenario/types.ts';
@@ -56,7 +57,9 @@ export interface RestartWith {
   /** By replica, in a protocol with inputs. A short list repeats. */
   readonly inputs?: readonly number[];
   /** Values of the options that only this protocol has. The others stay. */
-  readonly own?: Readonly<Record<string, boolean | number>>;
+  readonly own?: Readonly<Record<string, WrittenOption>>;
+  /** Values of the options that all protocols share. The others stay. */
+  readonly options?: Readonly<Record<string, WrittenOption>>;
   readonly seed?: number;
   readonly delayMs?: { readonly min: number; readonly max: number };
   /** Null removes it. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { linkTexts, readLink } from '../../../src/app/controls/faults/link-fields.ts';
 import { detectFileKind, readUserFile } from '../../../src/app/controls/files/file-kind.ts';
-import { type FieldTexts, readFields } from '../../../src/app/controls/header/header-fields.ts';
+import { type FieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
 import { readTyped } from '../../../src/app/widgets/fields/typed.ts';
 
 const open: FieldTexts = {
@@ -21,7 +21,7 @@ function read(changes: Partial<FieldTexts>) {
   return readFields({ ...open, ...changes }, open, {});
 }
 
-describe('the fields of the header', () => {
+describe('the fields of Settings', () => {
   it('send only what differs from the open run', () => {
     expect(read({})).toEqual({ changes: {} });
     expect(read({ replicas: '7', count: ' 12 ' })).toEqual({ changes: { replicas: 7, count: 12 } });
@@ -64,6 +64,11 @@ describe('the fields of the header', () => {
   it('allow every size at which the protocol runs', () => {
     expect(read({ replicas: '1' })).toEqual({ changes: { replicas: 1 } });
     expect(readFields({ ...open, replicas: '1' }, open, { smallest: 2 })).toHaveProperty('problems.replicas');
+  });
+
+  it('accept a scenario without requests', () => {
+    const empty = { ...open, count: '0' };
+    expect(readFields(empty, empty, {})).toEqual({ changes: {} });
   });
 
   it('leave the load alone when it is unknown', () => {

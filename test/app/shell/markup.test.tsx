@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LinkForm } from '../../../src/app/controls/faults/link-form.tsx';
 import { LinkMatrix } from '../../../src/app/controls/faults/link-matrix.tsx';
-import { RunFields } from '../../../src/app/controls/header/run-fields.tsx';
+import { SettingsForm } from '../../../src/app/controls/settings/settings-form.tsx';
 import { StoryCard } from '../../../src/app/feed/feed.tsx';
 import { CertificateCard } from '../../../src/app/inspector/certificates/certificate-card.tsx';
 import { MessageDetails } from '../../../src/app/inspector/evidence/evidence-tab.tsx';
@@ -213,15 +213,19 @@ describe('controls', () => {
     const notices = {
       parameters: { tone: 'problem', text: 'expected at least 4 replicas, found 3' },
     } as const;
-    const html = await markup(<RunFields info={await runInfo()} onRestarted={() => {}} />, { notices });
+    const html = await markup(<SettingsForm info={await runInfo()} onRestarted={() => {}} />, { notices });
     expect(html).toMatch(/role="alert">expected at least/);
   });
 
   it('has a field for f only where replicas vote', async () => {
     const voting = await runInfo();
     const mining = await runInfo({ cluster: { ...voting.cluster, byWork: true } });
-    expect(await markup(<RunFields info={voting} onRestarted={() => {}} />)).toContain('f, faults');
-    expect(await markup(<RunFields info={mining} onRestarted={() => {}} />)).not.toContain('f, faults');
+    expect(await markup(<SettingsForm info={voting} onRestarted={() => {}} />)).toContain(
+      'Faults to tolerate',
+    );
+    expect(await markup(<SettingsForm info={mining} onRestarted={() => {}} />)).not.toContain(
+      'Faults to tolerate',
+    );
   });
 
   it('tells the story in its own words', async () => {

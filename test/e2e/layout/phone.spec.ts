@@ -34,7 +34,7 @@ test(
       await restartWith(page, { seed: '123456' });
       await expect(settings).toBeHidden();
       await expect(button(page, 'Settings of the run: n = 4, seed 123456')).toBeVisible();
-      await restartWith(page, { 'n, replicas': '0' });
+      await restartWith(page, { 'Replicas (n)': '0' });
       await expect(settings.getByRole('alert')).toBeVisible();
     },
     'every view of the panel comes into sight, with room for a finger': async (page) => {

@@ -29,7 +29,7 @@ test(
       }
     },
     'too few replicas can be chosen, and the warning stays': async (page) => {
-      await restartWith(page, { 'n, replicas': '3' });
+      await restartWith(page, { 'Replicas (n)': '3' });
       await expect(page.getByRole('button', { name: /^Settings of the run: n = 3/ })).toBeVisible();
       await round(page);
       await expect(page.locator('.stage-warning')).toBeInViewport({ ratio: 1 });

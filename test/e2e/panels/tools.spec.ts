@@ -67,7 +67,7 @@ test(
     'a long move shows how far it has looked and can be stopped': async (page) => {
       await openPage(page, '#/fault-free');
       // So many requests that they are not all answered meanwhile: then nothing would be left to look for.
-      await restartWith(page, { 'load: requests': '200', 'n, replicas': '16' });
+      await restartWith(page, { 'Number of requests': '200', 'Replicas (n)': '16' });
       await expect(replica(page, 15)).toBeVisible();
       const before = await cursor(page);
       await runUntil(page, 'view-change');

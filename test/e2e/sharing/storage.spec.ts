@@ -133,7 +133,7 @@ test(
     'the run before a change of settings stays in the list, and Back returns to it': async (page) => {
       const [before] = await keptFiles(page);
       const address = page.url();
-      await restartWith(page, { 'n, replicas': '7' });
+      await restartWith(page, { 'Replicas (n)': '7' });
       await expect.poll(() => keptFiles(page)).toEqual([before, expect.stringContaining('"replicas":7')]);
       await expect(page).not.toHaveURL(address);
       await page.goBack();

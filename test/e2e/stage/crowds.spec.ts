@@ -12,7 +12,7 @@ test(
   journey({
     'ten, wide and narrow': async (page) => {
       await openPage(page);
-      await restartWith(page, { 'n, replicas': '10' });
+      await restartWith(page, { 'Replicas (n)': '10' });
       await expect(replica(page, 9)).toBeVisible();
       for (let count = 0; count < 3; count += 1) await round(page);
       for (const width of [390, 1280]) {
@@ -38,7 +38,7 @@ test(
     },
     'forty are a matrix, which is a figure too': async (page) => {
       await openPage(page, '#/pbft/first-light');
-      await restartWith(page, { 'n, replicas': '40' });
+      await restartWith(page, { 'Replicas (n)': '40' });
       await expect(page.getByRole('img', { name: /Links as a matrix/ })).toBeVisible();
       const seen = await inspect(page, await textOf(await save(page, 'Stage', 'SVG')));
       expect(seen).toMatchObject({ valid: true, referring: [], dangling: [] });

@@ -235,10 +235,10 @@ async function fault(walk: Walk): Promise<void> {
 }
 
 const SETTINGS: readonly (readonly [label: string, values: readonly number[]])[] = [
-  ['n, replicas', [4, 5, 7]],
+  ['Replicas (n)', [4, 5, 7]],
   ['seed', [1, 7, 99]],
-  ['longest delay', [200, 400]],
-  ['load: requests', [1, 3, 20]],
+  ['Message delay, longest', [200, 400]],
+  ['Number of requests', [1, 3, 20]],
 ];
 
 async function settings(walk: Walk): Promise<void> {
@@ -246,9 +246,9 @@ async function settings(walk: Walk): Promise<void> {
   const value = pick(walk, values);
   await pressAny(walk, '[aria-label^="Settings of the run"]');
   walk.log.push(`${name} = ${value}`);
-  await walk.page.locator('.hdr-fields').getByRole('textbox', { name }).fill(String(value));
-  await pressAny(walk, '.hdr-fields button', 'Restart');
-  await until(walk, '.hdr-fields', false);
+  await walk.page.locator('.settings').getByRole('textbox', { name }).fill(String(value));
+  await pressAny(walk, '.settings button', 'Restart');
+  await until(walk, '.settings', false);
 }
 
 async function protocol(walk: Walk): Promise<void> {

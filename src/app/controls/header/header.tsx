@@ -15,7 +15,8 @@ import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { OperationForm } from '../operations/operation-form.tsx';
 import { ReadForm } from '../operations/read-form.tsx';
-import { RunFields } from './run-fields.tsx';
+import { ReplicaCount } from '../settings/replica-count.tsx';
+import { SettingsForm } from '../settings/settings-form.tsx';
 import { ScenarioList } from './scenario-list.tsx';
 import { shortTitle } from './sections.ts';
 import '../../widgets/shared.css';
@@ -36,6 +37,7 @@ export function HeaderBar({ children }: { readonly children?: ReactNode }) {
       <div className="hdr-place">
         <ProtocolPicker />
         <ScenarioPicker />
+        <ReplicaCount />
       </div>
       {task ? <InputsButton task={task} /> : <TransferButton />}
       <Settings />
@@ -65,7 +67,7 @@ function Settings() {
       open={open}
       onOpenChange={setOpen}
     >
-      <RunFields info={info} onRestarted={() => setOpen(false)} />
+      <SettingsForm info={info} onRestarted={() => setOpen(false)} />
     </DropDown>
   );
 }

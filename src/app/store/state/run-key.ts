@@ -14,6 +14,10 @@ export function runKey(info: RunInfo): string {
     info.protocol.id,
     info.replicas,
     info.seed,
+    info.faults,
+    info.timeouts?.map(({ ranges }) => ranges.map(({ min, max }) => `${min}-${max}`)).join(';'),
+    info.switches?.map(({ isOn }) => isOn),
+    info.counts?.map(({ value }) => value),
   ];
   const load = [
     info.delayMs.min,

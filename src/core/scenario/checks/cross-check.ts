@@ -1,6 +1,5 @@
 /** Checks the fields of a scenario against each other and against the known protocols. */
 
-import { findOwnOptionValueError } from '../../kernel/options.ts';
 import { findCaptionsError } from '../captions.ts';
 import { limits } from '../limits.ts';
 import { expandLinkEnds } from '../network-links.ts';
@@ -11,6 +10,7 @@ import { findCommandError } from './command-check.ts';
 import { findReplicasError } from './link-check.ts';
 import { findOperatorsError, findSuccessionError, findWeightsError } from './members-check.ts';
 import { findNetworkError } from './network-check.ts';
+import { findOptionsError } from './options-check.ts';
 
 /** The first fault, or null. */
 export function findCrossFieldError(scenario: Scenario, known: Known): InputError | null {
@@ -95,28 +95,11 @@ function findProtocolError({ protocol }: Scenario, known: Known): InputError | n
     return valueError(['protocol', 'options', 'windowSlots'], expected, windowSlots);
   }
   return (
-    findOwnOptionError(protocol, found) ??
+    findOptionsError(protocol, found) ??
     findBugError(protocol, found) ??
     findWeightsError(protocol, found.cluster.members) ??
     findOperatorsError(protocol)
   );
-}
-
-function findOwnOptionError({ id, options }: Scenario['protocol'], known: KnownProtocol): InputError | null {
-  const declared = known.options ?? {};
-  for (const [name, value] of Object.entries(options.own ?? {})) {
-    const path = ['protocol', 'options', 'own', name];
-    const option = Object.hasOwn(declared, name) ? declared[name] : undefined;
-    if (option === undefined) {
-      const names = Object.keys(declared);
-      const expected =
-        names.length === 0 ? `no own options of ${id}` : `an option of ${id} (${formatList(names)})`;
-      return valueError(path, expected, name);
-    }
-    const expected = findOwnOptionValueError(option, value);
-    if (expected !== null) return valueError(path, expected, value);
-  }
-  return null;
 }
 
 function findBugError(protocol: Scenario['protocol'], found: KnownProtocol): InputError | null {

@@ -52,3 +52,10 @@ export function isRouted(config: NetworkConfig): boolean {
   const isLimited = [config, ...config.links].some(({ bandwidthMbps }) => bandwidthMbps !== undefined);
   return isLimited || config.neighbours !== undefined;
 }
+
+/** True if there is a GST, but no link is slower than Δ before it. */
+export function isStableBeforeGst(config: NetworkConfig): boolean {
+  const { gst, links } = config;
+  if (gst === undefined || isRouted(config)) return false;
+  return [config, ...links].every(({ delay }) => (delay?.max ?? 0) <= gst.delta);
+}

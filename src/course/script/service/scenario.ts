@@ -27,7 +27,7 @@ const changes: readonly (readonly [RegExp, (text: string, before: unknown) => ob
   [/^no script()$/, () => ({ commands: [] })],
   [/^no load()$/, () => ({ workload: { count: 0 } })],
   [/^delays ([\d.]+ to [\d.]+) ms$/, parseDelays],
-  [/^GST at ([\d.]+ ms, (?:delta|Δ) [\d.]+) ms$/, parseGst],
+  [/^GST at ([\d.]+(?: ms, (?:delta|Δ) [\d.]+)?) ms$/, parseGst],
   [/^no GST()$/, () => ({ network: { gst: null } })],
   [/^inputs? (.*)$/, parseInputs],
   [/^(\{.*)$/, parseObject],
@@ -74,7 +74,7 @@ function parseDelays(text: string): object {
 
 function parseGst(text: string): object {
   const [atMs, deltaMs] = text.split(/ ms, \S+ /).map(parseNumber);
-  return { network: { gst: { atMs, deltaMs } } };
+  return { network: { gst: { atMs, ...(deltaMs !== undefined && { deltaMs }) } } };
 }
 
 /** "attack, retreat" as the option `inputs` of the scenario so far. */

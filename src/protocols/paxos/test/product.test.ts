@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { good, openScenario, pageSession, runTo, scenarioFrom } from '../../../../test/support/pages.ts';
 import { catalogueRun, getGrid, gridAt } from '../../../../test/support/runs/grids.ts';
 import { runSource, violatedVerdicts } from '../../../../test/support/runs/lie-runs.ts';
-import { readCounts } from '../../../app/controls/header/header-fields.ts';
+import { readCounts } from '../../../app/controls/settings/fields.ts';
 import { crash, drop } from '../../../core/scenario/builders.ts';
 import { oneTransfer } from '../../../core/scenario/planted.ts';
 import { createEngine } from '../../../engine/engine.ts';

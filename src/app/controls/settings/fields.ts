@@ -1,8 +1,9 @@
 /**
- * Reads the header's fields as the parameters of a restart: a number, or a sentence with what was expected
- * and found. The engine checks the limits that depend on the scenario.
+ * Reads the fields of Settings as the parameters of a restart: a number, or a sentence with what was
+ * expected and found. The engine checks the limits that depend on the scenario.
  */
 
+import { clearText } from '../../../core/kernel/amount.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { RestartWith } from '../../../session/run/sources.ts';
 import { bounds } from '../../widgets/fields/bounds.ts';
@@ -25,6 +26,22 @@ export interface FieldTexts {
 export type FieldName = keyof FieldTexts;
 export type FieldProblems = Readonly<Partial<Record<FieldName, string>>>;
 
+/** The parameters of the open run as texts. */
+export function fieldTexts(info: RunInfo): FieldTexts {
+  const load = info.task ? undefined : info.load;
+  return {
+    replicas: String(info.replicas),
+    faults: info.faults === info.cluster.tolerated ? '' : String(info.faults),
+    seed: String(info.seed),
+    minDelay: clearText(info.delayMs.min),
+    maxDelay: clearText(info.delayMs.max),
+    gst: info.gst === undefined ? '' : clearText(info.gst.atMs),
+    delta: info.gst === undefined ? '' : clearText(info.gst.deltaMs),
+    count: load === undefined ? '' : String(load.count),
+    everyMs: load === undefined ? '' : clearText(load.everyMs),
+  };
+}
+
 /** The changes against the open run, or a problem for each field that cannot be read. */
 export function readFields(
   texts: FieldTexts,
@@ -46,7 +63,9 @@ export function readFields(
   const atMs = hasGst ? number('gst', 0, bounds.maxDelayMs, false) : undefined;
   const deltaMs = hasGst ? number('delta', bounds.minDelayMs, bounds.maxDelayMs, false) : undefined;
   const gst = atMs === undefined || deltaMs === undefined ? null : { atMs, deltaMs };
-  const count = texts.count.trim() === '' ? undefined : number('count', 1, bounds.maxCount);
+  const count = ['', open.count].includes(texts.count.trim())
+    ? undefined
+    : number('count', 1, bounds.maxCount);
   const everyMs = texts.everyMs.trim() === '' ? undefined : number('everyMs', 0, bounds.maxDelayMs, false);
   if (min !== undefined && max !== undefined && min > max) {
     problems.maxDelay = `Expected at least the shortest delay, ${min}; found ${max}.`;

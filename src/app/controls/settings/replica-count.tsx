@@ -1,0 +1,35 @@
+/** Restarts the run with one replica more or fewer, and with the f that the protocol then tolerates. */
+import { Minus, Plus } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { formatCount } from '../../../core/text/names.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { IconButton } from '../../widgets/button.tsx';
+import { bounds } from '../../widgets/fields/bounds.ts';
+import './settings.css';
+
+export function ReplicaCount(): ReactElement | null {
+  const count = useUi(({ info }) => info?.replicas);
+  const smallest = useUi(({ info }) => info?.cluster.smallest ?? 1);
+  const { restart } = useActions();
+  if (count === undefined) return null;
+  const resize = (replicas: number): void => void restart({ replicas, faults: null }, 'scenario');
+  return (
+    <div className="replica-count">
+      <IconButton
+        icon={Minus}
+        look="quiet"
+        label="Remove a replica and restart"
+        disabled={count <= smallest}
+        onClick={() => resize(count - 1)}
+      />
+      <span aria-live="polite">{formatCount(count, 'replica')}</span>
+      <IconButton
+        icon={Plus}
+        look="quiet"
+        label="Add a replica and restart"
+        disabled={count >= bounds.maxReplicas}
+        onClick={() => resize(count + 1)}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+/** Checks the options of a scenario against those that its protocol declares, and against its replicas. */
+import { findOwnOptionValueError, type OwnOption, type WrittenOption } from '../../kernel/options.ts';
+import { firstError, formatList, type InputError, type JsonPath, valueError } from '../problem.ts';
+import type { KnownProtocol, Scenario } from '../types.ts';
+
+/** The first mistake in the options, or null. */
+export function findOptionsError(
+  { id, options, replicas }: Scenario['protocol'],
+  known: KnownProtocol,
+): InputError | null {
+  const declared = known.options ?? {};
+  for (const [name, value] of Object.entries(options.own ?? {})) {
+    const path = ['protocol', 'options', 'own', name];
+    const option = Object.hasOwn(declared, name) ? declared[name] : undefined;
+    if (option === undefined) {
+      const names = Object.keys(declared);
+      const expected =
+        names.length === 0 ? `no own options of ${id}` : `an option of ${id} (${formatList(names)})`;
+      return valueError(path, expected, name);
+    }
+    const error = findValueError(option, value, path) ?? findLengthError(value, replicas, path);
+    if (error !== null) return error;
+  }
+  return findLengthError(options.requestTimeoutMs, replicas, ['protocol', 'options', 'requestTimeoutMs']);
+}
+
+function findValueError(option: OwnOption, value: WrittenOption, path: JsonPath): InputError | null {
+  if (option.kind !== 'ms' || typeof value !== 'object') {
+    const expected = findOwnOptionValueError(option, value);
+    return expected === null ? null : valueError(path, expected, value);
+  }
+  if (option.shared) return valueError(path, 'one number, because all replicas share this time', value);
+  if (!('min' in value)) return firstError(value, path, (entry) => findValueError(option, entry, []));
+  if (!option.random) return valueError(path, 'a number, because this timeout is not random', value);
+  return (
+    findValueError(option, value.min, [...path, 'min']) ??
+    findValueError({ ...option, least: value.min }, value.max, [...path, 'max'])
+  );
+}
+
+function findLengthError(value: WrittenOption, replicas: number, path: JsonPath): InputError | null {
+  if (!Array.isArray(value) || (value.length > 0 && value.length <= replicas)) return null;
+  return valueError(path, `from 1 to ${replicas} timeouts, one for each replica`, value.length);
+}

@@ -1,0 +1,67 @@
+/** The schema of a protocol's options: those that all protocols share, and the shape of its own. */
+import * as v from 'valibot';
+import {
+  choice,
+  flag,
+  integer,
+  list,
+  matching,
+  milliseconds,
+  object,
+  orQuoted,
+  plainOr,
+  record,
+  withDescription,
+} from './fields.ts';
+import { limits } from './limits.ts';
+
+const BY_REPLICA = 'One timeout for each replica. A short list repeats.';
+
+const time = orQuoted(v.number('a number of milliseconds'));
+const range = object({ min: time, max: time }, 'The shortest and the longest time of a random timeout.');
+const requestTimeout = milliseconds(0.001, limits.delayMs, 'First timeout of a waiting request.');
+
+const ownOptions = record(
+  matching(/^[a-z][A-Za-z0-9]{0,31}$/, 'the name of an option'),
+  v.union(
+    [
+      orQuoted(v.number()),
+      orQuoted(v.boolean()),
+      v.string(),
+      range,
+      list(plainOr(time, range), limits.maxReplicas, BY_REPLICA),
+    ],
+    'a number, true, false, a text, a range with "min" and "max", or a list of timeouts',
+  ),
+);
+
+export const optionsSchema = object(
+  {
+    checkpointInterval: v.optional(
+      integer(1, limits.checkpointInterval, 'K: slots from checkpoint to checkpoint.'),
+      4,
+    ),
+    windowSlots: v.exactOptional(
+      integer(
+        1,
+        limits.windowSlots,
+        'L: how far slots may run ahead of the stable checkpoint. Default: 2 K.',
+      ),
+    ),
+    requestTimeoutMs: v.optional(
+      plainOr(requestTimeout, list(requestTimeout, limits.maxReplicas, BY_REPLICA)),
+      400,
+    ),
+    clientRetryMs: v.optional(
+      milliseconds(0.001, limits.delayMs, 'Time after which a client without a result asks all replicas.'),
+      300,
+    ),
+    authenticator: v.optional(
+      withDescription(choice(['simulated', 'ed25519']), 'How messages are signed.'),
+      'simulated',
+    ),
+    tentative: v.optional(flag('Execute when prepared, before commit.'), false),
+    own: v.exactOptional(withDescription(ownOptions, 'Options that only this protocol has.')),
+  },
+  'Options of the protocol.',
+);
