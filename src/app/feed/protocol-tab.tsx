@@ -4,16 +4,16 @@
  */
 
 import type { MessageStyle } from '../../core/kernel/present.ts';
+import { sentenceCase } from '../../core/text/names.ts';
+import { listRegions } from '../../session/frames/charts.ts';
 import type { RuleBook } from '../../session/inspection/rule-book.ts';
 import { visibleMessageStyles } from '../format/messages.ts';
 import { clusterWords } from '../format/quorums.ts';
 import { scenarioHash } from '../routes/scenario-hash.ts';
 import { useAsk } from '../store/hooks/use-ask.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { sentenceCase } from '../../core/text/names.ts';
-import { listRegions } from '../../session/frames/charts.ts';
-import { layoutChart } from '../widgets/statechart/layout.ts';
 import { ChartView } from '../widgets/statechart/chart-view.tsx';
+import { layoutChart } from '../widgets/statechart/layout.ts';
 import '../widgets/shared.css';
 import './protocol-tab.css';
 import { MessageMark } from '../parts/message-mark.tsx';
@@ -78,12 +78,15 @@ export function Rules({ book }: { readonly book: RuleBook }) {
       </section>
       <section>
         <h3>Statecharts</h3>
-{listRegions(charts).map((region) => (
-// biome-ignore lint/a11y/noNoninteractiveTabindex: a wide chart scrolls, also by keyboard.
-<figure key={region.name} className="proto-chart" tabIndex={0}>
-<figcaption className="hint">{region.of === 'slot' ? 'Each slot of the log' : sentenceCase(region.name)}</figcaption>
-<ChartView layout={layoutChart(region, 'labelled')} name={`${title}: ${region.name}`} />
-</figure>))}
+        {listRegions(charts).map((region) => (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide chart scrolls, also by keyboard.
+          <figure key={region.name} className="proto-chart" tabIndex={0}>
+            <figcaption className="hint">
+              {region.of === 'slot' ? 'Each slot of the log' : sentenceCase(region.name)}
+            </figcaption>
+            <ChartView layout={layoutChart(region, 'labelled')} name={`${title}: ${region.name}`} />
+          </figure>
+        ))}
       </section>
       <section>
         <h3>What is simplified here</h3>

@@ -13,7 +13,8 @@ export interface ChartRegion extends ChartGraph {
 export function listRegions(charts: readonly ChartGraph[] = []): readonly ChartRegion[] {
   return charts.flatMap((graph) => {
     const roots = graph.states.filter(({ parent, initial }) => parent === null && initial);
-    const regions = roots.length > 1 ? roots.map(({ path }) => regionOf(graph, path)) : [{ ...graph, name: graph.of }];
+    const regions =
+      roots.length > 1 ? roots.map(({ path }) => regionOf(graph, path)) : [{ ...graph, name: graph.of }];
     return regions.filter(({ states }) => states.length > 0);
   });
 }
@@ -63,7 +64,12 @@ export function groupArrows(moves: readonly ChartMove[]): (readonly [ChartMove, 
  * The transition of the timer that fired, and the arrows that lie on every path between the two states. One
  * step can take several transitions in a row.
  */
-export function movesTaken(graph: ChartGraph, from: string, to: string, timer: string | null): readonly ChartMove[] {
+export function movesTaken(
+  graph: ChartGraph,
+  from: string,
+  to: string,
+  timer: string | null,
+): readonly ChartMove[] {
   const timed = graph.moves.find((move) => move.timer && move.on === timer && isWithin(from, move.from));
   if (timed !== undefined) return [timed, ...movesTaken(graph, initialLeaf(graph, timed.to), to, null)];
   const signals = graph.moves.filter((move) => !move.timer);
@@ -74,5 +80,9 @@ export function movesTaken(graph: ChartGraph, from: string, to: string, timer: s
         if (!arrow.includes(move) && isWithin(state, move.from)) reached.add(initialLeaf(graph, move.to));
     return reached.has(to);
   };
-  return isReachableWithout([]) ? groupArrows(signals).filter((arrow) => !isReachableWithout(arrow)).flat() : [];
+  return isReachableWithout([])
+    ? groupArrows(signals)
+        .filter((arrow) => !isReachableWithout(arrow))
+        .flat()
+    : [];
 }

@@ -27,7 +27,12 @@ export interface Transition {
 }
 
 /** @param events how many of the replica's events are examined */
-export function listTransitions(run: PageRun, cursor: number, replica: ReplicaId, events: number = limits.transitionEvents): readonly Transition[] {
+export function listTransitions(
+  run: PageRun,
+  cursor: number,
+  replica: ReplicaId,
+  events: number = limits.transitionEvents,
+): readonly Transition[] {
   const regions = listRegions(run.assembly.manifest.charts);
   const found: Transition[] = [];
   let before: Phases | null = null;
@@ -42,7 +47,12 @@ export function listTransitions(run: PageRun, cursor: number, replica: ReplicaId
 }
 
 /** The replica's last events up to the cursor, in order, with commands that changed it from outside. */
-function recentEvents({ recording }: PageRun, cursor: number, replica: ReplicaId, count: number): readonly TraceEvent[] {
+function recentEvents(
+  { recording }: PageRun,
+  cursor: number,
+  replica: ReplicaId,
+  count: number,
+): readonly TraceEvent[] {
   const found: TraceEvent[] = [];
   const end = Math.max(0, cursor - limits.transitionsWithin);
   for (let at = cursor - 1; at >= end && found.length < count; at--) {
@@ -76,17 +86,35 @@ export function phasesAt(run: PageRun, cursor: number, self: ReplicaId): Phases 
   };
 }
 
-function movesBetween(before: Phases, now: Phases, event: TraceEvent, regions: readonly ChartRegion[]): Transition[] {
+function movesBetween(
+  before: Phases,
+  now: Phases,
+  event: TraceEvent,
+  regions: readonly ChartRegion[],
+): Transition[] {
   const input = event.kind === 'replica' ? event.input : null;
   const timer = input?.kind === 'timer' ? input.timer : null;
   return regions.flatMap((region) => {
     const between = (slot: number | null, from: string | null, to: string | null): Transition[] => {
       if (from === null || to === null || from === to) return [];
       const moves = input === null || input.kind === 'recover' ? [] : movesTaken(region, from, to, timer);
-      return [{ cursor: event.index + 1, at: event.at, region: region.name, slot, from, to, moves, ...namedMove(moves) }];
+      return [
+        {
+          cursor: event.index + 1,
+          at: event.at,
+          region: region.name,
+          slot,
+          from,
+          to,
+          moves,
+          ...namedMove(moves),
+        },
+      ];
     };
     if (region.of === 'replica') return between(null, activeState(region, before), activeState(region, now));
-    return [...now.slots].flatMap(([slot, to]) => between(slot, before.slots.get(slot) ?? initialLeaf(region, null), to));
+    return [...now.slots].flatMap(([slot, to]) =>
+      between(slot, before.slots.get(slot) ?? initialLeaf(region, null), to),
+    );
   });
 }
 

@@ -14,7 +14,9 @@ export interface ChartFit extends Size {
   readonly textScale: number;
 }
 
-/** In px, as in inside.css: the room for the text below the charts, for a chart's title, and between charts. */
+/**
+ * In px, as in inside.css: the room for the text below the charts, for a chart's title, and between charts.
+ */
 const TEXT = 120;
 const TITLE = 18;
 const GAP = 24;
@@ -28,15 +30,18 @@ export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size
     const textScale = Math.max(1, Math.min(scale, width / 640, height / 300));
     if (needed + TEXT * textScale <= height) return { kind: 'all', charts, width, height: needed, textScale };
   }
-  const scaleOf = (layout: Size): number => Math.min(width / layout.width, (height - TEXT - GAP) / layout.height);
+  const scaleOf = (layout: Size): number =>
+    Math.min(width / layout.width, (height - TEXT - GAP) / layout.height);
   const rows = graphs.map((graph, index) => {
     const full = labelled[index];
     const layout = full && scaleOf(full) >= 1 ? full : layoutChart(graph, 'row');
     return { layout, scale: Math.max(1, Math.min(1.4, scaleOf(layout))) };
   });
   const kind = rows.every(({ layout }) => layout.width <= width) ? 'one' : 'column';
-  const charts = kind === 'one' ? rows : graphs.map((graph) => ({ layout: layoutChart(graph, 'column'), scale: 1 }));
-  const largest = (side: keyof Size): number => Math.max(0, ...charts.map(({ layout, scale }) => layout[side] * scale));
+  const charts =
+    kind === 'one' ? rows : graphs.map((graph) => ({ layout: layoutChart(graph, 'column'), scale: 1 }));
+  const largest = (side: keyof Size): number =>
+    Math.max(0, ...charts.map(({ layout, scale }) => layout[side] * scale));
   return { kind, charts, width: largest('width'), height: largest('height'), textScale: 1 };
 }
 

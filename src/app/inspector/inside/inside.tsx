@@ -62,7 +62,12 @@ export function InsideView({ inside, regions, fit }: InsideViewProps): ReactNode
         {fit.kind !== 'all' && titles.length > 1 && (
           <fieldset className="inside-switch flex-line" aria-label="Statechart">
             {regions.map(({ name }, index) => (
-              <Button key={name} look="quiet" aria-pressed={index === shown} onClick={() => setChosen(index === inside.main ? null : index)}>
+              <Button
+                key={name}
+                look="quiet"
+                aria-pressed={index === shown}
+                onClick={() => setChosen(index === inside.main ? null : index)}
+              >
                 {titles[index]}
               </Button>
             ))}
@@ -93,7 +98,13 @@ function Needs({ inside, shown, region }: NeedsProps): ReactNode {
   const meaning = region?.states.find(({ path }) => path === active)?.says;
   return (
     <p className="inside-needs">
-      {needs === null ? meaning : <strong><Words text={needs} /></strong>}
+      {needs === null ? (
+        meaning
+      ) : (
+        <strong>
+          <Words text={needs} />
+        </strong>
+      )}
       {timer && ` The ${timerName(timer.name)} expires in ${inMs(timer.left)}.`}
     </p>
   );

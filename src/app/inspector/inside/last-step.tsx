@@ -1,4 +1,6 @@
-/** A replica's last step: its input, the paper's rule and the effect. Two arrows lead through earlier steps. */
+/**
+ * A replica's last step: its input, the paper's rule and the effect. Two arrows lead through earlier steps.
+ */
 import { Check, ChevronLeft, ChevronRight, CornerDownRight, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../../../core/text/names.ts';
@@ -21,8 +23,20 @@ export function LastStep({ inside }: { readonly inside: Inside }): ReactNode {
         <strong>
           {back === 0 ? 'Last step' : `${formatCount(back, 'step')} earlier`}: <Words text={step.input} />
         </strong>
-        <IconButton look="quiet" icon={ChevronLeft} label="Show the earlier step" aria-disabled={!earlier} onClick={() => setChosen(earlier ?? step)} />
-        <IconButton look="quiet" icon={ChevronRight} label="Show the later step" aria-disabled={!later} onClick={() => setChosen(later)} />
+        <IconButton
+          look="quiet"
+          icon={ChevronLeft}
+          label="Show the earlier step"
+          aria-disabled={!earlier}
+          onClick={() => setChosen(earlier ?? step)}
+        />
+        <IconButton
+          look="quiet"
+          icon={ChevronRight}
+          label="Show the later step"
+          aria-disabled={!later}
+          onClick={() => setChosen(later)}
+        />
       </div>
       <RulesAndEffect step={step} />
     </section>

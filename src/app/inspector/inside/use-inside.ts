@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import type { Inside } from '../../../session/inspection/inside/inside.ts';
 import { useEngine, usePage } from '../../store/hooks/use-store.ts';
 import { runKey } from '../../store/state/run-key.ts';
+import { selectPlaying } from '../../store/state/state.ts';
 
 const PLAY_INTERVAL_MS = 250;
 
@@ -14,15 +15,16 @@ export function useInside(): Inside | null {
   useEffect(() => {
     let [asked, isWaiting, isMounted] = ['', false, true];
     const update = async (): Promise<void> => {
-      const { frame, info, selection, pinnedSlot, playing } = store.getState();
+      const { frame, info, selection, pinnedSlot } = store.getState();
       if (isWaiting || !isMounted || frame === null || info === null) return;
       const replica = frame.viewer ?? (selection?.kind === 'replica' ? selection.replica : 0);
-      const key = `${replica} ${frame.cursor} ${pinnedSlot} ${runKey(info)}`;
+      const key = `${replica} ${frame.cursor} ${pinnedSlot} ${info.generation} ${runKey(info)}`;
       if (key === asked) return;
       [asked, isWaiting] = [key, true];
       const answer = await engine.inside(frame.cursor, replica, pinnedSlot);
       setInside('problem' in answer ? null : answer);
-      if (playing) await new Promise((resume) => setTimeout(resume, PLAY_INTERVAL_MS));
+      if (selectPlaying(store.getState()))
+        await new Promise((resume) => setTimeout(resume, PLAY_INTERVAL_MS));
       isWaiting = false;
       void update();
     };

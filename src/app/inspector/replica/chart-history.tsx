@@ -13,12 +13,12 @@ import { withKeys } from '../../widgets/keyed.ts';
 export function ChartHistory({ replica }: { readonly replica: number }) {
   const [open, setOpen] = useState(false);
   return (
-<section className="insp-section">
+    <section className="insp-section">
       <LinkButton aria-expanded={open} onClick={() => setOpen(!open)}>
         {open ? 'Hide the transitions so far' : 'The transitions so far'}
       </LinkButton>
       {open && <Moves replica={replica} />}
-</section>
+    </section>
   );
 }
 

@@ -24,9 +24,9 @@ import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import type { CertificatePlace } from '../evidence/evidence-tab.tsx';
+import { ChartHistory } from './chart-history.tsx';
 import { countDifferences, diffDetails } from './differences.ts';
 import { SeatPicker } from './picker.tsx';
-import { ChartHistory } from './chart-history.tsx';
 import { ReplicaLedger } from './replica-ledger.tsx';
 import { ReplicaLog } from './replica-log.tsx';
 import { ReplicaVariables } from './replica-variables.tsx';
@@ -132,8 +132,8 @@ function ReplicaState({ id, against, onCertificate }: ReplicaStateProps) {
           onCell={(slot, column) => onCertificate({ replica: id, slot, column })}
         />
       )}
-<ReplicaVariables chart={value.detail} changes={changes} versus={versus} />
-{hasCharts && <ChartHistory replica={id} />}
+      <ReplicaVariables chart={value.detail} changes={changes} versus={versus} />
+      {hasCharts && <ChartHistory replica={id} />}
       {hasLedger && (
         <ReplicaLedger
           inspection={value}

@@ -20,10 +20,10 @@ export function ReplicaVariables({ chart, changes, versus }: ReplicaVariablesPro
         <h3>Variables</h3>
         <Checkbox label="say what they mean" checked={meanings} onChange={setMeanings} />
       </div>
-      
-        <p className={changes.chart ? 'insp-chart flex-row is-changed' : 'insp-chart flex-row'}>
-          <span className="hint">state</span> {chart.chart}
-        </p>
+
+      <p className={changes.chart ? 'insp-chart flex-row is-changed' : 'insp-chart flex-row'}>
+        <span className="hint">state</span> {chart.chart}
+      </p>
       <Tooltip.Provider delayDuration={200} disableHoverableContent>
         <dl className="insp-variables">
           {chart.variables.map((variable) => {

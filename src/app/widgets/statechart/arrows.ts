@@ -35,7 +35,8 @@ export function listArrows(graph: ChartGraph, hasLabels: boolean): readonly Arro
       continue;
     }
     const [start, end] = first(from) < first(to) ? [last(from), first(to)] : [first(from), last(to)];
-    const isFree = Math.abs(end - start) === 1 && !arrows.some((other) => other.start === start && other.end === end);
+    const isFree =
+      Math.abs(end - start) === 1 && !arrows.some((other) => other.start === start && other.end === end);
     arrows.push({ kind: isFree ? 'straight' : 'detour', moves, from, to, start, end, lines });
   }
   return arrows.sort((a, b) => Math.abs(a.end - a.start) - Math.abs(b.end - b.start));
@@ -45,7 +46,9 @@ export function triggerName({ on, timer }: ChartMove): string {
   return timer ? timerName(on) : on;
 }
 
-/** The label of an arrow between two states stands in the gap after this position. No line crosses it there. */
+/**
+ * The label of an arrow between two states stands in the gap after this position. No line crosses it there.
+ */
 export function labelGap({ start, end }: Arrow): number {
   return start < end ? start : start - 1;
 }
@@ -57,5 +60,7 @@ export function textWidth(lines: readonly string[]): number {
     if (/[frt-]/.test(letter)) return 5;
     return /[^mw]/.test(letter) && /[a-z\d]/.test(letter) ? 7.3 : 10.5;
   };
-  return Math.ceil(Math.max(0, ...lines.map((line) => [...line].reduce((sum, letter) => sum + widthOf(letter), 0))));
+  return Math.ceil(
+    Math.max(0, ...lines.map((line) => [...line].reduce((sum, letter) => sum + widthOf(letter), 0))),
+  );
 }

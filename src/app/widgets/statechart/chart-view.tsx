@@ -25,7 +25,13 @@ interface ChartViewProps extends Activity {
   readonly scale?: number;
 }
 
-export function ChartView({ layout, name, colour = 'neutral', scale = 1, ...activity }: ChartViewProps): ReactNode {
+export function ChartView({
+  layout,
+  name,
+  colour = 'neutral',
+  scale = 1,
+  ...activity
+}: ChartViewProps): ReactNode {
   const { x, y, width, height, boxes, wires } = layout;
   return (
     <svg
@@ -60,7 +66,9 @@ function State({ box, active, entered }: Activity & { readonly box: ChartBox }):
   const { x, y, width, height, leaf, state } = box;
   const past = entered?.from === state.path ? ' is-left' : '';
   return (
-    <g className={`${leaf ? 'chart-state' : 'chart-group'}${active && isWithin(active, state.path) ? ' is-lit' : past}`}>
+    <g
+      className={`${leaf ? 'chart-state' : 'chart-group'}${active && isWithin(active, state.path) ? ' is-lit' : past}`}
+    >
       <title>{state.says}</title>
       <rect x={x} y={y} width={width} height={height} rx={leaf ? height / 2 : 12} />
       <text x={leaf ? x + width / 2 : x + 10} y={leaf ? y + height / 2 + 4 : y + 13}>
@@ -72,7 +80,9 @@ function State({ box, active, entered }: Activity & { readonly box: ChartBox }):
 
 function Wire({ wire, active, entered }: Activity & { readonly wire: ChartWire }): ReactNode {
   const { kind, moves, points, lines, label } = wire;
-  const isTaken = moves.some(({ from, to }) => entered?.moves.some((move) => move.from === from && move.to === to));
+  const isTaken = moves.some(({ from, to }) =>
+    entered?.moves.some((move) => move.from === from && move.to === to),
+  );
   const isNext = moves.some(({ from }) => active && isWithin(active, from));
   // Without labels, many detours would be a tangle.
   if (kind === 'detour' && lines.length === 0 && !isTaken && !isNext) return null;
@@ -96,7 +106,8 @@ function arrowPath(points: readonly Point[]): string {
     const [before, after] = [points[index - 1], points[index + 1]];
     if (before === undefined) return `M${x} ${y}`;
     const [dx, dy] = toward(before);
-    if (after === undefined) return `L${x} ${y}m${dx + 0.8 * dy} ${dy + 0.8 * dx}L${x} ${y}l${dx - 0.8 * dy} ${dy - 0.8 * dx}`;
+    if (after === undefined)
+      return `L${x} ${y}m${dx + 0.8 * dy} ${dy + 0.8 * dx}L${x} ${y}l${dx - 0.8 * dy} ${dy - 0.8 * dx}`;
     const [nx, ny] = toward(after);
     return `L${x + dx} ${y + dy}Q${x} ${y} ${x + nx} ${y + ny}`;
   });

@@ -73,7 +73,9 @@ export function layoutChart(graph: ChartGraph, form: ChartForm): ChartLayout {
 
 function placeStates(graph: ChartGraph, arrows: readonly Arrow[], isColumn: boolean): Row {
   const row: Row = { boxes: [], wires: [], gaps: [] };
-  const thickness = isColumn ? textWidth(graph.states.map(({ path }) => stateName(path))) + 2 * PADDING : STATE_HEIGHT;
+  const thickness = isColumn
+    ? textWidth(graph.states.map(({ path }) => stateName(path))) + 2 * PADDING
+    : STATE_HEIGHT;
   const leaves = listLeaves(graph);
   let x = 0;
   // Each of these returns the room that it has taken, which a frame around it must enclose.
@@ -120,7 +122,10 @@ function routeAbove(arrows: readonly Arrow[], box: Rectangle): ChartWire[] {
   return arrows.map((arrow, index) => {
     const x = left + widthAbove(arrows.slice(0, index)) + widthAbove([arrow]) / 2;
     const top = box.y - LOOP;
-    const points = arrow.kind === 'loop' ? uTurn([x - 8, box.y], top, [x + 8, box.y]) : [top, box.y].map((y): Point => [x, y]);
+    const points =
+      arrow.kind === 'loop'
+        ? uTurn([x - 8, box.y], top, [x + 8, box.y])
+        : [top, box.y].map((y): Point => [x, y]);
     return { ...arrow, points, label: labelAbove(arrow, x, top - 1) };
   });
 }
@@ -131,8 +136,13 @@ function routeStraight(arrows: readonly Arrow[], { boxes, gaps }: Row): ChartWir
     const [from, to] = [boxOf(boxes, arrow.from), boxOf(boxes, arrow.to)];
     const hasOpposite = straight.some(({ start, end }) => start === arrow.end && end === arrow.start);
     const y = hasOpposite ? APART * (arrow.start - arrow.end) : 0;
-    const ends = arrow.start < arrow.end ? [from.x + from.width + 2, to.x - 2] : [from.x - 2, to.x + to.width + 2];
-    return { ...arrow, points: ends.map((x) => [x, y]), label: straightLabel(arrow, gaps[labelGap(arrow)] ?? 0) };
+    const ends =
+      arrow.start < arrow.end ? [from.x + from.width + 2, to.x - 2] : [from.x - 2, to.x + to.width + 2];
+    return {
+      ...arrow,
+      points: ends.map((x) => [x, y]),
+      label: straightLabel(arrow, gaps[labelGap(arrow)] ?? 0),
+    };
   });
 }
 
@@ -162,7 +172,11 @@ function routeDetours(arrows: readonly Arrow[], { boxes, gaps }: Row, bottom: nu
     const top = Math.max(arrow.lines.length > 0 ? bottom : bottom + FRAME, ...inside.map((track) => track.y));
     const y = top + Math.max(TRACK, LINE * arrow.lines.length + 3);
     tracks.push({ left, right, y });
-    return { ...arrow, points: uTurn(from, y, to), label: labelAbove(arrow, gaps[labelGap(arrow)] ?? 0, y - 1) };
+    return {
+      ...arrow,
+      points: uTurn(from, y, to),
+      label: labelAbove(arrow, gaps[labelGap(arrow)] ?? 0, y - 1),
+    };
   });
 }
 

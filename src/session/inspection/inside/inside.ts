@@ -1,7 +1,7 @@
 /** What the tab "Inside" shows of one replica at one moment. Plain data. */
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
-import type { Transition } from '../transitions.ts';
 import type { Sentence, StepRule } from '../text/inside.ts';
+import type { Transition } from '../transitions.ts';
 
 export interface Inside {
   readonly replica: ReplicaId;

@@ -10,7 +10,10 @@ import type { ReplicaStep } from './inside.ts';
 import type { ReplicaMoment } from './live-charts.ts';
 
 /** Newest first. */
-export function lastSteps({ run, frame, own, nameOf, transitions }: ReplicaMoment, view: LocalView | null): readonly ReplicaStep[] {
+export function lastSteps(
+  { run, frame, own, nameOf, transitions }: ReplicaMoment,
+  view: LocalView | null,
+): readonly ReplicaStep[] {
   const { recording } = run;
   const { manifest } = run.assembly;
   const wording = { manifest, nameOf, replicas: frame.replicas.length };
@@ -24,8 +27,11 @@ export function lastSteps({ run, frame, own, nameOf, transitions }: ReplicaMomen
     if (!hasMoved && isHousekeeping(view?.hidesLiar ? { ...event, sent: [] } : event, manifest)) continue;
     const reasons = event.effects.filter((effect) => effect.kind === 'cite' || effect.kind === 'refuse');
     const rules = reasons.slice(0, limits.rulesOfStep).map((reason) => stepRule(reason, wording));
-    const decisive = rules.findIndex(({ id, isRefusal }) => isRefusal || manifest.rules[id]?.state !== undefined);
-    const isLying = view === null && recording.pictureAt(index).replicas[own.id]?.behaviour !== 'honest';
+    const decisive = rules.findIndex(
+      ({ id, isRefusal }) => isRefusal || manifest.rules[id]?.state !== undefined,
+    );
+    const isLying =
+      own.behaviour !== 'honest' && recording.pictureAt(index).replicas[own.id]?.behaviour !== 'honest';
     steps.push({
       event: index,
       input: inputWords(event, wording),
@@ -48,6 +54,8 @@ function isHousekeeping({ input, effects, sent }: ReplicaEvent, manifest: Manife
   if (input.kind === 'timer') return !cites || manifest.idleTimers.includes(input.timer);
   if (input.kind !== 'message') return false;
   const { message, resend } = input.envelope;
-  const isForwarded = manifest.messages.some(({ type, small }) => small && type === manifest.summary(message).type);
+  const isForwarded = manifest.messages.some(
+    ({ type, small }) => small && type === manifest.summary(message).type,
+  );
   return isIdle(message) || (!cites && (resend || isForwarded));
 }

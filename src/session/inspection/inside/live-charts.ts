@@ -39,7 +39,9 @@ export function liveCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'cha
   const charts = regions.map((region, index): LiveChart => {
     const active = states[index] ?? null;
     const isOfSlot = region.of === 'slot';
-    const last = transitions.find((found) => found.region === region.name && (!isOfSlot || found.slot === slot));
+    const last = transitions.find(
+      (found) => found.region === region.name && (!isOfSlot || found.slot === slot),
+    );
     const exits = exitsOf(region, active);
     const timer = own.timers.find(({ name }) => exits.some((move) => move.timer && move.on === name));
     return {
@@ -67,7 +69,11 @@ function exitsOf({ moves }: ChartRegion, active: string | null): ChartRegion['mo
  * The chart of the slot, unless something like a view change interrupts the work on it. If slots have no
  * chart, it is the largest chart that has not finished.
  */
-function mainChart(regions: readonly ChartRegion[], states: readonly (string | null)[], glyph: ReplicaGlyph | null): number {
+function mainChart(
+  regions: readonly ChartRegion[],
+  states: readonly (string | null)[],
+  glyph: ReplicaGlyph | null,
+): number {
   const charts = regions.map((region, index) => ({ region, index, active: states[index] ?? null }));
   const ofSlot = charts.find(({ region }) => region.of === 'slot');
   if (ofSlot === undefined) {

@@ -24,7 +24,12 @@ export const insideService = (session: OpenSession): { inside: Call<Question, In
   }),
 });
 
-function lookInside({ run, view }: OpenSession, cursor: number, replica: ReplicaId, pinned: Slot | null): Inside {
+function lookInside(
+  { run, view }: OpenSession,
+  cursor: number,
+  replica: ReplicaId,
+  pinned: Slot | null,
+): Inside {
   const frame = view === null ? run.frame(cursor) : visibleFrame(view, run.frame(cursor));
   const source = createBoardSource(run, frame);
   // Drawing the board hands out the small letters of a local view.

@@ -8,7 +8,15 @@ import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { fill, type NameOf } from '../../../core/text/fill.ts';
-import { endpointName, endpointNames, joinWithAnd, plural, pluralOf, timerName, wholeSentence } from '../../../core/text/names.ts';
+import {
+  endpointName,
+  endpointNames,
+  joinWithAnd,
+  plural,
+  pluralOf,
+  timerName,
+  wholeSentence,
+} from '../../../core/text/names.ts';
 import { subjectWords, waitingLines } from '../../../core/text/waiting.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
 import { hasValue } from '../../frames/letters.ts';
@@ -51,7 +59,10 @@ function toSentence(text: string): Sentence {
 }
 
 /** "Slot 1 needs 1 more PREPARE for B." */
-export function needsSentence({ id, status, waiting, glyph }: ReplicaFrame, nameOf: ValueName): Sentence | null {
+export function needsSentence(
+  { id, status, waiting, glyph }: ReplicaFrame,
+  nameOf: ValueName,
+): Sentence | null {
   if (status === 'crashed') return [`R${id} has crashed, so it takes no steps until it restarts.`];
   if (status === 'paused') return [`R${id} is paused, so it takes no steps until it resumes.`];
   if (waiting === null) return null;
@@ -82,7 +93,9 @@ function missingWords(waiting: Waiting, value: string | null): string {
 export function inputWords({ input, replica }: ReplicaEvent, wording: StepWording): Sentence {
   if (input.kind === 'timer') return [`the ${timerName(input.timer)} expires`];
   if (input.kind !== 'message') return [`R${replica} ${input.kind === 'start' ? 'starts' : 'restarts'}`];
-  return toSentence(`${messageName(input.envelope.message, wording)} from ${endpointName(input.envelope.from)}`);
+  return toSentence(
+    `${messageName(input.envelope.message, wording)} from ${endpointName(input.envelope.from)}`,
+  );
 }
 
 function messageName(message: Message, { manifest, nameOf }: StepWording): string {
@@ -91,17 +104,27 @@ function messageName(message: Message, { manifest, nameOf }: StepWording): strin
   return `${summary.type}${chip(hasValue(summary) ? nameOf(summary.digest) : null, ' ')}`;
 }
 
-export function stepRule(reason: Extract<Effect, { kind: 'cite' | 'refuse' }>, wording: StepWording): StepRule {
+export function stepRule(
+  reason: Extract<Effect, { kind: 'cite' | 'refuse' }>,
+  wording: StepWording,
+): StepRule {
   const { manifest, nameOf } = wording;
   const withChips: NameOf = (digest, noun) => chip(nameOf(digest), noun ? `${noun} ` : '') || undefined;
   if (reason.kind === 'cite') {
     const { sentence = reason.rule, source = '' } = manifest.rules[reason.rule] ?? {};
-    return { id: reason.rule, isRefusal: false, source, text: toSentence(wholeSentence(fill(sentence, reason.because, withChips))) };
+    return {
+      id: reason.rule,
+      isRefusal: false,
+      source,
+      text: toSentence(wholeSentence(fill(sentence, reason.because, withChips))),
+    };
   }
   const { why, because, kept } = reason;
   const rule = manifest.refusalRules?.[`${because.type} ${why}`] ?? manifest.refusalRules?.[why];
   const subject = kept === undefined ? 'It' : `An earlier ${messageName(kept, wording)}`;
-  const text = toSentence(wholeSentence(`${subject} is refused: ${reasonWords(reason, manifest, withChips)}`));
+  const text = toSentence(
+    wholeSentence(`${subject} is refused: ${reasonWords(reason, manifest, withChips)}`),
+  );
   return { id: why, isRefusal: true, source: manifest.rules[rule ?? '']?.source ?? '', text };
 }
 
@@ -109,9 +132,16 @@ export function stepRule(reason: Extract<Effect, { kind: 'cite' | 'refuse' }>, w
 export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: StepWording): Sentence {
   const { manifest } = wording;
   const changes = event.effects.flatMap((effect) =>
-    ['execute', 'rollback', 'restore', 'stable'].includes(effect.kind) ? (effectWords(effect, manifest) ?? []) : [],
+    ['execute', 'rollback', 'restore', 'stable'].includes(effect.kind)
+      ? (effectWords(effect, manifest) ?? [])
+      : [],
   );
-  const actions = [...commitWords(event, wording), ...changes.slice(0, MAX_LISTED), ...timerWords(event, manifest), `sends ${sentWords(event, wording)}`];
+  const actions = [
+    ...commitWords(event, wording),
+    ...changes.slice(0, MAX_LISTED),
+    ...timerWords(event, manifest),
+    `sends ${sentWords(event, wording)}`,
+  ];
   return toSentence(`R${event.replica}${isLying ? ', a liar,' : ''} ${joinWithAnd(actions)}.`);
 }
 
@@ -129,7 +159,9 @@ function commitWords({ effects }: ReplicaEvent, { manifest, nameOf }: StepWordin
 function timerWords({ effects }: ReplicaEvent, { charts = [] }: Manifest): readonly string[] {
   const timers = charts.flatMap(({ moves }) => moves.filter(({ timer, from, to }) => timer && from !== to));
   return [...new Set(timers.map(({ on }) => on))]
-    .filter((name) => effects.findLast((effect) => 'timer' in effect && effect.timer === name)?.kind === 'arm')
+    .filter(
+      (name) => effects.findLast((effect) => 'timer' in effect && effect.timer === name)?.kind === 'arm',
+    )
     .map((name) => `starts its ${timerName(name)}`);
 }
 

@@ -15,7 +15,7 @@ const replica = view('Log and ledger', 'Inspector', () => import('../../../inspe
 
 /** A view loads when it is first shown. */
 export const VIEWS: Readonly<Record<SideView, PanelView>> = {
-  inside: { ...replica, title: 'Inside' },
+  inside: view('Inside', 'InsideReplica', () => import('../../../inspector/inside/inside.tsx')),
   events: view('Events', 'FeedPanel', () => import('../../../feed/feed.tsx')),
   network: view('Network', 'NetworkTab', () => import('../../../inspector/network/network-tab.tsx')),
   verdicts: view('Verdicts', 'VerdictsTab', () => import('../../../inspector/verdicts/verdicts-tab.tsx')),
