@@ -1,17 +1,22 @@
 /**
- * The lesson and challenge files of the third release still play, as a teacher's copies of them must. Their
+ * The lesson and challenge files of the releases still play, as a teacher's copies of them must. Their
  * right answers stay right, their menus keep their labels, and their hand-ins stay solved.
  */
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { readChallenge } from '../../src/course/challenges/model/challenge.ts';
 import { handInsInLinks } from '../../src/course/challenges/model/hand-in-link.ts';
 import { beginGame } from '../../src/course/challenges/service/begin.ts';
 import { judge } from '../../src/course/challenges/service/judge.ts';
 import { listOffers } from '../../src/course/challenges/service/offers.ts';
+import { parseStage } from '../../src/course/workshop/model/parse-stage.ts';
 import { challenges as builtIn } from '../support/challenges.ts';
+import { unload } from '../support/cli/custom-protocols.ts';
 import { playLessonText } from '../support/course.ts';
-import challenges from './released/challenges.json' with { type: 'json' };
-import lessons from './released/lessons.json' with { type: 'json' };
+import { challenges, lessons } from '../support/released.ts';
+import { judge as judgeCode, readStage } from '../support/workshop.ts';
+import stages from './released/edition-4/stages.json' with { type: 'json' };
+
+afterAll(unload);
 
 it.each(lessons)('the lesson $id plays, with the same right answers', async ({ text, right }) => {
   const steps = await playLessonText(text);
@@ -32,9 +37,18 @@ describe.each(challenges)('the challenge $id', ({ id, text, title, offers, handI
     }
   });
 
+  it('is still built in, so its submissions are graded without its file', () => {
+    expect(builtIn.map((challenge) => challenge.id)).toContain(id);
+  });
+
   it('is solved by its hand-in, as a file and as a link', async () => {
     expect(handInsInLinks(handInLink)).toMatchObject([{ ok: true, value: handIn }]);
     for (const challenge of versions)
       expect(await judge(handIn, challenge)).toMatchObject({ ok: true, value: { solved: true, score } });
   });
+});
+
+it.each(stages)('the solution of stage $id passes its released text and today’s', async ({ id, text }) => {
+  for (const version of new Set([text, readStage(id).text]))
+    expect((await judgeCode(version, parseStage(text).value.solution)).status).toBe('passed');
 });

@@ -1,6 +1,6 @@
 /**
- * What teachers and students hold from the third release still counts: links, stored progress and the data of
- * course sites. That release wrote the files in released/, so they are never rewritten. The slow test beside
+ * What teachers and students hold from the releases still counts: links, stored progress and the data of
+ * course sites. They wrote the files in released/, so they are never rewritten. The slow test beside
  * this one plays the lessons and challenges.
  */
 import { describe, expect, it } from 'vitest';
@@ -14,17 +14,14 @@ import { lessonProgress } from '../../src/course/path/ui/lesson-progress.ts';
 import { readItem } from '../../src/course/path/ui/linked.ts';
 import { computeResult, parseWork, stepsWithQuestions } from '../../src/course/sites/model/work.ts';
 import { newStorage } from '../support/app/storage.ts';
-import challenges from './released/challenges.json' with { type: 'json' };
-import courses from './released/courses.json' with { type: 'json' };
-import lessons from './released/lessons.json' with { type: 'json' };
-import progress from './released/progress.json' with { type: 'json' };
+import { challenges, courses, lessons, progresses } from '../support/released.ts';
 
 it.each([...lessons, ...challenges, ...courses])('$id opens from its link, with its id', (file) => {
-  expect(textInLink(file.link)).toEqual({ ok: true, value: forStudents(file.text) });
+  if (file.link) expect(textInLink(file.link)).toEqual({ ok: true, value: forStudents(file.text) });
   expect(customId(file.text)).toBe(file.ownId);
 });
 
-describe('stored progress', () => {
+describe.each(progresses)('stored progress %#', (progress) => {
   const exported = JSON.parse(progress.file);
 
   it('keeps every lesson finished, and every challenge solved with its game and score', () => {

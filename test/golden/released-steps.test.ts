@@ -23,7 +23,7 @@ import {
 } from '../../src/course/sites/model/work.ts';
 import { coursePage } from '../support/app/course.ts';
 import { newStorage } from '../support/app/storage.ts';
-import courses from './released/courses.json';
+import { lessons as allLessons, courses } from '../support/released.ts';
 import lessons from './released/lessons.json';
 import progress from './released/progress.json';
 
@@ -51,6 +51,16 @@ describe.each(builtIn)('$id', (old) => {
     }
   });
 });
+
+it.each(allLessons.filter(({ id }) => path.some((lesson) => lesson.id === id)))(
+  '$id keeps the ids of its steps',
+  (old) => {
+    const steps = (lesson) => lesson.steps.map(({ id, title }) => [id, title]);
+    expect(steps(path.find(({ id }) => id === old.id))).toEqual(
+      expect.arrayContaining(steps(parseOutline(old))),
+    );
+  },
+);
 
 const material = builtInMaterial(path, inOrder(courseFiles(ROOT, 'challenge')));
 

@@ -52,6 +52,7 @@ test('a quiz that finds too few questions says so', async () => {
 test.each([
   [drawRound, { protocol: 'nothing' }, protocols.map(({ id }) => id).join(', ')],
   [drawRound, { seed: -1 }, '-1'],
+  [drawRound, { version: 2 }, 'version 2'],
   [drawRound, { role: 'king' }, 'follower'],
   [drawQuiz, { seed: 0.5 }, '0.5'],
   [drawQuiz, { count: 0 }, `${MAX_QUESTIONS}`],

@@ -41,6 +41,7 @@ it.each([
   ['pbft/king', /leader.*"king"/],
   ['pbft?seed=-1', /"-1", at "seed"/],
   ['pbft?rules=a,,b', /at "rules"/],
+  ['pbft?version=2&seed=7', /version 1.*2.*at "version"/],
   ['pbft?sede=1', /"sede"/],
 ])('the address #/practice/%s is refused', (rest, problem) => {
   expect(practiceRoute.read(`#/practice/${rest}`).problem).toMatch(problem);

@@ -54,6 +54,8 @@ const current = object({
     seed: whole,
     /** Only for an assigned round: the digest of its situations. */
     rules: v.exactOptional(text(64)),
+    /** Only for an assigned round: the version of its generator. The default is 1. */
+    roundVersion: v.exactOptional(whole),
     turns: list(text(limits.titleCharacters), MAX_TURNS),
     hints: integer(0, MAX_TURNS),
   }),

@@ -5,7 +5,13 @@
 import { sha256Hex } from '../../../core/kernel/crypto/hash.ts';
 import type { HandIn } from '../../challenges/model/hand-in.ts';
 import { seedOfName } from '../../challenges/model/seed.ts';
-import type { PracticeProtocol, PracticeRound, RoundRequest, SeatRole } from './round.ts';
+import {
+  type PracticeProtocol,
+  type PracticeRound,
+  ROUND_VERSION,
+  type RoundRequest,
+  type SeatRole,
+} from './round.ts';
 
 export interface AssignedRound {
   /** "practice-pbft-leader" */
@@ -74,6 +80,17 @@ export function createRoundHandIn(
   const [seed, rules] = [seedOfName(name, title), roundDigest(round)];
   return {
     version: 2,
-    handIn: { name, challenge: id, title, seed, rules, turns, hints: 0, predictions: {}, verdict },
+    handIn: {
+      name,
+      challenge: id,
+      title,
+      seed,
+      rules,
+      roundVersion: ROUND_VERSION,
+      turns,
+      hints: 0,
+      predictions: {},
+      verdict,
+    },
   };
 }

@@ -5,12 +5,17 @@ import type { SessionFile } from '../../../core/scenario/types.ts';
 
 export const DECISIONS = 6;
 
+/** New addresses and submissions name this version. A change to the round of any seed needs a new one. */
+export const ROUND_VERSION = 1;
+
 export type SeatRole = 'follower' | 'leader';
 
 export interface RoundRequest {
   readonly protocol: string;
   /** A whole number from 0. */
   readonly seed: number;
+  /** The version of the generator. The default is 1, because the first rounds named none. */
+  readonly version?: number | undefined;
   /** Absent: the seed decides. */
   readonly role?: SeatRole;
   /** The ids of rules to bring back. The round is built around one of them. Unknown ids are ignored. */

@@ -13,9 +13,9 @@ export async function judgeRound(
   const fail = (because: string) => accept({ ...UNPLAYED, solved: false, because });
   if (file.version !== 2 || file.handIn.challenge !== assigned.id)
     return fail(`it is for ${show(file.handIn.challenge)}`);
-  const { name, seed, turns, rules } = file.handIn;
+  const { name, seed, turns, rules, roundVersion } = file.handIn;
   if (seed !== seedOfName(name, assigned.title)) return fail(`seed ${seed} is not the seed of this name`);
-  const drawn = await drawRound(requestFor(assigned, name));
+  const drawn = await drawRound({ ...requestFor(assigned, name), version: roundVersion });
   if (!drawn.ok) return drawn;
   const round = drawn.value;
   if (rules !== roundDigest(round))

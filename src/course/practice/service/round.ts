@@ -5,7 +5,13 @@
 import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
 import { createRng, type Rng } from '../../../explore/swarm/draw/rng.ts';
 import { limits } from '../model/limits.ts';
-import { DECISIONS, type PracticeRound, type RoundRequest, type SeatRole } from '../model/round.ts';
+import {
+  DECISIONS,
+  type PracticeRound,
+  ROUND_VERSION,
+  type RoundRequest,
+  type SeatRole,
+} from '../model/round.ts';
 import { listHappenings } from '../text/run.ts';
 import { createDecision, shuffle } from './decision.ts';
 import { describeRule, type LoadedPractice, loadPractice } from './protocols.ts';
@@ -15,6 +21,9 @@ import { drawRule, type PracticeRun, playDrawnRun, type SeatMoment } from './run
 const ASKED_COST = { often: -5, usual: 0, seldom: 12 } as const;
 
 export async function drawRound(request: RoundRequest): Promise<Checked<PracticeRound>> {
+  const { version = 1 } = request;
+  if (version !== ROUND_VERSION)
+    return refuse(`expected a round of version ${ROUND_VERSION}, found version ${show(version)}`);
   const loaded = await loadPractice(request);
   if (!loaded.ok) return loaded;
   if (![undefined, 'follower', 'leader'].includes(request.role))

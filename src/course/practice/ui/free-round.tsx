@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useEngine } from '../../../app/store/hooks/use-store.ts';
 import { NotOpen } from '../../frame/ui/frame.tsx';
-import type { RoundRequest, SeatRole } from '../model/round.ts';
+import { ROUND_VERSION, type RoundRequest, type SeatRole } from '../model/round.ts';
 import { missedRules, noteRule } from './progress.ts';
 import { Round } from './round.tsx';
 import { MAX_RULES, practiceRoute, ruleName } from './route.ts';
@@ -11,6 +11,7 @@ import { loadRound, useRound } from './use-round.ts';
 interface RoundAddress {
   readonly protocol: string;
   readonly role: SeatRole | undefined;
+  readonly version: number | undefined;
   readonly seed: number;
   readonly rules: string | undefined;
 }
@@ -19,7 +20,7 @@ interface RoundAddress {
 let last: { readonly hash: string; readonly answers: readonly number[] } | null = null;
 
 /** Puts a seed into the address, so that a reload or a link gives the same round. */
-export function NewRound({ protocol, role, rules }: Omit<RoundAddress, 'seed'>) {
+export function NewRound({ protocol, role, rules }: Omit<RoundAddress, 'version' | 'seed'>) {
   useEffect(
     () => location.replace(practiceRoute.hash(drawAddress(protocol, role, rules))),
     [protocol, role, rules],
@@ -57,10 +58,16 @@ export function FreeRound(address: RoundAddress) {
 function drawAddress(protocol: string, role: SeatRole | undefined, rules?: string): RoundAddress {
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
   const missed = missedRules(protocol).slice(0, MAX_RULES).map(ruleName).join(',');
-  return { protocol, role, seed: random % 1_000_000, rules: rules ?? (missed || undefined) };
+  return {
+    protocol,
+    role,
+    version: ROUND_VERSION,
+    seed: random % 1_000_000,
+    rules: rules ?? (missed || undefined),
+  };
 }
 
-function toRequest({ protocol, role, seed, rules }: RoundAddress): RoundRequest {
+function toRequest({ protocol, role, version, seed, rules }: RoundAddress): RoundRequest {
   const missed = rules?.split(',').map((name) => `${protocol}/${name}`);
-  return { protocol, seed, ...(role && { role }), ...(missed && { missed }) };
+  return { protocol, version, seed, ...(role && { role }), ...(missed && { missed }) };
 }

@@ -11,7 +11,7 @@ export function PracticeScreen() {
   const read = practiceRoute.read(hash);
   const refuse = (problem: string | null) => <NotOpen navPage="learn" what="round" problem={problem} />;
   if (!read?.ok) return refuse(read?.problem ?? null);
-  const { protocol, role, seed, rules, assigned } = read.value;
+  const { protocol, role, version, seed, rules, assigned } = read.value;
   if (assigned !== undefined) {
     const found = assignedRounds.find((round) => round.protocol === protocol && round.role === role);
     if (found === undefined) return refuse('expected a protocol and a role before "assigned", found no role');
@@ -20,5 +20,5 @@ export function PracticeScreen() {
   }
   if (protocol === undefined) return <Overview />;
   if (seed === undefined) return <NewRound {...{ protocol, role, rules }} />;
-  return <FreeRound key={hash} {...{ protocol, role, seed, rules }} />;
+  return <FreeRound key={hash} {...{ protocol, role, version, seed, rules }} />;
 }

@@ -1,6 +1,6 @@
 /**
- * A run that differs from the third release names a correction. That release wrote released/edition-3.json,
- * so the file is never rewritten. Other tests check that trace-hashes.json has the hashes of today.
+ * A run that differs from the third or the fourth release names a correction. Those releases wrote their
+ * hashes into released/. Other tests check that trace-hashes.json has the hashes of today.
  */
 import { expect, it } from 'vitest';
 import { findScenario } from '../../src/assembly/catalogue/catalogue.ts';
@@ -9,10 +9,18 @@ import { known } from '../../src/assembly/known.ts';
 import type { KnownProtocol, Scenario } from '../../src/core/scenario/types.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { drawScenario } from '../../src/explore/swarm/draw/draw.ts';
-import released from './released/edition-3.json' with { type: 'json' };
+import third from './released/edition-3.json' with { type: 'json' };
+import fourth from './released/edition-4/trace-hashes.json' with { type: 'json' };
 import pinned from './trace-hashes.json' with { type: 'json' };
 
 const today: Readonly<Record<string, string | undefined>> = pinned;
+
+const ofFourth = (isDrawn) =>
+  Object.fromEntries(Object.entries(fourth).filter(([name]) => name.includes(' seed ') === isDrawn));
+const releases = [
+  { edition: 3, ...third },
+  { edition: 4, runs: ofFourth(false), drawn: ofFourth(true) },
+];
 
 /** The runs that still exist, and have another hash today. */
 function changedAmong(runs: Readonly<Record<string, string>>): readonly string[] {
@@ -21,21 +29,21 @@ function changedAmong(runs: Readonly<Record<string, string>>): readonly string[]
   );
 }
 
-it('a scenario of the catalogue names a correction if, and only if, its trace has changed', () => {
+it.each(releases)('a scenario of edition $edition names a correction just if it has changed', (released) => {
   const named = Object.keys(released.runs).filter((id) => {
-    const old = findScenario(id, known, 3) as Scenario | null;
-    return old !== null && correctedSince(3, old, true).length > 0;
+    const old = findScenario(id, known, released.edition) as Scenario | null;
+    return old !== null && correctedSince(released.edition, old, true).length > 0;
   });
   expect(named).toEqual(changedAmong(released.runs));
 });
 
-it('a drawn run whose trace has changed names a correction', () => {
+it.each(releases)('a changed random run of edition $edition names a correction', (released) => {
   const unnamed = changedAmong(released.drawn).filter((name) => {
     const [protocol = '', number] = name.split(' seed ');
     const seed = Number(number);
     const rules = known.protocols[protocol] as KnownProtocol;
     const drawn = validateScenario(drawScenario(seed, { protocol, liars: seed % 2 === 1 }, rules), known);
-    return !drawn.ok || correctedSince(3, drawn.value).length === 0;
+    return !drawn.ok || correctedSince(released.edition, drawn.value).length === 0;
   });
   expect(unnamed).toEqual([]);
 });
