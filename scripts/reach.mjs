@@ -3,20 +3,27 @@
  * test imports nothing of the page, so a table of folders chooses those. Imports only Node's own modules.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { isAbsolute, posix, relative } from 'node:path';
 import { fromRoot, ROOT } from './run.mjs';
 
 /** What every test in Node depends on. */
 const SETUP = /^(vitest\.config\.ts|package-lock\.json|test\/support\/setup\/)/;
 
 /**
- * Folders of tests that read files as text or start them, and which files those are.
+ * Files that tests read as text or start, and how the paths of those tests begin.
  * @type {readonly (readonly [RegExp, string])[]}
  */
 const READERS = [
   [/./, 'test/architecture/'],
   [/^(scripts\/|biome\.json$|\.dependency-cruiser\.mjs$)/, 'test/scripts/'],
+  [/\.lesson\.txt$/, 'test/course/lessons.'],
+  [/\.lesson\.txt$/, 'test/course/terms.'],
+  [/\/lectures\/.*\.txt$/, 'test/course/lecture.'],
+  [/\.challenge\.txt$/, 'test/course/challenges.'],
+  [/\.course\.txt$/, 'test/course/'],
+  [/\.stage\.txt$/, 'test/course/workshop/'],
+  [/\.(lesson|challenge|stage)\.txt$/, 'test/golden/released'],
 ];
 
 /**
@@ -93,6 +100,22 @@ export function affectedSpecs(changed, specs) {
  */
 export function changedSince(commit) {
   return [...git('diff', '--merge-base', '--name-only', '--no-renames', commit), ...listUntrackedFiles()];
+}
+
+/**
+ * The tests in Node and in a browser whose paths contain this name. It also works outside a git repository.
+ * @param {string} name
+ * @returns {string[]}
+ */
+export function testsNamed(name) {
+  const part = posix.normalize((isAbsolute(name) ? relative(ROOT, name) : name).replaceAll('\\', '/'));
+  return ['src', 'test']
+    .flatMap((folder) =>
+      readdirSync(fromRoot(folder), { recursive: true, encoding: 'utf8' }).map(
+        (path) => `${folder}/${path.replaceAll('\\', '/')}`,
+      ),
+    )
+    .filter((path) => /\.(test|spec)\.tsx?$/.test(path) && path.includes(part));
 }
 
 /** The text of every file of code, by its path. */

@@ -12,7 +12,7 @@ import { ensureDependencies } from './ensure.mjs';
 import { findBrowser, NO_BROWSER } from './find-browser.mjs';
 import { ensureQueueServer } from './find-queue-server.mjs';
 import { readFlags, refuseFlags } from './flags.mjs';
-import { affectedSpecs, affectedTests, allCode, changedSince } from './reach.mjs';
+import { affectedSpecs, affectedTests, allCode, changedSince, testsNamed } from './reach.mjs';
 import { fromRoot, runQuietly, runTool } from './run.mjs';
 import { formatFailures, formatSlowest, playwrightCounts, vitestCounts } from './test-reports.mjs';
 
@@ -46,8 +46,9 @@ const SUITES = {
   full: { types: [], lint: [], rules: [], size: [], vitest: [], playwright: [] },
 };
 
-const HELP = `npm test, npm run test:slow, npm run test:full, or npm run test:changed -- [COMMIT]
+const HELP = `npm test -- [FILE…], npm run test:slow, npm run test:full, or npm run test:changed -- [COMMIT]
     npm test checks types, lint and import rules, and runs the quick tests in Node and in a browser.
+    With files, folders or parts of their paths, it runs only those tests, whether quick or slow.
     test:slow checks the rest: the size of the page, the files *.slow.test.ts, and the other browser tests.
     test:full checks both.
     test:changed checks only what a change reaches: the files that are not committed, or all since COMMIT.
@@ -58,12 +59,10 @@ const { values, positionals } = readFlags(HELP, {
   options: { changed: { type: 'boolean', default: false }, suite: { type: 'string', default: 'quick' } },
   allowPositionals: true,
 });
-if (positionals.length > (values.changed ? 1 : 0))
+if (values.changed && positionals.length > 1)
   refuseFlags(HELP, `Unexpected argument '${positionals.at(-1)}'`);
-const plan = values.changed
-  ? planFor(changes(positionals[0] ?? 'HEAD'))
-  : (SUITES[values.suite] ??
-    refuseFlags(HELP, `Expected quick, slow or full, found '${values.suite}' at --suite`));
+const isNamed = !values.changed && positionals.length > 0;
+const plan = choosePlan();
 
 let passed = 0;
 let failed = 0;
@@ -85,7 +84,12 @@ process.on('exit', () => {
 await ensureDependencies();
 const browser = plan.playwright && (await findBrowser({ install: true }));
 // The tests of the queue are slow ones.
-if (plan.vitest && plan !== SUITES.quick) await ensureQueueServer();
+if (
+  plan.vitest &&
+  plan !== SUITES.quick &&
+  (!isNamed || plan.vitest.some((path) => /queue|installed/.test(path)))
+)
+  await ensureQueueServer();
 
 await Promise.all([staticChecksAndBuild().then(browserTests), nodeTests()]);
 process.stdout.write(heldBack);
@@ -96,6 +100,37 @@ process.stdout.write(
   `\n${summary.join('\n') || 'Nothing has changed.'}\n\n${passed} passed, ${failed} failed\n`,
 );
 process.exit(failed === 0 ? 0 : 1);
+
+/** @returns {Plan} */
+function choosePlan() {
+  if (values.changed) return planFor(changes(positionals[0] ?? 'HEAD'));
+  if (isNamed) return planForNames(positionals);
+  return (
+    SUITES[values.suite] ??
+    refuseFlags(HELP, `Expected quick, slow or full, found '${values.suite}' at --suite`)
+  );
+}
+
+/**
+ * @param {readonly string[]} names
+ * @returns {Plan}
+ */
+function planForNames(names) {
+  const files = names.flatMap((name) => {
+    const found = testsNamed(name);
+    return found.length > 0 ? found : refuseFlags(HELP, `Expected the path of a test, found '${name}'`);
+  });
+  const specs = files.filter((path) => path.endsWith('.spec.ts'));
+  const inNode = files.filter((path) => !specs.includes(path));
+  return {
+    types: null,
+    lint: null,
+    rules: null,
+    size: null,
+    vitest: inNode.length > 0 ? inNode : null,
+    playwright: specs.length > 0 ? specs : null,
+  };
+}
 
 /** @param {string} commit */
 function changes(commit) {

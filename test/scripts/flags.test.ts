@@ -7,6 +7,7 @@ test.each([
   'start.mjs',
   'build.mjs',
   'test.mjs',
+  'watch.mjs',
   'tool.mjs lint',
   'ensure.mjs',
   'find-browser.mjs',
@@ -19,6 +20,11 @@ test.each([
   const { status, stdout, stderr } = call(program, '--no-such-flag');
   expect([status, stdout]).toEqual([2, '']);
   expect(stderr).toMatch(/^Unknown.*--no-such-flag.*\n$/);
+});
+
+test.each(['test.mjs', 'watch.mjs'])('%s refuses a name that fits no test', (program) => {
+  const { status, stderr } = call(program, 'no-such-file');
+  expect([status, stderr]).toEqual([2, expect.stringContaining('no-such-file')]);
 });
 
 test('npm start -- --help names every flag', () => {

@@ -1,6 +1,6 @@
 /** Which tests `npm run test:changed` runs for a changed file. */
 import { expect, it } from 'vitest';
-import { affectedSpecs, affectedTests } from '../../scripts/reach.mjs';
+import { affectedSpecs, affectedTests, testsNamed } from '../../scripts/reach.mjs';
 
 const RULES = 'test/architecture/rules.test.ts';
 const CODE = new Map([
@@ -20,6 +20,26 @@ it.each([
   [[], []],
 ])('chooses the tests in Node for %j', (changed, tests) => {
   expect(affectedTests(changed, CODE)).toEqual(tests);
+});
+
+it.each([
+  ['src/course/files/lessons/new.lesson.txt', 'test/course/lessons.test.ts'],
+  ['src/labs/one/course/new.lesson.txt', 'test/course/lessons.test.ts'],
+  ['src/course/files/lectures/new.lesson.txt', 'test/course/lecture.test.ts'],
+  ['src/course/files/challenges/new.challenge.txt', 'test/course/challenges.test.ts'],
+  ['src/course/files/challenges/new.challenge.txt', 'test/golden/released-course.slow.test.ts'],
+  ['src/course/files/workshop/9.stage.txt', 'test/course/workshop/stages.slow.test.ts'],
+])('a change to %s runs %s', (changed, test) => {
+  expect(affectedTests([changed], new Map(testsNamed(test).map((path) => [path, ''])))).toEqual([test]);
+});
+
+it.each([
+  [import.meta.filename, ['test/scripts/reach.test.ts']],
+  ['./test/scripts/reach.test.ts', ['test/scripts/reach.test.ts']],
+  ['e2e/course/home.', ['test/e2e/course/home.spec.ts']],
+  ['test/support/workshop.ts', []],
+])('finds the tests for the name %s', (name, tests) => {
+  expect(testsNamed(name)).toEqual(tests);
 });
 
 const SPECS = {
