@@ -45,7 +45,8 @@ export function placeNow(seen: Seen): LinkedView {
     selection,
     panels: [
       ...(view === null ? [] : [sideViewName(view)]),
-      ...(panels.timeline ? ['timeline', ...(swapped ? [DIAGRAM] : [])] : []),
+      ...(panels.timeline ? ['timeline'] : []),
+      ...(swapped ? [DIAGRAM] : []),
       ...(isLabOverlay(cover) ? [cover] : []),
     ],
     tab: view === null || view === SIDE_NAMES[sideViewName(view)] ? null : view,

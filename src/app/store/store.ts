@@ -63,8 +63,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
-      setSwapped: (swapped) =>
-        set({ swapped, panels: { ...get().panels, timeline: swapped || get().panels.timeline } }),
+      setSwapped: (swapped) => set({ swapped }),
       setTheme: (theme) => setPreference(store, { theme }),
       setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),

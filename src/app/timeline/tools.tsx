@@ -1,6 +1,6 @@
-/** The tools above the diagram: axis, filters, zoom, and the button that enlarges the diagram. */
+/** The tools above the diagram: axis, filters and zoom. */
 
-import { ArrowUpDown, Maximize2, Minus, Plus } from 'lucide-react';
+import { Minus, MoveHorizontal, Plus } from 'lucide-react';
 import { type RefObject, useId } from 'react';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { FilterParts } from '../parts/filter-parts.tsx';
@@ -56,10 +56,9 @@ export function Tools({ info, axis, setAxis, layer }: ToolsProps) {
         <IconButton
           label="Whole run"
           title="Whole run"
-          icon={Maximize2}
+          icon={MoveHorizontal}
           onClick={() => layer.current?.fit()}
         />
-        <SwapButton />
       </span>
     </div>
   );
@@ -81,20 +80,5 @@ function SlotFilter() {
         onChange={(typed) => void setFilter({ slot: String(typed ?? '') })}
       />
     </label>
-  );
-}
-
-function SwapButton() {
-  const swapped = useUi((state) => state.swapped);
-  const { setSwapped } = useActions();
-  const label = 'In the picture’s place';
-  return (
-    <IconButton
-      icon={ArrowUpDown}
-      label={label}
-      title={`${label} (d)`}
-      aria-pressed={swapped}
-      onClick={() => setSwapped(!swapped)}
-    />
   );
 }

@@ -17,6 +17,8 @@ export interface DiagramData {
   readonly marks: MarkStore;
   /** Stretches with other than idle traffic in flight. */
   readonly busy: BusyRanges;
+  /** The same without resends, the setting of timers, and the wait for a very slow message. */
+  readonly active: BusyRanges;
   /** Number of events covered. */
   length: number;
   /** Increases whenever data is added. */
@@ -24,11 +26,14 @@ export interface DiagramData {
 }
 
 export function emptyData(run: string): DiagramData {
+  const active = new BusyRanges();
+  active.add(0, 0);
   return {
     run,
     arrows: new ArrowStore(),
     marks: new MarkStore(),
     busy: new BusyRanges(),
+    active,
     length: 0,
     version: 0,
   };
@@ -41,18 +46,22 @@ export function useDiagramData(info: RunInfo): readonly [DiagramData, number] {
     info.length,
     useUi((state) => state.reach),
   );
-  const run = runKey(info);
+  const run = `${runKey(info)}|${info.generation}|${info.branches.find(({ current }) => current)?.id}`;
   const data = useRef(emptyData(run));
   const asking = useRef(false);
   const [version, setVersion] = useState(0);
   if (data.current.run !== run || reach < data.current.length) data.current = emptyData(run);
   useEffect(() => {
-    if (asking.current || (data.current.length >= reach && reach > 0)) return;
+    if (asking.current || data.current.length >= reach) return;
     const mine = data.current;
     asking.current = true;
     void extendDiagramData(mine, engine, info, reach)
       .then((grown) => {
         if (!grown && data.current === mine) data.current = emptyData(mine.run);
+      })
+      // The store reports an engine that has failed. The diagram asks again when the run has grown.
+      .catch(() => {
+        mine.length = reach;
       })
       .finally(() => {
         asking.current = false;
@@ -81,11 +90,11 @@ export async function extendDiagramData(
       if (part > 0) await yieldToPage();
       const next = data.arrows.count;
       if (!data.arrows.append(sliceArrows(rows, part, ROW_BATCH_SIZE))) return false;
-      joined = addBusy(data, next, isIdle, marks, joined);
+      joined = addBusy(data, next, isIdle, marks, joined, axisUnit(info));
     }
     if (rows.count < ROWS_ASKED) break;
   }
-  for (const mark of marks.slice(joined)) data.busy.add(mark.at, mark.at);
+  for (const mark of marks.slice(joined)) addMark(data, mark);
   data.length = length;
   data.version += 1;
   return true;
@@ -112,23 +121,38 @@ async function marksUpTo(engine: EngineApi, from: number, length: number): Promi
 
 /** Merges rows and marks in the order of time. Returns the number of marks merged so far. */
 function addBusy(
-  { arrows, busy }: DiagramData,
+  data: DiagramData,
   firstRow: number,
   isIdle: readonly boolean[],
-  marks: readonly { readonly at: number }[],
+  marks: readonly FetchedLaneMark[],
   joined: number,
+  unit: number,
 ): number {
-  const { sentAt, endAt, type, fate } = arrows.columns;
+  const { arrows, busy, active } = data;
+  const { sentAt, endAt, type, fate, resend } = arrows.columns;
   let next = joined;
   for (let row = firstRow; row < arrows.count; row += 1) {
     const end = endAt.at(row) as number;
     for (; next < marks.length; next += 1) {
-      const { at } = marks[next] as { readonly at: number };
-      if (at > end) break;
-      busy.add(at, at);
+      const mark = marks[next] as FetchedLaneMark;
+      if (mark.at > end) break;
+      addMark(data, mark);
     }
-    if (isIdle[type.at(row) as number] !== true && FATES[fate.at(row) as number] !== undefined)
-      busy.add(sentAt.at(row) as number, end);
+    if (isIdle[type.at(row) as number] === true || FATES[fate.at(row) as number] === undefined) continue;
+    const sent = sentAt.at(row) as number;
+    busy.add(sent, end);
+    if (resend.at(row) === 0) active.add(Math.max(sent, end - 2 * unit), end);
   }
   return next;
+}
+
+function addMark({ busy, active }: DiagramData, { at, kind }: FetchedLaneMark): void {
+  busy.add(at, at);
+  if (kind !== 'armed' && kind !== 'disarmed') active.add(at, at);
+}
+
+/** One unit of the time axis in microseconds. With a GST, the first screen reaches past it. */
+export function axisUnit({ gst, delayMs }: RunInfo): number {
+  const unitMs = gst ? Math.max(gst.deltaMs, gst.atMs / 12) : Number.POSITIVE_INFINITY;
+  return Math.max(1, Math.min(delayMs.max, unitMs) * 1000);
 }

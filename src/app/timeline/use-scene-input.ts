@@ -6,7 +6,7 @@ import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { usePage, useUi } from '../store/hooks/use-store.ts';
 import { usePalette } from '../store/hooks/use-theme.ts';
-import { parseSlot } from '../store/state/filter.ts';
+import { NO_FILTER, parseSlot } from '../store/state/filter.ts';
 import { shownUpTo } from '../store/state/teaching.ts';
 import type { Palette } from '../theme/tokens.ts';
 import { useMedia } from '../widgets/use-media.ts';
@@ -16,11 +16,17 @@ import { messageId } from './drawing/hit.ts';
 import type { ArrowStore } from './scene/arrow-store.ts';
 import { type AxisKind, type DiagramAxis, stepAxis, timeAxis } from './scene/axis.ts';
 import { computeEras } from './scene/eras.ts';
-import { computeGeometry, createLanes, figureGeometry, type Geometry } from './scene/lanes.ts';
+import {
+  computeGeometry,
+  createLanes,
+  figureGeometry,
+  type Geometry,
+  scrubberGeometry,
+} from './scene/lanes.ts';
 import { letterColumn, liveRows } from './scene/live-rows.ts';
 import { createArrowFilter, type RowRef, type Scene, withinSlot } from './scene/scene.ts';
 import { timeMap } from './scene/time-map.ts';
-import { type DiagramData, useDiagramData } from './use-diagram-data.ts';
+import { axisUnit, type DiagramData, useDiagramData } from './use-diagram-data.ts';
 
 interface SceneProps {
   readonly info: RunInfo;
@@ -28,6 +34,8 @@ interface SceneProps {
   readonly axis: AxisKind;
   readonly turned: boolean;
   readonly figure?: Scene['figure'];
+  /** The scrubber has one lane for all clients, ignores the filter, and shortens more of the waiting. */
+  readonly isScrubber?: boolean;
 }
 
 export function useSceneInput(
@@ -35,7 +43,7 @@ export function useSceneInput(
   size: Size | null,
   scrolled: number,
 ): RefObject<SceneInput | null> {
-  const { info, frame, turned, figure } = given;
+  const { info, frame, turned, figure, isScrubber } = given;
   const hasSlot = useUi(({ filter }) => parseSlot(filter) !== null);
   const pinned = useUi((state) => state.pinnedSlot);
   const selection = useUi((state) => state.selection);
@@ -44,8 +52,8 @@ export function useSceneInput(
   const palette = usePalette();
   const isForced = useMedia('(forced-colors: active)');
   const [data, version] = useDiagramData(info);
-  const lanes = useMemo(() => createLanes(info.clients, info.replicas), [info.clients, info.replicas]);
-  const arrowFilter = useArrowFilter(info, found);
+  const lanes = createLanes(info.clients, info.replicas, isScrubber);
+  const arrowFilter = useArrowFilter(given, found);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   const live = useMemo(
     () => liveRows(frame.inFlight, info.protocol.messages, data.arrows, frame.cursor, letterColumn(frame)),
@@ -96,11 +104,12 @@ function useRedraw(): void {
 }
 
 function geometryFor(
-  { figure, turned, axis }: SceneProps,
+  { figure, turned, axis, isScrubber }: SceneProps,
   { width, height }: Size,
   lanes: number,
   scrolled: number,
 ): Geometry {
+  if (isScrubber) return scrubberGeometry(width, height, lanes);
   if (figure !== undefined) return figureGeometry(width, height, lanes, turned);
   return computeGeometry(width, height, lanes, turned, axis === 'steps', scrolled);
 }
@@ -113,8 +122,9 @@ function whatIsKnown({ info, frame }: SceneProps): Pick<Scene, 'viewer' | 'lette
 
 const NONE: readonly number[] = [];
 
-function useArrowFilter({ protocol: { messages, idleTypes } }: SceneProps['info'], found: readonly number[]) {
-  const filter = useUi((state) => state.filter);
+function useArrowFilter({ info, isScrubber }: SceneProps, found: readonly number[]) {
+  const { messages, idleTypes } = info.protocol;
+  const filter = useUi((state) => (isScrubber ? NO_FILTER : state.filter));
   return useMemo(
     () => createArrowFilter(filter, messages, idleTypes, found),
     [filter, messages, idleTypes, found],
@@ -123,21 +133,19 @@ function useArrowFilter({ protocol: { messages, idleTypes } }: SceneProps['info'
 
 /** A time axis has its final length from the start of an animation, so that its scale stays. */
 function useAxis(
-  { axis, info, frame }: SceneProps,
+  { axis, info, frame, isScrubber }: SceneProps,
   data: DiagramData,
   version: number,
   live: ArrowStore,
 ): DiagramAxis {
-  // With a GST, the first screen reaches past it.
-  const unitMs = info.gst ? Math.max(info.gst.deltaMs, info.gst.atMs / 12) : Number.POSITIVE_INFINITY;
-  const delay = Math.max(1, Math.min(info.delayMs.max, unitMs) * 1000);
+  const delay = axisUnit(info);
   const last = Math.max(frame.at, info.endedAt, data.arrows.lastEnd());
   const flying = axis === 'steps' ? live : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.
   return useMemo(
     () =>
       flying === null
-        ? timeAxis(timeMap(data.busy, delay, last), delay, last)
+        ? timeAxis(timeMap(isScrubber ? data.active : data.busy, delay, last), delay, last)
         : stepAxis(data.arrows, lastStep(flying)),
     [data, version, flying, delay, last],
   );

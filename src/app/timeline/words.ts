@@ -28,19 +28,23 @@ export function diagramWords({ lanes, events, level, axis, filter }: DrawnCounts
   const size = `${formatCount(lanes, 'lane')}, ${formatCount(events, 'event')}`;
   return (
     `Space-time diagram ${by}: ${size}, ${LEVELS[level]}${only}. ` +
-    `Arrow keys walk the messages, Enter goes there. In words: the Story panel.`
+    `Arrow keys walk the messages, Enter goes there. In words: the Events tab.`
   );
 }
 
 /** A screen reader hears this many phases of a figure, the latest ones. */
 const MAX_PHASES = 12;
 
-export function figureWords(phases: readonly PhaseLabel[]): string {
+export function phaseWords(phases: readonly PhaseLabel[]): string {
   const named = phases
     .slice(-MAX_PHASES)
-    .map(({ name, messages }) => `${name}, ${formatCount(messages, 'message')}`);
+    .map(({ name, messages }) => (messages === 0 ? name : `${name}, ${formatCount(messages, 'message')}`));
   const shown = named.length === 0 ? 'No message yet' : `Its phases: ${named.join('; ')}`;
-  return `Space-time diagram. ${shown}. Arrow keys walk the messages, and Enter opens one.`;
+  return `Space-time diagram. ${shown}.`;
+}
+
+export function figureWords(phases: readonly PhaseLabel[]): string {
+  return `${phaseWords(phases)} Arrow keys walk the messages, and Enter opens one.`;
 }
 
 /** A note such as "simplified: a broadcast is a fan"; null if every message is drawn. */

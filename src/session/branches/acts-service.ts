@@ -11,6 +11,7 @@ import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { Note, ScenarioCommand } from '../../core/scenario/types.ts';
+import { actionKind } from '../frames/action-kind.ts';
 import { limits } from '../limits.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
@@ -78,7 +79,11 @@ async function intervene(
   const visit = {
     session: run.session,
     cursor,
-    act: { first: describeIntervention(next, kept.length, cursor), parts: acts.length - kept.length },
+    act: {
+      first: describeIntervention(next, kept.length, cursor),
+      parts: acts.length - kept.length,
+      kind: actionKind(intervention),
+    },
   };
   if (isPart) branches.join(next, visit);
   else branches.act(next, visit, losesFuture);

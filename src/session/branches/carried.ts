@@ -6,6 +6,7 @@
 
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import { type ScenarioCommand, toMicroseconds } from '../../core/scenario/types.ts';
+import { actionKind } from '../frames/action-kind.ts';
 import { limits } from '../limits.ts';
 import type { Visit } from '../open/branches.ts';
 import type { ActSummary } from '../open/text/acts.ts';
@@ -44,7 +45,12 @@ function doneBetween(run: PageRun, from: number, to: number): ActSummary {
   const [first = '', second] = parts.map((command, part) =>
     describeIntervention(run, from + part, commandCursor(run, command)),
   );
-  return { first, ...(second !== undefined && { second }), parts: to - from };
+  return {
+    first,
+    ...(second !== undefined && { second }),
+    parts: to - from,
+    kind: parts[0] && actionKind(parts[0]),
+  };
 }
 
 /** The first cursor at which this run and one with other acts differ, as far as this run is simulated. */

@@ -18,6 +18,7 @@ export function emptyColumns(): ArrowColumns {
     value: new NumberColumn(Uint8Array),
     letter: new NumberColumn(Uint32Array),
     fate: new NumberColumn(Uint8Array),
+    resend: new NumberColumn(Uint8Array),
     cursor: new NumberColumn(Uint32Array),
     number: new NumberColumn(Uint32Array),
   };

@@ -33,6 +33,8 @@ export interface Arrows {
   /** The letter of that value: 1 for A, 2 for B, …; 0 for none. */
   readonly letter: Uint32Array<ArrayBuffer>;
   readonly fate: Uint8Array<ArrayBuffer>;
+  /** 1 if the sender repeats an earlier message. */
+  readonly resend: Uint8Array<ArrayBuffer>;
   /** The cursor just after the event that ended the message. */
   readonly cursor: Uint32Array<ArrayBuffer>;
   /** The number on its link. With sender and receiver, it forms the message's id. */
@@ -74,6 +76,7 @@ export class ArrowLog {
   private ranks = new NumberColumn(Uint8Array);
   private letters = new NumberColumn(Uint32Array);
   private fates = new NumberColumn(Uint8Array);
+  private resends = new NumberColumn(Uint8Array);
   private numbers = new NumberColumn(Uint32Array);
 
   constructor(types: ReadonlyMap<string, number>) {
@@ -101,6 +104,7 @@ export class ArrowLog {
     this.ranks.push(rank < 0 ? noValue : rank);
     this.letters.push(letter);
     this.fates.push(arrowFates.indexOf(fate));
+    this.resends.push(Number(envelope.resend));
     this.numbers.push(envelope.number);
   }
 
@@ -125,6 +129,7 @@ export class ArrowLog {
       value: this.ranks.since(from, to),
       letter: this.letters.since(from, to),
       fate,
+      resend: this.resends.since(from, to),
       cursor,
       number: this.numbers.since(from, to),
     };
@@ -170,6 +175,7 @@ export class ArrowLog {
     copy.ranks = this.ranks.upTo(count);
     copy.letters = this.letters.upTo(count);
     copy.fates = this.fates.upTo(count);
+    copy.resends = this.resends.upTo(count);
     copy.numbers = this.numbers.upTo(count);
     return copy;
   }

@@ -59,6 +59,7 @@ export function localInfo(info: RunInfo, viewer: ReplicaId, { session }: PageRun
     })),
     marks: [],
     undoes: info.canUndo ? unknownHere.undone : null,
+    undoKind: undefined,
     redoes: info.canRedo ? unknownHere.redone : null,
     branches: info.branches.map((branch) => ({ ...branch, differs: unknownHere.branch })),
   };

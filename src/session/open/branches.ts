@@ -166,6 +166,6 @@ export class Branches {
   }
 }
 
-function withPart({ first, second, parts }: ActSummary, part: ActSummary): ActSummary {
-  return { first, second: second ?? part.first, parts: parts + part.parts };
+function withPart({ first, second, parts, kind }: ActSummary, part: ActSummary): ActSummary {
+  return { first, second: second ?? part.first, parts: parts + part.parts, kind };
 }

@@ -85,6 +85,7 @@ function summariseHistory(branches: Branches) {
     canUndo: past.length > 0,
     canRedo: future.length > 0,
     undoes: findAct(past),
+    undoKind: past.at(-1)?.act.kind,
     redoes: findAct(future),
     branches: branches.all.map((branch) => describeBranch(branch, branches.current)),
     savedBranches: savedBranches(branches),

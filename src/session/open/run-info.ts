@@ -10,6 +10,7 @@ import type { ProblemName } from '../../core/kernel/spec.ts';
 import type { Neighbours, Topology } from '../../core/kernel/topology.ts';
 import type { NotPromised } from '../../core/kernel/verdicts/property.ts';
 import type { Note, Region, ReplicaBug, ReplicaOperator, SavedBranch } from '../../core/scenario/types.ts';
+import type { ActionKind } from '../frames/action-kind.ts';
 import type { Ended } from '../frames/stop.ts';
 import type { InputTask } from '../frames/task.ts';
 import type { Unplayed } from '../frames/unplayed.ts';
@@ -136,6 +137,8 @@ export interface RunInfo {
   /** The act that undo takes back and the act that redo repeats, in words; null for none. */
   readonly undoes: string | null;
   readonly redoes: string | null;
+  /** The kind of action that undo takes back. Absent if it was no command, and in a local view. */
+  readonly undoKind?: ActionKind | undefined;
   readonly marks: readonly TimelineMark[];
   readonly firstView: FirstView;
   /** Only in lock-step. */

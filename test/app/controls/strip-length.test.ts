@@ -1,6 +1,6 @@
 /** The strip of time: going forward, its mark never goes back, until the strip has to be drawn anew. */
 import { describe, expect, it } from 'vitest';
-import { stripEnd } from '../../../src/app/controls/transport/scrubber.tsx';
+import { stripEnd } from '../../../src/app/controls/transport/playhead-slider.tsx';
 
 const at = (known: number) => stripEnd({ start: 5, known, ended: false });
 

@@ -14,6 +14,7 @@ const rows: Arrows = {
   count: 4,
   sentAt: Float64Array.of(0, 0, 0, 5_000),
   endAt: Float64Array.of(10_000, 12_000, 20_000, 25_000),
+  resend: new Uint8Array(4),
   sentStep: Uint32Array.of(0, 0, 0, 1),
   endStep: Uint32Array.of(1, 1, 1, 2),
   sender: Uint16Array.of(1, 1, 1, 0),

@@ -1,7 +1,9 @@
-/** The rarer controls of the transport: a step back, redo, moves to a goal, the speed, and the slot. */
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+/** The rarer controls of the transport: the start, a step back, redo, goals, the speed, and the slot. */
+import { ChevronLeft, ChevronRight, Ellipsis, SkipBack } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { focusSlot, lastSlot } from '../../../session/frames/focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import { groupDigits } from '../../format/names.ts';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { goalId, goalWords, listGoals, type UntilGoal } from '../../store/state/goals.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
@@ -14,9 +16,17 @@ const SPEEDS: readonly number[] = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16, 
 
 export function MoreMoves() {
   return (
-    <DropDown button={{ label: 'More moves', face: 'More' }} look="quiet" label="More moves">
+    <DropDown
+      button={{ label: 'More moves', face: <Ellipsis size={16} /> }}
+      look="icon transport-rare"
+      align="start"
+      label="More moves"
+    >
       <div className="transport-more">
         <div className="transport-group">
+          <MoveButton move={{ kind: 'start' }} title="Go to the start of the run">
+            <SkipBack size={16} /> To the start
+          </MoveButton>
           <MoveButton move={{ kind: 'step', back: true }} title="One event back (←)">
             <ChevronLeft size={16} /> Back one step
           </MoveButton>
@@ -25,8 +35,19 @@ export function MoreMoves() {
         <Until />
         <SpeedControl />
         <SlotChoice />
+        <EventCount />
       </div>
     </DropDown>
+  );
+}
+
+function EventCount(): ReactNode {
+  const cursor = useCursor();
+  const length = useUi((state) => state.info?.length ?? 0);
+  return (
+    <p className="hint">
+      The playhead is at event {groupDigits(cursor)} of {groupDigits(Math.max(cursor, length))}.
+    </p>
   );
 }
 

@@ -44,17 +44,18 @@ const WAYS = {
 export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
   const actions = useActions();
   const act = useUi((state) => state.info?.[`${of}es`] ?? null);
+  const kind = useUi((state) => (of === 'undo' ? state.info?.undoKind : undefined));
   const { word, keys, Icon } = WAYS[of];
   const name = act === null ? `Nothing to ${of}` : `${word}: ${act}`;
   return (
     <Button
-      look="transport-undo"
+      look={of === 'undo' ? 'quiet transport-undo' : ''}
       aria-label={name}
       title={`${name} (${keys})`}
       aria-disabled={act === null}
       onClick={() => act !== null && void actions[of]()}
     >
-      <Icon size={16} /> {word}
+      <Icon size={14} /> <span>{kind === undefined ? word : `${word} the ${kind}`}</span>
     </Button>
   );
 }

@@ -1,51 +1,77 @@
-/** The transport: one row with Deliver, the other common moves, and the scrubber. The rest is under More. */
-import { ChevronLeft, ChevronsRight, ChevronUp, Pause, Play, SkipBack, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+/**
+ * The card at the bottom of the sandbox: the common moves, and the space-time diagram as the scrubber. Where
+ * room is short, and while the diagram is enlarged, the card folds to a strip.
+ */
+import {
+  ChevronDown,
+  ChevronsLeft,
+  ChevronsRight,
+  ChevronUp,
+  Maximize2,
+  Minimize2,
+  Pause,
+  Play,
+  X,
+} from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { sentenceCase } from '../../../core/text/names.ts';
 import { groupDigits, inMs, inTenths } from '../../format/names.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useCursor, usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
-import { Button } from '../../widgets/button.tsx';
+import { currentEra } from '../../timeline/scene/eras.ts';
+import { Button, IconButton } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
+import { useMedia } from '../../widgets/use-media.ts';
 import { MoveButton, UndoButton } from './move-button.tsx';
-import { Scrubber } from './scrubber.tsx';
+import { PlayheadSlider } from './playhead-slider.tsx';
 import './transport.css';
 
 /** Nobody reads digits that change more often, and each change makes the browser lay out the page. */
 const WRITE_MS = 100;
 
 const MoreMoves = lazyPart(() => import('./more-moves.tsx'), 'MoreMoves');
+const Scrubber = lazyPart(() => import('../../timeline/scrubber/scrubber.tsx'), 'Scrubber');
 
 export function Transport() {
-  const looking = useUi((state) => state.progress !== null);
   const hasActed = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
+  const isSmall = useMedia('(max-height: 719px), (max-width: 760px)');
+  const isFolded = useUi(({ swapped, panels }) => swapped || (isSmall && !panels.timeline));
   return (
-    <section className="transport flex-row" aria-label="Transport">
-      <NoticeFor control="transport" />
-      <NoticeFor control="branches" />
-      <NoticeFor control="act" />
-      <div className="transport-moves">
-        <MoveButton move={{ kind: 'start' }} look="large icon" title="To the start">
-          <SkipBack size={16} />
-          <span className="visually-hidden">To the start</span>
-        </MoveButton>
-        <MoveButton move={{ kind: 'round', back: true }} look="large" title="Back one delivery (Shift ←)">
-          <ChevronLeft size={16} /> Back
-        </MoveButton>
-        <MoveButton move={{ kind: 'round' }} look="large primary" title="All that is on its way (Shift →)">
-          Deliver <ChevronsRight size={16} />
-        </MoveButton>
-        <MoveButton move={{ kind: 'step' }} look="large" title="One event (→)">
-          Step
-        </MoveButton>
-        <PlayButton />
-      </div>
-      <div className="transport-way">
-        {looking ? <LongMove /> : <Scrubber />}
-        <TimeReadout />
-        {hasActed && <UndoButton of="undo" />}
+    <section className={`transport surface${isFolded ? ' is-folded' : ''}`} aria-label="Transport">
+      <div className="transport-controls">
+        <div className="transport-moves">
+          <MoveButton
+            move={{ kind: 'round' }}
+            look="primary"
+            title="Deliver the messages in flight (Shift →)"
+          >
+            Deliver <ChevronsRight size={16} />
+          </MoveButton>
+          <MoveButton move={{ kind: 'round', back: true }} title="Back one delivery (Shift ←)">
+            <ChevronsLeft size={14} /> Back
+          </MoveButton>
+          <MoveButton move={{ kind: 'step' }} title="One event (→)">
+            Step
+          </MoveButton>
+          <PlayButton />
+        </div>
         <MoreMoves />
-        <TimelineButton />
+        <div className="transport-status flex-row small-text">
+          <TimeReadout />
+          {hasActed && <UndoButton of="undo" />}
+        </div>
       </div>
+      <div className="transport-main">
+        <NoticeFor control="transport" />
+        <NoticeFor control="branches" />
+        <NoticeFor control="act" />
+        <LongMove />
+        <div className="transport-diagram">
+          <Scrubber />
+          <PlayheadSlider />
+        </div>
+      </div>
+      <SizeButtons canFold={isSmall} />
     </section>
   );
 }
@@ -55,30 +81,48 @@ function PlayButton() {
   const { play, pause } = useActions();
   const [Icon, word] = playing ? [Pause, 'Pause'] : [Play, 'Play'];
   return (
-    <Button look="large transport-play" title={`${word} (Space)`} onClick={playing ? pause : play}>
-      <Icon size={16} /> {word}
+    <Button look="transport-play" title={`${word} (Space)`} onClick={playing ? pause : play}>
+      <Icon size={14} /> {word}
     </Button>
   );
 }
 
-function TimelineButton() {
-  const open = useUi((state) => state.panels.timeline);
-  const { setPanel } = useActions();
+function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
+  const isOpen = useUi((state) => state.panels.timeline);
+  const isLarge = useUi((state) => state.swapped);
+  const { setPanel, setSwapped } = useActions();
+  const fold = isOpen ? 'Fold the diagram' : 'Unfold the diagram';
+  const enlarge = isLarge ? 'Shrink the diagram' : 'Enlarge the diagram';
   return (
-    <Button look="quiet transport-timeline" aria-expanded={open} onClick={() => setPanel('timeline', !open)}>
-      Timeline <ChevronUp size={16} />
-    </Button>
+    <div className="transport-sizes">
+      {canFold && !isLarge && (
+        <IconButton
+          look="quiet transport-fold"
+          icon={isOpen ? ChevronDown : ChevronUp}
+          label={fold}
+          title={fold}
+          onClick={() => setPanel('timeline', !isOpen)}
+        />
+      )}
+      <IconButton
+        look="quiet"
+        icon={isLarge ? Minimize2 : Maximize2}
+        label={enlarge}
+        title={`${enlarge} (d)`}
+        onClick={() => setSwapped(!isLarge)}
+      />
+    </div>
   );
 }
 
-/** Replaces the scrubber during a long move: shows how far the search has got and a button to stop it. */
+/** During a long move, shows how far the search has got and a button to stop it. */
 function LongMove() {
   const progress = useUi((state) => state.progress);
   const { stopSearch } = useActions();
   if (progress === null) return null;
   const { words, events, at } = progress;
   return (
-    <div className="scrubber long-move">
+    <div className="long-move">
       <progress className="long-move-bar" aria-label={words} />
       <p>
         {words}: {groupDigits(events)} events, {inMs(at)}
@@ -91,18 +135,18 @@ function LongMove() {
 }
 
 /**
- * Simulated time and number of events. The time is written directly into its element, so that no component
+ * The view and the simulated time. The time is written directly into its element, so that no component
  * renders while marks fly.
  */
 function TimeReadout() {
   const { clock } = usePage();
   const cursor = useCursor();
-  const length = useUi((state) => state.info?.length ?? 0);
+  const era = useUi(({ info, frame }) => (info && frame ? currentEra(info, frame) : ''));
   const time = useRef<HTMLSpanElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another event shows its time at once.
   useEffect(() => {
     const write = () => {
-      if (time.current !== null) time.current.textContent = inTenths(clock.time());
+      if (time.current !== null) time.current.textContent = inTenths(clock.time()).replace('.0 ', ' ');
     };
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = clock.subscribe(() => {
@@ -118,13 +162,9 @@ function TimeReadout() {
     };
   }, [clock, cursor]);
   return (
-    <p className="transport-time flex-column" title="Simulated time: it passes only while the run plays">
-      <span>
-        t = <span ref={time} />
-      </span>
-      <span>
-        event {groupDigits(cursor)} / {groupDigits(Math.max(cursor, length))}
-      </span>
+    <p className="transport-time" title="Simulated time: it passes only while the run plays">
+      {era !== '' && `${sentenceCase(era)} · `}
+      <span ref={time} />
     </p>
   );
 }

@@ -140,6 +140,13 @@ export class SvgPen {
     this.put('path', { d: `${this.path}`, fill: 'none', ...this.strokeAttrs() });
   }
 
+  /** Strokes SVG path data, for which a canvas takes a `Path2D`. */
+  strokePathData(d: string): void {
+    const transform = `matrix(${this.matrix.map(svgNumber).join(' ')})`;
+    const attributes = { ...this.strokeAttrs(), 'stroke-width': this.lineWidth };
+    this.parts.push(element('path', { d, transform, fill: 'none', ...attributes }));
+  }
+
   fillRect(x: number, y: number, width: number, height: number): void {
     this.put('path', { d: this.box(x, y, width, height), ...this.fillAttrs() });
   }

@@ -30,7 +30,7 @@ export function createSessionActions(dependencies: Dependencies, store: UiStore)
 
 function moveActions({ engine }: Dependencies, store: UiStore, controller: PlaybackController): MoveActions {
   const { setState: set, getState: get } = store;
-  let scrubGoal: number | null = null;
+  let scrubGoal: PlayheadMove | null = null;
   return {
     move: (goal) => controller.move(fromStart(goal, get().info?.start)),
     untilGoal: async (back) => {
@@ -48,16 +48,21 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
         () => engine.move(selectCursor(get()), { kind: 'event', target }),
         (moved) => ({ ...at(moved), displayTime }),
       ),
-    scrubTo: (cursor) => {
+    scrubTo: (target, kind = 'event') => {
       const waiting = scrubGoal !== null;
-      scrubGoal = cursor;
+      let goal: PlayheadMove = { kind, target };
+      scrubGoal = goal;
       if (waiting) return;
       const question = () => {
-        const target = scrubGoal ?? cursor;
+        goal = scrubGoal ?? goal;
         scrubGoal = null;
-        return engine.move(selectCursor(get()), { kind: 'event', target });
+        return engine.move(selectCursor(get()), goal);
       };
-      void controller.jump('transport', question, at);
+      // Between two events, the messages are shown part of the way along their links.
+      void controller.jump('transport', question, (moved) => ({
+        ...at(moved),
+        ...(goal.kind === 'time' && moved.stopped === null && { displayTime: goal.target ?? 0 }),
+      }));
     },
     play: () => controller.play(),
     pause: () => controller.pause(),

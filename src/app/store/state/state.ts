@@ -119,7 +119,7 @@ export interface MoveActions {
   move(move: PlayheadMove): Promise<boolean>;
   /** Shows a cursor at once. The clock gets a time from its event to the next one. */
   jumpTo(cursor: number, time: TimeUs): Promise<boolean>;
-  scrubTo(cursor: number): void;
+  scrubTo(target: number, kind?: 'event' | 'time'): void;
   play(): void;
   pause(): void;
   setSpeed(speed: number): void;

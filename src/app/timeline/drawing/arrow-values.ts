@@ -7,7 +7,7 @@ import { valueColour } from '../../format/value-colours.ts';
 import { VALUE_COLOURS } from '../../theme/tokens.ts';
 import type { ArrowStore } from '../scene/arrow-store.ts';
 import { isUnsure, type Scene } from '../scene/scene.ts';
-import type { Ink } from './ink.ts';
+import { BOLD_FONT, type Ink } from './ink.ts';
 
 const NO_RANK = 255;
 
@@ -62,14 +62,14 @@ export function drawLetters(
   batch: readonly ArrowLabel[],
   taken: Set<number>,
 ): void {
-  ink.pen.font = '600 12px system-ui, sans-serif';
+  ink.pen.font = BOLD_FONT;
   for (const { a1, c1, letter } of batch) {
     if (a1 - LETTER.before + LETTER.wide > geometry.along) continue;
     const [column, row] = [Math.round(a1 / 11), Math.round(c1 / 12)];
     if (letter === '' || taken.has(column * 4_096 + row) || taken.has((column - 1) * 4_096 + row)) continue;
     taken.add(column * 4_096 + row);
     ink.pen.lineWidth = 3;
-    ink.pen.strokeStyle = palette.paper;
+    ink.pen.strokeStyle = palette.surface;
     ink.pen.fillStyle = palette.ink;
     ink.haloed(letter, a1 - LETTER.before, c1 - 3);
   }

@@ -136,7 +136,7 @@ function drawMeasure(ink: Ink, { geometry, palette, view, playhead }: Scene, { m
   if (geometry.turned) return;
   ink.pen.font = FONT;
   ink.pen.fillStyle = palette.muted;
-  ink.pen.strokeStyle = palette.paper;
+  ink.pen.strokeStyle = palette.surface;
   ink.pen.lineWidth = 4;
   const words = `highest column: ${formatCount(max, 'message')}`;
   const wide = measureWidth(ink.pen, words) + 8;

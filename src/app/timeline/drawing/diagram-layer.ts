@@ -6,7 +6,7 @@
 import type { Clock } from '../../store/state/clock.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
 import { type PrintScene, registerPrintable } from '../../widgets/canvas/printable.ts';
-import { laneMiddle } from '../scene/lanes.ts';
+import { isNamed, laneMiddle } from '../scene/lanes.ts';
 import { findVisible, type RowRef, type Scene, type VisibleRows } from '../scene/scene.ts';
 import {
   figureView,
@@ -214,13 +214,13 @@ function clip(ink: Ink, { geometry }: Scene): void {
 function drawPlayhead(ink: Ink, { view, playhead, geometry, palette, figure }: Scene): void {
   const at = view.applyX(playhead);
   if (at > geometry.along) return;
-  ink.pen.strokeStyle = figure ? palette.line : palette.proposal;
+  ink.pen.strokeStyle = figure ? palette.line : palette.ink;
   ink.pen.lineWidth = figure ? 1 : 2;
-  ink.stroke(at, geometry.turned || figure ? geometry.top : 0, at, geometry.across);
+  ink.stroke(at, geometry.top, at, geometry.across);
 }
 
 function drawBrush(ink: Ink, { geometry, palette }: Scene, [from, to]: readonly [number, number]): void {
-  ink.pen.strokeStyle = palette.proposal;
+  ink.pen.strokeStyle = palette.ink;
   ink.pen.lineWidth = 1;
   ink.pen.setLineDash([2, 2]);
   ink.stroke(from, 0, from, geometry.across);
@@ -238,7 +238,7 @@ function foundRows({ found, arrows, cursor }: SceneInput, { rows, level }: Visib
 
 function ringEnd(ink: Ink, scene: Scene, row: number): void {
   const { a1, c1 } = arrowSpan(scene, scene.arrows, row);
-  ink.pen.strokeStyle = scene.palette.proposal;
+  ink.pen.strokeStyle = scene.palette.ink;
   ink.pen.lineWidth = 2;
   ink.pen.beginPath();
   ink.dot(a1, c1, 8);
@@ -274,7 +274,7 @@ function drawHidden(
 
 function drawNames(ink: Ink, { lanes, geometry, palette }: Scene): void {
   const { pen } = ink;
-  const { head, across, along, turned, pitch } = geometry;
+  const { head, across, turned } = geometry;
   pen.font = FONT;
   pen.fillStyle = palette.ink;
   pen.save();
@@ -282,9 +282,8 @@ function drawNames(ink: Ink, { lanes, geometry, palette }: Scene): void {
   if (turned) pen.rect(geometry.top, 0, across, head);
   else pen.rect(0, geometry.top - 4, head, across);
   pen.clip();
-  const every = Math.ceil(13 / pitch);
   for (const [index, { label }] of lanes.all.entries()) {
-    if (index % every !== 0) continue;
+    if (!isNamed(geometry, index)) continue;
     const middle = laneMiddle(geometry, index);
     // A name cut in half at the edge could be read as another one.
     if (!turned && middle + 4 > across - geometry.foot) continue;
@@ -293,8 +292,4 @@ function drawNames(ink: Ink, { lanes, geometry, palette }: Scene): void {
   }
   pen.restore();
   drawHidden(ink, lanes, geometry, palette);
-  pen.strokeStyle = palette.hair;
-  pen.lineWidth = 1;
-  if (turned) ink.stroke(head - 0.5, 0, head - 0.5, across);
-  else if (along > 0) ink.stroke(head - 0.5, 0, head - 0.5, across);
 }

@@ -103,7 +103,8 @@ class ArrowStyles {
     const { type, slot, letter: number } = store.columns;
     const share = flightProgress(scene, store, row);
     const ofSlot = slot.at(row) as number;
-    const isOther = scene.focus !== 0 && ofSlot !== 0 && ofSlot !== scene.focus;
+    const isResend = store.columns.resend.at(row) === 1 && scene.figure === undefined;
+    const isOther = isResend || (scene.focus !== 0 && ofSlot !== 0 && ofSlot !== scene.focus);
     const named = focusOfArrow(scene, type.at(row) as number, number.at(row) as number);
     const look = isOther || named === 'out' ? 2 : named || (ofSlot === scene.focus && ofSlot !== 0) ? 1 : 0;
     const kind = (type.at(row) as number) * 4 + FOCUS_STATES.indexOf(named);
@@ -132,7 +133,7 @@ class ArrowStyles {
     const colour = palette[phase === 2 && named !== 'in' ? 'line' : (COLOURS[(key >> 4) & 7] ?? 'neutral')];
     pen.strokeStyle = colour;
     pen.globalAlpha = named === 'out' ? PALE : 1;
-    pen.lineWidth = named === 'pointed' ? 3.5 : phase === 2 || look === 2 ? 1 : look === 1 ? 2 : 1.25;
+    pen.lineWidth = named === 'pointed' ? 3.5 : phase === 2 || look === 2 ? 1 : look === 1 ? 1.75 : 1.25;
     const dash = style?.hue === 'change' ? [6, 3] : style?.shape.startsWith('tag') === true ? [2, 3] : [];
     pen.setLineDash(phase === 2 && !crowded ? LATER_DASH : dash);
     pen.beginPath();
@@ -145,7 +146,7 @@ class ArrowStyles {
     if (phase === 1) drawRest(ink, batch);
     pen.setLineDash([]);
     if (scene.geometry.pitch < HEADS_FROM) return;
-    pen.fillStyle = style?.hollow === true ? palette.paper : colour;
+    pen.fillStyle = style?.hollow === true ? palette.surface : colour;
     pen.lineWidth = 1.25;
     pen.beginPath();
     for (const { a0, c0, a1, c1, share } of batch) {

@@ -6,10 +6,10 @@ import { ticks } from 'd3';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { inMs } from '../../format/names.ts';
 import type { EraLabel } from '../scene/eras.ts';
-import { laneMiddle } from '../scene/lanes.ts';
-import { firstAfter, firstFrom } from '../scene/mark-store.ts';
+import { isNamed, laneMiddle } from '../scene/lanes.ts';
+import { type AxisMoment, firstAfter, firstFrom } from '../scene/mark-store.ts';
 import { lastKnownCursor, type Scene, type VisibleRows } from '../scene/scene.ts';
-import { drawPhases } from './draw-phases.ts';
+import { computePhases, drawPhases } from './draw-phases.ts';
 import { FONT, type Ink, measureWidth } from './ink.ts';
 
 /** Minimum distance between two labels of the time axis, CSS px. */
@@ -20,8 +20,11 @@ export function drawGround(ink: Ink, scene: Scene, sight: VisibleRows): void {
   const folds = foldsInSight(ink, scene);
   const isSteps = scene.axis.kind === 'steps';
   if (isSteps) drawColumns(ink, scene);
-  if (!isSteps && scene.figure === undefined) drawTimes(ink, scene, folds);
-  else if (sight.level !== 'columns') drawPhases(ink, scene, sight);
+  const hasTimes = !isSteps && scene.figure === undefined;
+  if (hasTimes) drawTimes(ink, scene, folds);
+  // Beside a vertical axis, there is room for either the times or the phases.
+  if (sight.level !== 'columns' && !(hasTimes && scene.geometry.turned))
+    drawPhases(ink, scene, computePhases(scene, sight));
   drawLanes(ink, scene);
   drawFolds(ink, scene, folds);
 }
@@ -31,7 +34,7 @@ export function drawFoot(ink: Ink, scene: Scene): void {
   const { geometry, lanes, axis, palette } = scene;
   const { top, foot, across, along, pitch, turned } = geometry;
   if (turned || lanes.all.length * pitch <= across - top - foot + 1) return;
-  ink.pen.fillStyle = palette.paper;
+  ink.pen.fillStyle = palette.surface;
   ink.box(0, across - foot - 1, along, foot + 1);
   if (axis.kind === 'time') drawTimes(ink, scene, foldsInSight(ink, scene), false);
 }
@@ -56,7 +59,7 @@ function drawBands(ink: Ink, scene: Scene): void {
 }
 
 /** Each view's name where it begins. The name at the left edge stays visible. */
-export function drawViewNames(ink: Ink, scene: Scene): void {
+export function drawViewNames(ink: Ink, scene: Scene, baseline = 11): void {
   const { view, geometry, axis, palette, arrows } = scene;
   // Beside the lanes of an upright figure, there is room only for the names of the phases.
   if (geometry.turned && scene.figure !== undefined) return;
@@ -73,10 +76,10 @@ export function drawViewNames(ink: Ink, scene: Scene): void {
     const room = geometry.turned ? 14 : measureWidth(ink.pen, era.name) + 8;
     // The short rest of a view at the edge must not displace the next name.
     if (end - from < room && (next !== undefined || scene.figure !== undefined)) continue;
-    ink.pen.strokeStyle = palette.paper;
+    ink.pen.strokeStyle = palette.surface;
     ink.pen.lineWidth = 4;
     if (geometry.turned) ink.haloed(era.name.replace(' · ', ' '), from + 12, 2);
-    else ink.haloed(era.name, from + 4, 12);
+    else ink.haloed(era.name, from + 4, baseline);
     free = from + room;
   }
 }
@@ -94,13 +97,13 @@ export function drawGst(ink: Ink, { gst, axis, view, geometry, palette }: Scene)
   pen.setLineDash([]);
   pen.font = FONT;
   pen.fillStyle = palette.ink;
-  pen.strokeStyle = palette.paper;
+  pen.strokeStyle = palette.surface;
   pen.lineWidth = 4;
   ink.haloed('GST', geometry.turned ? at - 4 : at - measureWidth(pen, 'GST') - 5, geometry.top + 10);
 }
 
 /** The views that have begun, from the one at the left edge on. */
-function erasInSight(scene: Scene): readonly EraLabel[] {
+export function erasInSight(scene: Scene): readonly EraLabel[] {
   const { axis, geometry, view } = scene;
   const begun = scene.eras.slice(0, firstAfter(scene.eras, lastKnownCursor(scene)));
   if (axis.map === null) return begun;
@@ -111,31 +114,35 @@ function erasInSight(scene: Scene): readonly EraLabel[] {
   );
 }
 
-function drawLanes(ink: Ink, scene: Scene): void {
+/** A lane is dashed while its replica is down. Lanes that would touch are thinned out with their names. */
+export function drawLanes(ink: Ink, scene: Scene): void {
   const { lanes, marks, geometry, view, axis, palette } = scene;
   const { pen } = ink;
   const horizon = lastKnownCursor(scene);
-  pen.lineWidth = 1;
+  const place = (moment: AxisMoment | null): number =>
+    moment === null || moment.cursor > horizon
+      ? geometry.along
+      : Math.min(geometry.along, Math.max(geometry.head, view.applyX(axis.moment(moment))));
   for (const [lane, { end }] of lanes.all.entries()) {
     const across = laneMiddle(geometry, lane);
     const focus = scene.figure?.focusOf(markKey.endpoint(end));
     pen.lineWidth = focus === 'pointed' ? 3.5 : focus === 'in' ? 2 : 1;
     pen.strokeStyle = pen.lineWidth > 1 ? palette.ink : palette.line;
-    ink.stroke(geometry.head, across, geometry.along, across);
+    const opacity = pen.lineWidth > 1 ? 1 : geometry.pitch > 4 || isNamed(geometry, lane) ? 0.4 : 0;
+    let start = geometry.head;
+    const drawTo = (stop: number, isDown: boolean): void => {
+      pen.globalAlpha = isDown ? 1 : opacity;
+      pen.setLineDash(isDown ? [3, 5] : []);
+      if (stop > start) ink.stroke(start, across, stop, across);
+      start = stop;
+    };
     for (const { from, to } of marks.downs.get(end) ?? []) {
-      const a0 = Math.max(geometry.head, view.applyX(axis.moment(from)));
-      const a1 = to === null ? geometry.along : Math.min(geometry.along, view.applyX(axis.moment(to)));
-      if (a1 <= a0 || from.cursor > horizon) continue;
-      pen.strokeStyle = palette.paper;
-      pen.lineWidth = 3;
-      ink.stroke(a0, across, a1, across);
-      pen.strokeStyle = palette.ink;
-      pen.lineWidth = 1;
-      pen.setLineDash([4, 4]);
-      ink.stroke(a0, across, a1, across);
-      pen.setLineDash([]);
+      drawTo(place(from), false);
+      drawTo(place(to), true);
     }
+    drawTo(geometry.along, false);
   }
+  pen.globalAlpha = 1;
 }
 
 /** A fold of the axis and the width of its text; the text is empty if there is no room. */
@@ -174,7 +181,7 @@ function drawFolds(ink: Ink, { geometry, palette }: Scene, folds: readonly Shown
   pen.font = FONT;
   const bottom = geometry.across - geometry.foot;
   for (const { middle, words } of folds) {
-    pen.strokeStyle = palette.paper;
+    pen.strokeStyle = palette.surface;
     pen.lineWidth = 5;
     ink.stroke(middle - 2, bottom, middle + 2, geometry.top);
     pen.strokeStyle = palette.muted;

@@ -5,15 +5,10 @@
 import type { TimelineMark } from '../../../session/history/timeline-mark.ts';
 import { firstAtLeast } from '../scene/arrow-store.ts';
 import { laneMiddle } from '../scene/lanes.ts';
-import {
-  type AxisMoment,
-  type FetchedLaneMark,
-  firstAfter,
-  firstFrom,
-  type Timer,
-} from '../scene/mark-store.ts';
+import { type AxisMoment, firstAfter, firstFrom, type Timer } from '../scene/mark-store.ts';
 import { lastKnownCursor, type Scene, type VisibleRows } from '../scene/scene.ts';
 import { firstWith } from '../scene/time-map.ts';
+import { drawFaults } from './draw-faults.ts';
 import { FONT, type Ink } from './ink.ts';
 import { StateWords } from './state-words.ts';
 
@@ -30,7 +25,7 @@ export function drawMarks(ink: Ink, scene: Scene, sight: VisibleRows): void {
     drawReached(ink, scene, sight);
     drawClients(ink, scene);
   }
-  drawFaults(ink, scene);
+  drawFaults(ink, scene, visibleMarks(scene, scene.marks.faults));
   drawStory(ink, scene);
 }
 
@@ -82,7 +77,7 @@ function drawReached(ink: Ink, scene: Scene, sight: VisibleRows): void {
     const label = words.beside(mark.name || String(mark.number), along, lane);
     if (label === null || along < (free.get(lane) ?? 0)) continue;
     free.set(lane, along + label.room);
-    pen.strokeStyle = palette.paper;
+    pen.strokeStyle = palette.surface;
     pen.lineWidth = 3;
     pen.fillStyle = isPast ? palette.ink : palette.muted;
     label.draw(across);
@@ -142,43 +137,10 @@ function drawClients(ink: Ink, scene: Scene): void {
     ink.pen.beginPath();
     if (mark.kind === 'accepted') ink.shape('square', along, across, 9);
     else ink.dot(along, across, 3);
-    ink.pen.fillStyle = mark.kind === 'accepted' ? palette.ink : palette.paper;
+    ink.pen.fillStyle = mark.kind === 'accepted' ? palette.ink : palette.surface;
     ink.pen.fill();
     ink.pen.stroke();
   }
-}
-
-const BOLT: readonly (readonly [number, number])[] = [
-  [2, -8],
-  [-4, 1],
-  [0, 1],
-  [-2, 8],
-  [4, -1],
-  [0, -1],
-];
-
-function drawFaults(ink: Ink, scene: Scene): void {
-  // In a figure, the names of the phases take the room above the lanes.
-  for (const mark of visibleMarks(scene, scene.marks.faults))
-    if (mark.lane !== null || scene.figure === undefined) drawBolt(ink, scene, mark);
-}
-
-function drawBolt(ink: Ink, scene: Scene, mark: FetchedLaneMark): void {
-  const { geometry, lanes, palette, view, axis } = scene;
-  const along = view.applyX(axis.moment(mark));
-  const across = mark.lane === null ? geometry.top : laneMiddle(geometry, lanes.of(mark.lane));
-  ink.pen.beginPath();
-  for (const [index, [dx, dy]] of BOLT.entries()) {
-    const [da, dc] = geometry.turned ? [dy, dx] : [dx, dy];
-    if (index === 0) ink.move(along + da, across + dc);
-    else ink.line(along + da, across + dc);
-  }
-  ink.pen.closePath();
-  ink.pen.fillStyle = mark.cursor <= scene.cursor ? palette.paper : palette.hair;
-  ink.pen.fill();
-  ink.pen.lineWidth = 1.25;
-  ink.pen.strokeStyle = palette.ink;
-  ink.pen.stroke();
 }
 
 /** Commits and violations above the lanes. Commits closer than 3 px share a tick. */
@@ -201,22 +163,22 @@ function drawStory(ink: Ink, scene: Scene): void {
   }
 }
 
-function storyInSight({ story, axis, view, geometry }: Scene): readonly TimelineMark[] {
+export function storyInSight({ story, axis, view, geometry }: Scene): readonly TimelineMark[] {
   if (axis.map === null) return story.slice(-8_000);
   const from = axis.map.timeAt(view.invertX(geometry.head));
   const to = axis.map.timeAt(view.invertX(geometry.along));
   return story.slice(firstFrom(story, from), firstFrom(story, to + 1));
 }
 
-function drawViolation(ink: Ink, { geometry, palette }: Scene, along: number): void {
+export function drawViolation(ink: Ink, { geometry, palette }: Scene, along: number): void {
   const { pen } = ink;
+  const middle = geometry.top + (geometry.pitch > 0 ? 4 : 0);
   pen.strokeStyle = palette.contra;
   pen.lineWidth = 2;
-  ink.stroke(along, geometry.top, along, geometry.across - geometry.foot);
+  ink.stroke(along, middle, along, geometry.across - geometry.foot);
   pen.fillStyle = palette.contra;
-  ink.box(along - 6, geometry.top - 14, 12, 12);
-  pen.strokeStyle = palette.paper;
-  pen.lineWidth = 1.5;
-  ink.stroke(along - 3, geometry.top - 11, along + 3, geometry.top - 5);
-  ink.stroke(along - 3, geometry.top - 5, along + 3, geometry.top - 11);
+  ink.roundBox(along - 8, middle - 8, 16, 16, 4);
+  pen.strokeStyle = palette.surface;
+  ink.stroke(along - 3, middle - 3, along + 3, middle + 3);
+  ink.stroke(along - 3, middle + 3, along + 3, middle - 3);
 }

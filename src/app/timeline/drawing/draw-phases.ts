@@ -2,9 +2,11 @@
  * Names the phases above the lanes, as the papers do: "pre-prepare", "prepare", "commit". A phase is the
  * messages of one type that leave at about the same time.
  */
+import { greatest } from 'd3';
+import { sentenceCase } from '../../../core/text/names.ts';
 import type { ArrowStore } from '../scene/arrow-store.ts';
 import type { Scene, VisibleRows } from '../scene/scene.ts';
-import { FONT, type Ink, LINE, measureWidth, splitAtHyphens } from './ink.ts';
+import { BOLD_FONT, FONT, type Ink, LINE, measureWidth, splitAtHyphens } from './ink.ts';
 
 /** `from` and `to` are positions on the axis. */
 export interface PhaseLabel {
@@ -18,6 +20,8 @@ export interface PhaseLabel {
 const TOGETHER = 0.6;
 /** The baseline of the names, and the least room between two of them, CSS px. */
 const [BASELINE, GAP] = [26, 6];
+/** Bold text is about this much wider. */
+const BOLD_WIDTH = 1.06;
 
 /** In the order in which they began. */
 export function computePhases(
@@ -51,32 +55,50 @@ export function computePhases(
   return phases;
 }
 
-/** Where two names would touch, the phase with more messages keeps its name. */
-export function drawPhases(ink: Ink, scene: Scene, sight: VisibleRows): void {
+/** Of the phases that are under way, the one that began last. Of simultaneous ones, the largest. */
+export function currentPhase(phases: readonly PhaseLabel[], playhead: number): PhaseLabel | undefined {
+  const running = phases.filter(({ from, to }) => from <= playhead && playhead <= to);
+  return greatest(running, (a, b) => a.from - b.from || a.messages - b.messages);
+}
+
+/** Shades the current phase. Where two names would touch, it keeps its name, or else the larger phase. */
+export function drawPhases(ink: Ink, scene: Scene, phases: readonly PhaseLabel[], baseline = BASELINE): void {
   const { geometry, view, palette, figure } = scene;
   const { pen } = ink;
   const { turned, head, along, top, across, foot } = geometry;
   const taken: (readonly [number, number])[] = [];
-  pen.font = FONT;
-  pen.fillStyle = palette.ink;
+  const current = currentPhase(phases, scene.playhead);
+  const weight = (phase: PhaseLabel): number => (phase === current ? Number.MAX_VALUE : phase.messages);
   pen.strokeStyle = palette.hair;
   pen.lineWidth = 1;
-  pen.textAlign = turned ? 'start' : 'center';
-  for (const phase of computePhases(scene, sight).toSorted((a, b) => b.messages - a.messages)) {
+  for (const phase of phases.toSorted((a, b) => weight(b) - weight(a))) {
     const [from, to] = [view.applyX(phase.from), view.applyX(phase.to)];
-    const counted = `${phase.name} × ${phase.messages}`;
+    if (phase === current) shade(ink, scene, from, to, turned ? 0 : baseline - LINE);
+    pen.font = FONT;
+    const name = sentenceCase(phase.name);
+    const counted = `${name} × ${phase.messages}`;
     const hasCount =
-      figure !== undefined && phase.messages > 1 && measureWidth(pen, counted) + GAP < to - from;
-    const lines = turned ? splitAtHyphens(phase.name) : [hasCount ? counted : phase.name];
-    const middle = (from + to) / 2;
-    const half = (turned ? lines.length * LINE : measureWidth(pen, lines[0] ?? '')) / 2;
+      figure !== undefined && phase.messages > 1 && measureWidth(pen, counted) + 3 * GAP < to - from;
+    const lines = turned ? splitAtHyphens(name) : [hasCount ? counted : name];
+    const width = measureWidth(pen, lines[0] ?? '') * (phase === current ? BOLD_WIDTH : 1);
+    const length = turned ? lines.length * LINE : width;
+    const start = turned ? (from + to - length) / 2 : Math.min(from + GAP, along - length);
     // On a vertical axis the view's name takes the first line beside the lanes.
-    if (middle - half < head + (turned ? LINE : 0) || middle + half > along) continue;
-    if (taken.some(([start, end]) => middle - half < end && middle + half > start)) continue;
-    taken.push([middle - half - GAP, middle + half + GAP]);
+    if (start < head + (turned ? LINE : 0) || start + length > along || start < from - length / 2) continue;
+    if (taken.some(([first, last]) => start < last && start + length > first)) continue;
+    taken.push([start - GAP, start + length + GAP]);
     if (figure !== undefined) for (const at of [from, to]) ink.stroke(at, top - 4, at, across - foot);
-    if (!turned) ink.text(lines[0] ?? '', middle, BASELINE);
-    else for (const [index, line] of lines.entries()) ink.text(line, middle - half + 10 + index * LINE, 2);
+    pen.font = phase === current && !turned ? BOLD_FONT : FONT;
+    pen.fillStyle = phase === current || figure !== undefined ? palette.ink : palette.muted;
+    if (!turned) ink.text(lines[0] ?? '', start, baseline);
+    else for (const [index, line] of lines.entries()) ink.text(line, start + 10 + index * LINE, 2);
   }
-  pen.textAlign = 'start';
+  pen.font = FONT;
+}
+
+function shade(ink: Ink, { palette, geometry }: Scene, from: number, to: number, top: number): void {
+  ink.pen.fillStyle = palette.line;
+  ink.pen.globalAlpha = 0.13;
+  ink.roundBox(from, top, to - from, geometry.across - geometry.foot - top, 6);
+  ink.pen.globalAlpha = 1;
 }

@@ -4,11 +4,11 @@
  */
 import { formatCount, inMs } from '../../format/names.ts';
 import { type ArrowStore, FATES, FIRST_CLIENT } from '../scene/arrow-store.ts';
-import { laneMiddle } from '../scene/lanes.ts';
 import type { FetchedLaneMark } from '../scene/mark-store.ts';
 import { isUnsure, type RowRef, type Scene, type VisibleRows } from '../scene/scene.ts';
 import { cellAt, type DensityColumns, laneAbove } from './columns.ts';
 import { arrowSpan } from './draw-arrows.ts';
+import { markMiddle } from './draw-faults.ts';
 import { visibleMarks } from './draw-marks.ts';
 
 export type Hit =
@@ -52,11 +52,11 @@ function rowAt(scene: Scene, sight: VisibleRows, along: number, across: number):
 }
 
 function markAt(scene: Scene, along: number, across: number): Hit | null {
-  const { axis, view, geometry, lanes, marks } = scene;
+  const { axis, view, marks } = scene;
   let [best, minDistance]: [FetchedLaneMark | null, number] = [null, 7];
   for (const list of [marks.faults, marks.reached, marks.clients]) {
     for (const mark of visibleMarks(scene, list)) {
-      const middle = mark.lane === null ? geometry.top : laneMiddle(geometry, lanes.of(mark.lane));
+      const middle = markMiddle(scene, mark);
       const distance = Math.hypot(along - view.applyX(axis.moment(mark)), across - middle);
       if (distance >= minDistance) continue;
       minDistance = distance;

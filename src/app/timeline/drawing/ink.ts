@@ -5,16 +5,20 @@
 
 import { getOrInsert } from '../../../core/kernel/maps/remembered.ts';
 import type { Shape } from '../../../core/kernel/present.ts';
+import { SANS } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Pen } from '../../widgets/canvas/sprites.ts';
 
-export const FONT = '12px system-ui, sans-serif';
+export const FONT = `12px ${SANS}`;
+export const BOLD_FONT = `600 ${FONT}`;
 
 export interface Ink {
   readonly pen: Pen;
   move(along: number, across: number): void;
   line(along: number, across: number): void;
   box(along: number, across: number, long: number, broad: number): void;
+  /** A filled box with round corners. */
+  roundBox(along: number, across: number, long: number, broad: number, radius: number): void;
   shape(shape: Shape, along: number, across: number, size: number): void;
   dot(along: number, across: number, radius: number): void;
   /** One straight line with the current stroke style. */
@@ -32,6 +36,16 @@ export function createInk(pen: Pen, turned: boolean): Ink {
     box: turned
       ? (a, c, long, broad) => pen.fillRect(c, a, broad, long)
       : (a, c, long, broad) => pen.fillRect(a, c, long, broad),
+    roundBox(a, c, long, broad, radius) {
+      const [x, y, width, height] = turned ? [c, a, broad, long] : [a, c, long, broad];
+      const r = Math.max(0, Math.min(radius, width / 2, height / 2));
+      pen.beginPath();
+      pen.arc(x + width - r, y + height - r, r, 0, Math.PI / 2);
+      pen.arc(x + r, y + height - r, r, Math.PI / 2, Math.PI);
+      pen.arc(x + r, y + r, r, Math.PI, 1.5 * Math.PI);
+      pen.arc(x + width - r, y + r, r, 1.5 * Math.PI, 2 * Math.PI);
+      pen.fill();
+    },
     shape: (shape, a, c, size) => traceShape(pen, shape, turned ? c : a, turned ? a : c, size),
     dot(a, c, radius) {
       const [x, y] = turned ? [c, a] : [a, c];

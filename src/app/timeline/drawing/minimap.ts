@@ -60,7 +60,7 @@ export function drawMinimap(
     Math.max(3, Math.min(width - 1, to) - Math.max(0, from)),
     height - 1,
   );
-  pen.fillStyle = palette.proposal;
+  pen.fillStyle = palette.ink;
   pen.fillRect(x(scene.playhead) - 1, 0, 2, height);
   return cache;
 }

@@ -43,6 +43,21 @@ export function computeEras(
   });
 }
 
+/** The name of the newest view or round at the playhead. It is empty if the protocol has neither. */
+export function currentEra(info: RunInfo, { cursor, replicas }: Frame): string {
+  const { firstView, marks, viewer, protocol, rounds } = info;
+  if (protocol.viewWord === '') {
+    const begun = rounds?.starts.filter((start) => start <= cursor).length ?? 0;
+    return begun === 0 ? '' : `round ${begun}`;
+  }
+  if (viewer !== undefined) {
+    const number = replicas[viewer]?.glyph?.view;
+    return number === undefined ? '' : eraName({ number }, protocol.viewWord);
+  }
+  const entered = marks.findLast((mark) => mark.kind === 'view' && mark.cursor <= cursor);
+  return eraName(entered ?? firstView, protocol.viewWord);
+}
+
 /**
  * What one replica knows: the views that it entered, and the leaders of the first and the present one. If
  * every slot begins with view 0, its lane does not say in which slot it was, so the names are left out.

@@ -3,6 +3,7 @@
  * axis, `across` that of the lanes. On a phone the axis is vertical, and the two are swapped.
  */
 import type { Endpoint } from '../../../core/kernel/ids.ts';
+import { plural } from '../../../core/text/names.ts';
 import { FIRST_CLIENT } from './arrow-store.ts';
 
 export interface Lane {
@@ -20,12 +21,16 @@ export interface Lanes {
 /** Most lanes for clients. The last lane also stands for all further clients. */
 const CLIENT_LANES = 3;
 
-export function createLanes(clients: number, replicas: number): Lanes {
-  const own = Math.min(clients, CLIENT_LANES);
+export function createLanes(clients: number, replicas: number, oneClientLane = false): Lanes {
+  const own = Math.min(clients, oneClientLane ? 1 : CLIENT_LANES);
   const all = [
     ...Array.from({ length: own }, (_, id) => ({
       end: `c${id}` as const,
-      label: clients > CLIENT_LANES && id === own - 1 ? `c${id} …` : `c${id}`,
+      label: oneClientLane
+        ? plural(clients, 'client')
+        : clients > CLIENT_LANES && id === own - 1
+          ? `c${id} …`
+          : `c${id}`,
     })),
     ...Array.from({ length: replicas }, (_, id) => ({ end: id, label: `R${id}` })),
   ];
@@ -66,7 +71,7 @@ export function computeGeometry(
   scrolled: number,
 ): Geometry {
   const [along, across] = turned ? [height, width] : [width, height];
-  const [head, top, foot] = turned ? [22, GUTTER, 8] : [48, steps ? 32 : 18, steps ? 2 : 16];
+  const [head, top, foot] = turned ? [22, GUTTER, 8] : [48, 32, steps ? 2 : 16];
   const room = across - top - foot;
   const min = turned ? PITCH.turned : PITCH.min;
   const max = turned ? 96 : PITCH.max;
@@ -82,7 +87,23 @@ export function figureGeometry(width: number, height: number, lanes: number, tur
   return { along, across, turned, head, top, foot, pitch: (across - top - foot) / lanes, scroll: 0 };
 }
 
+/** A lower scrubber is a strip, in which all lanes lie on one line. CSS px. */
+const LANES_FROM = 90;
+
+/** The scrubber names the phases above its lanes, and the views below them. */
+export function scrubberGeometry(along: number, across: number, lanes: number): Geometry {
+  const common = { along, across, turned: false, scroll: 0 };
+  if (across < LANES_FROM) return { ...common, head: 0, top: 29, foot: 6, pitch: 0 };
+  const [top, foot] = [26, 18];
+  return { ...common, head: 48, top, foot, pitch: (across - top - foot) / lanes };
+}
+
 /** The middle of a lane, across the axis. */
 export function laneMiddle({ top, pitch, scroll }: Geometry, lane: number): number {
   return top + (lane + 0.5) * pitch - scroll;
+}
+
+/** Of lanes that are closer than a line of text, only some have their names written. */
+export function isNamed({ pitch }: Geometry, lane: number): boolean {
+  return lane % Math.ceil(12 / pitch) === 0;
 }

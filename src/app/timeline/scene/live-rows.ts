@@ -44,6 +44,7 @@ export function liveRows(
     value: new Uint8Array(rows.length).fill(255),
     letter: Uint32Array.from(rows, letterOf),
     fate: new Uint8Array(rows.length),
+    resend: Uint8Array.from(rows, ({ resend }) => Number(resend)),
     cursor: new Uint32Array(rows.length).fill(0xffff_ffff),
     number: Uint32Array.from(rows, messageNumber),
   });

@@ -123,6 +123,7 @@ export function passesFilter(arrowFilter: ArrowFilter, { columns }: ArrowStore, 
 
 export function findVisible(
   scene: Pick<Scene, 'arrows' | 'live' | 'axis' | 'geometry' | 'view' | 'arrowFilter'> & Known,
+  maxRows = MAX_FANS,
 ): VisibleRows {
   const { arrows, live, axis, geometry, view, arrowFilter, time } = scene;
   const { cursor, sentAt } = arrows.columns;
@@ -138,7 +139,7 @@ export function findVisible(
       return true;
     if ((cursor.at(row) as number) > horizon && (sentAt.at(row) as number) > time) return true;
     rows.push(row);
-    return rows.length <= MAX_FANS;
+    return rows.length <= maxRows;
   });
   const flying: number[] = [];
   for (let row = 0; row < live.count; row += 1) if (passesFilter(arrowFilter, live, row)) flying.push(row);

@@ -52,6 +52,31 @@ export function figureView(from: number, length: number, playhead: number, geome
   return viewFrom(start - MARGIN / scale, scale, geometry);
 }
 
+/** The scrubber shows at least this many units, and widens by this factor when the run outgrows it. */
+const SCRUBBER = { units: 6, growth: 1.5 } as const;
+
+/**
+ * The scrubber shows the whole run while a unit gets `minScale` px. Of a longer run it shows one page, which
+ * stays in place until the playhead comes near its edge.
+ */
+export function scrubberView(
+  before: Zoom | null,
+  length: number,
+  playhead: number,
+  geometry: Geometry,
+  minScale: number,
+): Zoom {
+  const room = Math.max(1, geometry.along - geometry.head - 2 * MARGIN);
+  const steps = Math.ceil(Math.log(Math.max(1, length / SCRUBBER.units)) / Math.log(SCRUBBER.growth));
+  const units = Math.min(SCRUBBER.units * SCRUBBER.growth ** steps, Math.max(3, room / minScale));
+  const scale = room / units;
+  const shown = length <= units ? 0 : (before?.invertX(geometry.head + MARGIN) ?? 0);
+  const stays = length <= units || (playhead >= shown && playhead <= shown + units - 0.9);
+  const from = stays ? shown : Math.max(0, playhead - units * 0.6);
+  const view = viewFrom(from - MARGIN / scale, scale, geometry);
+  return before?.k === scale && Math.abs(before.x - view.x) < 0.5 ? before : view;
+}
+
 /** The first view of a run: the last steps at a readable scale. */
 export function firstView(length: number, position: number, geometry: Geometry, comfortable: number): Zoom {
   const room = geometry.along - geometry.head - 2 * MARGIN;

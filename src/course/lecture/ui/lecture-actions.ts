@@ -32,8 +32,8 @@ export function toggleLecture(page: Stage): void {
 
 /** Swaps the diagram and the stage, in a lecture as on the page. */
 export function swapPicture({ store }: Stage): void {
-  const { lecture, swapped, panels, actions } = store.getState();
-  if (lecture === null) actions.setSwapped(!(swapped && panels.timeline));
+  const { lecture, swapped, actions } = store.getState();
+  if (lecture === null) actions.setSwapped(!swapped);
   else actions.setLecture({ ...lecture, diagram: !lecture.diagram });
 }
 

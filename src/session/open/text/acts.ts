@@ -4,6 +4,7 @@
  */
 
 import { formatCount, plural } from '../../../core/text/names.ts';
+import type { ActionKind } from '../../frames/action-kind.ts';
 import type { Frame } from '../../frames/frame.ts';
 
 export interface ActFrames {
@@ -23,6 +24,8 @@ export interface ActSummary {
   readonly first: string;
   readonly second?: string;
   readonly parts: number;
+  /** Absent if the action was no command, such as a restart. */
+  readonly kind?: ActionKind | undefined;
 }
 
 /**

@@ -1,0 +1,106 @@
+/**
+ * Keeps the scrubber painted, and turns places on it into times. While only the time changes, it moves the
+ * playhead's element and leaves the canvases alone.
+ */
+import type { TimeUs } from '../../../core/kernel/ids.ts';
+import type { SceneInput } from '../drawing/diagram-layer.ts';
+import { currentPhase } from '../drawing/draw-phases.ts';
+import { createInk, type Ink, prepareCanvas } from '../drawing/ink.ts';
+import { playheadPosition } from '../drawing/playhead.ts';
+import type { Scene } from '../scene/scene.ts';
+import { scrubberView } from '../scene/view.ts';
+import { computeContent, type ScrubberContent } from './content.ts';
+import { drawLabels, drawMessages, hasOverview } from './draw.ts';
+
+export interface ScrubberElements {
+  readonly messages: HTMLCanvasElement;
+  readonly playhead: HTMLElement;
+  readonly labels: HTMLCanvasElement;
+}
+
+export interface Painting {
+  readonly input: SceneInput;
+  readonly scene: Scene;
+  readonly content: ScrubberContent;
+}
+
+/** A press this near the bottom is meant for the bar of the whole run, CSS px. */
+const OVERVIEW_REACH = 12;
+/** The playhead snaps to the edge of a phase from this distance, CSS px. */
+const SNAP = 8;
+/** The narrowest unit of the axis, which has room for the name of a phase, CSS px. */
+const MIN_SCALE = 92;
+
+export class ScrubberLayer {
+  painting: Painting | null = null;
+  /** A drag keeps the scale of the picture on which it began, although the run may grow meanwhile. */
+  private drag: { readonly painting: Painting; readonly isOverview: boolean } | null = null;
+
+  /** Returns the new painting, or null if the last one still holds. */
+  paint(
+    elements: ScrubberElements,
+    input: SceneInput,
+    time: TimeUs,
+    flags: readonly number[],
+  ): Painting | null {
+    // After an action the data is fetched again. The old picture stays until then, so nothing flickers.
+    if (input.isLoading && this.painting !== null && input.viewKey !== this.painting.input.viewKey)
+      return null;
+    const { axis, geometry } = input;
+    const before = this.painting;
+    const playhead = playheadPosition(input, time);
+    // The messages in flight need room beyond the last event.
+    const length = Math.max(axis.length, playhead) + 1;
+    const view =
+      this.drag?.isOverview === false
+        ? this.drag.painting.scene.view
+        : scrubberView(before?.scene.view ?? null, length, playhead, geometry, MIN_SCALE);
+    const x = Math.min(geometry.along - 6, Math.max(geometry.head, view.applyX(playhead)));
+    elements.playhead.style.transform = `translateX(${x.toFixed(1)}px)`;
+    if (before?.input === input && before.scene.view === view) {
+      const { phases } = before.content;
+      if (currentPhase(phases, playhead) === currentPhase(phases, before.scene.playhead)) return null;
+    }
+    const scene = { ...input, view, time, playhead };
+    const content = computeContent(scene);
+    paintCanvas(elements.messages, scene, (ink) => drawMessages(ink, scene, content));
+    paintCanvas(elements.labels, scene, (ink) => drawLabels(ink, scene, content, flags));
+    this.painting = { input, scene, content };
+    return this.painting;
+  }
+
+  isOnOverview(y: number): boolean {
+    const scene = this.painting?.scene;
+    return scene !== undefined && hasOverview(scene) && y > scene.geometry.across - OVERVIEW_REACH;
+  }
+
+  startDrag(y: number): void {
+    this.drag = this.painting && { painting: this.painting, isOverview: this.isOnOverview(y) };
+  }
+
+  endDrag(): void {
+    this.drag = null;
+  }
+
+  /** The time to which the drag leads at this place. Null if there is no drag. */
+  dragTime(x: number): TimeUs | null {
+    if (this.drag === null) return null;
+    const { scene, content } = this.drag.painting;
+    const { axis, view, geometry } = scene;
+    if (this.drag.isOverview)
+      return axis.target(Math.min(1, (x - geometry.head) / (geometry.along - geometry.head)) * axis.length)
+        .target;
+    const edges = content.phases.flatMap(({ from, to }) => [from, to]);
+    const position = edges.find((edge) => Math.abs(view.applyX(edge) - x) <= SNAP) ?? view.invertX(x);
+    const wait = axis.folds.find(({ at }) => at < position && position < at + 1);
+    if (wait === undefined) return axis.target(position).target;
+    return Math.round(wait.from + (position - wait.at) * (wait.to - wait.from));
+  }
+}
+
+function paintCanvas(canvas: HTMLCanvasElement, { geometry }: Scene, draw: (ink: Ink) => void): void {
+  const pen = canvas.getContext('2d');
+  if (pen === null) return;
+  prepareCanvas(pen, geometry.along, geometry.across);
+  draw(createInk(pen, false));
+}

@@ -1,0 +1,132 @@
+/** The space-time diagram as the scrubber: a click or a drag anywhere on it moves the playhead. */
+import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { Frame } from '../../../session/frames/frame.ts';
+import { laneMarkWords } from '../../../session/history/text/marks.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
+import { useActions, usePage } from '../../store/hooks/use-store.ts';
+import type { UiState } from '../../store/state/state.ts';
+import { useSize } from '../../widgets/use-size.ts';
+import { type PlacedFault, placeFaults } from '../drawing/draw-faults.ts';
+import { storyInSight, visibleMarks } from '../drawing/draw-marks.ts';
+import type { Scene } from '../scene/scene.ts';
+import { useSceneInput } from '../use-scene-input.ts';
+import { phaseWords } from '../words.ts';
+import { type Painting, ScrubberLayer } from './layer.ts';
+import './scrubber.css';
+
+/** The least time between two paintings, and what each message in flight adds to it, ms. */
+const [PAUSE_MS, PER_MESSAGE_MS] = [120, 0.1];
+/** A screen reader hears this many marks, the latest ones. */
+const MAX_SPOKEN = 12;
+
+export function Scrubber(): ReactNode {
+  const { info, frame } = useThrottledRun();
+  return info && frame && <Diagram info={info} frame={frame} />;
+}
+
+/** A run that plays may have a new frame sixty times a second, and the diagram needs far fewer. */
+function useThrottledRun(): Pick<UiState, 'info' | 'frame'> {
+  const { store } = usePage();
+  const [shown, setShown] = useState(store.getState);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let last: UiState | undefined;
+    const update = (): void => {
+      const now = store.getState();
+      timer = undefined;
+      if (now.frame === last?.frame && now.info === last.info) return;
+      last = now;
+      setShown(now);
+      timer = setTimeout(update, PAUSE_MS + PER_MESSAGE_MS * (now.frame?.inFlight.length ?? 0));
+    };
+    update();
+    const stop = store.subscribe(() => timer === undefined && update());
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [store]);
+  return shown;
+}
+
+function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Frame }): ReactNode {
+  const { loop, clock } = usePage();
+  const { scrubTo } = useActions();
+  const box = useRef<HTMLDivElement>(null);
+  const messages = useRef<HTMLCanvasElement>(null);
+  const playhead = useRef<HTMLDivElement>(null);
+  const labels = useRef<HTMLCanvasElement>(null);
+  const [layer] = useState(() => new ScrubberLayer());
+  const input = useSceneInput(
+    { info, frame, axis: 'time', turned: false, isScrubber: true },
+    useSize(box),
+    0,
+  );
+  const fork = info.branches.find(({ current }) => current)?.forkedCursor ?? 0;
+  const notes = info.notes.map(({ cursor }) => cursor);
+  const flags = [fork, ...notes, ...(input.current?.found ?? [])].filter((at) => at > 0 && at <= info.length);
+  const paint = useEffectEvent(() => {
+    if (!input.current || !messages.current || !playhead.current || !labels.current) return;
+    const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current };
+    const painting = layer.paint(elements, input.current, clock.time(), flags);
+    if (painting === null) return;
+    // These are written directly, because another render would ask for another painting.
+    box.current?.setAttribute('aria-label', describe(painting));
+    box.current?.toggleAttribute(
+      'data-sample',
+      painting.content.isSample && painting.scene.geometry.pitch > 0,
+    );
+  });
+  useEffect(() => loop.paint(() => paint()), [loop]);
+  useEffect(() => clock.subscribe(loop.invalidate), [loop, clock]);
+  const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
+    const time = layer.dragTime(offsetX);
+    if (time !== null) scrubTo(time, 'time');
+    else currentTarget.title = tipAt(layer, offsetX, offsetY);
+  };
+  return (
+    <div
+      ref={box}
+      className="scrubber"
+      role="img"
+      aria-label="Space-time diagram"
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        layer.startDrag(event.nativeEvent.offsetY);
+        follow(event);
+      }}
+      onPointerMove={follow}
+      onLostPointerCapture={() => {
+        layer.endDrag();
+        loop.invalidate();
+      }}
+    >
+      <canvas ref={messages} />
+      <div ref={playhead} className="scrubber-playhead" />
+      <canvas ref={labels} />
+      <span className="scrubber-note small-text">Only a sample of the messages is drawn.</span>
+    </div>
+  );
+}
+
+function faultsInSight(scene: Scene): readonly PlacedFault[] {
+  return placeFaults(scene, visibleMarks(scene, scene.marks.faults));
+}
+
+function tipAt(layer: ScrubberLayer, x: number, y: number): string {
+  if (layer.isOnOverview(y)) return 'This bar stands for the whole run.';
+  const faults = layer.painting ? faultsInSight(layer.painting.scene) : [];
+  const fault = faults.find(({ along, across }) => Math.hypot(along - x, across - y) < 12);
+  return fault ? laneMarkWords(fault.mark) : 'Click or drag to move through the run.';
+}
+
+function describe({ scene, content }: Painting): string {
+  const marks = [
+    ...faultsInSight(scene).map(({ mark }) => ({ at: mark.at, text: laneMarkWords(mark) })),
+    ...storyInSight(scene).filter(({ kind }) => kind === 'view' || kind === 'violation'),
+    ...(scene.gst === undefined ? [] : [{ at: scene.gst, text: 'GST' }]),
+  ].sort((a, b) => a.at - b.at);
+  const said = marks.slice(-MAX_SPOKEN).map(({ text }) => text);
+  return `${phaseWords(content.phases)}${said.length === 0 ? '' : ` Its marks: ${said.join('; ')}.`}`;
+}

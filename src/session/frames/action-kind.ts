@@ -1,0 +1,39 @@
+/** Sorts commands into the kinds that a user tells apart. Undo names the kind, and the diagram draws it. */
+import type { CommandName } from '../../core/kernel/commands/types.ts';
+
+const KINDS = {
+  crash: 'crash',
+  'lose-disk': 'crash',
+  behave: 'lie',
+  alter: 'lie',
+  say: 'lie',
+  corrupt: 'corruption',
+  partition: 'partition',
+  cut: 'cut',
+  delay: 'delay',
+  'delay-all': 'delay',
+  drop: 'drop',
+  'drop-all': 'drop',
+  pause: 'pause',
+  expire: 'timeout',
+  recover: 'repair',
+  resume: 'repair',
+  heal: 'repair',
+  mend: 'repair',
+  lift: 'repair',
+  submit: 'request',
+  retry: 'request',
+  read: 'request',
+  deliver: 'delivery',
+  duplicate: 'copy',
+  link: 'change',
+  members: 'change',
+  operator: 'change',
+} as const satisfies Record<CommandName, string>;
+
+export type ActionKind = (typeof KINDS)[CommandName];
+
+export function actionKind(command: { readonly do: string; readonly as?: unknown }): ActionKind | undefined {
+  const kinds: Readonly<Record<string, ActionKind>> = KINDS;
+  return command.as === 'honest' ? 'repair' : kinds[command.do];
+}
