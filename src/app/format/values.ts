@@ -23,7 +23,10 @@ export function createLetterLookup({ contested }: Pick<Frame, 'contested'>): Let
 
 /** The letter of the value that a message speaks for, contested or not. Null if it has none. */
 export function letterOfMessage(frame: Frame, contested: Letters, summary: MessageSummary): string | null {
-  return hasValue(summary) ? letterOfValue(frame, contested, summary.slot, summary.digest) : null;
+  if (hasValue(summary)) return letterOfValue(frame, contested, summary.slot, summary.digest);
+  // An empty block is a value too, once it has a rival.
+  const isEmptyValue = summary.hollow && summary.answer === undefined && summary.forNone !== true;
+  return (isEmptyValue && contested.get(valueKey(summary.slot, summary.digest))) || null;
 }
 
 /** Null for an empty value. In a local view, also for a value of which the viewer knows no rival. */

@@ -5,7 +5,6 @@
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { createLetterLookup, valueKey, valueRank } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import { type Texture, textureForRank } from '../widgets/canvas/texture.ts';
 import { ValueChip } from './value-chip.tsx';
 
 interface ValueLetterProps {
@@ -31,6 +30,8 @@ export function useLetter(slot: Slot | null, digest: Digest | null): string | nu
   );
 }
 
-export function useTexture(slot: Slot | null, digest: Digest | null): Texture {
-  return useUi(({ frame }) => textureForRank(frame === null ? 0 : valueRank(frame, slot, digest)));
+/** The first value of a slot is solid, the second has stripes, and all others have dots. */
+export function useTexture(slot: Slot | null, digest: Digest | null): 'solid' | 'stripes' | 'dots' {
+  const rank = useUi(({ frame }) => (frame === null ? 0 : valueRank(frame, slot, digest)));
+  return (['solid', 'stripes'] as const)[rank] ?? 'dots';
 }

@@ -2,6 +2,7 @@
 
 import type { ReplicaGlyph } from '../../core/kernel/present.ts';
 import { weightWords } from '../../core/text/member-changes.ts';
+import { endpointNames } from '../../core/text/names.ts';
 import { waitingWords } from '../../core/text/waiting.ts';
 import { visibleRings } from '../../session/frames/focus.ts';
 import type { ReplicaFrame } from '../../session/frames/frame.ts';
@@ -17,7 +18,8 @@ import { ReplicaGlyphView } from './glyphs/replica.tsx';
 import { type LabelContext, lockLine, votedLetter } from './glyphs/replica-lines.ts';
 import { describeRole, isBlamed, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
-import { runningTimer } from './glyphs/timers.ts';
+import { hasTimedOut, runningTimer } from './glyphs/timers.ts';
+import { type ShownVotes, seatedVoters, shownVotes, votesLine } from './glyphs/votes.ts';
 
 interface FiguresProps {
   readonly telling: LabelContext;
@@ -85,6 +87,8 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
     isLiar(replica) && 'liar',
     ...listTroubles(replica, frame),
     replica.cutOff && replica.away !== true && 'a link is cut',
+    seatWords(shownVotes(replica, telling)),
+    hasTimedOut(replica) && 'timed out',
     timer !== null && `${timer.word} timer runs`,
     waiting !== null && waitingWords(waiting),
     isBlamed(replica, frame) && 'broken promise',
@@ -92,10 +96,17 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
   return parts.filter((part) => typeof part === 'string' && part !== '').join(', ');
 }
 
+/** "quorum of PREPAREs from R0, R1 and R2" */
+function seatWords(votes: ShownVotes | null): string | null {
+  return votes && `${votesLine(votes).forms[0]} from ${endpointNames(seatedVoters(votes.ring))}`;
+}
+
 function stateWords({ id, root }: ReplicaFrame, glyph: ReplicaGlyph, telling: LabelContext) {
   const { slot } = telling;
   const letter = votedLetter(glyph, telling);
-  const votes = visibleRings(glyph, slot).map((ring) => `${ring.label} ${countWords(ring)}`);
+  const votes = visibleRings(glyph, slot).map(
+    (ring) => `${ring.label} ${countWords(ring)}${ring.answer ? ` for ${ring.answer}` : ''}`,
+  );
   if (telling.frame.task) return [viewName(glyph), letter !== null && `value ${letter}`, ...votes];
   return [
     glyph.weights && weightWords(glyph.weights[id] ?? 0),

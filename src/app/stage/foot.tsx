@@ -2,18 +2,20 @@
  * The lines below the ring. They name its signs once: a broken promise, the timer, a hidden number. In a
  * crowd they also say who leads, lies or is down, and a bar shows the progress to the quorum.
  */
-import { weightOf } from '../../core/kernel/members.ts';
+
 import { nearestToThreshold } from '../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
 import { viewName } from '../../session/frames/text/glyphs.ts';
 import { LEADING } from '../widgets/geometry/boxes.ts';
-import type { Layout } from '../widgets/geometry/geometry.ts';
+import { type Layout, TEXT } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitLines, type LabelLine } from './glyphs/lines.ts';
-import { countedWords, heldColour, type LabelContext, otherView, shownRing } from './glyphs/replica-lines.ts';
+import type { LabelContext } from './glyphs/replica-lines.ts';
 import { actsAsLeader, isLiar, linkedWith, shownBroken } from './glyphs/roles.ts';
-import { runningTimer, shareLeft } from './glyphs/timers.ts';
+import { QuorumBar } from './glyphs/seats.tsx';
+import { shareLeft, shownTimer } from './glyphs/timers.ts';
+import { shownVotes, votesLine } from './glyphs/votes.ts';
 import { groupWords } from './links/sides.ts';
 import { nextMessageId } from './messages/placement.ts';
 
@@ -47,11 +49,11 @@ export function Footer({ telling, layout, chosen, boxesNext, isCaptioned }: Foot
   );
   const indent = (right + BETWEEN - x) / 2;
   return (
-    <g className="label stage-key">
+    <g className="label stage-key" fontSize={TEXT}>
       {rows.map(({ row, x: at }) => (
         <RowView key={row.text} row={row} x={at + indent} top={bottom - LEADING} share={0} />
       ))}
-      {layout.level.crowd && <QuorumBar {...{ telling, layout, chosen }} />}
+      {layout.level.crowd && <CrowdVotes {...{ telling, layout, chosen }} />}
     </g>
   );
 }
@@ -67,15 +69,15 @@ export function footLines(
 ): LabelLine[] {
   const broken = shownBroken(frame);
   const isRing = frame.replicas.length < MATRIX_FROM;
-  const arcs = frame.replicas.flatMap((replica) => runningTimer(replica) ?? []);
+  const arcs = frame.replicas.flatMap((replica) => shownTimer(replica, frame, false) ?? []);
   const timers = new Set(arcs.filter((arc) => shareLeft(arc, frame.at) > MIN_ARC).map(({ word }) => word));
   const lines: LabelLine[] = [];
   if (broken !== null)
     lines.push({
       forms: [
         isCaptioned ? [] : (broken.headline ?? []),
-        broken.property === 'agreement' ? 'broken promise: honest replicas disagree' : [],
-        'broken promise',
+        broken.property === 'agreement' ? 'honest replicas disagree' : [],
+        'guarantee violated',
       ].flat(),
       tone: 'broken',
       sign: 'broken',
@@ -83,11 +85,6 @@ export function footLines(
   if (namesRoles) lines.push(...roleLines(frame));
   if (timers.size > 0 && isRing)
     lines.push({ forms: [`${[...timers].join(' or ')} timer`, 'timer'], tone: 'muted', sign: 'timer' });
-  const answer = frame.inFlight.find(({ summary }) => summary.answer !== undefined)?.summary.answer;
-  if (isRing && answer !== undefined)
-    lines.push({ forms: [`hollow: ${/\w/.test(answer) ? answer : 'no value'}`], tone: 'muted' });
-  if (isRing && frame.cuts.some((link) => link.every((end) => typeof end === 'number')))
-    lines.push({ forms: ['cut'], tone: 'muted', sign: 'cut' });
   if (isRing && nextMessageId({ frame, boxesNext }) !== null)
     lines.push({ forms: ['boxed: arrives next'], tone: 'muted' });
   return lines;
@@ -120,36 +117,27 @@ function roleLines(frame: Frame): LabelLine[] {
   ];
 }
 
-/** The bar stands for all votes, and its tick for the quorum. */
-function QuorumBar({ telling, layout: { foot }, chosen }: FooterProps) {
+/** The votes of one replica, as a bar with its words. */
+function CrowdVotes({ telling, layout: { foot }, chosen }: FooterProps) {
   const { replicas } = telling.frame;
-  const candidates =
-    chosen === null ? [nearestToThreshold(telling.frame, telling.slot), ...replicas.keys()] : [chosen];
-  const ringOf = (id: number | null = null) => shownRing(replicas[id ?? -1]?.glyph ?? null, telling);
-  const id = candidates.find((candidate) => ringOf(candidate) !== undefined);
-  const ring = ringOf(id);
-  const replica = replicas[id ?? -1];
-  if (ring === undefined || replica === undefined) return null;
-  const [count, counted] = countedWords(ring);
-  const middle = (foot.left + foot.right) / 2;
-  const when = replica.glyph && otherView(ring, replica.glyph);
-  const forms = [`R${id} has ${count} ${counted}`, `R${id}: ${count} ${counted}`, `R${id}: ${count}`].map(
-    (text) => (when ? `${text} in ${when}` : text),
+  const first = replicas[chosen ?? nearestToThreshold(telling.frame, telling.slot) ?? 0];
+  const replica = [first, ...(chosen === null ? replicas : [])].find(
+    (one) => one && shownVotes(one, telling),
   );
+  const votes = replica && shownVotes(replica, telling);
+  if (!replica || !votes) return null;
+  const middle = (foot.left + foot.right) / 2;
+  const forms = votesLine(votes).forms.map((form) => `R${replica.id}: ${form}`);
   const [row] = fitLines([{ forms, tone: 'plain' }], foot.right - middle, 1);
   const width = Math.min(200, middle - foot.left - 8);
-  const at = (votes: number) => (width * votes) / weightOf(ring, [...replicas.keys()]);
   return (
     <>
-      <g
-        className="quorum-bar"
-        data-colour={ring.hue === 'change' ? 'neutral' : heldColour(replica, telling)}
-        transform={`translate(${middle - 8 - width} ${foot.top + 4})`}
-      >
-        <rect className="quorum-bar-all" width={width} height={8} />
-        <rect className="quorum-bar-held" width={at(ring.count)} height={8} />
-        <path d={`M${at(ring.threshold)} -3v14`} />
-      </g>
+      <QuorumBar
+        {...{ votes, width }}
+        x={middle - 8 - width}
+        y={foot.top + LEADING / 2}
+        replicas={replicas.length}
+      />
       {row !== undefined && <RowView row={row} x={middle} top={foot.top} share={0} />}
     </>
   );

@@ -29,8 +29,7 @@ import { OperatorBands } from './links/operator-bands.tsx';
 import type { ShownStroke } from './links/use-stroke.ts';
 import type { Target } from './messages/mark.ts';
 import { MessageStop } from './messages/message-stop.tsx';
-import { Traffic } from './messages/traffic.tsx';
-import { type StageScene, useMessageLayer } from './messages/use-message-layer.ts';
+import { type StageScene, useBoxesNext, useMessageLayer } from './messages/use-message-layer.ts';
 import { useStagePointer } from './use-stage-pointer.ts';
 import '../widgets/marks.css';
 import './stage.css';
@@ -97,7 +96,8 @@ function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) 
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
   const isCaptioned = useUi((state) => state.captioned);
-  const { yours, editable } = useGestures();
+  const { yours } = useGestures();
+  const boxesNext = useBoxesNext(frame);
   const telling: LabelContext = {
     frame,
     slot: focusSlot(frame, pinned ?? shownBroken(frame)?.slot ?? null),
@@ -118,7 +118,7 @@ function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) 
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         aria-hidden="true"
       >
-        <Footer {...{ telling, layout, chosen, isCaptioned }} boxesNext={editable} />
+        <Footer {...{ telling, layout, chosen, isCaptioned, boxesNext }} />
       </svg>
     </>
   );
@@ -151,7 +151,6 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
     >
       <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
         <Links frame={frame} layout={layout} hovered={pointer.link} />
-        <Traffic frame={frame} layout={layout} />
         <OperatorBands operators={telling.operators} layout={layout} />
       </svg>
       <canvas ref={canvas} className="stage-canvas" role="img" aria-label={inFlightWords(frame)} />

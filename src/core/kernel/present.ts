@@ -74,7 +74,7 @@ export interface MessageSummary {
  */
 export type RingSegment = 'none' | 'heard' | 'own' | 'certified' | 'other' | 'double';
 
-/** The votes of one phase, drawn as a ring around a replica. */
+/** The votes of one phase, drawn as a row of seats beside a replica. */
 export interface Ring extends Weighed {
   /** "PREPARE" */
   readonly label: string;
@@ -83,12 +83,16 @@ export interface Ring extends Weighed {
   readonly hue: Hue;
   /** One per replica, by id. A frame of more than 31 replicas leaves them out. */
   readonly segments: readonly RingSegment[];
-  /** The proposer, whose segment gets a notch; null when the ring has no proposer. */
+  /** The replica whose proposal counts as its vote; null if there is none. */
   readonly proposer: ReplicaId | null;
   readonly count: number;
   readonly threshold: number;
   /** The view in which the votes were cast. The stage names it if the replica is in another one. */
   readonly view?: View;
+  /** The value that the counted votes are for. Absent: that of the slot. */
+  readonly value?: Digest;
+  /** What they say instead, if they are for no value: "nil". */
+  readonly answer?: string;
 }
 
 /** What the stage draws of a replica. */
@@ -130,6 +134,8 @@ export interface SlotGlyph {
   /** How far the slot is: 0 idle … 3 committed, 4 executed. */
   readonly level: 0 | 1 | 2 | 3 | 4;
   readonly digest: Digest | null;
+  /** The value whose colour the replica wears; null for none. Absent: `digest`, once it has voted for it. */
+  readonly backs?: Digest | null;
   /** The replica knows only the value's digest: it has not received the request. */
   readonly unread?: true;
   /** The slot holds an entry of the protocol itself and no request: a no-op. */

@@ -37,6 +37,7 @@ export function glyph(state: State, ctx: DescribeContext): ReplicaGlyph {
     slot: 1,
     phase: chartPath(mode.phase),
     digest: null,
+    backs: digestOfValue(own.value),
     rings: type === null ? [] : [ring(type)],
   };
   return {

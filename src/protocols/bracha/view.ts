@@ -60,8 +60,9 @@ export function glyph(state: State, ctx: DescribeContext): ReplicaGlyph {
   } as const;
   const level = state.executed > 0 ? 4 : digest === null ? 0 : 1;
   const phase = level === 4 ? 'delivered' : 'counting';
+  const backs = own(state, 'READY', ctx) ?? own(state, 'ECHO', ctx);
   const slots = [
-    { slot: 1, phase, level, digest, rings: [ringOf(state[type], digest, looks, ctx)] },
+    { slot: 1, phase, level, digest, backs, rings: [ringOf(state[type], digest, looks, ctx)] },
   ] as const;
   return {
     view: 0,

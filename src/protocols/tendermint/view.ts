@@ -16,6 +16,7 @@ import {
   membersOf,
   membersText,
   type ReplicaGlyph,
+  type Ring,
   requestDigest,
   ringOf,
   type Slot,
@@ -23,6 +24,7 @@ import {
   type Tally,
   type View,
   variables,
+  voteOf,
   votesFor,
   type Waiting,
   weighed,
@@ -57,11 +59,21 @@ function slotGlyph(state: State, slot: Slot, config: DescribeContext): SlotGlyph
   const log = executed ? state.lastLog : logOf(state);
   const digest = leadingValue(log);
   const counted = { threshold: quorumOf(state, slot), ...weighed(validatorsOf(state, slot)) };
-  const rings = [
-    ringOf(log.PREVOTE, digest, { label: 'PREVOTE', hue: 'vote1', ...counted }, config),
-    ringOf(log.PRECOMMIT, digest, { label: 'PRECOMMIT', hue: 'vote2', ...counted }, config),
-  ];
-  return { slot, phase, level: levels[phase], digest, rings };
+  const ownVote = (type: Vote['type']): Digest | undefined => voteOf(log[type], config.self)?.digest;
+  const ring = (label: Vote['type'], hue: Ring['hue']): Ring => {
+    const tally = log[label];
+    // Of values with equally many votes, the replica's own comes first.
+    const values = [ownVote(label) ?? digest ?? [], tally.groups.map((group) => group.digest)].flat();
+    const [value = null] = values.sort((a, b) => countFor(tally, b) - countFor(tally, a));
+    return {
+      ...ringOf(tally, value, { label, hue, ...counted }, config),
+      ...(value === nil && { answer: 'nil' }),
+    };
+  };
+  const rings = [ring('PREVOTE', 'vote1'), ring('PRECOMMIT', 'vote2')];
+  const voted = [ownVote('PRECOMMIT'), ownVote('PREVOTE')].find((value) => value && value !== nil);
+  const backs = executed ? rings[1]?.value : (voted ?? (state.lockedRound < 0 ? null : state.lockedValue));
+  return { slot, phase, level: levels[phase], digest, backs: backs ?? null, rings };
 }
 
 /** How far height h is, over all its rounds. */

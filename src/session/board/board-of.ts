@@ -9,6 +9,7 @@ import { buildGridBoard } from './grid.ts';
 import { letterOf } from './key.ts';
 import { type BoardSource, createBoardSource } from './source.ts';
 import { buildTreeBoard } from './tree/tree-board.ts';
+import { withTriggers } from './triggers.ts';
 
 export function withBoard(run: PageRun, frame: Frame): Frame {
   const source = createBoardSource(run, frame);
@@ -17,7 +18,7 @@ export function withBoard(run: PageRun, frame: Frame): Frame {
   const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];
   const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
   const letters = valueLetters(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
-  return { ...frame, board, letters };
+  return { ...frame, replicas: withTriggers(source), board, letters };
 }
 
 export function buildBoard(source: BoardSource): Board {

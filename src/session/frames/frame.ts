@@ -18,7 +18,7 @@ import type {
   View,
 } from '../../core/kernel/ids.ts';
 import type { MessageTemplate } from '../../core/kernel/message-template.ts';
-import type { MessageSummary, ReplicaGlyph } from '../../core/kernel/present.ts';
+import type { MessageSummary, ReplicaGlyph, Ring } from '../../core/kernel/present.ts';
 import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Envelope, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
@@ -140,7 +140,7 @@ export interface ContestedValue {
   readonly digest: Digest;
   /** A, B, … in the order in which the values of the run appeared. */
   readonly letter: string;
-  /** 0 for the first value of the slot, 1 for the second, … It chooses the texture. */
+  /** 0 for the first value of the slot, 1 for the second, … It chooses the hatching. */
   readonly rank: number;
   /** "25 USD to account 2"; absent when only the digest is known. */
   readonly asks?: string;
@@ -171,11 +171,18 @@ export interface ReplicaFrame {
   /** The state root after the last executed slot; null while the replica is down. */
   readonly root: Digest | null;
   readonly timers: readonly TimerFrame[];
+  /** What has just made it act. Only frames with a board have it. */
+  readonly trigger?: Trigger;
   /** Null when it waits for nothing. */
   readonly waiting: Waiting | null;
   /** Only in another replica's local view: what that replica last heard from this one, null for never. */
   readonly heard?: LastHeard | null;
 }
+
+/** A quorum that was reached, or a timer that ran out. The votes of a view change have no slot. */
+export type Trigger =
+  | { readonly kind: 'quorum'; readonly at: TimeUs; readonly slot: Slot | null; readonly ring: Ring }
+  | { readonly kind: 'timeout'; readonly at: TimeUs; readonly timer: string };
 
 /** A timer that runs. A replica lists the one that ends first at the front. */
 export interface TimerFrame {

@@ -22,7 +22,8 @@ export function valueLetters(
   const digests = new Set<Digest | null | undefined>(glyphs.map(({ lock }) => lock?.digest));
   if (frame.task !== undefined) for (const { digest } of frame.contested) digests.add(digest);
   if (frame.viewer === undefined) {
-    for (const { slots } of glyphs) for (const { digest } of slots) digests.add(digest);
+    for (const { digest, backs, rings } of glyphs.flatMap(({ slots }) => slots))
+      for (const shown of [digest, backs, ...rings.map(({ value }) => value)]) digests.add(shown);
     for (const { summary } of [...frame.inFlight, ...frame.fates]) digests.add(summary.digest);
   }
   return Object.fromEntries(

@@ -136,5 +136,7 @@ export function findVoteSplit({ contested, replicas, payments, faulty, viewer }:
 function heldBy({ behaviour, glyph }: ReplicaFrame, slot: Slot) {
   const { digest = null, rings = [] } = glyph?.slots.find((open) => open.slot === slot) ?? {};
   const [ring] = rings;
-  return behaviour !== 'honest' || digest === null || ring === undefined ? null : { digest, ring };
+  return behaviour !== 'honest' || digest === null || ring === undefined || ring.answer
+    ? null
+    : { digest: ring.value ?? digest, ring };
 }

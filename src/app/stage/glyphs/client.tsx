@@ -1,4 +1,4 @@
-/** The clients: a small box for each, and above them what they ask for and how many replies they have. */
+/** The clients: a small pill for each, and above them what they ask for and how many replies they have. */
 
 import { weightOf } from '../../../core/kernel/members.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
@@ -7,7 +7,7 @@ import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
-import { CLIENTS_SHOWN, type Layout } from '../../widgets/geometry/geometry.ts';
+import { CLIENTS_SHOWN, type Layout, TEXT } from '../../widgets/geometry/geometry.ts';
 import { Label } from './label.tsx';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 
@@ -37,6 +37,7 @@ export function Clients({ frame, layout, selected, isQuiet, letters, mark }: Cli
           <g
             key={client.id}
             className="client"
+            fontSize={TEXT}
             transform={`translate(${x} ${y})`}
             role="button"
             tabIndex={-1}
@@ -45,7 +46,14 @@ export function Clients({ frame, layout, selected, isQuiet, letters, mark }: Cli
             data-client={client.id}
             {...mark?.(markKey.endpoint(client.id))}
           >
-            <rect className="ground" x={-half - 3} y={-half} width={2 * half + 6} height={2 * half} rx={5} />
+            <rect
+              className="ground"
+              x={-half - 3}
+              y={-half}
+              width={2 * half + 6}
+              height={2 * half}
+              rx={half}
+            />
             <text y={4}>{more === '' ? client.id : `${client.id}+`}</text>
             {letter && (
               <g
@@ -64,7 +72,7 @@ export function Clients({ frame, layout, selected, isQuiet, letters, mark }: Cli
       })}
       <g {...mark?.(...frame.clients.map(({ id }) => markKey.endpoint(id)))}>
         <Label
-          lines={isQuiet ? [nameLine(frame.clients)] : clientLines(frame)}
+          lines={isQuiet && frame.clients.length > 0 ? [nameLine(frame.clients)] : clientLines(frame)}
           box={clientLabel}
           near={{ x: 0, y: clientLabel.bottom }}
         />
@@ -109,8 +117,11 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
   return lines;
 }
 
-function nameLine({ length }: Frame['clients']): LabelLine {
-  return { forms: [plural(length, 'client')], tone: 'muted' };
+/** "client", "2 clients waiting" */
+function nameLine(clients: Frame['clients']): LabelLine {
+  const waiting = clients.filter(({ request }) => request?.state === 'waiting').length;
+  const busy = waiting === 0 ? [] : [`${formatCount(waiting, 'client')} waiting`];
+  return { forms: [...busy, plural(clients.length, 'client')], tone: 'muted', sign: 'client' };
 }
 
 /** "client: 1 of 2 replies", "c1: done" */
@@ -119,7 +130,7 @@ function stateLine({ request }: ClientFrame, names: readonly string[]): LabelLin
   const { outcome, state, equal, threshold, balance } = request;
   const lineWithName = (words: readonly string[]): LabelLine => ({
     forms: [...words.flatMap((word) => names.map((name) => `${name}: ${word}`)), ...words],
-    tone: outcome === null ? 'plain' : 'strong',
+    tone: outcome === null ? 'muted' : 'plain',
   });
   if (balance !== undefined) return lineWithName([`reads ${balance}`]);
   if (outcome !== null)
@@ -128,5 +139,5 @@ function stateLine({ request }: ClientFrame, names: readonly string[]): LabelLin
     (votes) => shareOfVotes(votes, request) ?? votes,
   );
   const count = `${held} of ${needed}`;
-  return lineWithName(equal.length === 0 ? ['waits'] : [`${count} replies`, count]);
+  return lineWithName(equal.length === 0 ? ['waiting', 'waits'] : [`${count} replies`, count]);
 }

@@ -8,7 +8,7 @@ export interface LabelLine {
   readonly forms: readonly string[];
   readonly tone: 'strong' | 'plain' | 'muted' | 'broken';
   /** A sign before the words. */
-  readonly sign?: 'lock' | 'timer' | 'cut' | 'broken';
+  readonly sign?: 'lock' | 'timer' | 'client' | 'broken';
 }
 
 export interface LabelRow extends Omit<LabelLine, 'forms'> {
@@ -36,22 +36,26 @@ export function fitLines(lines: readonly LabelLine[], width: number, count: numb
 
 function createRow(text: string, tone: LabelLine['tone'], sign: LabelLine['sign']): LabelRow {
   const width =
-    estimateWidth(text) * (tone === 'strong' || tone === 'broken' ? 1.15 : 1) + addedWidth(text, 12);
+    estimateWidth(text) * (tone === 'strong' || tone === 'broken' ? 1.05 : 1) + addedWidth(text, 12);
   return sign === undefined ? { text, tone, width } : { text, tone, sign, width: width + SIGN_WIDTH };
 }
 
-/** The width at 12 px in DejaVu Sans, the widest of the page's fonts, rounded up. */
+/** The width at 12 px in Inter, the widest of the page's fonts, rounded up. */
 function estimateWidth(text: string): number {
-  return [...text].reduce((sum, letter) => sum + (WIDTHS.find(([kind]) => kind.test(letter))?.[1] ?? 12), 0);
+  return [...text].reduce(
+    (sum, letter) => sum + (WIDTHS.find(([kind]) => kind.test(letter))?.[1] ?? 11.5),
+    0,
+  );
 }
 
 const WIDTHS = [
-  [/[ijlI.,:'’ /]/, 3.8],
-  [/[ftr()-]/, 4.8],
+  [/[ijlI.,:'’ /]/, 3.4],
+  [/[ftr()-]/, 4.6],
   [/[csz?]/, 6.6],
-  [/[a-ln-vxyEFLPSTY\d]/, 7.6],
-  [/[ABCKRVXZ]/, 8.4],
-  [/[A-LN-Zw_]/, 9.8],
+  [/[a-ln-vxy]/, 7.2],
+  [/[EFLPRST\d]/, 7.6],
+  [/[ABCKVXYZ]/, 8.5],
+  [/[A-LN-Zw_]/, 9.5],
 ] as const;
 
 /** A sentence as it is, and broken in two near its middle. A number stays with the word after it. */

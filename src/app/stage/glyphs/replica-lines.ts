@@ -1,87 +1,88 @@
-/** The words beside a replica, the most important first: role, trouble, lock, votes, weight. */
+/** The words beside a replica, the most important first: status, decision, weight, lock. */
 
-import type { Slot } from '../../../core/kernel/ids.ts';
-import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
+import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import { plainRole } from '../../../core/kernel/spec.ts';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
-import { formatCount as inNumber, pluralOf } from '../../../core/text/names.ts';
-import { currentRing, slotGlyph, visibleRings } from '../../../session/frames/focus.ts';
+import { formatCount as inNumber } from '../../../core/text/names.ts';
+import { slotGlyph } from '../../../session/frames/focus.ts';
 import type { Frame, LastHeard, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { isOldLeader } from '../../../session/frames/old-leader.ts';
-import { isMouthpiece } from '../../../session/frames/task.ts';
-import { shortCount, viewName } from '../../../session/frames/text/glyphs.ts';
+import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
-import { valueColour } from '../../format/value-colours.ts';
-import { type Letters, letterOfValue, valueKey } from '../../format/values.ts';
-import type { ValueColour } from '../../theme/tokens.ts';
+import { valueKey } from '../../format/values.ts';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 import { actsAsLeader, describeRole, isLiar, listTroubles, UNKNOWN } from './roles.ts';
+import { hasTimedOut } from './timers.ts';
+import type { VoteContext } from './votes.ts';
 
 /** What the words of all replicas depend on. */
-export interface LabelContext {
-  readonly frame: Frame;
-  /** The slot whose votes are shown. */
-  readonly slot: Slot;
-  readonly letters: Letters;
-  /** True if the votes stay after the slot is executed and all is quiet. */
-  readonly keepsVotes: boolean;
+export interface LabelContext extends VoteContext {
   /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
   /** True if a card hides the board. The ring then says who has executed the slot. */
   readonly hasCard?: boolean;
-  /** The details that a lesson's step leaves out. */
-  readonly unused?: readonly string[];
-  /** The replicas that the visitor plays. */
-  readonly yours?: readonly number[] | undefined;
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
 }
 
 export function replicaLines(replica: ReplicaFrame, telling: LabelContext): LabelLine[] {
   const { glyph, heard } = replica;
-  const voter = votingGlyph(replica, telling.frame);
-  // A fence already shows that a whole group is apart.
-  const isFenced = telling.frame.groups.some((group) => group.length > 1 && group.includes(replica.id));
-  const troubles = listTroubles(isFenced ? { ...replica, away: false } : replica, telling.frame).map(
-    (word): LabelLine => ({ forms: lineBreakOptions(word), tone: 'strong' }),
-  );
+  const status = statusLine(replica, telling);
+  // The crown already shows who leads, so that word gives way to all others.
+  const isObvious = status?.tone === 'muted' ? glyph !== null : status?.forms[0] === 'leader';
   const lines: (LabelLine | null)[] = [
-    roleLine(replica, telling),
-    ...troubles,
+    isObvious ? null : status,
     heard === undefined ? null : heardLine(heard),
-    wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
-    balanceLine(replica, telling) ?? executedLine(replica, telling),
-    glyph && lockLine(glyph, telling),
-    decidedLine(replica, telling.frame) ?? (voter && votesLine(voter, telling)),
+    decidedLine(replica, telling.frame) ?? balanceLine(replica, telling) ?? executedLine(replica, telling),
+    glyph && votedForLine(glyph),
     memberLine(replica, telling),
+    glyph && lockLine(glyph, telling),
+    isObvious ? status : null,
+    wasLeader(replica, telling.frame) ? { forms: ['was leader'], tone: 'muted' } : null,
   ];
   return lines.filter((line) => line !== null);
 }
 
-/** "leader, term 4", "liar (you), view 0", "honest, view 0", "down" */
-function roleLine(replica: ReplicaFrame, { frame, yours, isAlone, unused }: LabelContext): LabelLine {
-  const { id, glyph } = replica;
-  const role = isOldLeader(replica, frame) ? 'old leader' : describeRole(replica);
-  const follows = frame.task
-    ? [plainRole, 'follower'].includes(role)
-    : glyph?.change === null || role === 'follower';
-  const isPlain = glyph === null ? role === UNKNOWN : !actsAsLeader(replica) && follows;
-  const you = yours?.includes(id) === true ? ' (you)' : '';
-  // One replica cannot know that another is honest.
-  const isHonest = frame.viewer === undefined && glyph !== null && frame.replicas.some(isLiar);
-  const standing = isLiar(replica) ? 'liar' : isHonest ? 'honest' : null;
-  const words = standing === null ? [role] : isPlain ? [standing] : [standing, role];
-  const who = `${words.join(isLiar(replica) ? ', ' : ' ')}${you}`;
-  const tone = isLiar(replica) || !isPlain ? 'strong' : 'muted';
-  if (who === UNKNOWN) return { forms: [who, 'unknown\nfrom here', 'unknown'], tone };
-  const shortest = [`${words.join('\n')}${you}`, isLiar(replica) ? 'liar' : (words.at(-1) ?? role)];
-  if (glyph === null || isAlone === true || unused?.includes('views') || viewName(glyph) === '')
-    return { forms: [who, ...shortest], tone };
+/** "leader, lying", "timed out, wants view 1", "cut off". Null for an ordinary follower. */
+function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | null {
+  const { frame, yours } = telling;
+  const role = roleWord(replica, frame);
+  if (role === UNKNOWN) return { forms: [role, 'unknown'], tone: 'muted' };
+  // A fence already shows that a whole group is apart.
+  const isFenced = frame.groups.some((group) => group.length > 1 && group.includes(replica.id));
+  const isYours = yours?.includes(replica.id) === true;
+  const news = [
+    ...(isLiar(replica) ? [isYours ? 'lying (you)' : 'lying'] : isYours ? ['you'] : []),
+    ...listTroubles(isFenced ? { ...replica, away: false } : replica, frame),
+    ...(hasTimedOut(replica) ? ['timed out'] : []),
+  ];
+  const view = viewWords(replica, role !== null, telling);
+  const forms = [[role, ...news, view], [role, ...news], news, news.slice(-1)]
+    .map((words) => words.filter(Boolean).join(', '))
+    .filter((form) => form !== '');
+  const [longest] = forms;
+  if (longest === undefined) return null;
+  const isPlain = news.length === 0 && replica.glyph?.change === null && !actsAsLeader(replica);
+  return { forms: [...forms, ...lineBreakOptions(longest)], tone: isPlain ? 'muted' : 'strong' };
+}
+
+/** Null for the role that most replicas have. */
+function roleWord(replica: ReplicaFrame, frame: Frame): string | null {
+  if (isOldLeader(replica, frame)) return 'old leader';
+  const role = describeRole(replica);
+  if (role === 'follower' || role === plainRole || (role === UNKNOWN && isLiar(replica))) return null;
+  if (frame.task || replica.glyph?.change !== null || actsAsLeader(replica)) return role;
+  return frame.replicas.some((other) => other !== replica && describeRole(other) === role) ? null : role;
+}
+
+/** The board shows each replica's view. The ring names it during a change, and where leaders compete. */
+function viewWords(replica: ReplicaFrame, hasRole: boolean, telling: LabelContext): string | null {
+  const { glyph } = replica;
+  const { frame, unused, isAlone, hasCard } = telling;
+  if (glyph === null || isAlone || unused?.includes('views') || viewName(glyph) === '') return null;
   // A replica that only asks whether it could change is still in its old view.
-  const isMoving = glyph.role === undefined && glyph.change?.target === glyph.view;
-  const view = `${isMoving && isPlain ? 'wants ' : ''}${viewName(glyph)}`;
-  const alone = isMoving && who === 'follower' ? [view] : [];
-  const parted = words.length > 1 ? [`${words[0]}${you}\n${role}, ${view}`] : [];
-  return { forms: [...alone, `${who}, ${view}`, `${who}\n${view}`, ...parted, who, ...shortest], tone };
+  if (glyph.change?.target === glyph.view) return `${hasRole ? '' : 'wants '}${viewName(glyph)}`;
+  const hasRival = actsAsLeader(replica) && frame.replicas.filter(actsAsLeader).length > 1;
+  return hasRival || hasCard || frame.viewer !== undefined ? viewName(glyph) : null;
 }
 
 /** "decided attack". What a liar has decided promises nothing. */
@@ -136,23 +137,7 @@ export function lockLine(
   const value = frame.letters?.[lock.digest] ?? 'a value';
   // An empty block has no letter.
   const since = `${value && `${value}, `}${viewWord} ${lock.view}`;
-  return { forms: [`locked on ${since}`, since, value || since], tone: 'strong', sign: 'lock' };
-}
-
-/** The glyph whose votes are worth showing. */
-export function votingGlyph(replica: ReplicaFrame, { task }: Frame): ReplicaGlyph | null {
-  return isMouthpiece(task, replica) ? null : replica.glyph;
-}
-
-/** The round of votes to draw: the first that has begun and lacks votes, until its slot is over. */
-export function shownRing(
-  glyph: ReplicaGlyph | null,
-  { frame, slot, keepsVotes, unused }: LabelContext,
-): Ring | undefined {
-  if (unused?.includes('votes')) return undefined;
-  const isOver = glyph?.change === null && glyph.executedSlot >= slot;
-  if (isOver && !keepsVotes && frame.inFlight.every(({ idle }) => idle)) return undefined;
-  return currentRing(visibleRings(glyph, slot).filter(({ count }) => count > 0))[0];
+  return { forms: [`locked on ${since}`, since, value || since], tone: 'plain', sign: 'lock' };
 }
 
 /** The letter of the value that the replica counts votes for; null while the slot has only one. */
@@ -165,52 +150,10 @@ export function votedLetter(
   return (frame.task ? frame.letters?.[digest ?? ''] : letters.get(valueKey(slot, digest))) ?? null;
 }
 
-/** The colour of the value that a replica has decided, or that it holds in the slot on display. */
-export function heldColour(replica: ReplicaFrame, { frame, slot, letters }: LabelContext): ValueColour {
-  const digest = slotGlyph(votingGlyph(replica, frame), slot)?.digest;
-  return valueColour(frame, replica.decided ?? (digest && letterOfValue(frame, letters, slot, digest)));
-}
-
-function votesLine(glyph: ReplicaGlyph, telling: LabelContext): LabelLine | null {
-  if (glyph.votedFor !== undefined)
-    return {
-      forms: [...lineBreakOptions(`voted for R${glyph.votedFor}`), `for R${glyph.votedFor}`],
-      tone: 'plain',
-    };
-  const ring = shownRing(glyph, telling);
-  if (ring === undefined) return null;
-  const letter = votedLetter(glyph, telling);
-  const [count, counted] = countedWords(ring);
-  const value = letter === null ? '' : ` for ${letter}`;
-  const when = otherView(ring, glyph);
-  // Without their view, old votes would read as those of the view that stands above them.
-  if (when !== null) {
-    const votes = [`${count} ${counted}${value}`, `${count}${value}`];
-    return {
-      forms: [`${votes[0]} in ${when}`, ...votes.map((text) => `${text}\nin ${when}`)],
-      tone: 'plain',
-    };
-  }
-  const long = [
-    `${count} ${counted}${value}`,
-    `${count}\n${counted}${value}`,
-    `${count} ${counted}\n${value.trim()}`,
-  ];
-  const short = [`${count} votes${value}`, `${count}${value}`, `${shortCount(ring)}${value}`];
-  return { forms: [...long.slice(0, letter === null ? 2 : 3), ...short], tone: 'plain' };
-}
-
-/** "epoch 3", if the votes are not of the view that the replica is in. */
-export function otherView({ view }: Ring, glyph: ReplicaGlyph): string | null {
-  return view === undefined || view === glyph.view ? null : viewName({ ...glyph, view });
-}
-
-/** "2 of 3" and "PREPAREs". Of more votes than needed, only their number is left. */
-export function countedWords(ring: Ring): readonly [count: string, counted: string] {
-  const { count, threshold, label, counted = pluralOf(label) } = ring;
-  const needed = shareOfVotes(threshold, ring) ?? threshold;
-  const held = shareOfVotes(count, ring) ?? count;
-  return [count > threshold ? `${held}` : `${held} of ${needed}`, counted];
+function votedForLine({ votedFor }: ReplicaGlyph): LabelLine | null {
+  return votedFor === undefined
+    ? null
+    : { forms: [`voted for R${votedFor}`, `for R${votedFor}`], tone: 'plain' };
 }
 
 /** Longer names of operators are shortened. */

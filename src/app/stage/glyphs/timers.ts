@@ -2,8 +2,10 @@
  * A running timer is an arc around its replica that empties with the clock. The arcs are on the canvas, so an
  * animation frame renders no component.
  */
-import type { TimeUs } from '../../../core/kernel/ids.ts';
+
+import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Frame, ReplicaFrame, TimerFrame } from '../../../session/frames/frame.ts';
+import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 
@@ -25,27 +27,54 @@ export function shareLeft({ armedAt, dueAt }: TimerFrame, time: TimeUs): number 
   return Math.min(1, Math.max(0, (dueAt - time) / Math.max(1, dueAt - armedAt)));
 }
 
+/** True just after a timeout. A timer that only starts each new epoch is a clock, and nobody is late. */
+export function hasTimedOut({ trigger, glyph }: ReplicaFrame): boolean {
+  return trigger?.kind === 'timeout' && (trigger.timer !== glyph?.viewWord || glyph.change !== null);
+}
+
+/** While messages are making progress, a timer matters only once less than this share of it is left. */
+const URGENT_SHARE = 0.5;
+
+/** @param isAsked true if a lesson's step is about timers */
+export function shownTimer(
+  replica: ReplicaFrame,
+  frame: Frame,
+  isAsked: boolean,
+): ReturnType<typeof runningTimer> {
+  const timer = runningTimer(replica);
+  if (timer === null || isAsked || shareLeft(timer, frame.at) < URGENT_SHARE) return timer;
+  return frame.inFlight.some(({ idle, resend, summary }) => !idle && !resend && summary.type !== 'REQUEST')
+    ? null
+    : timer;
+}
+
 interface TimerScene {
   readonly frame: Frame;
   readonly layout: Layout;
   readonly time: TimeUs;
+  readonly stepFocus?: StepFocus | null;
 }
 
 const TOP = -Math.PI / 2;
 
-export function drawTimers(pen: CanvasRenderingContext2D, scene: TimerScene, palette: Palette): void {
-  const { frame, layout, time } = scene;
-  const thick = layout.level.crowd ? 2 : 3;
-  const radius = layout.level.glyph / 2 + 2 + thick / 2;
+/** @param expiring by replica: the share that is still drawn of a timer that has just run out */
+export function drawTimers(
+  pen: CanvasRenderingContext2D,
+  { frame, layout, time, stepFocus }: TimerScene,
+  palette: Palette,
+  expiring?: ReadonlyMap<ReplicaId, number>,
+): void {
+  const radius = layout.level.glyph / 2 + (layout.level.crowd ? 3 : 5.5);
   pen.beginPath();
   for (const replica of frame.replicas) {
-    const [timer, place] = [runningTimer(replica), layout.replicas[replica.id]];
-    if (timer === null || place === undefined) continue;
+    const [timer, place] = [shownTimer(replica, frame, Boolean(stepFocus)), layout.replicas[replica.id]];
+    const share = expiring?.get(replica.id) ?? (timer && shareLeft(timer, time));
+    if (share === null || place === undefined) continue;
     pen.moveTo(place.x, place.y - radius);
-    // A gap remains in a full arc, so that it does not look like a rim.
-    pen.arc(place.x, place.y, radius, TOP, TOP + 1.92 * Math.PI * shareLeft(timer, time));
+    // A gap remains in a full arc, so that it does not look like an outline.
+    pen.arc(place.x, place.y, radius, TOP, TOP + 1.85 * Math.PI * share);
   }
-  pen.lineWidth = thick;
-  pen.strokeStyle = palette.muted;
+  pen.lineWidth = layout.level.crowd ? 2 : 3.5;
+  pen.strokeStyle = palette.line;
   pen.stroke();
 }

@@ -8,7 +8,7 @@ import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { createLetterLookup, letterOfMessage } from '../../format/values.ts';
-import type { Palette, ValueColour } from '../../theme/tokens.ts';
+import { type Palette, SANS, type ValueColour } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import { type Brush, type Pen, type Sized, writeMarks } from '../../widgets/canvas/sprites.ts';
 
@@ -140,7 +140,7 @@ function drawCell(pen: Brush, { shape, colour, x, y, size }: Cell, palette: Pale
 }
 
 function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, cell: number): void {
-  pen.font = '12px system-ui, sans-serif';
+  pen.font = `12px ${SANS}`;
   pen.textBaseline = 'middle';
   // Leaves out numbers that would overlap: each needs one line of height and up to three digits of width.
   const [down, across] = [Math.ceil(16 / cell), Math.ceil(30 / cell)];

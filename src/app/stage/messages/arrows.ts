@@ -1,36 +1,57 @@
 /** Draws where messages go: the arrow of each mark, and the copies of each broadcast. */
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Palette } from '../../theme/tokens.ts';
-import { traceShape } from '../../widgets/canvas/shapes.ts';
+import { shapeReach, traceShape } from '../../widgets/canvas/shapes.ts';
 import type { MessageMark } from './mark.ts';
 import type { Front } from './placement.ts';
 
 /** With more marks than this, arrows would hide them. */
 const MAX_ARROWS = 120;
 
-/** Draws an arrow through each mark, so that a message at rest shows where it goes. */
+/** The longest tail. It is shorter among more than a few marks. */
+const TAIL = { long: 64, short: 26, longUpTo: 12, opacity: 0.35 } as const;
+
+/** Draws a tail and an arrowhead in each mark's colour, so that a message at rest shows where it goes. */
 export function drawArrows(
   pen: CanvasRenderingContext2D,
   marks: readonly MessageMark[],
   palette: Palette,
 ): void {
-  if (marks.length > MAX_ARROWS || marks.every(({ dx, dy }) => dx === 0 && dy === 0)) return;
-  pen.beginPath();
-  for (const { x, y, dx, dy, size, outlined } of marks) {
-    const [tail, tip, barb] = outlined ? [size / 2 + 9, size / 2 + 11, 3] : [0, size / 2 + 6, 2];
-    const [tipX, tipY] = [x + dx * tip, y + dy * tip];
-    pen.moveTo(x - dx * tail, y - dy * tail);
-    pen.lineTo(tipX, tipY);
-    pen.moveTo(tipX - (1.6 * dx + dy) * barb, tipY - (1.6 * dy - dx) * barb);
-    pen.lineTo(tipX, tipY);
-    pen.lineTo(tipX - (1.6 * dx - dy) * barb, tipY - (1.6 * dy + dx) * barb);
+  if (marks.length > MAX_ARROWS) return;
+  const longest = marks.length > TAIL.longUpTo ? TAIL.short : TAIL.long;
+  const moving = marks.filter(({ dx, dy }) => dx !== 0 || dy !== 0);
+  const opacity = pen.globalAlpha;
+  for (const [colour, alike] of groupBy(moving, (mark) => mark.colour)) {
+    pen.beginPath();
+    for (const { x, y, dx, dy, tail } of alike.filter(({ quiet }) => !quiet)) {
+      const length = Math.max(0, Math.min(longest, tail));
+      pen.moveTo(x, y);
+      pen.lineTo(x - dx * length, y - dy * length);
+    }
+    pen.lineWidth = 2.25;
+    pen.strokeStyle = palette[colour];
+    pen.globalAlpha = opacity * TAIL.opacity;
+    pen.stroke();
+    pen.globalAlpha = opacity;
+    pen.beginPath();
+    for (const mark of alike) traceArrowhead(pen, mark);
+    pen.fillStyle = palette[colour];
+    pen.fill();
   }
-  pen.lineWidth = 1.25;
-  pen.strokeStyle = palette.muted;
-  pen.stroke();
+}
+
+function traceArrowhead(pen: CanvasRenderingContext2D, mark: MessageMark): void {
+  const { x, y, dx, dy, shape, size, quiet, double } = mark;
+  const base = shapeReach(shape, dx, dy) * (size / 2) + (double ? 6 : 3);
+  const [length, half] = quiet ? [3.5, 2] : [6, 4];
+  pen.moveTo(x + dx * (base + length), y + dy * (base + length));
+  pen.lineTo(x + dx * base - dy * half, y + dy * base + dx * half);
+  pen.lineTo(x + dx * base + dy * half, y + dy * base - dx * half);
+  pen.closePath();
 }
 
 /** The dot of a broadcast's copy, px. */
-const COPY = 6;
+const COPY = 5;
 
 /** Draws where the copies of each broadcast are, while one mark stands for all of them. */
 export function drawFronts(pen: CanvasRenderingContext2D, fronts: readonly Front[], palette: Palette): void {

@@ -5,18 +5,17 @@
 
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
-import { type Palette, textOn } from '../../theme/tokens.ts';
+import { type Palette, SANS, textOn } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Brush, Pen, SpriteBatch } from '../../widgets/canvas/sprites.ts';
-import { fillStyleFor } from '../../widgets/canvas/texture.ts';
 import { drawArrows, drawFronts } from './arrows.ts';
 import type { MessageMark } from './mark.ts';
 import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
 
 const OUTLINE = 1.25;
-/** Distance from a certificate's shape to its second outline, px. */
-const DOUBLE_GAP = 2.5;
+/** The clear space around a shape, px. A certificate's second outline lies outside it. */
+const GAP = 2.5;
 const TEETH = 10;
 /** Marks of one kind from which copies of a picture replace paths, and from which pixels replace copies. */
 const CROWD = 48;
@@ -43,7 +42,7 @@ export function drawMarks(
   drawArrows(pen, marks, palette);
   // A stack has a second shape behind it.
   for (const mark of special)
-    if (mark.count > 1 && mark.inward === null)
+    if (mark.count > 1 && mark.inward === null && !mark.quiet)
       drawOne(pen, { ...mark, x: mark.x + 3, y: mark.y - 3 }, palette);
   for (const batch of batches) {
     if (masses.includes(batch)) continue;
@@ -88,7 +87,11 @@ function drawNames(
   places: WordPlaces,
 ): ReadonlySet<MessageMark> {
   const said = new Set<MessageMark>();
-  const candidates = marks.slice(0, NAME_TRIES).filter(({ name }) => name !== null);
+  // Quiet messages are named only when nothing else is in flight.
+  const loud = marks.filter(({ quiet }) => !quiet);
+  const candidates = (loud.length > 0 ? loud : marks)
+    .slice(0, NAME_TRIES)
+    .filter(({ name }) => name !== null);
   const before = (mark: MessageMark) => (lastNamed.get(mark.name ?? '') === mark.id ? 1 : 0);
   candidates.sort((a, b) => before(b) - before(a) || b.way - a.way);
   for (const name of new Set(candidates.map((mark) => mark.name as string))) {
@@ -117,8 +120,8 @@ interface MarkGroups {
 /** Cached by array, because a cast keeps the same marks while they move. */
 const sortMarks = remembered((marks: readonly MessageMark[]): MarkGroups => {
   const kinds = groupBy(marks, (mark) => {
-    const { shape, colour, hollow, double, outlined, rank: value = 0, size } = mark;
-    return `${shape}${colour}${hollow}${double}${outlined}${value}${size}`;
+    const { shape, colour, hollow, double, quiet, size } = mark;
+    return `${shape}${colour}${hollow}${double}${quiet}${size}`;
   });
   return {
     batches: [...kinds].map(([key, members]) => ({ key, members })),
@@ -136,24 +139,19 @@ function drawBatch(pen: Brush, batch: readonly MessageMark[], palette: Palette):
   if (first === undefined) return;
   pen.beginPath();
   for (const mark of batch) traceShape(pen, mark.shape, mark.x, mark.y, mark.size);
-  if (first.double) outerLine(pen, palette);
-  pen.fillStyle = first.hollow ? palette.paper : fillStyleFor(pen, first.colour, first.rank ?? 0, palette);
+  const colour = palette[first.quiet && first.colour === 'neutral' ? 'line' : first.colour];
+  const outline = (width: number, style: string): void => {
+    pen.lineWidth = width;
+    pen.strokeStyle = style;
+    pen.stroke();
+  };
+  pen.lineJoin = 'round';
+  // A wide line under a narrower one of the background gives a second outline around any shape.
+  if (first.double) outline(2 * (GAP + OUTLINE), colour);
+  if (!first.quiet) outline(2 * GAP, palette.surface);
+  pen.fillStyle = first.hollow ? palette.surface : colour;
   pen.fill();
-  if (!first.outlined && !first.hollow) return;
-  pen.lineWidth = first.hollow ? 2 : OUTLINE;
-  pen.strokeStyle = first.hollow ? palette[first.colour] : palette.ink;
-  pen.stroke();
-}
-
-/** A second outline at an even distance around any shape: a wide ink line under a paper line. */
-function outerLine(pen: Brush, palette: Palette): void {
-  pen.lineJoin = 'miter';
-  pen.lineWidth = 2 * (DOUBLE_GAP + OUTLINE);
-  pen.strokeStyle = palette.ink;
-  pen.stroke();
-  pen.lineWidth = 2 * DOUBLE_GAP;
-  pen.strokeStyle = palette.paper;
-  pen.stroke();
+  outline(first.quiet ? 1 : 2, colour);
 }
 
 /**
@@ -178,7 +176,7 @@ function drawExtras(pen: Pen, mark: MessageMark, palette: Palette): void {
   const half = mark.size / 2;
   pen.fillStyle = palette.ink;
   if (mark.pips > 0) pips(pen, mark);
-  if (mark.letter !== null && mark.outlined) letter(pen, mark, palette);
+  if (mark.letter !== null) letter(pen, mark, palette);
   if (mark.held) bars(pen, mark, palette);
   if (mark.altered) zigzag(pen, mark, palette);
   pen.lineWidth = 2;
@@ -220,14 +218,14 @@ function drawNotes(
   name: string | null,
 ): boolean {
   // A count that other marks have too is written once, beside the name.
-  const isCounted = mark.count > 1 && (name !== null || !mark.usual);
+  const isCounted = mark.count > 1 && (name !== null || !(mark.usual || mark.quiet));
   const notes = [name ?? '', isCounted ? `×${mark.count}` : '', mark.resend && name !== null ? 'again' : ''];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
   const room = mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(mark.dx));
   const { side, inward } = mark;
   const need = name === null ? 'must' : 'may';
-  return places.draw(pen, text, mark, palette, { side, room, inward, need });
+  return places.draw(pen, text, mark, palette, { side, room, inward, need, isQuiet: mark.quiet });
 }
 
 /** Space for what surrounds the mark: the box of the next message, bars, pips, a second outline. */
@@ -240,27 +238,27 @@ function extraRoom({ next, selected, altered, held, pips: carried, double }: Mes
 
 function bars(pen: Pen, mark: MessageMark, palette: Palette): void {
   const x = mark.x + mark.side * (mark.size / 2 + 4) - 2;
-  pen.fillStyle = palette.paper;
+  pen.fillStyle = palette.surface;
   pen.fillRect(x - 2, mark.y - 7, 9, 14);
   pen.fillStyle = palette.ink;
   pen.fillRect(x, mark.y - 5, 2, 10);
   pen.fillRect(x + 4, mark.y - 5, 2, 10);
 }
 
-/** The letter of a value. On a texture, it stands on a disc of the plain colour. */
+/** The letter of a value. A bar is too low for it, and gets a disc. */
 function letter(pen: Pen, mark: MessageMark, palette: Palette): void {
   const text = mark.letter ?? '';
   // The letter sits lower in a triangle, where there is more width.
   const y = mark.y + (mark.shape === 'triangle' ? 0.15 * mark.size : 0);
-  if (!mark.hollow && ((mark.rank ?? 0) > 0 || mark.shape === 'bar')) {
+  if (!mark.hollow && mark.shape === 'bar') {
     pen.beginPath();
-    pen.arc(mark.x, y, mark.shape === 'triangle' ? 5.5 : 6.5, 0, 2 * Math.PI);
+    pen.arc(mark.x, y, 7.5, 0, 2 * Math.PI);
     pen.fillStyle = palette[mark.colour];
     pen.fill();
   }
-  pen.font = `600 ${text.length > 1 ? 9 : 12}px system-ui, sans-serif`;
+  pen.font = `600 12px ${SANS}`;
   pen.textAlign = 'center';
   pen.fillStyle = palette[mark.hollow ? 'ink' : textOn(mark.colour)];
-  pen.fillText(text, mark.x, y + 4);
+  pen.fillText(text, mark.x, y + 4.3);
   pen.textAlign = 'start';
 }

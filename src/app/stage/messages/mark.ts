@@ -11,18 +11,19 @@ export interface MessageMark {
   /** The direction of travel, as a unit vector. */
   dx: number;
   dy: number;
+  /** The length of the line behind it, which points back to its sender. */
+  tail: number;
   readonly size: number;
   readonly shape: Shape;
   readonly colour: ValueColour;
   readonly hollow: boolean;
   readonly double: boolean;
-  readonly outlined: boolean;
+  /** True for resends and housekeeping, which are small and have no letter and no tail. */
+  readonly quiet: boolean;
   /** Number of certificates that the message carries; 4 means more than three. */
   readonly pips: number;
   /** Letter of its value; null if it has none, or no room for it. */
   readonly letter: string | null;
-  /** The place of that value in its slot, which chooses the texture. Absent: the first. */
-  readonly rank?: number;
   /** The side with room for words; 1 is the right. */
   readonly side: 1 | -1;
   /** Direction from a broadcast's sender to the middle of the ring, where its words go first. */

@@ -16,6 +16,7 @@ import { drawTimers } from '../glyphs/timers.ts';
 import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { waveKey } from './groups.ts';
+import { createHold, type Held, NOTHING_HELD } from './hold.ts';
 import { byFocus, type FocusScene, PALE } from './in-focus.ts';
 import { type MessageMark, markAt, type Target } from './mark.ts';
 import {
@@ -61,6 +62,7 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
   // The browser loads a font and a number format at their first use, which would cost a frame of the run.
   if (pen !== null) setTimeout(() => measureWidth(pen, groupDigits(0)));
   const casting = createCasting();
+  const hold = createHold();
   let fates: readonly FateMark[] = [];
   let shown: { readonly frame: MessageScene['frame']; readonly since: number } | null = null;
   let pointer: Point | null = null;
@@ -84,7 +86,9 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
     const placement = casting.at(scene, split);
     fates = fateMarks(scene, ageOf(scene));
     clear(pen, scene.layout);
-    drawAll(pen, placement, fates, scene, scene.palette);
+    const held = hold(scene, performance.now());
+    drawAll(pen, placement, fates, scene, scene.palette, held);
+    if (held.messages.size + held.arcs.size > 0) loop.invalidate();
     if (pointer !== null) hover();
   }
 
@@ -123,23 +127,22 @@ function drawAll(
   fates: readonly FateMark[],
   scene: LayerView,
   palette: Palette,
+  { messages: unsent, arcs }: Held = NOTHING_HELD,
 ): void {
+  const marks = unsent.size === 0 ? placement.marks : placement.marks.filter(({ id }) => !unsent.has(id));
+  const fronts = placement.fronts.filter(({ key }) => !unsent.has(key));
   const places = new WordPlaces(scene.layout, scene.reserved);
-  const { pale, strong } = byFocus(placement.marks, scene);
+  const { pale, strong } = byFocus(marks, scene);
   const isPale = ({ key }: Front): boolean => pale.some(({ id }) => id === key);
   if (pale.length > 0) {
     pen.globalAlpha = PALE;
-    drawMarks(pen, { marks: pale, fronts: placement.fronts.filter(isPale) }, palette, places);
+    drawMarks(pen, { marks: pale, fronts: fronts.filter(isPale) }, palette, places);
     pen.globalAlpha = 1;
   }
-  drawMarks(
-    pen,
-    { marks: strong, fronts: placement.fronts.filter((front) => !isPale(front)) },
-    palette,
-    places,
-    () => drawFates(pen, fates, scene, palette, places),
+  drawMarks(pen, { marks: strong, fronts: fronts.filter((front) => !isPale(front)) }, palette, places, () =>
+    drawFates(pen, fates, scene, palette, places),
   );
-  drawTimers(pen, scene, palette);
+  drawTimers(pen, scene, palette, arcs);
   for (const { link, text } of scene.linkWords)
     places.along(pen, text, curveForLink(scene.layout, ...link), palette, linkKey(link));
 }

@@ -6,7 +6,7 @@
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { Flight } from '../../../session/frames/frame.ts';
 import { type Curve, pointAt } from '../../widgets/geometry/curve.ts';
-import type { Layout } from '../../widgets/geometry/geometry.ts';
+import { endpointPosition, HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { legAt } from '../../widgets/geometry/legs.ts';
 import { curveForLink, isOuter } from '../../widgets/geometry/link-curves.ts';
 import type { BurstPosition } from './lanes.ts';
@@ -21,6 +21,8 @@ export interface MessagePath {
   readonly flight: Flight;
   readonly curve: Curve;
   readonly length: number;
+  /** The distance from the sender's outline to the start of the curve. */
+  readonly lead: number;
   readonly queued: number;
   /** Longest queue, as a share of the link. */
   readonly max: number;
@@ -58,9 +60,9 @@ export function flightProgress(flight: Flight, { time, stepped }: DisplayTime): 
 export function positionOnPath(
   path: MessagePath,
   when: DisplayTime,
-  to: { x: number; y: number; dx?: number; dy?: number },
+  to: { x: number; y: number; dx?: number; dy?: number; tail?: number },
 ): void {
-  const { flight, curve, length, queued, aside, burst } =
+  const { flight, curve, length, queued, aside, burst, lead } =
     path.legs?.find((leg) => leg.flight.dueAt >= when.time) ?? path;
   const share = flightProgress(flight, when);
   const inLine =
@@ -73,6 +75,7 @@ export function positionOnPath(
   const step = Math.hypot(ahead.x - x, ahead.y - y) || 1;
   to.dx = (ahead.x - x) / step;
   to.dy = (ahead.y - y) / step;
+  to.tail = lead + reached * length;
   const off = (aside * (1 - inLine)) / length;
   to.x = x - (curve.to.y - curve.from.y) * off;
   to.y = y + (curve.to.x - curve.from.x) * off;
@@ -105,5 +108,17 @@ function linkPath(flight: Flight, layout: Layout, options: PathOptions): Message
   const aside =
     Math.min(lane, MAX_ASIDE) * (isOuter(layout, flight.from, flight.to) ? -ASIDE_PITCH : ASIDE_PITCH);
   const pitch = Math.min(GATE_PITCH / length, MAX_TRAIN / Math.max(1, of - 1));
-  return { flight, curve, length, queued, max, aside, burst: [(of - 1 - before) * pitch, before * pitch] };
+  const sender = endpointPosition(layout, flight.from);
+  const radius = typeof flight.from === 'number' ? layout.level.glyph / 2 : layout.clientRadius;
+  const lead = Math.hypot(curve.from.x - sender.x, curve.from.y - sender.y) - radius - HALO;
+  return {
+    flight,
+    curve,
+    length,
+    lead,
+    queued,
+    max,
+    aside,
+    burst: [(of - 1 - before) * pitch, before * pitch],
+  };
 }

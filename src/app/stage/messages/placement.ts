@@ -7,10 +7,10 @@
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { MessageStyle } from '../../../core/kernel/present.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
-import type { StepFocus } from '../../../session/frames/step-focus.ts';
+import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { withPayments } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
-import { type Letters, letterOfMessage, valueKey, valueRank } from '../../format/values.ts';
+import { type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
@@ -73,11 +73,9 @@ export function nextMessageId({
   return boxesNext !== true || first === undefined || first.unsure === true ? null : first.id;
 }
 
-const OUTLINED_FROM = 12;
-/** For messages that only relay what others said. */
-const SMALL_MARK = 7;
+const QUIET_MARK = 7;
 /** What a mark grows by to hold a letter, px. A triangle has less room inside. */
-const FOR_LETTER = { triangle: 10, diamond: 8, other: 6 } as const;
+const FOR_LETTER = { triangle: 8, diamond: 8, other: 6 } as const;
 /** Shares of the time to the next event at which marks are compared. */
 const MOMENTS = [0, 0.1, 0.3, 0.5, 0.7, 0.9, 1] as const;
 /** Offset of a duplicate from the first copy, px. */
@@ -262,13 +260,13 @@ function styleFlight(
   const style = styles.get(summary.type);
   const value = letterOfMessage(scene.frame, letters, summary);
   const isContested = letters.get(valueKey(summary.slot, summary.digest)) !== undefined;
+  const isNamed = scene.stepFocus?.marks[markKey.message(flight.id)] || flight.altered || flight.held;
+  const quiet = (style?.small === true || flight.idle || flight.resend) && !isNamed;
   // A crowd has room for letters only where they tell rivals apart.
-  const letter = isContested || !layout.level.crowd ? value : null;
+  const letter = !quiet && (isContested || !layout.level.crowd) ? value : null;
   const shape = style?.shape ?? 'disc';
-  const own = style?.small === true ? SMALL_MARK : layout.level.mark;
   const growth = FOR_LETTER[shape === 'triangle' || shape === 'diamond' ? shape : 'other'];
-  const size = letter === null || own < OUTLINED_FROM ? own : own + growth;
-  const outlined = size >= OUTLINED_FROM;
+  const size = quiet ? QUIET_MARK : layout.level.mark + (letter ? growth + 6 * (letter.length - 1) : 0);
   const sender = typeof flight.from === 'number' ? layout.replicas[flight.from] : undefined;
   return {
     id: flight.id,
@@ -276,15 +274,15 @@ function styleFlight(
     y: 0,
     dx: 0,
     dy: 0,
+    tail: 0,
     size,
     shape,
     colour: valueColour(scene.frame, value),
-    hollow: summary.hollow || style?.hollow === true,
-    double: style?.double === true,
-    outlined,
-    pips: outlined ? Math.min(4, summary.pips) : 0,
+    hollow: (summary.hollow && value === null) || style?.hollow === true,
+    double: style?.double === true && !quiet,
+    quiet,
+    pips: quiet ? 0 : Math.min(4, summary.pips),
     letter,
-    ...(letter !== null && { rank: valueRank(scene.frame, summary.slot, summary.digest) }),
     inward: null,
     side: sender !== undefined && sender.x > layout.centre.x + 1 ? -1 : 1,
     next: nextMessageId(scene) === flight.id,

@@ -39,8 +39,8 @@ export function useMessageLayer(
   const stepped = useReducedMotion();
   const focus = useUi(({ selection }) => selectedEndpoint(selection));
   const selected = useUi(({ selection, card }) => (selection?.kind === 'message' ? selection.id : card));
-  const boxesNext = useGestures().editable;
-  const chosen = boxesNext ? focus : null;
+  const boxesNext = useBoxesNext(frame);
+  const chosen = useGestures().editable ? focus : null;
   const linkWords = useMemo(
     () => wordsOnLinks(frame, layout, chosen, info.delayMs),
     [frame, layout, chosen, info.delayMs],
@@ -95,6 +95,12 @@ export function useMessageLayer(
     layer.current?.update();
   });
   return layer;
+}
+
+/** The next message is boxed only while the user steps through messages that are due at the same instant. */
+export function useBoxesNext({ inFlight, at }: Frame): boolean {
+  const isAtRest = useUi(({ mode }) => mode === 'idle');
+  return useGestures().editable === true && isAtRest && inFlight[0]?.dueAt === at;
 }
 
 function selectedEndpoint(selection: UiState['selection']): Endpoint | null {

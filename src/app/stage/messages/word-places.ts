@@ -3,14 +3,15 @@
  * are left out; hovering shows them.
  */
 
-import type { Palette } from '../../theme/tokens.ts';
+import { type Palette, SANS } from '../../theme/tokens.ts';
 import type { Pen } from '../../widgets/canvas/sprites.ts';
 import { ASCENT, type Box, boxAround, intersects } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
-import { addedWidth } from '../../widgets/text-spacing.ts';
+import { spacingKey } from '../../widgets/text-spacing.ts';
 import type { MessageMark } from './mark.ts';
 
+const FONT = `500 12px ${SANS}`;
 /** Line height, px. */
 const HIGH = 16;
 /** Most texts in one picture; more would be unreadable. */
@@ -33,6 +34,7 @@ interface Placement {
   readonly inward?: Point | null;
   /** `must` also tries the corners. */
   readonly need: 'must' | 'may';
+  readonly isQuiet?: boolean;
 }
 
 /** Start of the words, and the box that they fill. */
@@ -56,7 +58,7 @@ export class WordPlaces {
   avoid(marks: readonly (Point & Pick<MessageMark, 'size' | 'next'>)[]): void {
     if (marks.length > MAX_MARKS) return;
     this.marks = this.marks.concat(
-      marks.map((mark) => boxAround(mark, mark.size / 2 + (mark.next ? GATE : 1))),
+      marks.map((mark) => boxAround(mark, mark.size / 2 + (mark.next ? GATE : 2))),
     );
   }
 
@@ -70,7 +72,7 @@ export class WordPlaces {
     text: string,
     at: Point,
     palette: Palette,
-    { side, room, inward = null, need }: Placement,
+    { side, room, inward = null, need, isQuiet }: Placement,
   ): boolean {
     if (this.count >= MAX_TEXTS) return false;
     const width = measureWidth(pen, text);
@@ -79,9 +81,9 @@ export class WordPlaces {
       place(to === 1 ? at.x + room : at.x - room - width, at.y + 4 + down);
     const places = [
       ...(inward === null ? [] : [0, HIGH].map((far) => place(...towards(at, inward, room + far, width)))),
+      place(at.x - width / 2, at.y + room + ASCENT),
       beside(side),
       beside(side === 1 ? -1 : 1),
-      place(at.x - width / 2, at.y + room + ASCENT),
       place(at.x - width / 2, at.y - room - 4),
       // Words at a corner may seem to belong to another mark, so only necessary words go there.
       ...(need === 'may' ? [] : [HIGH, -HIGH]).flatMap((down) => [
@@ -89,7 +91,7 @@ export class WordPlaces {
         beside(side === 1 ? -1 : 1, down),
       ]),
     ];
-    return this.drawText(pen, text, palette, places) !== null;
+    return this.drawText(pen, text, isQuiet ? { ...palette, ink: palette.muted } : palette, places) !== null;
   }
 
   /**
@@ -145,11 +147,11 @@ export function measureWidth(pen: Pen, text: string): number {
   const widths = widthsByPen.get(pen) ?? new Map<string, number>();
   widthsByPen.set(pen, widths);
   // Chromium gives a canvas the reader's text spacing too.
-  const key = `${addedWidth(' ', 1)} ${text}`;
+  const key = `${spacingKey()} ${text}`;
   const known = widths.get(key);
   if (known !== undefined) return known;
   if (widths.size >= MAX_WIDTHS) widths.clear();
-  pen.font = '12px system-ui, sans-serif';
+  pen.font = FONT;
   const { width } = pen.measureText(text);
   widths.set(key, width);
   return width;
@@ -186,10 +188,10 @@ function drawWords(
   palette: Palette,
 ): void {
   pen.textAlign = 'start';
-  pen.font = '12px system-ui, sans-serif';
+  pen.font = FONT;
   pen.lineJoin = 'round';
   pen.lineWidth = 4;
-  pen.strokeStyle = palette.paper;
+  pen.strokeStyle = palette.surface;
   pen.strokeText(text, x, y);
   pen.fillStyle = palette.ink;
   pen.fillText(text, x, y);

@@ -23,6 +23,15 @@ export function traceShape(pen: Pen, shape: Shape, x: number, y: number, size: n
   pen.closePath();
 }
 
+/** How far a shape reaches in the direction of a unit vector, in units of half its size. */
+export function shapeReach(shape: Shape, dx: number, dy: number): number {
+  const corners = shape === 'disc' ? [dx, dy] : CORNERS[shape];
+  let reach = 0;
+  for (let index = 0; index < corners.length; index += 2)
+    reach = Math.max(reach, dx * (corners[index] ?? 0) + dy * (corners[index + 1] ?? 0));
+  return reach;
+}
+
 /** Corners in units of half the size: x, y, x, y, … */
 const CORNERS: Readonly<Record<Exclude<Shape, 'disc'>, readonly number[]>> = {
   tag: [-1, -0.6, 0.4, -0.6, 1, 0, 0.4, 0.6, -1, 0.6],

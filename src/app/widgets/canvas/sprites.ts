@@ -33,7 +33,7 @@ interface Sprite {
 }
 
 /** Room for a mark's outline, and for a second one. Kept small, because these pixels are copied too. */
-const MARGIN = 2;
+const MARGIN = 3;
 const DOUBLE_MARGIN = 8;
 const sprites = new WeakMap<Palette, Map<string, Sprite>>();
 

@@ -11,6 +11,8 @@ export interface Box {
 /** Height of a line of words, and of its part above the baseline. */
 export const LEADING = 16;
 export const ASCENT = 12;
+/** Height of a row of seats. */
+export const SEATS_HEIGHT = 22;
 
 export function intersects(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

@@ -5,7 +5,7 @@
 
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Neighbours } from '../../../core/kernel/topology.ts';
-import { type Box, boxAround, boxWithin, gapTo, intersects, LEADING } from './boxes.ts';
+import { type Box, boxAround, boxWithin, gapTo, intersects, LEADING, SEATS_HEIGHT } from './boxes.ts';
 import type { Point } from './curve.ts';
 import { CROWD_FROM, detailLevel, type Level } from './level.ts';
 
@@ -33,30 +33,30 @@ export interface Layout {
 
 /** Least distance between the words of two replicas, and between words and the link of two neighbours. */
 const APART = 4;
-const FROM_LINK = 9;
-const LINK_SAMPLES = 16;
+const FROM_LINK = 3;
+const LINK_SAMPLES = 32;
 
 /** If there are more clients than this, the last glyph stands for the rest. */
 export const CLIENTS_SHOWN = 3;
-/** The room around a replica for its timer and its crown. */
-export const HALO = 9;
+/** The room around a replica for its timer, and above that for its crown. */
+export const HALO = 8;
+const CROWN_ROOM = 12;
 const EDGE = 2;
-/** The size of the words on the stage, and of the names in a crowd. */
-const TEXT = { usual: 12, crowd: 11 } as const;
-const CLIENT_RADIUS = 14;
-/** The ring is at most this much wider than high, or higher than wide. */
-const STRETCH = { wide: 1.25, high: 1.1 } as const;
-/** The sizes of a replica's words. `worth` compares them with a smaller ring: 0.9 is one tenth smaller. */
+/** The size of the words on the stage. */
+export const TEXT = 12;
+const CLIENT_RADIUS = 12;
+/** How much wider than high the ring may be, and how much higher than wide. */
+const STRETCH = { wide: [1.7, 1.55, 1.4, 1.25, 1.12, 1], high: 1.1 } as const;
+/** The sizes of a replica's label. `worth` compares them with a smaller ring: 0.9 is one tenth smaller. */
 const LABELS = [
-  { width: 136, rows: 4, worth: 1 },
-  { width: 136, rows: 3, worth: 0.99 },
-  { width: 120, rows: 3, worth: 0.95 },
-  { width: 104, rows: 3, worth: 0.88 },
-  { width: 88, rows: 3, worth: 0.76 },
-  { width: 104, rows: 2, worth: 0.7 },
-  { width: 88, rows: 2, worth: 0.62 },
-  { width: 72, rows: 2, worth: 0.55 },
-  { width: 72, rows: 1, worth: 0.4 },
+  { width: 152, height: SEATS_HEIGHT + 2 * LEADING, worth: 1 },
+  { width: 132, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.95 },
+  { width: 108, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.87 },
+  { width: 84, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.77 },
+  { width: 108, height: SEATS_HEIGHT + LEADING, worth: 0.7 },
+  { width: 84, height: SEATS_HEIGHT + LEADING, worth: 0.62 },
+  { width: 68, height: SEATS_HEIGHT + LEADING, worth: 0.55 },
+  { width: 68, height: SEATS_HEIGHT, worth: 0.4 },
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
@@ -74,15 +74,17 @@ export function stageLayout(
   minText = 0,
 ): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
-  const [wide, high] = replicas <= 5 ? [490, 305] : replicas < CROWD_FROM ? [560, 380] : [640, 520];
-  const smallest = replicas < CROWD_FROM ? TEXT.usual : TEXT.crowd;
-  const zoom = Math.max(minText / smallest || 1, Math.min(2.5, width / wide, height / high));
+  const [wide, high] = replicas <= 5 ? [540, 330] : replicas < CROWD_FROM ? [600, 400] : [640, 520];
+  const zoom = Math.max(1, minText / TEXT, Math.min(2.5, width / wide, height / high));
   const [w, h] = [width / zoom, height / zoom];
   const footTop = h - EDGE - LEADING * (replicas >= CROWD_FROM ? 2 : 1);
   const room = { left: EDGE, top: EDGE, right: w - EDGE, bottom: footTop };
   const level = detailLevel(replicas, Math.min(w, footTop) / 2);
-  const rows = 1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length;
-  const asked = { ...room, right: EDGE + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING };
+  const rows = Math.min(
+    Math.max(2, clients),
+    1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length,
+  );
+  const asked = { ...room, right: EDGE + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING, SEATS_HEIGHT };
   const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
     x: EDGE + CLIENT_RADIUS + 4,
     y: asked.bottom + 4 + CLIENT_RADIUS + index * (2 * CLIENT_RADIUS + 6),
@@ -120,11 +122,11 @@ function candidateRings(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count:
   const angles = Array.from({ length: count }, (_, id) => replicaAngle(id, count));
   // With an odd number of replicas nobody stands at the lowest point.
   const low = Math.max(0, ...angles.map((angle) => -Math.cos(angle)));
-  const maxY = Math.max(reach, (room.bottom - room.top - 2 * reach) / (1 + low));
+  const maxY = Math.max(reach, (room.bottom - room.top - CROWN_ROOM - 2 * reach) / (1 + low));
   const maxX = Math.max(reach, (room.right - room.left) / 2 - reach);
   const full = Math.min(maxX, maxY);
   const sizes = SHRINK.flatMap((share) => {
-    const widths = [STRETCH.wide, 1.17, 1.08, 1].map((by) => Math.min(maxX, by * share * full));
+    const widths = STRETCH.wide.map((by) => Math.min(maxX, by * share * full));
     const high = { x: share * full, y: Math.min(maxY, STRETCH.high * share * full) };
     return [high, ...widths.map((x) => ({ x, y: share * full }))];
   });
@@ -133,7 +135,7 @@ function candidateRings(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count:
     .map((radii) => {
       const centre = {
         x: (room.left + room.right) / 2,
-        y: (room.top + room.bottom + radii.y * (1 - low)) / 2,
+        y: (room.top + CROWN_ROOM + room.bottom + radii.y * (1 - low)) / 2,
       };
       const replicas = angles.map((angle) => onRing(centre, radii.y, angle, radii.x / radii.y));
       return { ...stage, centre, radii, replicas };
@@ -158,7 +160,7 @@ function chooseSeating(
     })),
   );
   for (const { size, seating } of tries.sort((a, b) => b.worth - a.worth)) {
-    const labels = labelBoxes(seating, size.width, size.rows);
+    const labels = labelBoxes(seating, size.width, size.height);
     if (labels !== null) return { seating, labels };
   }
   // `all` is never empty, hence the cast.
@@ -209,17 +211,19 @@ interface Seating {
  * Finds a box for the words of each replica, outside the ring. The boxes do not depend on the words, so
  * nothing moves while a run plays. One box per replica; null if one of them has no room.
  */
-function labelBoxes(seating: Seating, width: number, rows: number): Box[] | null {
+function labelBoxes(seating: Seating, width: number, height: number): Box[] | null {
   const { replicas, reach, taken, room } = seating;
   const boxes: Box[] = [];
+  const crowns = replicas.map(({ x, y }) => boxAround({ x, y: y - reach }, CROWN_ROOM - 1));
   for (const [id, place] of replicas.entries()) {
     const neighbours = [replicas.at(id - 1), replicas[(id + 1) % replicas.length]];
     const isFree = (box: Box) =>
       replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
       !taken.concat(boxes).some((other) => intersects(padBox(box), other)) &&
+      !crowns.some((crown) => intersects(box, crown)) &&
       neighbours.every((to = place) => isClear(box, place, to));
-    const found = middlesAround(place, seating, width, rows * LEADING)
-      .map((middle) => boxWithin(room, middle, width, rows * LEADING))
+    const found = middlesAround(place, seating, width, height)
+      .map((middle) => boxWithin(room, middle, width, height))
       .find(isFree);
     if (found === undefined) return null;
     boxes.push(found);
@@ -231,13 +235,17 @@ function labelBoxes(seating: Seating, width: number, rows: number): Box[] | null
 function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: number, height: number): Point[] {
   const [out, down] = [x < centre.x - 1 ? -1 : 1, y < centre.y - 1 ? -1 : 1];
   const beside = (side: number) =>
-    [0, 0.25, 0.5].map((shift) => ({ x: x + side * (reach + width / 2), y: y + down * shift * height }));
-  const over = (side: number) =>
-    [0, 0.2, 0.3, 0.4, 0.55].map((shift) => ({
-      x: x + out * shift * width,
-      y: y + side * (reach + height / 2),
+    [0, 0.12, 0.25, 0.5].map((shift) => ({
+      x: x + side * (reach + APART + width / 2),
+      y: y + down * shift * height,
     }));
-  if (Math.abs(x - centre.x) < 1) return [...over(down).slice(0, 1), ...beside(1), ...beside(-1)];
+  const over = (side: number) =>
+    [0, 0.1, 0.2, 0.25, 0.3, 0.4, 0.55].map((shift) => ({
+      x: x + out * shift * width,
+      y: y + side * (reach + height / 2 + (side < 0 ? CROWN_ROOM : 0)),
+    }));
+  if (Math.abs(x - centre.x) < 1) return [...beside(1), ...over(down).slice(0, 1), ...beside(-1)];
+  if (Math.abs(y - centre.y) < 1) return [...over(1), ...beside(out), ...over(-1)];
   return [...beside(out), ...over(down), ...over(-down)];
 }
 

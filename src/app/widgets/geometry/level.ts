@@ -23,7 +23,7 @@ export function detailLevel(replicas: number, room: number): Level {
   const crowd = replicas >= CROWD_FROM;
   const pitch = 1.64 * room * Math.sin(Math.PI / Math.max(2, replicas));
   // A crowd draws no links between neighbours, so its replicas stand closer.
-  const share = crowd ? (replicas > 16 ? 0.8 : 0.62) : 0.44;
-  const glyph = Math.round(Math.max(crowd ? 18 : 28, Math.min(60, 0.38 * room, share * pitch)));
+  const share = crowd ? (replicas > 16 ? 0.8 : 0.62) : 0.46;
+  const glyph = Math.round(Math.max(crowd ? 20 : 28, Math.min(56, 0.38 * room, share * pitch)));
   return { glyph, mark: glyph >= 48 && !wavefront ? 14 : 12, wavefront, crowd };
 }

@@ -11,6 +11,8 @@ import { endpointPosition, type Layout } from './geometry.ts';
 const ARROW_ROOM = 20;
 /** The most that a path leaves out at one end, as a share of the distance between the two middles. */
 const MAX_SKIPPED = 0.42;
+/** A message starts this far along its link, so that its tail shows the sender in a still. */
+const START_SHARE = 0.32;
 /** The bends to try for a client's path, as shares of its length. */
 const BOWS = Array.from({ length: 21 }, (_, index) => (index % 2 === 0 ? 1 : -1) * (0.04 + 0.025 * index));
 const SAMPLES = Array.from({ length: 25 }, (_, index) => index / 24);
@@ -34,14 +36,17 @@ function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const [a, b] = [endpointPosition(layout, from), endpointPosition(layout, to)];
   const length = Math.max(1, Math.hypot(b.x - a.x, b.y - a.y));
   const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-  const passing = level.crowd ? 0 : level.mark / 2 + 2;
+  const passing = level.crowd ? 0 : level.mark / 2 + 4;
   // Between neighbours both directions move inwards, away from the words outside the ring.
-  const aside = passing * (isOuter(layout, from, to) ? 0.35 : isOuter(layout, to, from) ? 1.25 : 1);
+  const aside = passing * (isOuter(layout, from, to) ? 0.25 : isOuter(layout, to, from) ? 1.3 : 1);
   const at = (far: number): Point => ({ x: a.x + dx * far - dy * aside, y: a.y + dy * far + dx * aside });
   // A replica's links fan out. Its messages begin where they no longer touch each other.
   const fanned = ((level.mark + 8) * replicas.length) / Math.PI;
   const rim = level.glyph / 2 + ARROW_ROOM;
-  const start = Math.min(MAX_SKIPPED * length, level.crowd ? rim : Math.max(rim + 4, fanned));
+  const start = Math.min(
+    MAX_SKIPPED * length,
+    level.crowd ? rim : Math.max(rim + 4, fanned, START_SHARE * length),
+  );
   const end = length - Math.min(MAX_SKIPPED * length, level.crowd ? rim - ARROW_ROOM / 2 : rim);
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
 }

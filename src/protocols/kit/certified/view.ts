@@ -66,7 +66,14 @@ function slotGlyph(state: CertifiedState, block: CertifiedBlock, ctx: DescribeCo
   const rings = collects
     ? [{ ...ringFrom(signersOf(votersOf(state, block)), looks, ctx), view: block.view }]
     : [];
-  return { slot, digest, phase: 'proposed', level: 1, rings };
+  return {
+    slot,
+    digest,
+    backs: state.voted < block.view ? null : digest,
+    phase: 'proposed',
+    level: 1,
+    rings,
+  };
 }
 
 export function waitingFor(state: CertifiedState, ctx: DescribeContext, goal?: Goal): Waiting | null {

@@ -12,14 +12,15 @@ type Viewer = Pick<DescribeContext, 'self' | 'replicas'>;
  * @param value the value that the slot shows; null: the one with most votes
  */
 export function ringOf(tally: Tally<Ballot>, value: Digest | null, looks: Looks, viewer: Viewer): Ring {
+  const counted = value ?? tally.groups.toSorted((a, b) => b.count - a.count)[0]?.digest;
   const segments = segmentsOf(viewer, (replica) => {
     const digests = tally.groups.filter(({ votes }) => voteIn(votes, replica) !== null);
     if (digests.length > 1) return 'double';
-    if (value !== null && digests[0] !== undefined && digests[0].digest !== value) return 'other';
+    if (digests[0] !== undefined && digests[0].digest !== counted) return 'other';
     return digests.length > 0;
   });
-  const max = Math.max(0, ...tally.groups.map(({ count }) => count));
-  return { ...looks, segments, proposer: null, count: value === null ? max : countFor(tally, value) };
+  const count = counted === undefined ? 0 : countFor(tally, counted);
+  return { ...looks, segments, proposer: null, count, ...(counted && { value: counted }) };
 }
 
 /** A ring for messages that name no value. */

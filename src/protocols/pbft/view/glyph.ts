@@ -119,12 +119,12 @@ function voteSegments(
   tally: Tally<Ballot & { readonly type: string }>,
   config: GlyphConfig,
 ): RingSegment[] {
-  const value = slotValue(entry);
+  const value = slotValue(entry) ?? tally.groups.find(({ count }) => count === largestCount(tally))?.digest;
   return segmentsOf(config, (replica) => {
     const vote = voteOf(tally, replica);
     if (vote === null) return false;
     if (isDouble(state, entry, replica, vote.type)) return 'double';
-    return value === null || vote.digest === value || 'other';
+    return vote.digest === value || 'other';
   });
 }
 

@@ -1,0 +1,118 @@
+/** Chooses the votes that are shown beside a replica, and finds the value that the replica itself backs. */
+
+import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { ReplicaGlyph, Ring, RingSegment, SlotGlyph } from '../../../core/kernel/present.ts';
+import { shareOfVotes } from '../../../core/text/member-changes.ts';
+import { pluralOf } from '../../../core/text/names.ts';
+import { currentRing, slotGlyph } from '../../../session/frames/focus.ts';
+import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import { isMouthpiece } from '../../../session/frames/task.ts';
+import { viewName } from '../../../session/frames/text/glyphs.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { type Letters, letterOfValue, valueKey } from '../../format/values.ts';
+import type { ValueColour } from '../../theme/tokens.ts';
+import type { LabelLine } from './lines.ts';
+import { isLiar } from './roles.ts';
+
+export interface VoteContext {
+  readonly frame: Frame;
+  /** The slot whose votes are shown. */
+  readonly slot: Slot;
+  readonly letters: Letters;
+  /** True if the votes stay after the slot is executed and all is quiet. */
+  readonly keepsVotes: boolean;
+  /** The details that a lesson's step leaves out. */
+  readonly unused?: readonly string[];
+  /** The replicas that the visitor plays. */
+  readonly yours?: readonly number[] | undefined;
+}
+
+export interface ShownVotes {
+  readonly ring: Ring;
+  readonly colour: ValueColour;
+  /** What the votes are for: "B", "attack", "nil". Null if the value has no rival. */
+  readonly name: string | null;
+  /** "epoch 3", if the votes are from another view than the replica's own. */
+  readonly view: string | null;
+}
+
+/** Null if there are none to show. A liar acts whatever it has counted, so only its player sees its votes. */
+export function shownVotes(replica: ReplicaFrame, telling: VoteContext): ShownVotes | null {
+  const { frame, letters, unused, yours } = telling;
+  const { id, glyph, trigger } = replica;
+  if (glyph === null || unused?.includes('votes') || isMouthpiece(frame.task, replica)) return null;
+  if (isLiar(replica) && !yours?.includes(id)) return null;
+  const isOver = glyph.change === null && glyph.executedSlot >= telling.slot;
+  if (isOver && !telling.keepsVotes && frame.inFlight.every(({ idle }) => idle)) return null;
+  const isFresh = trigger?.kind === 'quorum' && showsSlot(trigger.slot, glyph, telling);
+  const { slot, ring } = isFresh ? trigger : openVotes(glyph, telling);
+  if (ring === undefined || ring.count === 0) return null;
+  const digest = ring.answer === undefined ? ring.value : undefined;
+  const rival = digest && (frame.task ? frame.letters?.[digest] : letters.get(valueKey(slot, digest)));
+  const view = isFresh ? glyph.view : (ring.view ?? glyph.view);
+  return {
+    ring,
+    colour: valueColour(frame, digest ? letterOfValue(frame, letters, slot, digest) : null),
+    name: ring.answer ?? (rival || null),
+    view: view === glyph.view ? null : viewName({ ...glyph, view }),
+  };
+}
+
+/** In a chain, the votes for later blocks decide an earlier one, so they are shown too. */
+function showsSlot(slot: Slot | null, { phasesOf }: ReplicaGlyph, telling: VoteContext): boolean {
+  if (slot === null || slot === telling.slot) return true;
+  return !telling.keepsVotes && (phasesOf === 'block' || slot < telling.slot);
+}
+
+/** The first round of votes that has begun and is not complete, or else the last one. */
+function openVotes(
+  glyph: ReplicaGlyph,
+  telling: VoteContext,
+): { readonly slot: Slot | null; readonly ring: Ring | undefined } {
+  if (glyph.change !== null) return { slot: null, ring: glyph.change.ring };
+  const hasBegun = ({ count }: Ring): boolean => count > 0;
+  const entry = glyph.slots.findLast(
+    ({ slot, rings }) => slot >= telling.slot && showsSlot(slot, glyph, telling) && rings.some(hasBegun),
+  );
+  const [ring] = currentRing(entry?.rings.filter(hasBegun) ?? []);
+  return {
+    slot: entry?.slot ?? null,
+    ring: ring && { ...(entry?.digest && { value: entry.digest }), ...ring },
+  };
+}
+
+/** The senders of the votes that count, up to the threshold. A double vote may or may not be among them. */
+export function seatedVoters(ring: Ring): readonly ReplicaId[] {
+  const having = (...kinds: readonly RingSegment[]): ReplicaId[] =>
+    ring.segments.flatMap((segment, id) => (kinds.includes(segment) && weightOf(ring, [id]) > 0 ? id : []));
+  return [...having('own'), ...having('heard', 'certified'), ...having('double')]
+    .slice(0, Math.min(ring.count, ring.threshold))
+    .sort((a, b) => a - b);
+}
+
+/** "2 of 3 PREPAREs for B", "quorum of PREPAREs", "3 PRECOMMITs for nil" */
+export function votesLine({ ring, name, view }: ShownVotes): LabelLine {
+  const { count, threshold, label, counted = pluralOf(label) } = ring;
+  const [held, needed] = [count, threshold].map((votes) => shareOfVotes(votes, ring) ?? votes);
+  const rest = `${name === null ? '' : ` for ${name}`}${view === null ? '' : ` in ${view}`}`;
+  const open = [`${held} of ${needed} ${counted}`, `${held} of ${needed} votes`, `${held} of ${needed}`];
+  const full = [`quorum of ${counted}`, ...(count === threshold ? [`${held} ${counted}`] : []), 'quorum'];
+  const forms = count < threshold ? open : full.slice(rest === '' ? 0 : 1);
+  return { forms: forms.map((form) => `${form}${rest}`), tone: 'muted' };
+}
+
+/** The colour of the value that a replica has decided, or that it backs in the slot on display. */
+export function heldColour(replica: ReplicaFrame, { frame, slot, letters }: VoteContext): ValueColour {
+  const entry = isMouthpiece(frame.task, replica) ? null : slotGlyph(replica.glyph, slot);
+  const digest = entry && backedValue(entry, replica.id);
+  return valueColour(frame, replica.decided ?? (digest && letterOfValue(frame, letters, slot, digest)));
+}
+
+/** A proposal that the replica has only received is not its value. It must have voted, or seen a quorum. */
+function backedValue({ backs, digest, level, rings }: SlotGlyph, id: ReplicaId): Digest | null {
+  if (backs !== undefined) return backs;
+  const voted = rings.findLast(({ segments }) => segments[id] === 'own');
+  const isCounted = rings.some(({ segments }) => segments.length > 0);
+  return voted || level > 1 || !isCounted ? (digest ?? voted?.value ?? null) : null;
+}
