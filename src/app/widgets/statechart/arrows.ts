@@ -1,7 +1,7 @@
 /** Decides how each arrow of a statechart runs and what its label says, before anything has a position. */
 import type { ChartGraph, ChartMove } from '../../../core/kernel/present.ts';
 import { timerName } from '../../../core/text/names.ts';
-import { groupArrows, isWithin, listLeaves, stateName } from '../../../session/frames/charts.ts';
+import { groupArrows, isWithin, listLeaves } from '../../../session/frames/charts.ts';
 
 export interface Arrow {
   /**
@@ -29,7 +29,7 @@ export function listArrows(graph: ChartGraph, hasLabels: boolean): readonly Arro
     const lines = hasLabels ? [...new Set(moves.map(triggerName))] : [];
     if (from === null || isWithin(to, from) || isWithin(from, to)) {
       const kind = from === to ? 'loop' : 'entry';
-      if (kind === 'entry') lines.push(`in ${stateName(from ?? 'any state')}`);
+      if (from === null) lines.push('in any state');
       const label = first(to) === last(to) ? lines : [lines.join(', ')];
       if (hasLabels) arrows.push({ kind, moves, from: to, to, start: 0, end: 0, lines: label });
       continue;
@@ -47,7 +47,7 @@ export function triggerName({ on, timer }: ChartMove): string {
 }
 
 /**
- * The label of an arrow between two states stands in the gap after this position. No line crosses it there.
+ * An arrow's label stands in the gap after this position, where no line crosses it.
  */
 export function labelGap({ start, end }: Arrow): number {
   return start < end ? start : start - 1;

@@ -39,6 +39,7 @@ export function ChartView({
       viewBox={`${x} ${y} ${width} ${height}`}
       width={width * scale}
       height={height * scale}
+      fontSize={12}
       role="img"
       aria-label={`${name}. ${chartInWords(layout, activity)}`}
       data-figure={`Statechart: ${name}`}
@@ -84,10 +85,10 @@ function Wire({ wire, active, entered }: Activity & { readonly wire: ChartWire }
     entered?.moves.some((move) => move.from === from && move.to === to),
   );
   const isNext = moves.some(({ from }) => active && isWithin(active, from));
-  // Without labels, many detours would be a tangle.
-  if (kind === 'detour' && lines.length === 0 && !isTaken && !isNext) return null;
+  // In a small chart, the detours that do not matter now stay in the background.
+  const other = kind === 'detour' && lines.length === 0 ? 'is-faint' : '';
   return (
-    <g className={`chart-move${isTaken ? ' is-taken' : ''}${isNext ? ' is-next' : ''}`}>
+    <g className={`chart-move ${isTaken ? 'is-taken' : isNext ? 'is-next' : other}`}>
       <title>{moves.map((move) => move.says || triggerName(move)).join('\n')}</title>
       <path d={arrowPath(points)} />
       {lines.map((text, index) => (

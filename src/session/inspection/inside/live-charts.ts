@@ -1,11 +1,11 @@
 /** Finds the active state of each of a replica's charts, and the chart that matters now. */
 import type { Slot } from '../../../core/kernel/ids.ts';
-import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
+import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import { type ChartRegion, initialLeaf, isWithin, listLeaves, listRegions } from '../../frames/charts.ts';
 import { focusSlot, slotGlyph } from '../../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import type { ValueName } from '../text/inside.ts';
+import { needsSentence, type Sentence, slotNeedsSentence, type ValueName } from '../text/inside.ts';
 import { activeState, phasesAt, type Transition } from '../transitions.ts';
 import type { Inside, LiveChart } from './inside.ts';
 
@@ -18,11 +18,27 @@ export interface ReplicaMoment {
   readonly transitions: readonly Transition[];
 }
 
-/** The slot that the replica waits for, or else the one that the stage shows. */
+/** The slot that the stage shows, unless the replica collects no votes for it and waits for another one. */
 export function slotInWork(frame: Frame, { waiting, glyph }: ReplicaFrame): Slot {
   const { slot, block } = waiting?.subject ?? {};
-  if (typeof slot === 'number') return slot;
-  return glyph?.slots.find(({ digest }) => digest === block)?.slot ?? focusSlot(frame, null);
+  const shown = focusSlot(frame, null);
+  if (typeof slot === 'number') return openVotes(glyph, shown) === undefined ? slot : shown;
+  return glyph?.slots.find(({ digest }) => digest === block)?.slot ?? shown;
+}
+
+/** What the replica waits for. If that is about another slot, the votes that this slot lacks come first. */
+export function nextNeed({ own, nameOf }: ReplicaMoment, slot: Slot): Sentence | null {
+  const isElsewhere = own.status === 'up' && (own.waiting?.subject.slot ?? slot) !== slot;
+  const votes = isElsewhere ? openVotes(own.glyph, slot) : undefined;
+  return votes
+    ? slotNeedsSentence(slot, votes, nameOf(slotGlyph(own.glyph, slot)?.digest))
+    : needsSentence(own, nameOf);
+}
+
+/** The first missing quorum of a slot that is proposed but not decided. */
+function openVotes(glyph: ReplicaGlyph | null, slot: Slot): Ring | undefined {
+  const { level = 0, rings = [] } = slotGlyph(glyph, slot) ?? {};
+  return level === 1 || level === 2 ? rings.find(({ count, threshold }) => count < threshold) : undefined;
 }
 
 export function liveCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'charts' | 'main'> {

@@ -8,11 +8,11 @@ import { limits } from '../../limits.ts';
 import { visibleFrame } from '../../local-view/shown.ts';
 import { type Call, defineCall, noSuchReplica, type Problem, refuseOtherReplica } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
-import { needsSentence, type ValueName } from '../text/inside.ts';
+import type { ValueName } from '../text/inside.ts';
 import { listTransitions } from '../transitions.ts';
 import type { Inside } from './inside.ts';
 import { lastSteps } from './last-steps.ts';
-import { liveCharts, slotInWork } from './live-charts.ts';
+import { liveCharts, nextNeed, slotInWork } from './live-charts.ts';
 
 type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null];
 
@@ -44,7 +44,7 @@ function lookInside(
     replica,
     slot,
     ...liveCharts(context, slot),
-    needs: needsSentence(own, nameOf),
+    needs: nextNeed(context, slot),
     steps: lastSteps(context, view),
   };
 }

@@ -1,9 +1,10 @@
 /** The sentences of the tab "Inside": what a replica needs, and the input, rules and effect of a step. */
 import type { Effect } from '../../../core/kernel/effect.ts';
-import type { Digest } from '../../../core/kernel/ids.ts';
+import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Message } from '../../../core/kernel/message.ts';
+import type { Ring } from '../../../core/kernel/present.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
@@ -79,13 +80,23 @@ function missingWords(waiting: Waiting, value: string | null): string {
   if ('message' in waiting) return `needs the ${waiting.message} from R${waiting.of}`;
   const [, ...needed] = waitingLines(waiting);
   if (!('needs' in waiting)) return `is waiting for ${needed.join(' ')}`;
-  const { needs, type, from, proposal, weights } = waiting;
-  const missing = needs - weightOf(waiting, from) - (proposal === undefined ? 0 : 1);
-  if (missing <= 0) return `needs ${needed.join(' and ')}`;
-  const count = missing === needs ? `${missing}` : `${missing} more`;
+  const { needs, type, from, proposal } = waiting;
+  const count = weightOf(waiting, from) + (proposal === undefined ? 0 : 1);
+  if (count >= needs) return `needs ${needed.join(' and ')}`;
+  return missingVotes({ ...waiting, label: type, count, threshold: needs }, value);
+}
+
+type VoteCount = Pick<Ring, 'label' | 'count' | 'threshold' | 'weights'>;
+
+export function slotNeedsSentence(slot: Slot, votes: VoteCount, value: string | null): Sentence {
+  return toSentence(`Slot ${slot} ${missingVotes(votes, value)}.`);
+}
+
+function missingVotes({ label, count, threshold, weights }: VoteCount, value: string | null): string {
+  const missing = `${threshold - count}${count === 0 ? '' : ' more'}`;
   const votes = weights?.some((weight) => weight > 1)
-    ? `${pluralOf(type)} worth ${count}`
-    : `${count} ${plural(missing, type, pluralOf(type))}`;
+    ? `${pluralOf(label)} worth ${missing}`
+    : `${missing} ${plural(threshold - count, label, pluralOf(label))}`;
   return `needs ${votes}${chip(value, ' for ')}`;
 }
 

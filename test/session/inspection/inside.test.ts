@@ -1,0 +1,117 @@
+/** The tab "Inside" shows only what the trace and the replica's state record. */
+import { expect, it } from 'vitest';
+import { packs } from '../../../src/assembly/protocols.ts';
+import { endpointName } from '../../../src/core/text/names.ts';
+import { collectCalls, createSession, firstServices } from '../../../src/engine/first-calls.ts';
+import { sessionServices } from '../../../src/engine/session-calls.ts';
+import { listRegions } from '../../../src/session/frames/charts.ts';
+import { good } from '../../support/pages.ts';
+
+async function open(id: string, target: number) {
+  const session = createSession(null);
+  const engine = collectCalls(session, [...firstServices, ...sessionServices]);
+  good(await engine.open({ kind: 'catalogue', id }, 'inline'));
+  const { frame } = good(await engine.move(0, { kind: 'event', target }));
+  const inside = async (replica, cursor = frame.cursor) => good(await engine.inside(cursor, replica, null));
+  return { engine, run: session.run, inside, end: frame.cursor };
+}
+
+const words = (sentence) => sentence.map((part) => (part.value ? `[${part.value}]` : part)).join('');
+
+function expectStepOf(event, step, manifest) {
+  const { input, effects, sent } = event;
+  expect(step.rules.map(({ id }) => id)).toEqual(
+    effects.flatMap(({ rule, why }) => rule ?? why ?? []).slice(0, 20),
+  );
+  for (const { id, source, isRefusal } of step.rules)
+    if (!isRefusal) expect(source).toBe(manifest.rules[id].source);
+  if (input.kind === 'message') {
+    expect(words(step.input)).toContain(manifest.summary(input.envelope.message).type);
+    expect(words(step.input)).toContain(endpointName(input.envelope.from));
+  }
+  const effect = words(step.effect);
+  expect(effect.includes('nothing')).toBe(sent.length === 0);
+  if (!effect.includes(`${sent.length} messages`))
+    for (const { message } of sent) expect(effect).toContain(manifest.summary(message).type);
+}
+
+it.each(packs)('agrees with the trace of $definition.id', async ({ scenarios }) => {
+  let marked = 0;
+  for (const { id } of scenarios.slice(0, 2)) {
+    const { run, inside, end } = await open(id, 100);
+    const { manifest } = run.assembly;
+    const regions = listRegions(manifest.charts);
+    const stateAt = (cursor) => [run.recording.stateAt(1, cursor).protocol, run.contextOf(1)];
+    const statesAt = (cursor) => manifest.describe(...stateAt(cursor)).chart.split(' + ');
+    for (const event of run.recording.slice(0, end).filter(({ replica }) => replica === 1)) {
+      const cursor = event.index + 1;
+      const shown = await inside(1, cursor);
+      expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object|\{\w+[:}]|u0000/);
+      const charts = (of) => shown.charts.filter((_, index) => regions[index].of === of);
+      expect(charts('replica').map(({ active }) => active)).toEqual(statesAt(cursor));
+      const held = manifest.glyph(...stateAt(cursor)).slots.find(({ slot }) => slot === shown.slot);
+      if (held) for (const { active } of charts('slot')) expect(active).toBe(held.phase);
+      for (const [index, { active, entered }] of charts('replica').entries()) {
+        if (['start', 'recover'].includes(event.input.kind)) continue;
+        const from = statesAt(cursor - 1)[index];
+        expect(entered?.cursor === cursor).toBe(from !== active);
+        if (from === active) continue;
+        expect(entered).toMatchObject({ from, to: active });
+        expect(shown.steps[0].event).toBe(event.index);
+        for (const { timer, on } of entered.moves) if (timer) expect(on).toBe(event.input.timer);
+        marked++;
+      }
+      if (event.effects.some(({ kind }) => kind === 'commit')) expect(shown.steps[0].event).toBe(event.index);
+      expectStepOf(run.recording.event(shown.steps[0].event), shown.steps[0], manifest);
+    }
+  }
+  expect(marked).toBeGreaterThan(0);
+});
+
+it('follows the slot of the stage, and counts the missing votes for its value', async () => {
+  const shown = await (await open('equivocating-primary', 19)).inside(1);
+  expect(shown.slot).toBe(2);
+  expect(shown.charts[shown.main]).toMatchObject({
+    active: 'pre-prepared',
+    value: 'B',
+    entered: { from: 'idle' },
+  });
+  expect(words(shown.needs)).toMatch(/1 more PREPARE .*\[B\]/);
+});
+
+it('shows what a liar really sent', async () => {
+  const { steps } = await (await open('equivocating-primary', 19)).inside(0);
+  const effects = steps.map(({ effect }) => words(effect)).join();
+  for (const part of ['liar', 'PRE-PREPARE [A]', 'PRE-PREPARE [B]']) expect(effects).toContain(part);
+});
+
+it('turns to the view change, skips housekeeping, and lights nothing in a crashed replica', async () => {
+  const { inside, run } = await open('primary-crash', 219);
+  const { charts, main, steps } = await inside(1);
+  expect(charts[main]).toMatchObject({
+    active: 'view.changing.collecting',
+    entered: { on: 'timer request' },
+  });
+  const since = run.recording.slice(steps.at(-1).event, 219).filter(({ replica }) => replica === 1);
+  expect(since.map(({ input }) => input.envelope?.message.type)).toContain('STATUS');
+  expect(steps.map(({ input }) => words(input)).join()).not.toMatch(/status/i);
+  expect((await inside(0)).charts.map(({ active }) => active)).toEqual([null, null, null]);
+  expect((await inside(1, 0)).steps).toEqual([]);
+});
+
+it('keeps to what the viewer knows', async () => {
+  const { engine, inside } = await open('equivocating-primary', 19);
+  expect(await engine.inside(19, 9, null)).toHaveProperty('problem');
+  await engine.setLocalView(3, 19);
+  expect(await engine.inside(19, 1, null)).toHaveProperty('problem');
+  expect(JSON.stringify(await inside(3))).toMatch(/"value":"[a-z]"/);
+  expect(JSON.stringify(await inside(3))).not.toMatch(/"value":"[A-Z]"/);
+});
+
+it('hides what every replica sends while a liar is hidden', async () => {
+  const { engine, inside, end } = await open('hidden-liar', 60);
+  for (const viewer of [0, 1, 2, 3]) {
+    await engine.setLocalView(viewer, end);
+    expect(new Set((await inside(viewer)).steps.map(({ effect }) => effect))).toEqual(new Set([null]));
+  }
+});
