@@ -41,6 +41,7 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
   fork: (visit) => visit.go('#/pbft/fork-two-colluders?at=53'),
   'two-certificates': async (visit) => {
     await visit.go('#/pbft/fork-two-colluders?at=53&open=inspector');
+    await visit.page.getByRole('button', { name: 'Safety violated' }).click();
     await visit.page.getByRole('button', { name: 'See the two certificates' }).click();
   },
   'view-change-story': async (visit) => {

@@ -1,17 +1,11 @@
 /** The line below the ring: why the run stopped, links that it has made useful, and what is simplified. */
 
 import { Eye, GitBranch, Info } from 'lucide-react';
-import { weightOf } from '../../core/kernel/members.ts';
-import { faultyCount } from '../../core/text/fault-budget.ts';
-import { tooManyFaulty } from '../../core/text/faults.ts';
-import { shareOfVotes } from '../../core/text/member-changes.ts';
 import { wholeSentence } from '../../core/text/names.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
-import { groupDigits } from '../format/names.ts';
-import { Told } from '../parts/term.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
@@ -72,38 +66,6 @@ function ChangeChip({ frame, info }: { readonly frame: Frame; readonly info: Run
     <LinkButton title="(g)" onClick={() => coverStage(open ? null : 'change')}>
       {open ? 'Back to the stage' : 'Explain the view change'}
     </LinkButton>
-  );
-}
-
-const untolerated: Readonly<Record<string, string>> = {
-  liar: 'liars',
-  'lost-disk': 'lost disks',
-  damage: 'damaged',
-};
-
-/** Shows f only where it applies: not to miners, and not to a kind of fault that is not tolerated at all. */
-export function Faulty({ frame }: { readonly frame: Pick<Frame, 'faulty'> }) {
-  const { now, limit, beyond: [first] = [], work } = frame.faulty;
-  if (now.length === 0) return null;
-  const over = tooManyFaulty(frame.faulty);
-  return (
-    <span className={over === null ? 'chip' : 'chip is-over'} title={over ?? undefined}>
-      {first !== undefined && first.kind in untolerated ? (
-        <span>
-          {untolerated[first.kind]}: {first.replicas.length}, tolerated: 0
-        </span>
-      ) : (
-        <span>
-          faulty now: {shareOfVotes(weightOf(frame.faulty, now), frame.faulty) ?? faultyCount(frame.faulty)}
-          {work === undefined && (
-            <>
-              , <Told text={`f = ${shareOfVotes(limit, frame.faulty) ?? groupDigits(limit)}`} />
-            </>
-          )}
-          {work !== undefined && work > 0 && `, ${work} % of the work`}
-        </span>
-      )}
-    </span>
   );
 }
 

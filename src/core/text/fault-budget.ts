@@ -21,7 +21,7 @@ export function faultyNow(faulty: Faulty): string {
 }
 
 /** Begins with a space; empty if no replica counts as faulty for having been down. */
-function restartWords({ restarted }: Faulty): string {
+export function restartWords({ restarted }: Faulty): string {
   if (restarted === undefined) return '';
   const are = plural(restarted.length, 'is back, but counts', 'are back, but count');
   return ` ${endpointNames(restarted)} ${are} as faulty: the protocol does not repeat missed messages.`;

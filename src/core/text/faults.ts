@@ -16,7 +16,7 @@ function beyondWords({ kind, replicas }: Beyond, protocol: string): string {
   const have = `${endpointNames(replicas)} ${plural(replicas.length, 'has', 'have')}`;
   const [first, second] = replicas.map(endpointName);
   const way = second ? `from ${first} to ${second}` : `between ${first} and a client`;
-  const assumes = (what: string) => `${protocol} assumes ${what}, so its promises no longer apply.`;
+  const assumes = (what: string) => `${protocol} assumes ${what}, so its guarantees no longer apply.`;
   return {
     'lost-message': `A message from ${first} to ${second} was lost. ${assumes('that none is')}`,
     'late-message': `A message from ${first} to ${second} missed its round. ${assumes('that none does')}`,

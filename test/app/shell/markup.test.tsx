@@ -28,11 +28,11 @@ describe('verdicts', () => {
     const verdicts = [verdict('validity', {}), verdict('agreement', broken), verdict('progress', waiting)];
     const html = await markup(<VerdictsTab />, { verdicts });
     const text = textOf(html);
-    expect(text).toContain('1 violated');
+    expect(text).toContain('Safety violated');
     expect(text.indexOf('Agreement')).toBeLessThan(text.indexOf('Validity'));
-    expect(text.split(broken.because)[1]).toMatch(/^ Go to/);
-    expect(html).toContain('mark-violated');
-    expect(html).toContain('mark-pending');
+    expect(text.split(broken.because)[1]).toMatch(/^ See the evidence Go to/);
+    expect(html).toContain('verdict-word status-violated');
+    expect(html).toContain('verdict-word status-waiting');
     expect(text).toContain('f = 1');
     expect(text).toContain('signatures are simulated');
   });

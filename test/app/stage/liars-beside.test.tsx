@@ -1,19 +1,32 @@
 /** One liar in a protocol that tolerates only crashes: the page says that f does not cover it. */
 import { expect, it } from 'vitest';
-import { Faulty } from '../../../src/app/stage/stage-foot.tsx';
+import { TopicEvidence } from '../../../src/app/guarantees/evidence.tsx';
 import { OutcomeList } from '../../../src/app/tools/branches/pair.tsx';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
-import { markup, textOf } from '../../support/app/render.ts';
+import { markup, runInfo, textOf } from '../../support/app/render.ts';
 
 it('counts a liar against zero, not against the crashes that are tolerated', async () => {
   const faulty = { now: [2], limit: 1 };
   const words = async (more: Partial<Frame['faulty']>) =>
-    textOf(await markup(<Faulty frame={{ faulty: { ...faulty, ...more } }} />));
+    textOf(
+      await markup(
+        <TopicEvidence
+          topic="faults"
+          moment={{
+            frame: { ...scriptedFrame(1), faulty: { ...faulty, ...more } },
+            info: await runInfo(),
+            verdicts: [],
+          }}
+        />,
+      ),
+    );
   expect(await words({})).toContain('f = 1');
   expect(await words({ protocol: 'Raft' })).toContain('f = 1');
   for (const kind of ['liar', 'lost-disk', 'damage'] as const)
-    expect(await words({ protocol: 'Raft', beyond: [{ kind, replicas: [2] }] })).toMatch(/1.*0$/);
+    expect(await words({ protocol: 'Raft', beyond: [{ kind, replicas: [2] }] })).toMatch(
+      /^1 [^=]*tolerates no[^=]*$/,
+    );
   expect(await words({ weights: [5000, 4120, 880], limit: 3333 })).toMatch(/8\.8\s%.*33\.3\s%/);
   expect(await words({ protocol: 'Nakamoto', work: 30 })).toMatch(/^[^=]*30 %/);
 });

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, replica, side, spoken, tabTo, verdict } from '../support/page.ts';
+import { allFaults, button, evidence, replica, side, spoken, tabTo, verdict } from '../support/page.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Details' });
 const hears = (page: Page, id: number) => panel(page).getByRole('group', { name: `R${id} hears` });
@@ -109,7 +109,7 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
     await expect(spoken(page)).not.toHaveText(before);
     // The words come first, the alarm on the stage after them.
     if (!/disagree about slot/.test(await spoken(page).innerText())) continue;
-    await expect(verdict(page)).toContainText('disagree about slot');
+    await expect(verdict(page)).toHaveText('Safety violated');
     return;
   }
   throw new Error('agreement held');
@@ -117,7 +117,8 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
 
 /** Both liars are named with what they signed, and one undo makes them honest again. */
 async function expectForkAndWayBack(page: Page): Promise<void> {
-  await expect(verdict(page)).toContainText(/R2.*B \(.*slot 2.*R3.*A \(/s);
+  await expect(await evidence(page, 'safety')).toContainText(/R2.*B \(.*slot 2.*R3.*A \(/s);
+  await page.keyboard.press('Escape');
   await side(page, 'Quorum');
   const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
   for (const id of [0, 1]) {
@@ -130,7 +131,7 @@ async function expectForkAndWayBack(page: Page): Promise<void> {
   for (const id of [0, 1]) await expect(replica(page, id)).not.toHaveAccessibleName(/liar/);
   await expect(verdict(page)).toHaveCount(0);
   await expect(quorum.getByText('Nobody.')).toBeVisible();
-  await expect(page.getByRole('button', { name: /all hold so far|pending/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Safety holds' })).toBeVisible();
 }
 
 /**
@@ -160,5 +161,5 @@ async function expectViewChangeWithB(page: Page): Promise<void> {
   await expect(quorum.getByRole('heading', { name: 'R0', exact: true })).toBeVisible();
   for (const id of [1, 2, 3])
     await expect(quorum.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /all hold so far|pending/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Safety holds' })).toBeVisible();
 }

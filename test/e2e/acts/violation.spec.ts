@@ -6,10 +6,10 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, caption, moreMoves, openFile, replica, spoken, verdict } from '../support/page.ts';
+import { button, caption, evidence, moreMoves, openFile, replica, spoken, verdict } from '../support/page.ts';
 
 test(
-  'a broken promise',
+  'a violated guarantee',
   journey({
     'the page speaks of it, and it can be left backwards': async (page) => {
       await openPage(page);
@@ -18,17 +18,17 @@ test(
       await (await moreMoves(page)).getByRole('slider', { name: 'Speed' }).fill('9');
       await page.getByRole('button', { name: 'Play' }).click();
       await expect(verdict(page)).toBeVisible();
-      await expect(verdict(page)).toContainText('about slot 2');
-      await expect(verdict(page)).toContainText(/A \(\d+ USD/);
+      const safety = await evidence(page, 'safety');
+      await expect(safety).toContainText('about slot 2');
+      await expect(safety).toContainText(/A \(\d+ USD/);
       await expect(caption(page)).toContainText('(R0 and R3)');
-      await expect(areas(page, 'side', 'timeline')).toHaveCount(0);
       await expect(spoken(page)).toContainText('about slot 2');
       for (const id of [1, 2])
         await expect(replica(page, id)).toHaveAttribute('aria-label', /broken promise/);
       for (const id of [0, 3])
         await expect(replica(page, id)).not.toHaveAttribute('aria-label', /broken promise/);
       await expectNoAxeViolations(page);
-      await verdict(page).getByRole('button', { name: 'See the two certificates' }).click();
+      await safety.getByRole('button', { name: 'See the two certificates' }).click();
       await expect(page.getByRole('heading', { name: 'The two certificates' })).toBeVisible();
       await expect(
         page.getByRole('rowheader', { name: / A [\d,.]+ USD to account 3, held by R2$/i }),
@@ -38,19 +38,19 @@ test(
       ).toBeVisible();
       await expect(page.getByText('lies: R0 and R3')).toBeVisible();
       await expectNoAxeViolations(areas(page, 'side'));
-      await verdict(page).getByRole('button', { name: 'Step back' }).click();
+      await (await evidence(page, 'safety')).getByRole('button', { name: 'Step back' }).click();
       await expect(verdict(page)).toHaveCount(0);
-      await expect(areas(page, 'stage')).toBeFocused();
+      await expect(page.locator('.indicator-safety')).toBeFocused();
     },
     'the alarm and a long time leave the transport its row and the picture its room': async (page) => {
       await page.setViewportSize({ width: 1366, height: 650 });
-      await button(page, 'Close the panel').click();
+      const picture = await stillBox(page.locator('.picture'));
       const transport = page.getByRole('region', { name: 'Transport' });
       const before = (await stillBox(transport)).height;
       await page.getByRole('button', { name: 'Play' }).click();
       await expect(verdict(page)).toBeVisible();
-      await expect(page.getByRole('button', { name: /Agreement violated/ })).toBeVisible();
-      expect((await stillBox(page.locator('.picture'))).height).toBeGreaterThanOrEqual(380);
+      await expect(button(page, 'Safety violated')).toBeVisible();
+      expect(await stillBox(page.locator('.picture'))).toEqual(picture);
       // A run that still plays would set the clock again.
       await expect(transport.getByRole('button', { name: 'Play' })).toBeVisible();
       await page.evaluate(() => quorumscope.clock.set(711_989_812));

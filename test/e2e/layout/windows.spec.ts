@@ -32,7 +32,7 @@ test(
       await restartWith(page, { 'Replicas (n)': '3' });
       await expect(page.getByRole('button', { name: /^Settings of the run: n = 3/ })).toBeVisible();
       await round(page);
-      await expect(page.locator('.stage-warning')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.indicator-faults.status-warning')).toBeInViewport({ ratio: 1 });
     },
     'every view is two clicks away, whole and accessible in the dark': async (page) => {
       await page.emulateMedia({ colorScheme: 'dark' });

@@ -70,8 +70,15 @@ export function caption(page: Page): Locator {
   return page.getByRole('region', { name: 'Caption' });
 }
 
+/** The indicators that show a violation. */
 export function verdict(page: Page): Locator {
-  return page.getByRole('region', { name: 'Verdict', exact: true });
+  return page.locator('.indicator.status-violated');
+}
+
+/** Opens the evidence behind an indicator. Escape closes it. */
+export async function evidence(page: Page, topic: 'faults' | 'safety' | 'liveness'): Promise<Locator> {
+  await page.locator(`.indicator-${topic}`).click();
+  return page.getByRole('dialog', { name: `Evidence about ${topic}` });
 }
 
 export function playhead(page: Page): Locator {

@@ -3,6 +3,7 @@
 import { ChevronDown, Link, ListChecks, RotateCcw, Send, SlidersHorizontal } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import { Guarantees } from '../../guarantees/guarantees.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { availableOverlays } from '../../routes/labs.ts';
 import { isUnchanged } from '../../routes/session-link.ts';
@@ -43,7 +44,9 @@ export function HeaderBar({ children }: { readonly children?: ReactNode }) {
       <Settings />
       <CoverButtons />
       {children}
-      <div className="hdr-status" />
+      <div className="hdr-status">
+        <Guarantees />
+      </div>
       <ShareButton />
     </div>
   );

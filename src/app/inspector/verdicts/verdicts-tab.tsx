@@ -1,85 +1,57 @@
 /**
- * The Verdicts tab: every property with its verdict at the playhead, the reason and the deciding event, then
- * the trace hash and the limits of this model.
+ * The Verdicts tab: safety, liveness and the faults at the playhead with their evidence, then the removable
+ * rules, the trace hash and the limits of this model.
  */
 
 import { useState } from 'react';
 import type { Digest } from '../../../core/kernel/ids.ts';
-import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
-import { faultyNow, tooFewReplicas } from '../../../core/text/fault-budget.ts';
-import type { Frame } from '../../../session/frames/frame.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
-import { factsWords } from '../../../session/frames/text/verdicts.ts';
 import type { HostKind } from '../../../session/open/run-info.ts';
 import { formatCount } from '../../format/names.ts';
+import { TopicEvidence } from '../../guarantees/evidence.tsx';
+import { useJudgedMoment } from '../../guarantees/indicator.tsx';
+import {
+  type GuaranteeTopic,
+  type JudgedMoment,
+  livenessStatus,
+  safetyStatus,
+} from '../../guarantees/status.ts';
 import { labUis } from '../../routes/labs.ts';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { useEnding } from '../../store/hooks/use-ending.ts';
-import { useActions, useCursor, useEngine, useUi } from '../../store/hooks/use-store.ts';
-import { Button, LinkButton } from '../../widgets/button.tsx';
+import { useCursor, useEngine, useUi } from '../../store/hooks/use-store.ts';
+import { Button } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
-import { VerdictMark } from '../../widgets/marks.tsx';
 import { LedgerBugs } from './ledger-bugs.tsx';
 import { RuleCards } from './rule-cards.tsx';
-
-interface VerdictGroup {
-  readonly title: string;
-  readonly hint: string;
-  readonly verdicts: readonly Verdict[];
-}
 
 const hostNames: Readonly<Record<HostKind, string>> = {
   workers: 'one Web Worker per replica',
   inline: 'all replicas in one thread',
 };
 
-const rank: Readonly<Record<Verdict['verdict'], number>> = { violated: 0, pending: 1, holds: 2 };
-
 export function VerdictsTab() {
-  const verdicts = useUi((state) => state.verdicts);
-  const frame = useUi((state) => state.frame);
-  const info = useUi((state) => state.info);
+  const moment = useJudgedMoment();
   const ending = useEnding();
-  if (frame === null || info === null) return null;
-  const tooFew = tooFewReplicas(info);
-  // If rules were removed, they are shown before the verdicts that depend on them.
-  const removed = (info.bugs ?? []).map(({ id }) => id);
-  const isBroken = removed.length > 0;
-  if (frame.viewer !== undefined) {
-    return (
-      <p className="insp-section">
-        R{frame.viewer} cannot judge this: a verdict compares what several replicas did. It has only the
-        certificates in its own log.
-      </p>
-    );
-  }
+  if (moment === null) return null;
+  const { frame, info } = moment;
+  const topics = orderTopics(moment).map((topic) => (
+    <section key={topic} className="insp-section">
+      <TopicEvidence topic={topic} moment={moment} Tool={Minimise} />
+      {topic === 'faults' && frame.viewer === undefined && (
+        <>
+          {ending !== '' && <p>{ending}</p>}
+          <VerdictLinks protocol={info.protocol.id} bugs={(info.bugs ?? []).map(({ id }) => id)} />
+        </>
+      )}
+    </section>
+  ));
+  if (frame.viewer !== undefined) return topics;
   return (
     <>
-      <section className="insp-section">
-        <p className="insp-verdict">{verdictCounts(verdicts)}</p>
-        {ending !== '' && <p>{ending}</p>}
-        <p>{faultyNow(frame.faulty)}</p>
-        {tooFew !== null && <p>{tooFew}</p>}
-        <p className="hint">
-          Each verdict is computed from the trace: from what correct replicas did. Replicas that are down,
-          lie, have a damaged state or lost their disk count as faulty.
-        </p>
-        <VerdictLinks protocol={info.protocol.id} bugs={removed} />
-      </section>
-      {isBroken && <RuleCards />}
-      {groupVerdicts(verdicts, frame.faulty.now.length + frame.cuts.length > 0).map((group) => (
-        <section key={group.title} className="insp-section">
-          <h3>{group.title}</h3>
-          <p className="hint">{group.hint}</p>
-          <ul className="insp-verdicts">
-            {group.verdicts.map((verdict) => (
-              <VerdictLine key={verdict.property} verdict={verdict} />
-            ))}
-          </ul>
-        </section>
-      ))}
-      <NotPromised />
-      {!isBroken && <RuleCards />}
+      {topics}
+      <NotGuaranteed />
+      <RuleCards />
       <LedgerBugs />
       <ReplayCheck />
       <section className="insp-section">
@@ -100,16 +72,17 @@ export function VerdictsTab() {
 }
 
 /** The verdicts that do not exist for this protocol, and why. */
-function NotPromised() {
+function NotGuaranteed() {
   const protocol = useUi((state) => state.info?.protocol);
   if (protocol?.notPromised === undefined) return null;
   return (
     <section className="insp-section">
-      <h3>Not promised</h3>
+      <h3>Not guaranteed</h3>
       <ul className="insp-bullets">
         {Object.entries(protocol.notPromised).map(([id, reason]) => (
           <li key={id}>
-            <strong>{nameOfProperty(id).title}</strong>: {protocol.title} does not promise this: {reason}.
+            <strong>{nameOfProperty(id).title}</strong>: {protocol.title} does not guarantee this, because{' '}
+            {reason}.
           </li>
         ))}
       </ul>
@@ -119,69 +92,12 @@ function NotPromised() {
 
 const Minimise = lazyPart(() => import('./minimise.tsx'), 'Minimise', <div className="insp-minimise-wait" />);
 
-const NONE: Frame['contested'] = [];
-
-function VerdictLine({ verdict }: { readonly verdict: Verdict }) {
-  const { move } = useActions();
-  const solves = useUi((state) => state.info?.protocol.solves);
-  const { title, meaning, scope } = nameOfProperty(verdict.property, solves);
-  const { event, because } = verdict;
-  const contested = useUi((state) => state.frame?.contested ?? NONE);
-  const board = useUi((state) => state.frame?.board);
-  // The reason for "holds" already explains the property.
-  const said = verdict.verdict === 'holds' && because !== '' ? null : meaning;
-  return (
-    <li className={`is-${verdict.verdict}`}>
-      <VerdictMark verdict={verdict.verdict} />
-      <div>
-        <p>
-          <strong>{title}</strong>
-          {scope !== null && <span className="hint"> {scope}</span>}
-          <span className="insp-word">{verdict.verdict}</span>
-        </p>
-        {said === null ? null : <p className="hint">{said}</p>}
-        {because === '' ? null : (
-          <p className="insp-because">{factsWords(verdict, contested, verdict.slot ?? null, board)}</p>
-        )}
-        {event !== null && (
-          <LinkButton onClick={() => void move({ kind: 'event', target: event + 1 })}>
-            {verdict.verdict === 'violated'
-              ? 'Go to the event that broke it'
-              : 'Go to the event that decided it'}
-            {verdict.replicas.length > 0 && ` (${formatCount(verdict.replicas.length, 'replica')})`}
-          </LinkButton>
-        )}
-        {verdict.verdict === 'violated' && <Minimise verdict={verdict} />}
-      </div>
-    </li>
-  );
-}
-
-/**
- * Groups the verdicts into safety and liveness, each sorted by urgency. Liveness comes first in a run that
- * may stall, unless safety is violated. The order does not follow `pending`, which changes with every
- * request.
- */
-export function groupVerdicts(verdicts: readonly Verdict[], mayStall: boolean): readonly VerdictGroup[] {
-  const of = (kind: Verdict['kind']) =>
-    verdicts.filter((verdict) => verdict.kind === kind).toSorted((a, b) => rank[a.verdict] - rank[b.verdict]);
-  const groups = [
-    { title: 'Always', hint: 'Safety: no event may ever violate it.', verdicts: of('always') },
-    { title: 'Eventually', hint: 'Liveness: it holds once the network is good.', verdicts: of('eventually') },
-  ];
-  const isViolated = (kind: Verdict['kind']): boolean => of(kind)[0]?.verdict === 'violated';
-  if (!isViolated('always') && (mayStall || isViolated('eventually'))) groups.reverse();
-  return groups.filter((group) => group.verdicts.length > 0);
-}
-
-/** "1 violated, 2 pending, 9 hold" */
-function verdictCounts(verdicts: readonly Verdict[]): string {
-  const count = (kind: Verdict['verdict']) => verdicts.filter((verdict) => verdict.verdict === kind).length;
-  const parts = [`${count('holds')} hold`];
-  if (count('pending') > 0) parts.unshift(`${count('pending')} pending`);
-  if (count('violated') > 0) parts.unshift(`${count('violated')} violated`);
-  if (verdicts.some(({ brokenAssumption }) => brokenAssumption)) parts.push('an assumption is broken');
-  return parts.join(', ');
+/** Liveness comes first if only it is in trouble. An ordinary wait does not change the order. */
+function orderTopics(moment: JudgedMoment): readonly GuaranteeTopic[] {
+  const isInTrouble = ['warning', 'stuck', 'violated'].includes(livenessStatus(moment).state);
+  return isInTrouble && safetyStatus(moment).state === 'holds'
+    ? ['liveness', 'safety', 'faults']
+    : ['safety', 'liveness', 'faults'];
 }
 
 /** The links from the verdicts of a run to the labs. */

@@ -172,6 +172,7 @@ export class PlaybackController {
       const { frame: landed } = this.store.getState();
       this.store.setState({ info: moved.info, landed, displayTime: this.dependencies.clock.time() });
       await this.dependencies.engine.pausedAt(selectCursor(this.store.getState()));
+      this.store.setState({ verdicts: await this.dependencies.engine.verdicts(landed?.cursor ?? 0) });
       return false;
     }
     const goal = move === 'play' ? playedAs(moved) : move;

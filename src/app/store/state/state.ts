@@ -4,13 +4,13 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
-import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { CatalogueEntry, RestartWith, SessionSource } from '../../../session/run/sources.ts';
+import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
 import type { PlayerMode } from './player.ts';
 import type { Preferences } from './preferences.ts';
 import type { Selection } from './selection.ts';
@@ -69,7 +69,7 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   readonly reach: number;
   /** The frame after the last move or act. Texts use it, so that they do not change on the way. */
   readonly landed: Frame | null;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly PageVerdict[];
   /** The clock's time at rest. During an animation clock.ts is ahead of it. */
   readonly displayTime: TimeUs;
   readonly mode: PlayerMode;

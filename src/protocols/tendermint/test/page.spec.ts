@@ -24,7 +24,9 @@ test(
       await press('Ask for this change');
       await expect(panel.getByRole('alert')).toContainText('3 of 4');
       await expect(panel).toContainText('Not decided yet');
-      await expect(page.locator('.stage-warning')).toContainText('3 of 4');
+      await page.locator('.indicator-faults.status-warning').click();
+      await expect(page.getByRole('dialog')).toContainText('3 of 4');
+      await page.keyboard.press('Escape');
       await panel.getByLabel('Votes of R0').fill('9');
       await press('Ask for this change');
       await expect(panel).toContainText('R0 gets 9');

@@ -1,5 +1,5 @@
 /**
- * The texts of a broken promise for the bar above the stage, the live region and a lecture. Values have the
+ * The texts of a violated guarantee for its indicator, the live region and a lecture. Values have the
  * same letters as on the stage.
  */
 

@@ -11,7 +11,6 @@ import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
 import { labOverlays } from '../../../routes/labs.ts';
 import { LiveSentence } from '../../../stage/live-sentence.tsx';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
-import { VerdictBar } from '../../../stage/verdict-bar.tsx';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import type { CardName } from '../../../store/state/side.ts';
 import { selectCursor, type UiState } from '../../../store/state/state.ts';
@@ -71,10 +70,7 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
   const Content = { stage: StageContent, board: BoardCard, panel: SidePanel }[only ?? 'stage'];
   return (
     <div className="sandbox-stage surface" id={STAGE_ID} tabIndex={-1}>
-      <div className="sandbox-caption">
-        {hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />}
-        <VerdictBar />
-      </div>
+      <div className="sandbox-caption">{hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />}</div>
       {Content === StageContent && !isCovered && <div className="sandbox-tools" data-not-in-figure />}
       <div className="stage-place flex-column">
         <PartBoundary>

@@ -1,6 +1,7 @@
-/** Warnings that stay above the picture, also when nobody pressed a button for what they warn of. */
+/** Warnings that stay in sight, also when nobody pressed a button for what they warn of. */
 import { expect, it } from 'vitest';
-import { VerdictBar } from '../../../src/app/stage/verdict-bar.tsx';
+import { Guarantees } from '../../../src/app/guarantees/guarantees.tsx';
+import { VerdictsTab } from '../../../src/app/inspector/verdicts/verdicts-tab.tsx';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
@@ -22,7 +23,11 @@ it.each(changing)(
     const warns = async (ms: number) => {
       await actions.move({ kind: 'time', target: 1000 * ms });
       const { landed, info } = store.getState();
-      return (await markup(<VerdictBar />, { landed, info })).includes('stage-warning');
+      const evidence = await markup(<VerdictsTab />, { landed, info });
+      return (
+        evidence.includes('500 ms') &&
+        (await markup(<Guarantees />, { landed, info })).includes('indicator-faults status-warning')
+      );
     };
     expect([await warns(400), await warns(900), await warns(400)]).toEqual([false, true, false]);
   },

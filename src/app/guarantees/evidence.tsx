@@ -1,0 +1,117 @@
+/** The evidence behind one indicator. Its popover and the Verdicts tab both show it. */
+import type { ReactNode } from 'react';
+import { weightOf } from '../../core/kernel/members.ts';
+import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
+import { restartWords } from '../../core/text/fault-budget.ts';
+import { tooManyFaulty, workWords } from '../../core/text/faults.ts';
+import { shareOfVotes } from '../../core/text/member-changes.ts';
+import { endpointNames, formatCount, plural } from '../../core/text/names.ts';
+import { brokenWords } from '../../session/frames/text/verdicts.ts';
+import type { Obstacle } from '../../session/verdicts/obstacle.ts';
+import { Told } from '../parts/term.tsx';
+import { IndicatorFace, type TopicProps } from './indicator.tsx';
+import {
+  hasFaultyLinks,
+  isSafety,
+  isViolated,
+  type JudgedMoment,
+  listWarnings,
+  STATUS_OF,
+} from './status.ts';
+import { VerdictList, type VerdictListProps } from './verdict-list.tsx';
+import './evidence.css';
+
+const OBSTACLE_SENTENCES: Readonly<Record<Obstacle, string>> = {
+  'no-quorum':
+    'Too few replicas are running and connected to form a quorum, so no new proposal can be decided.',
+  'leader-cut-off': 'The leader cannot collect a quorum, and the others do not replace it.',
+  rotation: 'Too few leaders in a row are working, so no new proposal can be decided.',
+  'no-honest-quorum': 'The honest replicas cannot form a quorum alone, so progress depends on the liars.',
+  'no-guarantee':
+    'The run may still make progress, but the protocol does not guarantee it under these conditions.',
+};
+
+const SUMMARIES = { faults: describeFaults, safety: describeSafety, liveness: describeLiveness } as const;
+
+export function TopicEvidence({
+  topic,
+  ...list
+}: TopicProps & Omit<VerdictListProps, 'verdicts'>): ReactNode {
+  const { moment } = list;
+  const verdicts = moment.verdicts.filter((verdict) => topic === (isSafety(verdict) ? 'safety' : 'liveness'));
+  return (
+    <div className="guarantee">
+      <h3 className={`status-${STATUS_OF[topic](moment).state}`}>
+        <IndicatorFace topic={topic} moment={moment} />
+      </h3>
+      <p>
+        <Told text={SUMMARIES[topic](moment).join(' ')} />
+      </p>
+      {moment.frame.viewer === undefined && <VerdictList verdicts={verdicts} {...list} />}
+    </div>
+  );
+}
+
+function describeFaults(moment: JudgedMoment): readonly string[] {
+  const { faulty, viewer } = moment.frame;
+  const { protocol, bugs = [], applicationBugs = [] } = moment.info;
+  const { now } = faulty;
+  if (viewer !== undefined)
+    return [
+      `R${viewer} cannot tell a crashed replica from a slow one.`,
+      now.length > 0 ? `It has proof that ${endpointNames(now)} lied.` : 'It has no proof that anybody lied.',
+      ...listWarnings(moment),
+    ];
+  return [
+    now.length === 0
+      ? 'No replica is faulty.'
+      : `${endpointNames(now)} ${plural(now.length, 'is', 'are')} faulty.${restartWords(faulty)}`,
+    describeTolerance(faulty, protocol.title),
+    listWarnings(moment),
+    hasFaultyLinks(moment) ? 'Some links lose or delay messages, which makes no replica faulty.' : [],
+    bugs.map(({ title }) => `A rule is removed (${title}).`),
+    applicationBugs.length > 0 ? 'The ledger has a planted bug.' : [],
+  ].flat();
+}
+
+/**
+ * Names f only where it applies: not for miners, and not for a kind of fault that is not tolerated at all.
+ */
+function describeTolerance(faulty: Faulty, title: string): string {
+  const { now, limit, weights, work, protocol, beyond = [] } = faulty;
+  if (work !== undefined) return workWords(faulty);
+  if (beyond.some(({ kind }) => kind !== 'count')) return tooManyFaulty(faulty) ?? '';
+  const tolerates = `${title} tolerates ${beyond.length > 0 ? 'only' : 'up to'} f = `;
+  if (weights === undefined)
+    return `${tolerates}${formatCount(limit, protocol ? 'crashed replica' : 'faulty replica')}.`;
+  const votes = (count: number): string => shareOfVotes(count, faulty) ?? formatCount(count, 'vote');
+  return `Faulty replicas hold ${votes(weightOf(faulty, now))}, and ${tolerates}${votes(limit)}.`;
+}
+
+function describeSafety({ frame, verdicts }: JudgedMoment): readonly string[] {
+  const { viewer, broken, faulty } = frame;
+  if (viewer !== undefined)
+    return [`R${viewer} cannot judge safety, because it does not see what the other replicas decide.`];
+  const violated = verdicts.filter(isSafety).filter(isViolated);
+  if (broken !== undefined && violated.some(({ property }) => property === broken.property)) {
+    const { title, faults } = brokenWords(broken, frame);
+    return [`${title}.`, faults ?? ''];
+  }
+  if (violated.length > 0) return ['Something has happened that the protocol is meant to rule out.'];
+  return [
+    'Safety means that nothing bad ever happens, such as two honest replicas deciding differently.',
+    faulty.work === undefined ? 'Nothing like that has happened in this run so far.' : workWords(faulty),
+  ];
+}
+
+function describeLiveness({ frame: { viewer, task }, verdicts }: JudgedMoment): readonly string[] {
+  if (viewer !== undefined)
+    return [
+      `R${viewer} cannot judge liveness, because it cannot tell whether a message is lost or only late.`,
+    ];
+  const [obstacle] = verdicts.flatMap((verdict) => verdict.obstacle ?? []);
+  if (obstacle !== undefined) return [OBSTACLE_SENTENCES[obstacle]];
+  return [
+    `Liveness means that ${task ? `a value is eventually ${task.did}` : 'every request is eventually answered'}.`,
+  ];
+}

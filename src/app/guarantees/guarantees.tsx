@@ -1,0 +1,45 @@
+/** The three indicators that are always in sight: faults, safety and liveness. Each opens its evidence. */
+import { type ReactNode, useState } from 'react';
+import { useActions } from '../store/hooks/use-store.ts';
+import { LinkButton } from '../widgets/button.tsx';
+import { DropDown } from '../widgets/drop-down.tsx';
+import { lazyPart } from '../widgets/lazy-part.tsx';
+import { IndicatorFace, type TopicProps, useJudgedMoment } from './indicator.tsx';
+import { STATUS_OF } from './status.ts';
+
+const TopicEvidence = lazyPart(() => import('./evidence.tsx'), 'TopicEvidence');
+
+export function Guarantees(): ReactNode {
+  const moment = useJudgedMoment();
+  return (
+    <section className="guarantees" aria-label="Guarantees" data-in-view="">
+      {moment &&
+        (['faults', 'safety', 'liveness'] as const).map((topic) => (
+          <Indicator key={topic} topic={topic} moment={moment} />
+        ))}
+    </section>
+  );
+}
+
+function Indicator({ topic, moment }: TopicProps): ReactNode {
+  const [open, setOpen] = useState(false);
+  const { showSide } = useActions();
+  const { state, prefix = '', text } = STATUS_OF[topic](moment);
+  const showAll = (): void => {
+    setOpen(false);
+    showSide('verdicts');
+  };
+  return (
+    <DropDown
+      button={{ label: prefix + text, face: <IndicatorFace topic={topic} moment={moment} /> }}
+      look={`indicator indicator-${topic} status-${state}`}
+      label={`Evidence about ${topic}`}
+      className="guarantee-pop"
+      open={open}
+      onOpenChange={setOpen}
+    >
+      <TopicEvidence topic={topic} moment={moment} onLeave={() => setOpen(false)} />
+      <LinkButton onClick={showAll}>Show all verdicts</LinkButton>
+    </DropDown>
+  );
+}

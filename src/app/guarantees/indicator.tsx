@@ -1,0 +1,57 @@
+/** The icon and the words of one indicator, and the moment that the indicators judge. */
+import {
+  Check,
+  CircleHelp,
+  Hourglass,
+  type LucideIcon,
+  OctagonPause,
+  ShieldCheck,
+  ShieldX,
+  TriangleAlert,
+  VenetianMask,
+  Zap,
+} from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useUi } from '../store/hooks/use-store.ts';
+import { type GuaranteeStatus, type GuaranteeTopic, type JudgedMoment, STATUS_OF } from './status.ts';
+import './guarantees.css';
+
+export interface TopicProps {
+  readonly topic: GuaranteeTopic;
+  readonly moment: JudgedMoment;
+}
+
+const ICONS: Readonly<Record<GuaranteeStatus['state'], LucideIcon>> = {
+  neutral: Check,
+  holds: ShieldCheck,
+  waiting: Hourglass,
+  warning: TriangleAlert,
+  stuck: OctagonPause,
+  violated: ShieldX,
+  unknown: CircleHelp,
+};
+
+/** The verdicts belong to the end of the last move, so the frame does too. */
+export function useJudgedMoment(): JudgedMoment | null {
+  const frame = useUi((state) => state.landed);
+  const info = useUi((state) => state.info);
+  const verdicts = useUi((state) => state.verdicts);
+  return frame && info && { frame, info, verdicts };
+}
+
+export function IndicatorFace({ topic, moment }: TopicProps): ReactNode {
+  const { state, prefix, text } = STATUS_OF[topic](moment);
+  const faultIcon = moment.frame.replicas.some(({ behaviour }) => behaviour !== 'honest')
+    ? VenetianMask
+    : Zap;
+  const Icon = topic === 'faults' && state === 'neutral' ? faultIcon : ICONS[state];
+  return (
+    <>
+      <Icon size={16} />
+      <span className="indicator-text">
+        {prefix && <span className="indicator-prefix">{prefix}</span>}
+        {text}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,137 @@
+/** Sums up the faults, safety and liveness of one moment in a few words each. */
+import type { Verdict } from '../../core/kernel/verdicts/property.ts';
+import type { Beyond } from '../../core/kernel/verdicts/tolerance.ts';
+import { tooFewReplicas } from '../../core/text/fault-budget.ts';
+import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
+import type { RunInfo } from '../../session/open/run-info.ts';
+import type { Obstacle, PageVerdict } from '../../session/verdicts/obstacle.ts';
+import { formatCount, inMs } from '../format/names.ts';
+
+export type GuaranteeTopic = 'faults' | 'safety' | 'liveness';
+
+export interface GuaranteeStatus {
+  readonly state: 'neutral' | 'holds' | 'waiting' | 'warning' | 'stuck' | 'violated' | 'unknown';
+  readonly text: string;
+  /** Stands before the text where there is room. */
+  readonly prefix?: string;
+}
+
+export interface JudgedMoment {
+  readonly frame: Frame;
+  readonly info: RunInfo;
+  readonly verdicts: readonly PageVerdict[];
+}
+
+const TOO_MANY: readonly Beyond['kind'][] = [
+  'count',
+  'size',
+  'work',
+  'crashes',
+  'liar',
+  'lost-disk',
+  'damage',
+];
+
+const prefix = 'Liveness: ';
+
+export const OBSTACLES: Readonly<Record<Obstacle, GuaranteeStatus>> = {
+  'no-quorum': { state: 'stuck', text: 'Stuck: no quorum' },
+  'leader-cut-off': { state: 'stuck', text: 'Stuck: leader cut off' },
+  rotation: { state: 'stuck', text: 'Stuck: leaders fail' },
+  'no-honest-quorum': { state: 'warning', prefix, text: 'no honest quorum' },
+  'no-guarantee': { state: 'warning', prefix, text: 'not guaranteed' },
+};
+
+export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
+  const { frame, info } = moment;
+  const { now, beyond = [] } = frame.faulty;
+  if (frame.viewer !== undefined)
+    return {
+      state: 'unknown',
+      text: now.length > 0 ? formatCount(now.length, 'proven liar') : 'Faults unknown',
+    };
+  const state = beyond.length + listWarnings(moment).length > 0 ? 'warning' : 'neutral';
+  if (now.length > 0) {
+    const areTooMany = beyond.some(({ kind }) => TOO_MANY.includes(kind));
+    return { state, text: countFaulty(frame) + (areTooMany ? ': too many' : '') };
+  }
+  if (frame.groups.length > 1) return { state, text: 'Partitioned' };
+  if (info.tooSmall !== undefined)
+    return { state, text: typeof info.tooSmall === 'string' ? 'Risky quorums' : 'Too few replicas' };
+  if (state === 'warning') return { state, text: beyond.length > 0 ? 'Outside the model' : 'Risky change' };
+  if (hasFaultyLinks(moment)) return { state, text: 'Faulty links' };
+  if (info.bugs?.length) return { state, text: `${formatCount(info.bugs.length, 'rule')} removed` };
+  return { state, text: info.applicationBugs?.length ? 'Ledger bug' : 'No faults' };
+}
+
+function countFaulty({ faulty: { now }, replicas }: Frame): string {
+  const [kind, ...others] = new Set(replicas.filter(({ id }) => now.includes(id)).map(faultName));
+  if (others.length > 0) return `${now.length} faulty`;
+  return kind === 'liar' ? formatCount(now.length, kind) : `${now.length} ${kind}`;
+}
+
+function faultName({ behaviour, status, corrupted }: ReplicaFrame): string {
+  if (behaviour !== 'honest') return 'liar';
+  if (status !== 'up') return status;
+  return corrupted ? 'corrupted' : 'faulty';
+}
+
+export function hasFaultyLinks({ frame: { cuts, rules = [], links }, info }: JudgedMoment): boolean {
+  return cuts.length + rules.length > 0 || info.lossRate > 0 || links.some(({ lossRate }) => lossRate);
+}
+
+/** The cluster is too small, or a change of members endangers it. A local view does not know the latter. */
+export function listWarnings({ frame, info }: JudgedMoment): readonly string[] {
+  const mark = info.marks.findLast(({ warning, cursor }) => warning !== undefined && cursor <= frame.cursor);
+  const change =
+    mark && frame.viewer === undefined
+      ? `The change of members at ${inMs(mark.at)} is risky: ${mark.warning}.`
+      : null;
+  return [tooFewReplicas(info), change].filter((warning) => warning !== null);
+}
+
+/** The validity of a broadcast is liveness, but to deliver a wrong value violates safety. */
+export function isSafety({ kind, property, verdict, stall }: Verdict): boolean {
+  return kind === 'always' || (property === 'validity' && verdict === 'violated' && stall === undefined);
+}
+
+export function isViolated({ verdict }: Verdict): boolean {
+  return verdict === 'violated';
+}
+
+export function safetyStatus({ frame, info, verdicts }: JudgedMoment): GuaranteeStatus {
+  const own = verdicts.filter(isSafety);
+  if (frame.viewer !== undefined || own.length === 0) return { state: 'unknown', text: 'Safety unknown' };
+  const violated = own.filter(isViolated);
+  // Proof of work is safe only with a probability.
+  if (violated.length === 0)
+    return { state: 'holds', text: info.cluster.byWork ? 'Safe so far' : 'Safety holds' };
+  const areLemmas =
+    frame.broken === undefined &&
+    violated.every(({ property }) => property.startsWith(`${info.protocol.id}/`));
+  return areLemmas
+    ? { state: 'warning', text: 'Invariant violated' }
+    : { state: 'violated', text: 'Safety violated' };
+}
+
+export function livenessStatus({ frame, verdicts }: JudgedMoment): GuaranteeStatus {
+  const own = verdicts.filter((verdict) => !isSafety(verdict));
+  if (frame.viewer !== undefined || own.length === 0) return { state: 'unknown', text: 'Liveness unknown' };
+  if (own.some(isViolated)) return { state: 'violated', text: 'Liveness violated' };
+  const pending = own.filter(({ verdict }) => verdict === 'pending');
+  const [obstacle] = pending.flatMap((verdict) => verdict.obstacle ?? []);
+  if (obstacle !== undefined) return OBSTACLES[obstacle];
+  if (pending.length === 0) return { state: 'neutral', prefix, text: 'nothing waiting' };
+  return { state: 'waiting', prefix, text: countWaiting(pending, frame) };
+}
+
+function countWaiting(pending: readonly Verdict[], { clients }: Frame): string {
+  if (pending.some(({ property }) => property === 'progress')) {
+    const requests = clients.filter(({ request }) => request?.state === 'waiting');
+    return `${formatCount(requests.length, 'request')} waiting`;
+  }
+  const replicas = formatCount(new Set(pending.flatMap((verdict) => verdict.replicas)).size, 'replica');
+  return `${replicas} ${pending.every(({ property }) => property === 'catch-up') ? 'behind' : 'waiting'}`;
+}
+
+export const STATUS_OF = { faults: faultStatus, safety: safetyStatus, liveness: livenessStatus } as const;

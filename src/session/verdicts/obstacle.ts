@@ -1,0 +1,69 @@
+/**
+ * Tells a wait that will end by itself from one that is stuck, or that may be. A pending verdict does not
+ * make this difference, but the page's indicator of liveness does.
+ */
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { weightOf } from '../../core/kernel/members.ts';
+import { isLockStep } from '../../core/kernel/spec.ts';
+import type { Verdict } from '../../core/kernel/verdicts/property.ts';
+import type { Stall } from '../../core/kernel/verdicts/stall.ts';
+import type { OpenWait } from '../../core/sim/properties/reason.ts';
+import { everyone, type ReplicaGroup } from '../../core/sim/world/connected.ts';
+import { membersNow } from '../../core/sim/world/membership.ts';
+import type { TraceWorld } from '../../core/sim/world/trace-world.ts';
+
+/** With the last two, the run may still make progress. */
+export type Obstacle = 'no-quorum' | 'leader-cut-off' | 'rotation' | 'no-honest-quorum' | 'no-guarantee';
+
+export interface PageVerdict extends Verdict {
+  /** Only a pending verdict has one, and only if its wait is no ordinary one. */
+  readonly obstacle?: Obstacle;
+}
+
+/** @param hasAllRules false if a rule was removed, which may be the one that demands a quorum */
+export function findObstacle(
+  wait: OpenWait,
+  { causes }: Stall,
+  world: TraceWorld,
+  hasAllRules: boolean,
+): Obstacle | null {
+  if (wait.goal === 'catch-up') return null;
+  if (hasAllRules && needsQuorum(world)) {
+    const up = everyone(world).filter(world.isUp);
+    if (!hasQuorum(up, world)) return 'no-quorum';
+    if (
+      !hasQuorum(
+        up.filter((id) => !world.hasLied(id)),
+        world,
+      )
+    )
+      return 'no-honest-quorum';
+  }
+  if (causes.some(({ kind }) => kind === 'heartbeats')) return 'leader-cut-off';
+  if (wait.limit !== 'ahead' || !world.isStable) return 'no-guarantee';
+  return causes.some(({ kind }) => kind === 'rotation') ? 'rotation' : null;
+}
+
+/** Miners and rounds in lock-step go on without a quorum, and an inactivity leak makes a smaller one. */
+function needsQuorum(world: TraceWorld): boolean {
+  return world.cluster.work === undefined && !isLockStep(world.spec) && !world.faultsNow().hasLeaked;
+}
+
+/** Any chain of links in either direction counts, because replicas may pass votes on. */
+function hasQuorum(replicas: ReplicaGroup, world: TraceWorld): boolean {
+  const members = membersNow(world.membership);
+  const left = new Set<ReplicaId>(replicas);
+  for (const first of left) {
+    const group = [first];
+    left.delete(first);
+    // The loop also visits the replicas that it adds.
+    for (const member of group)
+      for (const other of left) {
+        if (!world.isOpenLink(member, other) && !world.isOpenLink(other, member)) continue;
+        left.delete(other);
+        group.push(other);
+      }
+    if (weightOf(members, group) >= members.quorum) return true;
+  }
+  return false;
+}

@@ -1,0 +1,88 @@
+/** The indicators of faults, safety and liveness, on real runs of every protocol. */
+import { describe, expect, it } from 'vitest';
+import { faultStatus, livenessStatus, STATUS_OF, safetyStatus } from '../../../src/app/guarantees/status.ts';
+import { foldVerdicts } from '../../../src/app/guarantees/verdict-list.tsx';
+import { VerdictsTab } from '../../../src/app/inspector/verdicts/verdicts-tab.tsx';
+import { protocols } from '../../../src/assembly/protocols.ts';
+import { isLockStep } from '../../../src/core/kernel/spec.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
+import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { markup, textOf } from '../../support/app/render.ts';
+
+async function open(source) {
+  const { store, actions } = pageOnFake({ engine: createEngine() });
+  expect([await actions.open(source), store.getState().notices]).toEqual([true, {}]);
+  const at = async (ms) => {
+    await actions.move({ kind: 'time', target: 1000 * ms });
+    return store.getState();
+  };
+  return { at, store, actions };
+}
+
+const run = (id, commands) =>
+  open({ kind: 'json', value: { version: 1, id: 'run', protocol: { id, replicas: 4 }, commands } });
+const crash = (replica) => ({ atMs: 0, do: 'crash', replica });
+const states = (moment) => Object.values(STATUS_OF).map((status) => status(moment).state);
+
+describe.each(Object.values(protocols))('$title', ({ id, cluster, spec }) => {
+  const needsQuorum = cluster.work === undefined && !(spec && isLockStep(spec));
+
+  it('only waits without faults', async () => {
+    const moment = await (await run(id, [])).at(1);
+    expect(states(moment)).toEqual(['neutral', 'holds', 'waiting']);
+    expect(livenessStatus(moment).text).toMatch(/^[1-4] /);
+  });
+
+  it('is stuck after two of four crash if it needs a quorum, which no replica can know', async () => {
+    const { at, store, actions } = await run(id, [crash(2), crash(3)]);
+    const moment = await at(100);
+    expect(livenessStatus(moment).state === 'stuck').toBe(needsQuorum);
+    expect(faultStatus(moment).text).toMatch(needsQuorum ? /^2 crashed: too many/ : /^2 crashed/);
+    await actions.setLocalView(0);
+    expect(states(store.getState())).toEqual(['unknown', 'unknown', 'unknown']);
+    expect(textOf(await markup(<VerdictsTab />, store.getState()))).not.toMatch(/R[23]/);
+  });
+});
+
+it('a partition is stuck until it heals, also when the playhead goes back', async () => {
+  const { at } = await run('pbft', [
+    {
+      atMs: 0,
+      do: 'partition',
+      groups: [
+        [0, 1],
+        [2, 3],
+      ],
+    },
+    { atMs: 200, do: 'heal' },
+  ]);
+  const seen = [await at(100), await at(201), await at(100)];
+  expect(seen.map((moment) => livenessStatus(moment).state)).toEqual(['stuck', 'waiting', 'stuck']);
+});
+
+it.each([
+  ['a crashed leader', [crash(0)], 'waiting', 'Safety'],
+  ['two crashes', [crash(0), crash(1)], 'stuck', 'Stuck'],
+  [
+    'a crash and a liar',
+    [crash(1), { atMs: 0, do: 'behave', replica: 2, as: 'silent' }],
+    'warning',
+    'Liveness',
+  ],
+  ['lost COMMITs', [{ atMs: 0, do: 'drop-all', type: 'COMMIT' }], 'warning', 'Liveness'],
+])('after %s, the Verdicts tab begins with what is in trouble', async (_, commands, state, first) => {
+  const moment = await (await run('pbft', commands)).at(100);
+  expect(livenessStatus(moment).state).toBe(state);
+  expect(textOf(await markup(<VerdictsTab />, moment)).match(/\w+/)[0]).toBe(first);
+});
+
+it('a fork comes first with its cause, and what follows from it is folded', async () => {
+  const moment = await (await open({ kind: 'catalogue', id: 'fork-two-colluders' })).at(500);
+  const { shown, following, holding } = foldVerdicts(moment.verdicts);
+  expect([safetyStatus(moment).state, shown[0].property]).toEqual(['violated', 'agreement']);
+  expect(following.map(({ property }) => property)).toContain('prefix');
+  expect(shown.length + following.length + holding.length).toBe(moment.verdicts.length);
+  const [unfolded] = (await markup(<VerdictsTab />, moment)).split('<details');
+  expect(textOf(unfolded)).toMatch(/^Safety.*2 liars.*Agreement/);
+  expect(unfolded).not.toContain('Prefix');
+});
