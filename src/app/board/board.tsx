@@ -31,8 +31,10 @@ const SlotsView = lazyPart(() => import('./slots/slots-view.tsx'), 'SlotsView', 
 
 /** Strokes and marks may reach this many px beyond the drawing. */
 const MARGIN = 4;
+/** The title's line leaves this many px free for a button in the corner of its card. */
+const CORNER = 24;
 /** The height of the title, in font sizes. */
-const TITLE = 1.7;
+const TITLE = 1.6;
 /** The most height that a tree or a graph takes, in font sizes. */
 const TREE = 26;
 
@@ -94,7 +96,8 @@ function Graph({ board, size }: DrawingProps<GraphBoard>) {
 
 function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const pinned = useUi((state) => state.pinnedSlot);
-  const room = innerRoom(size, size.height < 150 ? 1 : size.height < 260 ? 2 : 3);
+  const footLines = size.height < 260 ? 1 : size.height < 340 ? 2 : 3;
+  const room = innerRoom(size, footLines);
   const stepFocus = useUi((state) => state.focus);
   const named = stepFocus?.columns;
   const slots = [
@@ -106,7 +109,10 @@ function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const board = withRowsFor(withoutColumns({ ...whole, focus }, useUnused()), room);
   const shown = withEndsFor(board, room, stepFocus);
   const fit = fitGrid(shown, room, named);
-  const height = (HEAD + BRACKETS) * room.font + board.rows.length * computeRowHeight(board, room);
+  // The foot takes the line of the brackets if it has more to say than they have.
+  const hasBrackets = !board.overview && (footLines > 1 || !board.outlook);
+  const height =
+    (HEAD + (hasBrackets ? BRACKETS : 0)) * room.font + board.rows.length * computeRowHeight(board, room);
   return (
     <Sheet
       title={board.title}
@@ -116,21 +122,26 @@ function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
       room={room}
       height={height}
     >
-      <GridView board={shown} fit={fit} room={room} />
+      <GridView board={hasBrackets ? shown : { ...shown, brackets: [] }} fit={fit} room={room} />
     </Sheet>
   );
 }
 
 /** The room between title and foot. The foot always gets its lines, so that the rows stand still. */
 function innerRoom({ width, height }: Size, footLines: number): Room {
-  const font = Math.max(11, Math.min(24, width / 41, height / 20));
+  // The text has the page's size as soon as that fits, and grows further only in a large box.
+  const font = Math.max(
+    MIN_FONT,
+    Math.min(14, width / 35, height / 14),
+    Math.min(24, width / 43, height / 20),
+  );
   const foot = footLines * LEGEND_LINE_HEIGHT * smallFont(font);
   return { width: width - 2 * MARGIN, height: height - TITLE * font - foot, font };
 }
 
 interface SheetProps {
   readonly title: string;
-  /** Stands at the end of the title's line. */
+  /** Stands after the title, or in its place if only one of them fits. */
   readonly aside?: string;
   readonly foot: LegendContent;
   readonly size: ZoomedSize;
@@ -143,8 +154,7 @@ interface SheetProps {
 function Sheet({ title, aside = '', foot, size, height, children, ...props }: SheetProps) {
   const { font, width, height: room } = props.room;
   const small = smallFont(font);
-  const top = Math.max(0, (room - height) / 2);
-  const bottom = top + TITLE * font + height;
+  const bottom = TITLE * font + height;
   const whole = Math.floor(size.height + Math.max(0, height - room));
   const placed = layOutLegend(
     foot,
@@ -152,7 +162,8 @@ function Sheet({ title, aside = '', foot, size, height, children, ...props }: Sh
     small,
     Math.floor((whole + 2 - bottom) / (LEGEND_LINE_HEIGHT * small)),
   );
-  const hasTitle = textWidth(title, font, true) + font + textWidth(aside, small) <= width;
+  const afterTitle = textWidth(title, font, true) + 0.6 * font;
+  const hasTitle = afterTitle + (aside ? textWidth(aside, small) + CORNER : 0) <= width;
   return (
     // biome-ignore lint/a11y/useSemanticElements: it is a drawing with controls inside, not a form.
     <svg
@@ -162,19 +173,19 @@ function Sheet({ title, aside = '', foot, size, height, children, ...props }: Sh
       role="group"
       aria-label={title}
     >
-      <g transform={`translate(${MARGIN} ${top})`}>
+      <g transform={`translate(${MARGIN} 0)`}>
         {hasTitle && (
           <text y={0.75 * font} fontSize={font} className="board-strong">
             {title}
           </text>
         )}
         {aside !== '' && (
-          <text x={width} y={0.75 * font} fontSize={small} textAnchor="end" className="board-muted">
+          <text x={hasTitle ? afterTitle : 0} y={0.75 * font} fontSize={small} className="board-muted">
             {aside}
           </text>
         )}
         <g transform={`translate(0 ${TITLE * font})`}>{children}</g>
-        <Legend placed={placed} y={bottom - top} font={small} />
+        <Legend placed={placed} y={bottom} font={small} />
       </g>
     </svg>
   );

@@ -50,7 +50,7 @@ export const PALETTES: Readonly<Record<ThemeName, Palette>> = {
     vote3: '#5C003C',
     change: '#BD4EDC',
     contra: '#B20429',
-    neutral: '#63666E',
+    neutral: '#5F636C',
     valueA: '#2150CE',
     valueB: '#D9710A',
     valueC: '#004A08',

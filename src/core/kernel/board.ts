@@ -48,6 +48,8 @@ export interface BoardVariable {
   readonly was?: Digest | undefined;
   /** 'lock' draws a padlock, and 'final' a black cell. */
   readonly mark?: 'lock' | 'final';
+  /** The replica knows the value, but has voted against it. Its cell is grey. */
+  readonly isUnbacked?: boolean;
   /** The votes that it rests on, or collects. */
   readonly votes?: BoardVotes;
   /** It is of no interest now. A column is left out while this is true at every replica. */

@@ -22,14 +22,8 @@ export const board: BoardView<State> = {
   variables: (state, { self }) => [
     { name: 'height', text: String(state.h), isMinor: true, meaning: 'The slot that it is deciding.' },
     { name: 'round', text: String(state.round), meaning: 'Each round of a height has another leader.' },
-    {
-      name: 'step',
-      text: stepOf(state),
-      longest: 'precommit',
-      isMinor: true,
-      meaning: 'A round has three steps: propose, prevote, precommit.',
-    },
-    proposalColumn(state),
+    stepColumn(state, self),
+    proposalColumn(state, self),
     {
       name: 'locked',
       meaning: 'While it is locked, it prevotes no other value, unless a later polka backs that one.',
@@ -48,7 +42,24 @@ export const board: BoardView<State> = {
   ],
 };
 
-function proposalColumn(state: State): BoardVariable {
+/** Whether the replica's last vote in its round was for nil. */
+function hasVotedNil(state: State, self: ReplicaId): boolean {
+  const { PREVOTE, PRECOMMIT } = logOf(state);
+  return (voteOf(PRECOMMIT, self) ?? voteOf(PREVOTE, self))?.digest === nil;
+}
+
+function stepColumn(state: State, self: ReplicaId): BoardVariable {
+  const isNil = hasVotedNil(state, self);
+  return {
+    name: 'step',
+    text: isNil ? `${stepOf(state)} nil` : stepOf(state),
+    longest: 'precommit nil',
+    isMinor: true,
+    meaning: 'A round has three steps: propose, prevote, precommit. A vote for nil backs no value.',
+  };
+}
+
+function proposalColumn(state: State, self: ReplicaId): BoardVariable {
   const value = leadingValue(logOf(state));
   const column = { name: 'proposal', meaning: 'The value that the leader of this round has proposed to it.' };
   return {
@@ -56,6 +67,7 @@ function proposalColumn(state: State): BoardVariable {
     isMinor: true,
     ...polka(state, value ?? '', value === null ? -1 : state.round),
     text: '',
+    isUnbacked: hasVotedNil(state, self),
   };
 }
 

@@ -129,6 +129,7 @@ export function variableCell(
     text,
     ...(values.length === 1 && isRival(source, value, slot) && (!task || isDisputed()) && { isRival: true }),
     ...(mark === 'lock' && { isLock: true }),
+    ...(variable.isUnbacked && { isUnbacked: true }),
     ...(lost !== null && { lost }),
     ...(mark === 'final' && line.isHonest && (isBlamed || lines.some(decidedOther)) && breaks(source)),
   };

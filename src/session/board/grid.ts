@@ -50,7 +50,7 @@ export function buildGridBoard(source: BoardSource, kind: GridBoard['kind']): Gr
   const focus = chooseFocusSlot(source, lines, lastSlot);
   // Where values are accepted again in later views, the views of entries say little.
   const isByView = board?.dropsBy !== undefined && board.chosenBy === undefined;
-  const overview = isByView && !source.frame.broken ? overviewSlots(lines, lastSlot) : null;
+  const overview = isByView && !source.frame.broken ? overviewSlots(lines, focus, lastSlot) : null;
   const slots = kind === 'logs' ? (overview ?? visibleSlots(focus, lastSlot)) : [];
   const refusals = findRefusals(source, slots);
   const rows = lines.map((line, index): GridRow => {
@@ -180,7 +180,7 @@ function whyUnpaid(
  * each entry only its view, like Figure 7 of the Raft paper. Returns these slots, or null if the logs
  * need no overview. A slot still counts after its repair.
  */
-function overviewSlots(lines: readonly ReplicaCells[], lastSlot: Slot): readonly Slot[] | null {
+function overviewSlots(lines: readonly ReplicaCells[], focus: Slot, lastSlot: Slot): readonly Slot[] | null {
   const slots = Array.from(
     { length: OVERVIEW_SLOTS },
     (_, index) => Math.max(OVERVIEW_SLOTS, lastSlot) - OVERVIEW_SLOTS + 1 + index,
@@ -188,7 +188,10 @@ function overviewSlots(lines: readonly ReplicaCells[], lastSlot: Slot): readonly
   const isDisputed = (slot: Slot): boolean =>
     lines.some(({ lost }) => lost.some((entry) => entry.slot === slot)) ||
     new Set(lines.flatMap((line) => entryAt(line, slot)?.view ?? [])).size > 1;
-  return slots.filter(isDisputed).length >= DISPUTED ? slots : null;
+  // The last entries decide an election, so they must be seen if their views differ.
+  const lastViews = new Set(lines.flatMap(({ entries }) => entries.at(-1)?.view ?? []));
+  const hidesEnds = lastViews.size > 1 && lastSlot - focus >= AHEAD;
+  return hidesEnds || slots.filter(isDisputed).length >= DISPUTED ? slots : null;
 }
 
 /**

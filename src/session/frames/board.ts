@@ -126,6 +126,8 @@ export interface BoardCell {
   readonly isRival?: true;
   /** The slot is executed, but all that it asks for was refused or skipped. */
   readonly isRefused?: true;
+  /** The replica knows the value and does not back it, so the cell does not have the value's colour. */
+  readonly isUnbacked?: true;
   readonly isLock?: true;
   /** Its final value contradicts that of another honest replica, or has replaced a final one. */
   readonly isBroken?: true;
@@ -214,6 +216,8 @@ export interface VoteCount {
   readonly type: string;
   readonly has: number;
   readonly needed: number;
+  /** The liar that has collected them. Absent: an honest replica has. */
+  readonly at?: ReplicaId;
 }
 
 export interface BoardBlock {

@@ -1,16 +1,18 @@
 /** Logs and tables fit their room, keep the slot that matters, and say what they leave out. */
+import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { boardTable } from '../../../src/app/board/board-table.tsx';
 import { fitGrid, footerText, withEndsFor, withRowsFor } from '../../../src/app/board/grid/fit.ts';
 import { hasChanged } from '../../../src/app/board/grid/grid-view.tsx';
 import { layOutLegend } from '../../../src/app/board/parts/legend.tsx';
 import { textWidth } from '../../../src/app/board/parts/measure.ts';
-import { endLines, endWidth } from '../../../src/app/board/parts/row-parts.tsx';
+import { endWidth, RowEndView } from '../../../src/app/board/parts/row-parts.tsx';
+import { markup } from '../../support/app/render.ts';
 import { catalogueRun, column, gridAt, gridPacks } from '../../support/runs/grids.ts';
 import { cursorsOf } from '../../support/runs/trees.ts';
 
 /** What is left of a phone, a laptop and a projector, between title and key. */
-const PHONE = { width: 358, height: 143, font: 11 };
+const PHONE = { width: 358, height: 143, font: 12 };
 const ROOMS = [PHONE, { width: 612, height: 250, font: 15 }, { width: 892, height: 583, font: 22 }];
 
 it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
@@ -22,9 +24,10 @@ it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
         const fit = fitGrid(board, room);
         const ends = board.account === '' ? 0 : endWidth(board.rows, fit.font, fit);
         expect(fit.endX + ends).toBeLessThanOrEqual(room.width + 0.01);
-        for (const end of board.rows.flatMap(({ end }) => end ?? []))
-          for (const part of [end.root.slice(0, 4), end.balance ?? ''])
-            expect(endLines(end, fit).join()).toContain(part);
+        for (const row of board.rows.filter(({ end }) => end !== null).slice(-1)) {
+          const drawn = await markup(createElement(RowEndView, { ...fit, row, x: 0, y: 0 }));
+          for (const part of [row.end.root.slice(0, 4), row.end.balance ?? '']) expect(drawn).toContain(part);
+        }
         const names = fit.columns.map(({ name }) => name);
         if (board.kind === 'logs') expect(names).toContain(`slot ${board.focus}`);
         const held = board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot);

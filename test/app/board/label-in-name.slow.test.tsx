@@ -14,7 +14,7 @@ import { good, openScenario } from '../../support/pages.ts';
 
 /** On a phone and on a laptop. */
 const ROOMS: readonly Room[] = [
-  { width: 358, height: 150, font: 11 },
+  { width: 358, height: 150, font: 12 },
   { width: 640, height: 330, font: 16 },
 ];
 

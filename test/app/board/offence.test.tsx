@@ -12,7 +12,7 @@ function drawn(isBroken: boolean): Promise<string> {
   const epochs = { slotsEach: 4, slot: 5, justified: [], final: [], links: [], slashed: [], offence };
   // It has only the fields that this view reads.
   const board = { axis: 'slot', blocks: [block], rows: [], accounts: [] } as unknown as TreeBoard;
-  const room = { width: 350, height: 130, font: 11 };
+  const room = { width: 350, height: 130, font: 12 };
   return markup(<SlotsView board={board} epochs={epochs} room={room} />);
 }
 

@@ -10,7 +10,7 @@ import type { BoardBlock, BoardEpochs, TreeBoard } from '../../../src/session/fr
 import { cursorsOf, treeAt, treeRun, treeScenarios } from '../../support/runs/trees.ts';
 
 /** What is left of a phone, a laptop and a projector, below the title. */
-const PHONE = { width: 358, height: 171, font: 11 };
+const PHONE = { width: 358, height: 171, font: 12 };
 const ROOMS = [PHONE, { width: 612, height: 286, font: 15 }, { width: 892, height: 572, font: 22 }];
 
 type Room = (typeof ROOMS)[number];

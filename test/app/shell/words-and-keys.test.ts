@@ -3,7 +3,6 @@
  * means.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { identicon } from '../../../src/app/board/parts/row-parts.tsx';
 import { actionForKey } from '../../../src/app/screens/sandbox/keys.ts';
 import { rootMarks } from '../../../src/app/stage/glyphs/root-mark.ts';
 import { frameDurations, timeLeft, waypoints } from '../../../src/app/store/playback/pacing.ts';
@@ -154,14 +153,6 @@ describe('the stage’s reading of a frame', () => {
         replica.id === 1 ? { ...replica, root: 'ab'.repeat(32), corrupted: true } : replica,
       );
     expect(rootMarks({ ...frame, replicas }).map((mark) => mark.kind)).toEqual(['equal', 'differs']);
-  });
-
-  it('draws equal roots equally and others otherwise', () => {
-    expect(identicon('9f2c41d0'.repeat(8))).toEqual(identicon('9f2c41d0'.repeat(8)));
-    expect(identicon('9f2c41d0'.repeat(8))).not.toEqual(identicon('9f2c41d1'.repeat(8)));
-    for (const [column, row] of identicon('ffffffff'.repeat(8)))
-      expect(column >= 0 && column < 5 && row >= 0 && row < 5).toBe(true);
-    expect(identicon('ffffffff'.repeat(8))).toHaveLength(25);
   });
 });
 

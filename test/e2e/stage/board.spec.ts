@@ -41,7 +41,7 @@ test(
     'a saved figure has the board, and a local view has one row': async (page) => {
       await openPage(page, '#/pbft/fork-two-colluders?at=53');
       const svg = await textOf(await save(page, 'Ring and board', 'SVG'));
-      for (const word of ['>slot 1<', '>differs<', 'USD to account']) expect(svg).toContain(word);
+      for (const word of ['>Slot 1<', '>differs<', 'USD to account']) expect(svg).toContain(word);
       await openPage(page, '#/pbft/fork-two-colluders?at=15&seat=R3');
       await expect(page.getByRole('region', { name: 'Board' }).getByRole('row')).toHaveCount(1);
     },

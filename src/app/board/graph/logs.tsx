@@ -5,7 +5,7 @@ import type { GraphRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useFocus, useMarks } from '../../store/hooks/use-focus.ts';
 import { textWidth } from '../parts/measure.ts';
-import { endHead, endWidth, RowEndView } from '../parts/row-parts.tsx';
+import { endWidth, RowEndView } from '../parts/row-parts.tsx';
 import { standingWords } from '../tree/notes.ts';
 import { blockWidth, LOG, WIDE } from './layout.ts';
 import { BlockMark, type GraphProps } from './marks.tsx';
@@ -25,15 +25,15 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
   const hidden = board.rows
     .filter((row) => !row.lies && !rows.includes(row))
     .flatMap(({ replicas }) => replicas).length;
-  const shape = { isNarrow: width < WIDE * font };
+  const shape = { isTight: width < WIDE * font };
   const end = width - endWidth(rows, small, shape);
   return rows.map((row, index) => {
     const y = logsTop + index * LOG * font + 0.75 * font;
     const isLast = index === rows.length - 1;
     const more =
-      hidden > 0 && isLast && !shape.isNarrow ? ` (${formatCount(hidden, 'replica')} not shown)` : '';
+      hidden > 0 && isLast && !shape.isTight ? ` (${formatCount(hidden, 'replica')} not shown)` : '';
     const [name, note] = [`Log of ${standingWords(row)}`, row.log.length === 0 ? ': empty' : more];
-    const head = endHead(board.account, { isTight: shape.isNarrow });
+    const head = `${shape.isTight ? 'Hash' : 'State hash'} and ${board.account}`;
     const hasHead = textWidth(name, small, true) + textWidth(note + head, small) + small <= end;
     return (
       <g key={row.replicas[0]} className={`board-row is-${row.status}`}>
@@ -42,7 +42,7 @@ export function Logs({ board, layout: { rows, font, small, logsTop }, width }: L
           {note}
         </text>
         {index === 0 && hasHead && (
-          <text x={end - 0.5 * small} y={y} fontSize={small} textAnchor="end" className="board-muted">
+          <text x={end - 0.8 * small} y={y} fontSize={small} textAnchor="end" className="board-muted">
             {head}
           </text>
         )}

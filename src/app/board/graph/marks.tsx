@@ -26,7 +26,7 @@ interface BlockProps {
 export function BlockMark({ block, box, role }: BlockProps) {
   const { letter, place, leads, isPartial, isBroken } = block;
   const { x, y, width, height } = box;
-  const rx = letter ? 3 : height / 2;
+  const rx = letter ? height / 4 : height / 2;
   const font = fitFontSize(height);
   const fitting = [blockLabel(block), letter].find((text) => text && textWidth(text, font, true) <= width);
   const looks = [place && 'is-final', isPartial && 'is-partial', isBroken && 'is-broken'].filter(Boolean);
@@ -78,7 +78,7 @@ export function blockRoles({ focus: leader, tags }: GraphLayout): ReadonlyMap<nu
   ]);
 }
 
-/** The lines and tags of the marked leader are pale if neither it nor its votes are in focus. */
+/** The lines and tags of the marked leader share the focus of its blocks and its votes. */
 function useLeaderMarks(blocks: GraphBoard['blocks'], { focus }: GraphLayout): MarkAttributes {
   const indices = focus ? [...focus.blocks, ...focus.votes.flat()] : [];
   return useMarks()(...indices.map((index) => markKey.block(blocks[index]?.id ?? '')));

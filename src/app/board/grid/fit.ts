@@ -1,12 +1,12 @@
 /** Chooses the columns of logs and tables that fit into a width, and places them. Pure. */
 
-import { formatCount } from '../../../core/text/names.ts';
+import { formatCount, sentenceCase } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import type { LegendContent } from '../parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
-import { endHead, endWidth, nameWidth, patternWidth, type RowShape } from '../parts/row-parts.tsx';
+import { endHeads, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
 
 interface Column extends BoardColumn {
   /** Its place among the board's columns and in each row's cells. */
@@ -32,15 +32,17 @@ export interface Fit extends GridStyle {
 }
 
 /** Sizes in font sizes: the heads of the columns, the line of the brackets, and the highest row. */
-export const [HEAD, BRACKETS, MAX_ROW] = [1.5, 2.1, 3.6];
+export const [HEAD, BRACKETS, MAX_ROW] = [1.4, 1.5, 3.3];
 /** The lowest rows with one and with two lines. */
-const [LOW_ROW, TALL_ROW] = [1.55, 3];
+const [LOW_ROW, TALL_ROW] = [1.55, 2.85];
 const GAP = 0.55;
-/** The widths of a box: wished for, least, least for a slot in one line, and most. */
-const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [6.8, 4.4, 6.2, 9];
+/** The widths of a box: wished for, least, least for a letter and its view in one line, and most. */
+const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.2, 4.6, 5.6, 11];
+/** The least width of a box that has its phase below its letter. */
+const TALL_BOX = 6.8;
 /** The least width of a box in an overview. */
 const SLIM_BOX = 1.5;
-const NARROW_BELOW = 36;
+const NARROW_BELOW = 33;
 const SLOTS_WISHED = 3;
 const SHRINKING = [1, 0.92, 0.85];
 
@@ -88,22 +90,21 @@ export function computeRowHeight({ rows }: GridBoard, { height, font }: Room): n
  */
 export function fitGrid(board: GridBoard, room: Room, named: readonly string[] = []): Fit {
   const row = computeRowHeight(board, room);
-  const isTall = row >= TALL_ROW * 0.85 * room.font;
+  // It must not depend on what the cells say, or the rows' ends would change their form during a run.
+  const isTight = room.width < NARROW_BELOW * room.font || board.kind === 'table' || !!board.overview;
+  const isTall = row >= TALL_ROW * (isTight ? Math.max(MIN_FONT, 0.8 * room.font) : room.font);
   const largest = Math.min(room.font, row / (isTall ? TALL_ROW : LOW_ROW));
   const all = board.columns.map((column, index) => ({ ...column, index }));
   const kept = all.filter(({ slot }) => slot === undefined);
   const slots = all.filter(({ slot }) => slot !== undefined);
-  const wished = board.overview ? slots : slots.slice(0, SLOTS_WISHED);
-  // It must not depend on what the cells say, or the rows' ends would change their form during a run.
-  const isNarrow = room.width < NARROW_BELOW * room.font;
-  const isTight = isNarrow || board.kind === 'table';
+  const used = slots.filter(({ slot = 0 }) => slot <= board.lastSlot);
+  const wished = board.overview ? used : slots.slice(0, SLOTS_WISHED);
   const spare = (columns: readonly Column[], look: GridStyle): number =>
     room.width - usedWidth(board, columns, look);
   const lookAt = (share: number): GridStyle => ({
     font: Math.max(MIN_FONT, Math.min(largest, share * room.font)),
     isTall,
     isTight,
-    isNarrow,
   });
   const smallest = lookAt(Math.min(...SHRINKING));
   const gone: Column[] = [];
@@ -113,9 +114,10 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
     SHRINKING.map(lookAt).find((candidate) => spare([...kept, ...wished], candidate) >= 0) ?? smallest;
   const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
   const namedSlots = slots.filter(({ name }) => named.includes(name)).length;
+  const hasViews = board.rows.some(({ cells }) => cells.some(({ view }) => view !== undefined));
   const boxes = Math.max(
     fitting(BOX),
-    Math.min(SLOTS_WISHED, fitting(isTall ? NARROW_BOX : LOW_BOX)),
+    Math.min(SLOTS_WISHED, used.length, fitting(hasViews ? LOW_BOX : isTall ? TALL_BOX : BOX)),
     Math.min(namedSlots, fitting(NARROW_BOX)),
   );
   const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX)) : boxes);
@@ -146,7 +148,7 @@ function usedWidth(board: GridBoard, columns: readonly Column[], look: GridStyle
   const { font } = look;
   const end = Math.max(
     endWidth(board.rows, font, look),
-    patternWidth(font, look) + textWidth(endHead(board.account, look), smallFont(font)),
+    ...endHeads(board.account, font, look).map(([text, x]) => x + textWidth(text, smallFont(font))),
   );
   const sides = nameWidth(board.rows, font, look) + 1.5 * GAP * font + (board.account === '' ? 0 : end);
   return columns.reduce((sum, column) => sum + columnWidth(board, column, font) + GAP * font, sides);
@@ -163,7 +165,10 @@ function isBoxed(board: GridBoard, index: number): boolean {
 function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Column, font: number): number {
   if (board.overview && slot !== undefined) return SLIM_BOX * font;
   const texts = columnCells(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
-  const plain = Math.max(textWidth(name, smallFont(font)), widestText([longest, ...texts], font) + font / 4);
+  const plain = Math.max(
+    textWidth(sentenceCase(name), smallFont(font)) + 2,
+    widestText([longest, ...texts], font) + font / 4,
+  );
   return isBoxed(board, index) ? Math.max(plain, NARROW_BOX * font) : plain;
 }
 
@@ -176,11 +181,12 @@ function minNeeded(columns: readonly BoardColumn[], named: readonly string[]): n
 
 /** The slot that matters, and as many before it as after it, as far as replicas hold any. */
 function slotsAround(
-  { focus, lastSlot }: GridBoard,
+  { focus, lastSlot, overview }: GridBoard,
   slots: readonly Column[],
   count: number,
 ): readonly Column[] {
-  const last = Math.min(lastSlot, focus + Math.floor(count / 2));
+  // An overview compares the ends of the logs.
+  const last = overview ? lastSlot : Math.min(lastSlot, focus + Math.floor(count / 2));
   const end = Math.max(count, slots.findIndex(({ slot }) => slot === last) + 1);
   return slots.slice(end - count, end);
 }
@@ -209,13 +215,12 @@ export function footerText(board: GridBoard, { columns, isTall }: Fit): LegendCo
   const notes = [
     board.overview !== undefined && `A box is a slot, with the ${board.overview} of its entry.`,
     ...board.notes,
-    !board.overview && cells.some(({ isRival }) => isRival) && 'Hatching tells values apart.',
     board.rows.some(({ status, end }) => status === 'down' && end !== null) &&
-      'Grey row: what its disk holds.',
+      'A grey row shows what is on disk.',
     (!isTall || board.overview !== undefined) &&
       board.kind === 'logs' &&
-      cells.some(({ form }) => form === 'final') &&
-      `Filled: ${board.finalWord ?? 'committed'}.`,
+      cells.some(({ form, view }) => form === 'final' && view !== undefined) &&
+      `A filled box is ${board.finalWord ?? 'committed'}.`,
     board.account === '' && 'A dot marks the last change.',
   ];
   return {

@@ -4,14 +4,15 @@
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
 import { useId, useState } from 'react';
+import { sentenceCase } from '../../../core/text/names.ts';
 import type { Board, BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
-import { CellBox, padBox } from '../parts/cell-box.tsx';
+import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
-import { endHead, patternWidth, RowEndView, RowName } from '../parts/row-parts.tsx';
+import { endHeads, RowEndView, RowName } from '../parts/row-parts.tsx';
 import { Why } from '../parts/why.tsx';
 import { describeCell, describeRow } from '../parts/words.ts';
 import { CellText, cellFit } from './cell-text.tsx';
@@ -71,14 +72,22 @@ function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: nu
   const head = { y, fontSize: smallFont(fit.font), className: 'board-muted' };
   return (
     <g>
-      {fit.columns.map(({ name, slot, x, width }) => (
-        <text key={name} {...head} x={x + width / 2} textAnchor="middle">
-          {(board.overview && slot) || name}
+      {fit.columns.map(({ name, slot, x, width }) =>
+        board.overview && slot ? (
+          <text key={name} {...head} x={x + width / 2} textAnchor="middle">
+            {slot}
+          </text>
+        ) : (
+          <text key={name} {...head} x={x + 2}>
+            {sentenceCase(name)}
+          </text>
+        ),
+      )}
+      {endHeads(board.account, fit.font, fit).map(([text, x]) => (
+        <text key={text} {...head} x={fit.endX + x}>
+          {text}
         </text>
       ))}
-      <text {...head} x={fit.endX + patternWidth(fit.font, fit)}>
-        {board.account !== '' && endHead(board.account, fit)}
-      </text>
     </g>
   );
 }
@@ -98,11 +107,11 @@ interface RowProps {
 }
 
 function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }: RowProps) {
-  const { font, isTall, isTight, isNarrow } = fit;
-  const ends = { row, font, isTall, isTight, isNarrow, y: y + height / 2 };
+  const { font, isTall, isTight } = fit;
+  const ends = { row, font, isTall, isTight, y: y + height / 2 };
   const mark = useMarks();
   const colourOf = useValueColours();
-  const gap = Math.min(0.3 * font, height / 13);
+  const gap = Math.max(1.5, Math.min(height / 12, isTall ? (height - 2.75 * font) / 2 : font));
   return (
     <g role="row" className={`board-row is-${row.status}`}>
       <g role="rowheader" aria-label={describeRow(row, hasEnd)}>
@@ -126,19 +135,15 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
             role="gridcell"
             aria-label={`${name}: ${description || 'empty'}`}
             className={`board-cell is-${cell.form}${place === active ? ' is-active' : ''}`}
-            data-colour={colourOf(cell.letter)}
+            data-colour={colourOf(cell.isUnbacked ? undefined : cell.letter)}
             onClick={() => onClick(place)}
             {...mark(...row.replicas.map((replica) => markKey.cell(replica, name)))}
           >
-            <rect {...padBox(box, 2)} rx={4} className="board-target" />
-            <CellBox {...box} form={cell.form} {...cellMarks(cell)} />
+            <CellTarget {...box} />
+            <CellBox {...box} form={cell.form} {...(cell.isBroken && { isBroken: true })} />
             <CellText {...{ cell, box, font, isTall }} />
             {before && hasChanged(before, row.replicas[0] ?? 0, name, cell) && (
-              <rect
-                key={cellKey(cell)}
-                {...changeMark(box, cell.form === 'plain', font)}
-                className="board-changed"
-              />
+              <rect key={cellKey(cell)} {...changeMark(box, cell, font)} className="board-changed" />
             )}
           </g>
         );
@@ -147,16 +152,12 @@ function Row({ id, row, fit, y, width, height, hasEnd, before, active, onClick }
   );
 }
 
-/** A box of an overview is too narrow for hatching. */
-function cellMarks({ isRival, isBroken, short }: GridRow['cells'][number]) {
-  return { ...(isRival && short === undefined && { isRival }), ...(isBroken && { isBroken }) };
-}
-
-/** A dot on the corner of a box, or above the end of a plain text. */
-function changeMark(box: Parameters<typeof padBox>[0], isPlain: boolean, font: number) {
-  const size = 0.6 * font;
-  const y = isPlain ? Math.max(box.y, box.y + box.height / 2 - 1.15 * font) : box.y - size / 3;
-  return { x: box.x + box.width - (2 * size) / 3, y, width: size, height: size, rx: size / 2 };
+/** A dot in the corner of a box, or after a plain text. */
+function changeMark(box: CellRect, { form, text }: BoardCell, font: number) {
+  const size = 0.36 * font;
+  const [x, y] =
+    form === 'plain' ? [textWidth(text, font) + 4, box.height / 2 - 0.6 * font] : [box.width - size - 3, 3];
+  return { x: box.x + x, y: box.y + y, width: size, height: size, rx: size / 2 };
 }
 
 /** The board on which the running move began, or the last move if none runs. */
@@ -189,12 +190,12 @@ interface BracketsProps {
   readonly width: number;
 }
 
-/** A frame around the cells that hold the same, and a line below the rows that counts them. */
+/** A bar beside the cells that hold the same, and a sentence below the rows that counts them. */
 function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: BracketsProps) {
   const mark = useMarks();
   const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
   if (column === undefined) return null;
-  const { font } = fit;
+  const font = smallFont(fit.font);
   const needed = brackets[0]?.needed;
   const texts = [
     ...brackets.map(({ text, outlook }) => outlook ?? text),
@@ -204,7 +205,7 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: Bra
   while (texts.length > 1 && textWidth(joinTexts(), font, true) > width) texts.pop();
   const label = joinTexts();
   const wide = textWidth(label, font, true);
-  const [middle, bottom] = [column.x + column.width / 2, top + rows.length * rowHeight];
+  const bottom = top + rows.length * rowHeight;
   const runs = brackets.slice(0, texts.length).flatMap(({ replicas }) => {
     // A cell of a fork has its red frame already.
     const inside = rows.map(
@@ -214,26 +215,22 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: Bra
     return starts.map((row) => ({ row, end: [...inside, false].indexOf(false, row) }));
   });
   const cells = brackets.flatMap(({ replicas }) => replicas.map((id) => markKey.cell(id, column.name)));
-  const out = Math.min(4, 0.24 * font);
   return (
     <g className="board-brackets" {...mark(...cells)}>
       {runs.map(({ row, end }) => (
         <rect
           key={row}
-          x={column.x - out}
-          y={top + row * rowHeight + 0.5}
-          width={column.width + 2 * out}
-          height={(end - row) * rowHeight - 1}
-          rx={5}
+          x={column.x - 5.5}
+          y={top + row * rowHeight + 4}
+          width={1.5}
+          height={(end - row) * rowHeight - 8}
         />
       ))}
-      <path d={`M${middle} ${bottom + 1}l4 5h-8z`} />
       <text
-        x={Math.max(wide / 2, Math.min(middle, width - wide / 2))}
-        y={bottom + 6 + 0.3 * BRACKETS * font}
+        x={Math.max(0, Math.min(column.x, width - wide))}
+        y={bottom + 0.5 * BRACKETS * font}
         fontSize={font}
-        textAnchor="middle"
-        className="board-accent"
+        className="board-strong"
       >
         {label}
       </text>

@@ -1,5 +1,7 @@
-/** The box of a value, and the padlock. All boards draw them alike. */
+/** The box of a value, the chip with its letter, and the padlock. All boards draw them alike. */
+import type { ReactNode } from 'react';
 import type { BoardCell } from '../../../session/frames/board.ts';
+import { smallFont, textWidth } from './measure.ts';
 
 export interface CellRect {
   readonly x: number;
@@ -8,49 +10,62 @@ export interface CellRect {
   readonly height: number;
 }
 
-interface CellBoxProps extends CellRect, Pick<BoardCell, 'form' | 'isRival' | 'isBroken'> {}
+interface CellBoxProps extends CellRect, Pick<BoardCell, 'form' | 'isBroken'> {}
 
 /** Text on a `final` box needs a parent with the class `is-final`. */
-export function CellBox({ form, isRival, isBroken, ...box }: CellBoxProps) {
+export function CellBox({ form, isBroken, ...box }: CellBoxProps) {
   if (form === 'plain') return null;
-  const side = hatchWidth(box);
-  const inner = { ...box, x: box.x + side, width: box.width - 2 * side };
-  const shape = `board-box is-${form}`;
+  const rx = cornerRadius(box);
   return (
     <>
       {/* A gap keeps the red frame apart from the colour of the value. */}
-      {isBroken && <rect {...padBox(box, 2.5)} rx={5} className="board-box is-frame is-broken" />}
-      <rect {...box} rx={3} className={shape} />
-      {isRival && (
-        <>
-          <path d={hatching(box, Math.max(6, side))} className={`board-hatch is-${form}`} />
-          <rect {...inner} className={`${shape} is-inner`} />
-          <rect {...box} rx={3} className={`${shape} is-rim`} />
-        </>
-      )}
+      {isBroken && <rect {...padBox(box, 2)} rx={rx + 2} className="board-box is-frame is-broken" />}
+      <rect {...box} rx={rx} className={`board-box is-${form}`} />
     </>
   );
 }
 
-/** The width of the hatching at each side of a rival. */
-export function hatchWidth({ width }: CellRect): number {
-  return Math.max(5, width / 9);
+/** Lies behind a box. It takes the clicks, and shows the focus. */
+export function CellTarget(box: CellRect): ReactNode {
+  return <rect {...padBox(box, 2)} rx={cornerRadius(box) + 2} className="board-target" />;
+}
+
+function cornerRadius({ width, height }: CellRect): number {
+  return Math.min(8, width / 5, height / 5);
 }
 
 export function padBox({ x, y, width, height }: CellRect, by: number): CellRect {
   return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
 }
 
-function hatching({ x, y, width, height }: CellRect, gap: number): string {
-  let path = '';
-  for (let along = gap; along < width + height; along += gap) {
-    const [right, down] = [Math.min(along, width), Math.min(along, height)];
-    const ends = [x + right, y + along - right, x + along - down, y + down].map((coordinate) =>
-      coordinate.toFixed(1),
-    );
-    path += `M${ends.join(' ')}`;
-  }
-  return path;
+/** The height of a chip and the gap after it, in font sizes. */
+const [CHIP, CHIP_GAP] = [1.2, 0.36];
+
+/** The width of a letter's chip with the gap after it; 0 without a letter. */
+export function chipWidth(letter: string | undefined, font: number): number {
+  if (!letter) return 0;
+  return Math.max(CHIP * font, textWidth(letter, smallFont(font), true) + 0.4 * font) + CHIP_GAP * font;
+}
+
+interface LetterChipProps {
+  readonly letter: string;
+  /** Its left edge and its middle. */
+  readonly x: number;
+  readonly y: number;
+  readonly font: number;
+}
+
+/** It takes its colour from a parent with `data-colour`. */
+export function LetterChip({ letter, x, y, font }: LetterChipProps): ReactNode {
+  const [width, height] = [chipWidth(letter, font) - CHIP_GAP * font, CHIP * font];
+  return (
+    <g className="board-chip">
+      <rect x={x} y={y - height / 2} width={width} height={height} rx={height / 4} />
+      <text x={x + width / 2} y={y} fontSize={smallFont(font)} textAnchor="middle">
+        {letter}
+      </text>
+    </g>
+  );
 }
 
 /** `size` high and centred on `x`, `y`. */

@@ -2,6 +2,7 @@
 
 import type { GridBoard } from '../../../session/frames/board.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
+import { chipWidth, LetterChip } from './cell-box.tsx';
 import { textWidth } from './measure.ts';
 import { describeValue } from './words.ts';
 
@@ -21,9 +22,6 @@ export interface PlacedPiece extends Piece {
 
 /** The height of a line, in font sizes. */
 export const LEGEND_LINE_HEIGHT = 1.4;
-
-/** The room at each side of a letter in its chip, in font sizes. */
-const CHIP_PAD = 0.22;
 
 /** Lays the legend out in at most `lines` lines. If it does not fit, omits notes, then the first values. */
 export function layOutLegend(
@@ -59,7 +57,7 @@ function flow(pieces: readonly Piece[], width: number, font: number): readonly P
   for (const piece of pieces.flatMap((whole) => wrapPiece(whole, width, font))) {
     const ownWidth = pieceWidth(piece, font);
     const last = placed.at(-1);
-    const startsLine = last?.isOutlook || (piece.isNote && !last?.isNote);
+    const startsLine = last?.isOutlook;
     if (x > 0 && (x + ownWidth > width || startsLine)) [x, line] = [0, line + 1];
     placed.push({ ...piece, x, line });
     x += ownWidth + (piece.isNote ? 0.6 : 1.2) * font;
@@ -79,29 +77,23 @@ function wrapPiece(piece: Piece, width: number, font: number): readonly Piece[] 
 }
 
 function pieceWidth({ letter, text, isOutlook }: Piece, font: number): number {
-  return (
-    (letter ? textWidth(`${letter}: `, font, true) + 2.5 * CHIP_PAD * font : 0) +
-    textWidth(text, font, isOutlook)
-  );
+  return chipWidth(letter, font) + textWidth(text, font, isOutlook);
 }
 
 export function Legend({ placed, y, font }: { placed: readonly PlacedPiece[]; y: number; font: number }) {
   const colourOf = useValueColours();
-  return placed.map(({ letter, text, isNote, isOutlook, x, line }) => {
+  return placed.map(({ letter, text, isOutlook, x, line }) => {
     const middle = y + (line + 0.5) * LEGEND_LINE_HEIGHT * font;
-    const pad = letter ? CHIP_PAD * font : 0;
-    const chip = { x, y: middle - 0.6 * font, height: 1.2 * font, rx: pad };
     return (
-      <g key={`${line} ${x}`} className="board-key" data-colour={letter && colourOf(letter)}>
-        {letter && <rect {...chip} width={textWidth(letter, font, true) + 2 * pad} />}
+      <g key={`${line} ${x}`} data-colour={letter && colourOf(letter)}>
+        {letter && <LetterChip letter={letter} x={x} y={middle} font={font} />}{' '}
         <text
-          x={x + pad}
+          x={x + chipWidth(letter, font)}
           y={middle}
           fontSize={font}
-          className={isNote ? 'board-muted' : isOutlook && 'board-accent'}
+          className={isOutlook ? 'board-strong' : 'board-muted'}
         >
-          {letter && <tspan className="board-strong">{letter}</tspan>}
-          <tspan dx={1.5 * pad}>{letter ? `: ${text}` : text}</tspan>
+          {text}
         </text>
       </g>
     );

@@ -10,7 +10,7 @@ export interface Room {
   readonly font: number;
 }
 
-export const MIN_FONT = 10;
+export const MIN_FONT = 12;
 
 const MEASURED_AT = 100;
 /** Browsers round the widths of small letters. */

@@ -5,8 +5,8 @@ import type { BoardEpochs, TreeBoard } from '../../../session/frames/board.ts';
 import { STATE } from '../../../session/frames/step-focus.ts';
 import { useValueColour } from '../../parts/value-chip.tsx';
 import { useUnused } from '../../store/hooks/use-focus.ts';
-import { CellBox, padBox } from '../parts/cell-box.tsx';
-import type { Room } from '../parts/measure.ts';
+import { CellBox, CellTarget, LetterChip } from '../parts/cell-box.tsx';
+import { type Room, smallFont } from '../parts/measure.ts';
 import { BlockCells } from '../tree/block-cells.tsx';
 import { blockWords } from '../tree/notes.ts';
 import { NoteLine } from '../tree/tree-parts.tsx';
@@ -84,17 +84,14 @@ function BlockMark({ mark, font }: { readonly mark: PlacedBlock; readonly font: 
       data-colour={colour}
       textAnchor="middle"
     >
-      <rect {...padBox(box, 1)} rx={4} className="board-target" />
+      <CellTarget {...box} />
       <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
-      {letter !== '' && (
-        <g className="block-tab is-letter">
-          <rect {...padBox({ ...box, width: tab + 3 }, -2)} rx={2} />
-          <text x={x + 1.5 + tab / 2} y={y + height / 2} fontSize={font} className="board-strong">
-            {letter}
-          </text>
-        </g>
-      )}{' '}
-      <text x={x + (tab + width) / 2} y={y + height / 2} fontSize={weight.length > 1 ? 0.86 * font : font}>
+      {letter !== '' && <LetterChip letter={letter} x={x + 2} y={y + height / 2} font={font} />}{' '}
+      <text
+        x={x + (tab + width) / 2}
+        y={y + height / 2}
+        fontSize={weight.length > 1 ? smallFont(font) : font}
+      >
         {weight}
       </text>
     </g>

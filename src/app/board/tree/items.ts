@@ -1,6 +1,7 @@
 /** Places the blocks and folds of some branches from left to right, and gives each branch a lane. */
 import type { BoardBlock, TreeBoard } from '../../../session/frames/board.ts';
-import { widestText } from '../parts/measure.ts';
+import { chipWidth } from '../parts/cell-box.tsx';
+import { textWidth, widestText } from '../parts/measure.ts';
 import { lastDepth, type TreeBranch } from './branches.ts';
 import { type ColumnRequest, chooseColumns, type TreeColumn } from './columns.ts';
 import { blockLabel } from './notes.ts';
@@ -10,6 +11,7 @@ export interface TreeItem {
   readonly blocks: readonly [BoardBlock, ...BoardBlock[]];
   /** A fold's is the number of its blocks. */
   readonly label: string;
+  readonly letter?: string;
   readonly isFold: boolean;
   readonly lane: number;
   readonly left: number;
@@ -46,14 +48,7 @@ function placeItems(
   const widthOf = ({ from, isFold }: TreeColumn): number => {
     if (isFold) return (MIN_WIDTH + 0.6) * font;
     const labels = () => branches.flatMap(({ blocks, depth }) => blocks[from - depth] ?? []);
-    const known =
-      widths.get(from) ??
-      font +
-        widestText(
-          labels().map((block) => blockLabel(block, axis)),
-          font,
-          true,
-        );
+    const known = widths.get(from) ?? Math.max(0, ...labels().map((block) => labelWidth(block, axis, font)));
     widths.set(from, known);
     const tab = Math.max(0, ...labels().map((block) => tabWidth(block, font)));
     return Math.max(MIN_WIDTH * font, known + tab);
@@ -70,6 +65,11 @@ function placeItems(
     return { ...column, left, right };
   });
   return { items: inLanes(branches, places, axis, board.omitted), gap };
+}
+
+function labelWidth(block: BoardBlock, axis: string, font: number): number {
+  const { letter, label } = blockLabel(block, axis);
+  return chipWidth(letter, font) + textWidth(label, font) + 0.9 * font;
 }
 
 /** The width of the tab that names the certificates in a block. */
@@ -99,7 +99,7 @@ function inLanes(branches: readonly TreeBranch[], places: readonly Place[], axis
       const parent = items.get(block.parent);
       const item: TreeItem = {
         blocks: [block, ...more],
-        label: isFold ? String(count) : blockLabel(block, axis),
+        ...(isFold ? { label: String(count) } : blockLabel(block, axis)),
         ...{ isFold, lane, left, right },
         parent: parent !== undefined && parent.right < left ? parent : null,
       };

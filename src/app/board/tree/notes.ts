@@ -28,11 +28,13 @@ export interface BlockNote {
 /** 2: everything. 1: only the payments of the story have words. 0: no states and no brackets either. */
 export type Detail = 0 | 1 | 2;
 
-/** "A · epoch 3", or without the axis "A · 3". */
-export function blockLabel({ place, letter, isDummy }: BoardBlock, axis: string): string {
-  if (place === 0) return 'start';
-  const name = isDummy ? 'skip' : letter;
-  return [name && `${name} ·`, axis, place].filter(Boolean).join(' ');
+/** What a block shows: the letter in its chip, and "epoch 3", or without the axis "3". */
+export function blockLabel(
+  { place, letter = '', isDummy }: BoardBlock,
+  axis: string,
+): { readonly letter: string; readonly label: string } {
+  if (place === 0) return { letter: '', label: 'start' };
+  return { letter: isDummy ? '' : letter, label: [isDummy && 'skip', axis, place].filter(Boolean).join(' ') };
 }
 
 /** From top to bottom. */
@@ -124,8 +126,9 @@ export function blockWords(block: BoardBlock, axis: string): string {
     isBroken && 'beside another final block',
     isUndone && !payment && 'undone',
   ];
+  const { letter, label } = blockLabel(block, axis);
   const all = [
-    [block.carries, blockLabel(block, axis)].filter(Boolean).join(' '),
+    [block.carries, letter && `${letter},`, label].filter(Boolean).join(' '),
     form !== 'backed' && state,
     ...notes,
     ...marks,
@@ -136,7 +139,8 @@ export function blockWords(block: BoardBlock, axis: string): string {
 function describeState({ form, state, count, isDummy }: BoardBlock): string | null {
   // Its signers stand below it, and they may be more than any replica has heard.
   if (count && isDummy) return `needs ${count.needed}\u00a0${count.type}s`;
-  if (count) return `${count.has}\u00a0of\u00a0${count.needed} votes`;
+  const where = count?.at === undefined ? '' : ` at\u00a0R${count.at}`;
+  if (count) return `${count.has}\u00a0of\u00a0${count.needed} votes${where}`;
   return form === 'backed' ? state : null;
 }
 

@@ -2,7 +2,8 @@
 
 import { useValueColour } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
-import { CellBox, Padlock, padBox } from '../parts/cell-box.tsx';
+import { CellBox, CellTarget, chipWidth, LetterChip, Padlock, padBox } from '../parts/cell-box.tsx';
+import { textWidth } from '../parts/measure.ts';
 import { type TreeItem, tabWidth } from './items.ts';
 import { BLOCK, type NoteRow, type PlacedBracket, SIGN, type TreeLayout, trunkX } from './layout.ts';
 import { isBold } from './notes.ts';
@@ -17,17 +18,19 @@ function centreY({ lane }: TreeItem, { tops, font }: TreeLayout): number {
 }
 
 export function ItemView({ item, tree }: ItemProps) {
-  const { left, right, label, isFold, blocks } = item;
+  const { left, right, label, letter, isFold, blocks } = item;
   const { font, small } = tree;
   const [x, y] = [(left + right) / 2, centreY(item, tree)];
   const box = { x: left, y: y - (BLOCK * font) / 2, width: right - left, height: BLOCK * font };
   const { form, isSecret, isUndone, isBroken, carries } = blocks[0];
   const colour = useValueColour(blocks[0].letter);
   const tab = tabWidth(blocks[0], font);
+  const chip = chipWidth(letter, font);
+  const start = x + (tab - chip - textWidth(label, font)) / 2;
   const look = isSecret ? 'secret' : isUndone && form !== 'final' ? 'undone' : form;
   return (
     <>
-      <rect {...padBox(box, 2)} rx={4} className="board-target" />
+      <CellTarget {...box} />
       {isFold ? (
         <g className="board-muted" fontSize={small} textAnchor="middle">
           <text x={x} y={y - 0.6 * small}>
@@ -42,7 +45,7 @@ export function ItemView({ item, tree }: ItemProps) {
           <CellBox {...box} form={form} {...(isBroken && { isBroken })} />
           {carries && (
             <g className="block-tab">
-              <rect {...padBox({ ...box, width: tab + 2 }, -2)} rx={2} />
+              <rect {...padBox({ ...box, width: tab + 2 }, -2)} rx={4} />
               <text
                 x={left + 1 + tab / 2}
                 y={y}
@@ -54,7 +57,8 @@ export function ItemView({ item, tree }: ItemProps) {
               </text>
             </g>
           )}{' '}
-          <text x={x + tab / 2} y={y} fontSize={font} textAnchor="middle" className="board-strong">
+          {letter && <LetterChip letter={letter} x={start} y={y} font={font} />}{' '}
+          <text x={start + chip} y={y} fontSize={font}>
             {label}
           </text>
         </g>

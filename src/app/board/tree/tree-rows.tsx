@@ -1,8 +1,10 @@
 /** The rows below a tree: for each group of equal replicas, its balances and its state hash. */
 
+import { sentenceCase } from '../../../core/text/names.ts';
 import type { TreeBoard, TreeRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useMarks } from '../../store/hooks/use-focus.ts';
+import { smallFont } from '../parts/measure.ts';
 import { RowEndView } from '../parts/row-parts.tsx';
 import { groupWords, type RowsLayout } from './rows-layout.ts';
 
@@ -35,10 +37,10 @@ export function TreeRows({ accounts, layout }: TreeRowsProps) {
     ));
   return (
     <g fontSize={font}>
-      <g className="board-muted">
-        {cells(accounts, pitch / 2)}
+      <g className="board-muted" fontSize={smallFont(font)}>
+        {cells(accounts.map(sentenceCase), pitch / 2)}
         <text x={end} y={pitch / 2}>
-          state
+          State hash
         </text>
         {others > 0 && <text y={pitch / 2}>{others} not shown</text>}
       </g>

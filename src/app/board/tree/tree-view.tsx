@@ -58,10 +58,10 @@ export function TreeView({ board, room }: { readonly board: TreeBoard; readonly 
 }
 
 /** It begins with the words that are drawn, because voice control goes by them. */
-function itemWords({ isFold, label, blocks: [block] }: TreeItem, axis: string): string {
+function itemWords({ isFold, letter, label, blocks: [block] }: TreeItem, axis: string): string {
   if (isFold) return `${label} more ${label === '1' ? 'block' : 'blocks'}`;
   const words = blockWords(block, axis);
-  const drawn = block.carries ? `${block.carries} ${label}` : label;
+  const drawn = [block.carries, letter && `${letter},`, label].filter(Boolean).join(' ');
   return words.includes(drawn) ? words : `${drawn}, ${words}`;
 }
 

@@ -31,8 +31,13 @@ export function Bar({ screen, pages, start }: BarProps) {
 function Links({ screen }: Pick<BarProps, 'screen'>) {
   return (
     <>
-      <a className="top-name" href="#/">
-        Quorumscope
+      <a className="top-name" href="#/" aria-label="Quorumscope">
+        {/* Two quorums that overlap, as in icon.svg. */}
+        <svg width="24" height="24" fill="none" strokeWidth="2.4" aria-hidden="true">
+          <circle cx="8.5" cy="12" r="7" stroke="var(--value-a)" />
+          <circle cx="15.5" cy="12" r="7" stroke="var(--value-b)" />
+        </svg>
+        <span className="top-word">Quorumscope</span>
       </a>
       <nav aria-label="Main">
         {Object.entries(NAV_PAGES).map(([navPage, title]) => (
@@ -62,11 +67,15 @@ function SearchButton() {
   });
   return (
     <>
-      <Button look="top-search" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        <SearchIcon size={14} /> Search{' '}
-        <span className="top-key" aria-hidden="true">
-          /
-        </span>
+      <Button
+        look="quiet top-search"
+        aria-label="Search"
+        aria-keyshortcuts="/"
+        title="Search (/)"
+        aria-haspopup="dialog"
+        onClick={() => setOpen(true)}
+      >
+        <SearchIcon size={16} /> <span className="top-word">Search</span>
       </Button>
       {isOpen && <Search onClose={() => setOpen(false)} />}
     </>
@@ -93,11 +102,12 @@ function MenuButton({ pages }: { readonly pages: Pages }) {
       <Button
         ref={button}
         look="quiet top-menu"
+        aria-label="Menu"
         aria-haspopup="dialog"
         aria-expanded={isShown}
         onClick={isShown ? close : () => setOpen(true)}
       >
-        <Ellipsis size={16} /> Menu
+        <Ellipsis size={16} /> <span className="top-word">Menu</span>
       </Button>
       <FilePicker ref={picker} pages={pages} />
       {isShown && (

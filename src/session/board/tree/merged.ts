@@ -19,6 +19,8 @@ export interface Merged {
   readonly parent: Digest | null;
   /** Only liars have it. */
   readonly isOfLiars: boolean;
+  /** The liar at which it came furthest, if that is further than at every honest replica. */
+  readonly ahead?: Pick<Merged, 'node' | 'at'>;
   /** The cursor at which it was first sent; null if it has not been, and in a local view. */
   readonly sent: number | null;
 }
@@ -51,6 +53,8 @@ export function mergeTrees(trees: readonly HeldTree[], source: BoardSource): rea
       const parent = known?.parent ?? node.parent;
       if (known === undefined || (lies === known.isOfLiars && isFurther(node, known.node)))
         found.set(node.id, { node, at, parent, isOfLiars: lies });
+      else if (isFurther(node, (known.ahead ?? known).node))
+        found.set(node.id, { ...known, parent, ahead: { node, at } });
       else if (parent !== known.parent) found.set(node.id, { ...known, parent });
     }
   }

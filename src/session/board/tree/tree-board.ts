@@ -3,7 +3,14 @@
  */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { TreeBracket } from '../../../core/kernel/present.ts';
-import type { BoardBlock, BoardEpochs, BoardRow, TipGroup, TreeBoard } from '../../frames/board.ts';
+import type {
+  BoardBlock,
+  BoardEpochs,
+  BoardRow,
+  TipGroup,
+  TreeBoard,
+  VoteCount,
+} from '../../frames/board.ts';
 import { equalRowsJoined } from '../../frames/equal-rows.ts';
 import { letterOf } from '../key.ts';
 import { buildRows } from '../rows.ts';
@@ -69,7 +76,7 @@ function collectNotes(trees: readonly HeldTree[], blocks: readonly BoardBlock[])
   return [...keys.slice(0, 1), '▲ builds on this block.', ...(final ? [`Filled: ${final.state}.`] : [])];
 }
 
-function toBoardBlock({ node, parent, isOfLiars }: Merged): BoardBlock {
+function toBoardBlock({ node, parent, isOfLiars, ahead }: Merged): BoardBlock {
   const { id, place, state, votes, carries } = node;
   // What a liar calls final counts for nobody.
   const level = isOfLiars && place > 0 ? Math.min(1, node.level) : node.level;
@@ -80,8 +87,19 @@ function toBoardBlock({ node, parent, isOfLiars }: Merged): BoardBlock {
     form: FORMS[level] ?? 'held',
     state: level === node.level ? state : 'known only to liars',
     ...(carries && { carries }),
-    ...(votes && node.level < 2 && { count: votes }),
+    ...(votes && node.level < 2 && { count: countVotes(votes, ahead) }),
   };
+}
+
+/**
+ * A liar may be the only one that collects a block's votes, or that holds its certificate. It cannot forge
+ * them, so its count is shown then, with its name.
+ */
+function countVotes(honest: VoteCount, ahead: Merged['ahead']): VoteCount {
+  if (ahead === undefined) return honest;
+  const { node, at } = ahead;
+  if (node.level >= 2) return { ...honest, has: honest.needed, at };
+  return honest.has === 0 && node.votes?.has ? { ...node.votes, at } : honest;
 }
 
 /** An empty block needs its letter only where votes for it and for another block must be told apart. */

@@ -1,7 +1,7 @@
 /** The board of Raft: an election, and an entry that is overwritten. */
 import { expect, it } from 'vitest';
 import { catalogueRun, column, getGrid, gridAt, whyAt } from '../../../../../test/support/runs/grids.ts';
-import { fitGrid, footerText } from '../../../../app/board/grid/fit.ts';
+import { fitGrid } from '../../../../app/board/grid/fit.ts';
 import { layOutLegend } from '../../../../app/board/parts/legend.tsx';
 import { hideBoardAnswers } from '../../../../app/store/hooks/hide-answers.ts';
 import { withBoard } from '../../../../session/board/board-of.ts';
@@ -59,13 +59,10 @@ it('Figure 8: the board says that B would be overwritten only under a leader tha
   expect(silent.map(({ outlook }) => outlook)).toEqual(Array(4).fill(undefined));
 });
 
-it('Figure 8: once all agree, the hatching ends, and the key explains the second C', async () => {
+it('Figure 8: once all agree, no value is a rival, and the key explains the second C', async () => {
   const run = await catalogueRun('raft-figure-8', 253);
-  const notesAt = (cursor: number) => {
-    const board = gridAt(run, cursor);
-    return footerText(board, fitGrid(board, { width: 612, height: 290, font: 15 })).notes;
-  };
-  expect([207, 253].map(notesAt)).toEqual([[expect.stringContaining('Hatching')], []]);
+  const hasRival = (cursor) => column(gridAt(run, cursor), 'slot 2').some(({ isRival }) => isRival);
+  expect([207, 253].map(hasRival)).toEqual([true, false]);
   const repeatedValues = (cursor: number) =>
     gridAt(run, cursor).key.filter(({ skipped }) => skipped === 'repeated');
   expect([207, 253].map(repeatedValues)).toMatchObject([[], [{ letter: 'C' }]]);
