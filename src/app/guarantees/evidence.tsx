@@ -95,7 +95,7 @@ function describeSafety({ frame, verdicts }: JudgedMoment): readonly string[] {
   const violated = verdicts.filter(isSafety).filter(isViolated);
   if (broken !== undefined && violated.some(({ property }) => property === broken.property)) {
     const { title, faults } = brokenWords(broken, frame);
-    return [`${title}.`, faults ?? ''];
+    return [`${title}.\n${faults ?? ''}`];
   }
   if (violated.length > 0) return ['Something has happened that the protocol is meant to rule out.'];
   return [

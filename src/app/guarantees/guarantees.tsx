@@ -35,6 +35,7 @@ function Indicator({ topic, moment }: TopicProps): ReactNode {
       look={`indicator indicator-${topic} status-${state}`}
       label={`Evidence about ${topic}`}
       className="guarantee-pop"
+      align="start"
       open={open}
       onOpenChange={setOpen}
     >

@@ -1,4 +1,6 @@
-/** A list of verdicts with their reasons. What follows from a fork is folded, and so is what holds. */
+/**
+ * A list of verdicts with their reasons. What holds is folded, and after a fork so are the other violations.
+ */
 import type { ComponentType, ReactNode } from 'react';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import { formatCount, plural } from '../../core/text/names.ts';
@@ -21,24 +23,25 @@ export interface VerdictListProps {
 
 type RowProps = Omit<VerdictListProps, 'verdicts'> & { readonly verdict: PageVerdict };
 
-/** A fork comes first, then the violations that led to it, and then what still waits. */
+/** Without a fork, all violations are shown in the order of the run, and then what still waits. */
 export function foldVerdicts(
   verdicts: readonly PageVerdict[],
-): Record<'shown' | 'following' | 'holding', readonly PageVerdict[]> {
+): Record<'shown' | 'earlier' | 'following' | 'holding', readonly PageVerdict[]> {
   const violated = verdicts.filter(isViolated).sort((a, b) => (a.event ?? 0) - (b.event ?? 0));
   const fork = violated.find(({ property }) => property === 'agreement');
   const others = violated.filter((verdict) => verdict !== fork);
   const following = others.filter(({ event }) => fork && (event ?? 0) >= (fork.event ?? 0));
   const pending = verdicts.filter(({ verdict }) => verdict === 'pending');
   return {
-    shown: [fork ?? [], others.filter((verdict) => !following.includes(verdict)), pending].flat(),
+    shown: [fork ?? violated, pending].flat(),
+    earlier: others.filter((verdict) => fork && !following.includes(verdict)),
     following,
     holding: verdicts.filter(({ verdict }) => verdict === 'holds'),
   };
 }
 
 export function VerdictList({ verdicts, ...rest }: VerdictListProps): ReactNode {
-  const { shown, following, holding } = foldVerdicts(verdicts);
+  const { shown, earlier, following, holding } = foldVerdicts(verdicts);
   const list = (some: readonly PageVerdict[]): ReactNode => (
     <ul className="verdict-list">
       {some.map((verdict) => (
@@ -46,24 +49,25 @@ export function VerdictList({ verdicts, ...rest }: VerdictListProps): ReactNode 
       ))}
     </ul>
   );
+  const fold = (some: readonly PageVerdict[], noun: string, words: string): ReactNode =>
+    some.length > 0 && (
+      <details>
+        <summary>{`${formatCount(some.length, noun)} ${words}`}</summary>
+        {list(some)}
+      </details>
+    );
+  const caveat = holding.some(({ brokenAssumption }) => brokenAssumption)
+    ? ', but an assumption is broken'
+    : '';
   return (
     <>
       {shown.length > 0 && list(shown)}
-      {following.length > 0 && (
-        <details>
-          <summary>{formatCount(following.length, 'more violation')} followed the fork</summary>
-          {list(following)}
-        </details>
-      )}
-      {holding.length > 0 && (
-        <details>
-          <summary>
-            {formatCount(holding.length, shown.length > 0 ? 'other guarantee' : 'guarantee')}{' '}
-            {plural(holding.length, 'holds', 'hold')}
-            {holding.some(({ brokenAssumption }) => brokenAssumption) && ', but an assumption is broken'}
-          </summary>
-          {list(holding)}
-        </details>
+      {fold(earlier, 'violation', 'came before the fork')}
+      {fold(following, 'violation', 'followed the fork')}
+      {fold(
+        holding,
+        shown.length > 0 ? 'other guarantee' : 'guarantee',
+        plural(holding.length, 'holds', 'hold') + caveat,
       )}
     </>
   );

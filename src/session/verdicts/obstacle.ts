@@ -20,7 +20,7 @@ export interface PageVerdict extends Verdict {
   readonly obstacle?: Obstacle;
 }
 
-/** @param hasAllRules false if a rule was removed, which may be the one that demands a quorum */
+/** @param hasAllRules false if a rule was removed, so that a decision may need fewer votes or leaders */
 export function findObstacle(
   wait: OpenWait,
   { causes }: Stall,
@@ -41,7 +41,8 @@ export function findObstacle(
   }
   if (causes.some(({ kind }) => kind === 'heartbeats')) return 'leader-cut-off';
   if (wait.limit !== 'ahead' || !world.isStable) return 'no-guarantee';
-  return causes.some(({ kind }) => kind === 'rotation') ? 'rotation' : null;
+  if (!causes.some(({ kind }) => kind === 'rotation')) return null;
+  return hasAllRules ? 'rotation' : 'no-guarantee';
 }
 
 /** Miners and rounds in lock-step go on without a quorum, and an inactivity leak makes a smaller one. */

@@ -78,11 +78,11 @@ it.each([
 
 it('a fork comes first with its cause, and what follows from it is folded', async () => {
   const moment = await (await open({ kind: 'catalogue', id: 'fork-two-colluders' })).at(500);
-  const { shown, following, holding } = foldVerdicts(moment.verdicts);
+  const { shown, earlier, following, holding } = foldVerdicts(moment.verdicts);
   expect([safetyStatus(moment).state, shown[0].property]).toEqual(['violated', 'agreement']);
   expect(following.map(({ property }) => property)).toContain('prefix');
-  expect(shown.length + following.length + holding.length).toBe(moment.verdicts.length);
+  expect(shown.length + earlier.length + following.length + holding.length).toBe(moment.verdicts.length);
   const [unfolded] = (await markup(<VerdictsTab />, moment)).split('<details');
   expect(textOf(unfolded)).toMatch(/^Safety.*2 liars.*Agreement/);
-  expect(unfolded).not.toContain('Prefix');
+  expect(unfolded).not.toMatch(/Prefix|Certificates/);
 });
