@@ -49,6 +49,10 @@ export const limits = {
   eventsPerRoundCount: 20_000,
   /** The most instants that are examined to take a delivery back. */
   instantsPerRoundBack: 200,
+  /** The narrator reads a run in sections of this many events, or of 2n² if that is more. */
+  eventsPerSection: 2_000,
+  /** The most rounds of resends and waiting that one Deliver passes over in the sandbox. */
+  routineRounds: 24,
   /** The most branches of one session, the open one included. A further branch removes the oldest. */
   branches: fileLimits.branches,
   /** The most events that one look at another branch simulates there. */

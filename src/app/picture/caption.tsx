@@ -1,16 +1,19 @@
 /**
- * The sentences above the picture. They follow the frame on display, so they change when the messages arrive.
+ * The sentences above the picture. They change when a move has ended, so the cause is seen before it is told.
  * While a caption is on the screen, moves stop at the scenario's turning points.
  */
 
-import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
+import { type ComponentType, Fragment, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import { splitAtValues } from '../../session/narration/text/values.ts';
 import { Told } from '../parts/term.tsx';
+import { ValueChip } from '../parts/value-chip.tsx';
+import { useAnnouncementLevel } from '../stage/announcement-level.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
 import { selectPlaying } from '../store/state/state.ts';
 import { captionForFrame } from './caption/content.ts';
 import type { IdleReason } from './caption/idle-reason.ts';
-import { type CaptionWords, captionWords } from './caption/words.ts';
+import { type CaptionWords, markedWords } from './caption/words.ts';
 import './caption/caption.css';
 
 interface CaptionProps {
@@ -18,19 +21,33 @@ interface CaptionProps {
   readonly Offer?: ComponentType<{ readonly rest: IdleReason }>;
 }
 
-const SMALLEST = 0.6;
-const STEP = 0.04;
+/** The layouts of caption.css, from the most spacious one. */
+const FITS = ['large', 'medium', 'small', 'run-on', 'smallest'];
 
 export function Caption({ Offer }: CaptionProps) {
-  const frame = useUi((state) => state.frame);
+  const frame = useUi((state) => state.landed ?? state.frame);
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
+  const isHurried = useUi(selectPlaying) && waits === 0;
+  const level = useAnnouncementLevel();
   useCaptioned();
   const said = frame && info && captionForFrame(frame, info, stopped);
+  // The stage's live region announces actions and violations.
+  const isSilent = isHurried || level === 'off' || said?.kind === 'act' || said?.kind === 'broken';
+  const isViolation =
+    said?.kind === 'broken' ||
+    (said?.kind === 'narrated' && frame?.narration?.facts[0]?.kind === 'violation');
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      {said && <Words {...captionWords(said, frame, info)} />}
+      <div
+        className="caption-words"
+        aria-live={isSilent ? 'off' : 'polite'}
+        aria-atomic="true"
+        data-violation={isViolation || undefined}
+      >
+        {said && <Words {...markedWords(said, frame, info)} />}
+      </div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />
@@ -48,15 +65,24 @@ function Words({ headline, rest }: CaptionWords) {
     // The observer also reports once at the start, before the browser paints.
     const observer = new ResizeObserver(() => fitInto(box, text));
     observer.observe(box);
+    void document.fonts?.ready.then(() => fitInto(box, text));
     return () => observer.disconnect();
   }, [headline, rest]);
   return (
-    <div className="caption-words">
-      <p ref={ref}>
-        <strong>{headline}</strong> <Told text={rest} />
-      </p>
-    </div>
+    <p ref={ref}>
+      <strong>{withChips(headline, (text) => text)}</strong>{' '}
+      {withChips(rest, (text) => (
+        <Told text={text} />
+      ))}
+    </p>
   );
+}
+
+function withChips(sentence: string, plain: (text: string) => ReactNode): ReactNode {
+  return splitAtValues(sentence).map((part, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never change places.
+    <Fragment key={at}>{at % 2 === 0 ? plain(part) : <ValueChip name={part} />}</Fragment>
+  ));
 }
 
 function useCaptioned(): void {
@@ -67,15 +93,12 @@ function useCaptioned(): void {
   }, [setCaptioned]);
 }
 
-/**
- * Fits a caption into its box, so that the box never grows and no word is cut off. The headline has a line of
- * its own if there is room. Otherwise the text runs on, and then it shrinks.
- */
+/** Chooses the most spacious layout that fits, so that the box never grows. If none fits, the box scrolls. */
 function fitInto(box: HTMLElement, text: HTMLElement): void {
-  const fits = (): boolean => text.offsetHeight <= box.clientHeight + 1;
-  text.style.fontSize = '';
-  text.classList.remove('runs-on');
-  if (fits()) return;
-  text.classList.add('runs-on');
-  for (let size = 1 - STEP; size >= SMALLEST && !fits(); size -= STEP) text.style.fontSize = `${size}em`;
+  const fits = FITS.some((fit) => {
+    text.dataset.fit = fit;
+    return text.offsetHeight <= box.clientHeight + 1;
+  });
+  if (fits) box.removeAttribute('tabindex');
+  else box.tabIndex = 0;
 }

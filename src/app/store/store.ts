@@ -88,6 +88,7 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     showCard: (card) => set({ card }),
     pointAt: (pointed) => set({ pointed }),
     announce: (spoken) => set({ spoken }),
+    setSkipsRoutine: (skipsRoutine) => set({ skipsRoutine }),
     setCaptioned: (captioned) => set({ captioned }),
     setComposing: (composing) => set({ composing }),
     setLecture: (lecture) => set({ lecture }),

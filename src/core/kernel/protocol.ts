@@ -23,6 +23,7 @@ import type {
   ReplicaGlyph,
 } from './present.ts';
 import type { ChangeTeller } from './shown/change-story.ts';
+import type { ProtocolNarration } from './shown/narration.ts';
 import type { Waiting } from './shown/waiting.ts';
 import type { Spec } from './spec.ts';
 import type { EvidenceRules } from './verdicts/evidence.ts';
@@ -53,6 +54,8 @@ export interface Manifest<S = unknown> {
   readonly viewWord?: string;
   /** The protocol in some ten sentences, for a reader who meets it here; absent: none. */
   readonly idea?: readonly string[];
+  /** What the caption says when a rule fires. Absent: the narrator uses general words. */
+  readonly narration?: ProtocolNarration;
   /** What this model leaves out or simplifies, for the page. */
   readonly simplified: readonly string[];
   /** The options that only this protocol has, by their name in a scenario file; absent: none. */

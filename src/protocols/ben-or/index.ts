@@ -2,6 +2,7 @@
 import { crashCluster, defineProtocol } from '../kit/index.ts';
 import { roundChart } from './charts.ts';
 import { messages, values } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { board, describe, glyph, waitingFor } from './view.ts';
@@ -35,6 +36,7 @@ export const benOr = defineProtocol({
     'Without the coin, some order of messages would keep it undecided for ever, as FLP proves.',
     'With the coin, all decide with probability 1. The rounds can grow exponentially with n.',
   ],
+  narration,
   simplified: [
     'This is the paper’s protocol for crashes. Its protocol for liars needs n > 5f, and is not here.',
     'A replica that decides sends DECIDE and stops. In the paper it goes on with its rounds.',

@@ -2,6 +2,7 @@
 import { defineProtocol } from '../kit/index.ts';
 import { broadcastChart } from './charts.ts';
 import { messages, values } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { sender } from './state.ts';
 import { steps } from './steps.ts';
@@ -25,6 +26,7 @@ export const bracha = defineProtocol({
     'A replica delivers on 2f + 1 READYs. f + 1 of them are honest, and take all others along.',
     'If the sender lies, all honest replicas deliver one value, or none of them delivers.',
   ],
+  narration,
   simplified: [
     'A run has one broadcast. It orders nothing, and there are no payments.',
     'Only a SEND makes a replica echo. In Bracha’s paper, enough ECHOs or READYs do so too.',

@@ -3,6 +3,7 @@ import { byzantineCluster, defineProtocol } from '../kit/index.ts';
 import { replicaChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages, sender, values } from './messages.ts';
+import { narration } from './narration.ts';
 import { lastRound, rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { boardColumns, convictedReplicas, describe, glyphOf, waitingFor } from './view.ts';
@@ -25,6 +26,7 @@ export const dolevStrong = defineProtocol({
     'A chain of the last round has f + 1 signers. One of them is honest, and has sent the value to all.',
     'If f < n − 1, no deterministic protocol always ends in f rounds.',
   ],
+  narration,
   simplified: [
     'A signature covers only the value. In the paper, it also covers the signatures before it.',
     'A chain goes to all, also to those who have signed it. It may be longer than its round calls for.',

@@ -11,6 +11,7 @@ import {
 import { validatorChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { maxChain, maxPayload, messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { ownOptions, slotLength, slotsPerEpoch } from './options.ts';
 import { rules } from './rules.ts';
 import { nothingSigned } from './state.ts';
@@ -43,6 +44,7 @@ export const gasper = defineProtocol({
     'Two votes for one epoch get their signer slashed, and so does a link around another one.',
     'So two final chains convict at least a third. With too few votes, only the head moves on.',
   ],
+  narration,
   simplified: [
     'It is scaled down: an epoch has 4 slots of 180 ms. Ethereum has 32 slots of 12 s.',
     'As in Ethereum, links are first counted when epoch 2 ends. So nothing is final before slot 16.',

@@ -3,6 +3,7 @@
 import { byzantineCluster, defineProtocol } from '../kit/index.ts';
 import { generalChart } from './charts.ts';
 import { commander, messages, orders } from './messages.ts';
+import { narration } from './narration.ts';
 import { lastRound } from './reports.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
@@ -52,6 +53,7 @@ export const generals = defineProtocol({
     'It decides by the majority of its own order and of what the others said. Silence and ties mean retreat.',
     'This is OM(m). It needs more than 3m generals, and no protocol without signatures can do with fewer.',
   ],
+  narration,
   simplified: [
     'This is the paper’s algorithm without signatures. Its §4 has one with them, for any number of liars.',
     'The paper’s traitors are liars here, and its m is the f of the run. The recursion is written as rounds.',

@@ -9,6 +9,7 @@ import {
   refusal,
 } from '../kit/index.ts';
 import { modeChart } from './charts.ts';
+import { narration } from './narration.ts';
 import { isPlanted, rules } from './rules.ts';
 import { evidence, properties } from './verdicts.ts';
 
@@ -72,6 +73,7 @@ export const hotstuff = defineProtocol({
       'among any n − f replicas, an honest one has a QC as high as every lock.',
     'A view without faults costs 2(n − 1) messages. A block is committed after seven message delays.',
   ],
+  narration,
   simplified: [
     'A certificate is a list of n − f signatures. The paper joins them into one threshold signature.',
     'The paper only sketches a pacemaker. This one is DiemBFT’s: TIMEOUTs go to all, so a lost view costs ' +

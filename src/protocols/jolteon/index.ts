@@ -2,6 +2,7 @@
 
 import { type ChainSafety, certifiedChain, defineProtocol, parentOf, refusal } from '../kit/index.ts';
 import { modeChart } from './charts.ts';
+import { narration } from './narration.ts';
 import { isPlanted, rules } from './rules.ts';
 import { evidence, properties } from './verdicts.ts';
 
@@ -67,6 +68,7 @@ export const jolteon = defineProtocol({
     'A block is committed after five message delays, where HotStuff needs seven. In return, the proposal ' +
       'after a lost view carries n − f TIMEOUTs to every replica.',
   ],
+  narration,
   simplified: [
     'The paper calls a view a round, and highQC a lock.',
     'A QC lists n − f signatures, which the paper joins into one. A TC holds the views of QCs, not the QCs.',

@@ -7,6 +7,7 @@ import type { Behaviour, LieKit } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import type { OwnOptions, ProtocolOptions } from '../../core/kernel/options.ts';
 import type { ClientRule, Manifest, PropertyConfig, WaitConfig } from '../../core/kernel/protocol.ts';
+import type { ProtocolNarration } from '../../core/kernel/shown/narration.ts';
 import type { Assumption, ProblemName } from '../../core/kernel/spec.ts';
 import type { EvidenceRules } from '../../core/kernel/verdicts/evidence.ts';
 import type { StateInvariant } from '../../core/kernel/verdicts/invariants.ts';
@@ -54,6 +55,8 @@ export interface ProtocolDefinition<M extends Message, State, Recheck> {
   readonly paper?: string;
   /** The protocol in some ten sentences, for a reader who meets it on the page. */
   readonly idea?: readonly string[];
+  /** What the caption says when a rule fires, by the rule's name. Default: general words. */
+  readonly narration?: ProtocolNarration;
   /** What this model leaves out of the paper. */
   readonly simplified?: readonly string[];
   /** The protocol's word for a view, such as "term". Default: "view". */

@@ -235,6 +235,7 @@ export type {
   ChangeStory,
   ChangeTeller,
 } from '../../core/kernel/shown/change-story.ts';
+export type { ProtocolNarration, RuleNarration } from '../../core/kernel/shown/narration.ts';
 export type { Subject, Waiting } from '../../core/kernel/shown/waiting.ts';
 export { cell, liarsText, listText, requestsText, variables } from './view/detail.ts';
 export { ringFrom, ringOf, segmentsOf } from './view/ring.ts';

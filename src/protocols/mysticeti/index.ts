@@ -12,6 +12,7 @@ import { buildGraphView } from './board.ts';
 import { roundChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { batchSize, ownOptions, timeoutOption } from './state.ts';
 import { steps } from './steps.ts';
@@ -48,6 +49,7 @@ export const mysticeti = defineProtocol({
     'Each committed leader adds the new blocks that it reaches to the log, by round and author.',
     'So replicas with different graphs get the same log, and nobody has sent a vote.',
   ],
+  narration,
   simplified: [
     'This is Mysticeti-C with one leader in each round, by turns. The paper allows several, and adds a ' +
       'fast path for some payments.',

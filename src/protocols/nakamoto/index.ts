@@ -15,6 +15,7 @@ import { miningSpeed } from './lies/hiding.ts';
 import { selfish } from './lies/selfish.ts';
 import { gapBlocks } from './mempool.ts';
 import { maxPayload, messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { blockTime, confirmationsOf, ownOptions } from './state.ts';
 import { maxAnswers, steps } from './steps.ts';
@@ -55,6 +56,7 @@ export const nakamoto = defineProtocol({
     'A miner with less than half of all work falls behind when it tries to replace old blocks.',
     'When the network is cut, both sides go on. Afterwards the longer chain wins, and the other is undone.',
   ],
+  narration,
   simplified: [
     'A clock with random times says when a miner finds a block. Its proof of work takes 256 attempts.',
     'All honest miners are equally fast, and the difficulty does not change.',

@@ -3,6 +3,7 @@ import { defineProtocol, firstReply, requestDigest, type TimeUs, type WaitConfig
 import { roleChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { cluster, ownOptions } from './options.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
@@ -38,6 +39,7 @@ export const paxos = defineProtocol({
     'For a log, one promise covers all slots. A leader then needs one round trip for each.',
     'Only a quorum of promises and one of acceptances must share a replica. Both sizes are options.',
   ],
+  narration,
   simplified: [
     'Clients sign their requests, as in all protocols here. Replicas sign nothing and trust each other.',
     'Every replica is proposer, acceptor and learner. One decree is slot 1 of the log.',

@@ -6,6 +6,7 @@ import { pbftClient } from './client.ts';
 import { behaviours } from './lies/behaviours.ts';
 import { edits } from './lies/edits.ts';
 import { messages, nullDigest } from './messages.ts';
+import { narration } from './narration.ts';
 import { cluster, ownOptions } from './options.ts';
 import { statusTimer } from './recovery/status.ts';
 import { rules } from './rules.ts';
@@ -44,6 +45,7 @@ export const pbft = defineProtocol({
       'others join them.',
     'A replica that missed something gets certificates for single slots, or a whole certified ' + 'state.',
   ],
+  narration,
   simplified: [
     'One slot orders one request: no batches.',
     'Messages are signed; the MAC version of 2002 with its VIEW-CHANGE-ACKs is not modelled.',

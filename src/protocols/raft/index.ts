@@ -15,6 +15,7 @@ import { roleChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { memberRules } from './members.ts';
 import { messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { raftProperties } from './verdicts.ts';
@@ -97,6 +98,7 @@ export const raft = defineProtocol({
     'A committed entry is in the log of every later leader: one of its voters stores it.',
     'A snapshot of the state replaces the beginning of a long log.',
   ],
+  narration,
   simplified: [
     'Clients sign their requests, as in all protocols here. Replicas sign nothing and trust each other.',
     'Heartbeats have a type of their own, and their answers tell the leader what to send again.',

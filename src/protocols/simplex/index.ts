@@ -11,6 +11,7 @@ import {
 import { heightChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { batchSize, deltaOf, heightsAhead, ownOptions } from './state.ts';
 import { steps } from './steps.ts';
@@ -49,6 +50,7 @@ export const simplex = defineProtocol({
     'No honest replica signs both SKIP and FINALIZE for a height. So a height cannot get both quorums.',
     'No later block can therefore pass over a final one, and no replica needs a lock.',
   ],
+  narration,
   simplified: [
     'Leaders take turns. In the paper, a public hash of the height chooses them.',
     'Leaders propose, and timers run, only while a request waits.',

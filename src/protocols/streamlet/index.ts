@@ -13,6 +13,7 @@ import { blockChart, modeChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { limits, statusEvery } from './limits.ts';
 import { listBlocks, messages } from './messages.ts';
+import { narration } from './narration.ts';
 import { batchSize, epochLength, leaderOf, ownOptions } from './options.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
@@ -78,6 +79,7 @@ export const streamlet = defineProtocol({
     'When the network is good, five honest leaders in a row are enough for a new final block. The ' +
       'speed depends only on Δ.',
   ],
+  narration,
   simplified: [
     'All replicas read the same clock, so an epoch begins everywhere at the same instant.',
     'Leaders take turns. The option “leaders” chooses them by a public hash of the epoch, ' +

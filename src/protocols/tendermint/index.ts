@@ -14,6 +14,7 @@ import { roundChart } from './charts.ts';
 import { maxAnswers } from './gossip.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages, nil } from './messages.ts';
+import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { ownOptions, timeoutsOf } from './timeouts.ts';
@@ -55,6 +56,7 @@ export const tendermint = defineProtocol({
     'Timers end each step, and they grow with every round. A failed round leads to the next one, no more.',
     'A replica follows f + 1 others to a later round. Once timeouts exceed the delays, a good round decides.',
   ],
+  narration,
   simplified: [
     'A slot, which the paper calls a height, orders one request. Replicas propose only while one waits.',
     'Clients send requests to all replicas, and replicas pass one on only when others seem to lack it.',

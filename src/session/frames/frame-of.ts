@@ -152,7 +152,7 @@ export function toFlight(
 }
 
 /** Cached per message: the n − 1 copies of a broadcast share one summary, which is sent to the page once. */
-function cachedSummary(message: Message, manifest: Manifest): MessageSummary {
+export function cachedSummary(message: Message, manifest: Manifest): MessageSummary {
   const known = summaries.get(message) ?? manifest.summary(message);
   summaries.set(message, known);
   return known;

@@ -23,6 +23,7 @@ import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Envelope, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
+import type { Narration } from '../narration/fact.ts';
 import type { Board } from './board.ts';
 import type { InputTask } from './task.ts';
 
@@ -74,6 +75,8 @@ export interface Frame {
   readonly board?: Board;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */
   readonly letters?: Readonly<Record<Digest, string>>;
+  /** What the narrator tells about the delivery that led here. Absent if only the ring is shown. */
+  readonly narration?: Narration;
   /** The scenario's own caption for this moment, and the cursor at which it appeared. */
   readonly caption?: { readonly text: string; readonly from: number };
   /** The scenario's conclusion, from its last caption on. It holds once the run is over. */

@@ -18,10 +18,15 @@ import { localKnowledge } from './knowledge.ts';
 import { localFrame } from './local-frame.ts';
 import { unknownHere } from './text/unknown.ts';
 
-export function frameAt({ run, view, told }: OpenSession, cursor: number): Frame {
+export function frameAt({ run, view, told, narration }: OpenSession, cursor: number): Frame {
   const frame = run.frame(cursor);
-  if (view !== null) return visibleFrame(view, frame);
-  return { ...run.withBoard(frame), ...told?.toldAt(frame), ...actAt(run, frame) };
+  const shown =
+    view === null
+      ? { ...run.withBoard(frame), ...told?.toldAt(frame), ...actAt(run, frame) }
+      : visibleFrame(view, frame);
+  // If the viewer is the hidden liar, what it sends would reveal that.
+  const isSilent = narration === null || run.session.ringOnly || view?.hidesLiar || cursor === 0;
+  return isSilent ? shown : { ...shown, narration: narration.narrate(run, shown) };
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */

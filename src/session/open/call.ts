@@ -90,6 +90,8 @@ export interface Moved {
   readonly corrected?: readonly string[];
   /** The number of this delivery in the run, from 1; absent: another move, or counting takes too long. */
   readonly round?: number;
+  /** Up to this cursor, the move passed only resends and waiting. */
+  readonly routineUntil?: number;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */
   readonly unfinished?: boolean;
 }

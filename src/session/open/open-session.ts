@@ -27,6 +27,8 @@ export class OpenSession {
   /** Null where no worker can be started. Every run is then inline. */
   readonly workers: WorkerHost | null;
   host: HostKind = 'workers';
+  /** The narrator's code. It is loaded with the first run that shows more than the ring. */
+  narration: typeof import('../narration/narrate.ts') | null = null;
   private readonly keeping: RetentionLimits;
   private readonly narratorsOf: NarratorsOf;
   private readonly commentaryOf: CommentaryOf;
@@ -99,10 +101,12 @@ export class OpenSession {
     const isLive = this.usesWorkers(session);
     if (!isLive) this.workers?.close();
     const commentary = commentaryFor(session, this.commentaryOf);
-    const [run, boards] = await Promise.all([
+    const [run, boards, narration] = await Promise.all([
       PageRun.begin(session, isLive ? this.workers : null, after, this.keeping),
       session.ringOnly ? null : import('../board/board-of.ts'),
+      session.ringOnly ? null : import('../narration/narrate.ts'),
     ]);
+    this.narration ??= narration;
     if (boards !== null) run.withBoard = (frame) => boards.withBoard(run, frame);
     run.narrators = await this.narratorsOf(run.assembly.plan);
     this.turningPoints.set(run, new TurningPoints(run, await commentary));

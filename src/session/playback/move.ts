@@ -1,4 +1,5 @@
 /** The moves of the playhead, as the page requests them. moves.ts defines where each one ends. */
+import type { StopReason } from '../frames/stop.ts';
 
 /** A move. With `back`, the same goal is searched backwards. */
 export interface PlayheadMove {
@@ -14,11 +15,23 @@ export interface PlayheadMove {
   readonly looked?: number;
   /** A `round` also ends at a turning point of the scenario, so that no caption is skipped. */
   readonly toCaption?: boolean;
+  /** A `round` passes over rounds that hold only resends and waiting, as Deliver does in the sandbox. */
+  readonly skipsRoutine?: boolean;
   /**
    * A `round` as lesson files count them: it also waits for the messages of a paused replica, and it goes on
    * as long as any replica talks.
    */
   readonly asInFiles?: boolean;
+}
+
+export interface Arrival {
+  readonly cursor: number;
+  /** Why the move did not reach its goal; null when it did. */
+  readonly stopped: StopReason | null;
+  /** This part of the move is done without reaching the goal: continue from `cursor`. */
+  readonly unfinished?: boolean;
+  /** Up to this cursor, the move passed only resends and waiting. */
+  readonly routineUntil?: number;
 }
 
 /**

@@ -12,17 +12,9 @@ import type { TimelineMark } from '../history/timeline-mark.ts';
 import type { TraceIndex } from '../history/trace-index.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
-import type { PlayheadMove } from './move.ts';
+import type { Arrival, PlayheadMove } from './move.ts';
 import { isSettled, isSpent, watchForEnd } from './outlook.ts';
 import { anyActivity, lastExecution, roundBack, watchRound } from './round.ts';
-
-export interface Arrival {
-  readonly cursor: number;
-  /** Why the move did not reach its goal; null when it did. */
-  readonly stopped: StopReason | null;
-  /** This part of the move is done without reaching the goal: continue from `cursor`. */
-  readonly unfinished?: boolean;
-}
 
 export async function moveFrom(run: PageRun, cursor: number, move: PlayheadMove): Promise<Arrival> {
   const turns =
@@ -159,14 +151,14 @@ function notFound({ run, start, sought, waited }: Search, isAllDone: boolean): A
 }
 
 /** Marks are in ascending order, and an event has at most one. */
-function markAt({ recording }: PageRun, index: number): TimelineMark | undefined {
+export function markAt({ recording }: PageRun, index: number): TimelineMark | undefined {
   const { marks } = recording.log;
   const mark = marks[lastUpTo(marks, ({ cursor }) => cursor, index + 1)];
   return mark?.cursor === index + 1 ? mark : undefined;
 }
 
 /** What this event violated; null when it raised no alarm. A move stops there, but the run can go on. */
-function alarmAt(run: PageRun, index: number): Alarm | null {
+export function alarmAt(run: PageRun, index: number): Alarm | null {
   if (run.assembly.engine.state.monitor.firstViolation() === null) return null;
   const broken = markAt(run, index)?.broken;
   return broken ? { kind: 'broken', property: broken.property, because: broken.because } : null;

@@ -11,8 +11,8 @@ import type { OpenSession } from '../open/open-session.ts';
 import type { HostKind } from '../open/run-info.ts';
 import { PageRun } from '../run/page-run.ts';
 import { startCursor } from '../run/run-start.ts';
-import type { PlayheadMove } from './move.ts';
-import { type Arrival, moveFrom } from './moves.ts';
+import type { Arrival, PlayheadMove } from './move.ts';
+import { moveFrom } from './moves.ts';
 import { type RoundWatch, watchRound } from './round.ts';
 
 const counts = new WeakMap<PageRun, Count>();
@@ -73,19 +73,24 @@ export const playbackService = (session: OpenSession) => ({
 async function movePlayhead(session: OpenSession, from: number, move: PlayheadMove): Promise<Moved> {
   const { run, view } = session;
   run.takeWorkers();
-  const { cursor, stopped, unfinished } = await moveToCaption(session, from, move);
+  const { cursor, stopped, unfinished, routineUntil } = await moveToCaption(session, from, move);
   if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
   await session.told?.settle(cursor);
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;
   const taken = takenBetween(run.recording, from, cursor, view?.replica ?? null);
   const round = move.kind === 'round' ? roundNumber(run, cursor) : null;
-  return { ...moved, taken, ...(round !== null && { round }) };
+  return { ...moved, taken, ...(round !== null && { round }), ...(routineUntil && { routineUntil }) };
 }
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */
-async function moveToCaption({ run, told }: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
-  const arrival = await moveFrom(run, from, move);
+async function moveToCaption(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
+  const { run, told, view, narration } = session;
+  // In a local view, the place where such a move ends would reveal what happens elsewhere.
+  const skips = move.kind === 'round' && move.skipsRoutine === true && view === null && narration;
+  const arrival = await (skips
+    ? narration.deliver(run, from, move.back === true)
+    : moveFrom(run, from, move));
   if (move.toCaption !== true || told === null) return arrival;
   const to = arrival.cursor;
   const passed = told.cursors().filter((at) => at > Math.min(from, to) && at < Math.max(from, to));

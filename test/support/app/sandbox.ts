@@ -24,7 +24,7 @@ export async function sandbox(id: string, cursor?: number) {
   let now: Moved = good(await engine.open({ kind: 'catalogue', id }, 'inline', cursor));
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;
-    now = await engine.move(before, { kind: 'round', toCaption: true });
+    now = await engine.move(before, { kind: 'round', toCaption: true, skipsRoutine: true });
     return now.frame.cursor > before && now.stopped?.kind !== 'broken';
   };
   return {

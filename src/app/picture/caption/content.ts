@@ -1,13 +1,9 @@
 /**
- * Chooses what the caption says at a moment, as data: a broken promise, the scenario's own caption, its
- * conclusion, or else what the frame itself shows. A local view has only the last.
+ * Chooses what the caption says at a moment, as data: a violated guarantee, the scenario's own caption, its
+ * conclusion, the user's action, why the run rests, or else what the narrator tells.
  */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { MessageStyle } from '../../../core/kernel/present.ts';
-import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
-import type { Broken, Flight, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { Broken, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
-import { type WhyTimer, whyAt } from '../../../session/frames/why.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { isAllDone, isOver } from '../../store/playback/move-shown.ts';
 import { type IdleReason, isStill, whyAtRest } from './idle-reason.ts';
@@ -24,20 +20,7 @@ export type CaptionContent =
   | { readonly kind: 'done' }
   /** Nothing more happens after a fault. `act`: what the user did last, if nothing has happened since. */
   | { readonly kind: 'rests'; readonly rest: IdleReason; readonly act: string | null }
-  /** The most frequent type on its way. `isNew`: no client has an answer yet. */
-  | {
-      readonly kind: 'messages';
-      readonly style: MessageStyle;
-      readonly count: number;
-      readonly isNew: boolean;
-    }
-  /** Only routine messages are on their way, or none. `timer` is the next one that matters. */
-  | { readonly kind: 'waiting'; readonly waits: Waits | null; readonly timer: WhyTimer | null };
-
-interface Waits {
-  readonly replica: ReplicaId;
-  readonly waiting: Waiting;
-}
+  | { readonly kind: 'narrated' };
 
 /** @param stopped why the move to this frame missed its goal */
 export function captionForFrame(
@@ -51,7 +34,12 @@ export function captionForFrame(
   const conclusion = isOver(frame, info) ? frame.conclusion : undefined;
   if (broken !== undefined) {
     const own = caption !== undefined && caption.from > broken.event ? caption.text : conclusion;
-    return { kind: 'broken', broken, own: own ?? null };
+    const general = generalAt(frame, info, stopped);
+    // The run can go on after a violation. The caption returns to it whenever there is no other news.
+    const isPast =
+      !tellsViolation(frame, broken) &&
+      (general.kind === 'act' || (general.kind === 'narrated' && hasNews(frame)));
+    return isPast && own === undefined ? general : { kind: 'broken', broken, own: own ?? null };
   }
   if (caption !== undefined && (conclusion === undefined || caption.from === frame.cursor))
     return { kind: 'own', text: caption.text };
@@ -61,30 +49,22 @@ export function captionForFrame(
 }
 
 function generalAt(frame: Frame, info: RunInfo, stopped: StopReason | null): CaptionContent {
-  const { line, at, clients, replicas } = frame;
+  const { line, at, narration } = frame;
   const act = frame.act ?? (line?.where === 'session' ? line.sentence : null);
-  const rest = isStill(frame, info, stopped) ? whyAtRest(frame) : null;
+  const isResting = isStill(frame, info, stopped);
+  const rest = isResting ? whyAtRest(frame) : null;
   if (rest !== null) return { kind: 'rests', rest, act };
   if (act !== null) return { kind: 'act', sentence: act };
   if (at === 0) return { kind: 'start' };
-  if (isAllDone(frame, info)) return { kind: 'done' };
-  const commonest = mostFrequent(frame, info.protocol.messages);
-  if (commonest !== null)
-    return { kind: 'messages', ...commonest, isNew: clients.every(({ accepted }) => accepted === 0) };
-  const [waits = null] = replicas.flatMap(({ id, status, behaviour, waiting }) =>
-    status === 'up' && behaviour === 'honest' && waiting !== null ? [{ replica: id, waiting }] : [],
-  );
-  const { next } = whyAt(frame, at, null);
-  return { kind: 'waiting', waits, timer: next.kind === 'timer' ? next.timer : null };
+  const isEssential = narration?.facts.some(({ weight }) => weight === 'essential');
+  const isTelling = isEssential || (hasNews(frame) && narration?.facts[0]?.kind !== 'answer');
+  return { kind: isAllDone(frame, info) && (isResting || !isTelling) ? 'done' : 'narrated' };
 }
 
-/** Types that only pass messages on count only if nothing else is on its way. */
-function mostFrequent({ inFlight, replicas }: Frame, styles: readonly MessageStyle[]) {
-  const isKept = ({ to }: Flight): boolean => typeof to === 'number' && replicas[to]?.status === 'paused';
-  const moving = inFlight.filter((flight) => !flight.idle && flight.atSender !== true && !isKept(flight));
-  const counted = styles
-    .map((style) => ({ style, count: moving.filter(({ summary }) => summary.type === style.type).length }))
-    .filter(({ count }) => count > 0);
-  const rank = ({ small }: MessageStyle): number => (small === true ? 1 : 0);
-  return counted.sort((a, b) => rank(a.style) - rank(b.style) || b.count - a.count)[0] ?? null;
+function hasNews({ narration }: Frame): boolean {
+  return narration?.facts.some(({ weight }) => weight === undefined || weight === 'essential') ?? false;
+}
+
+export function tellsViolation({ narration }: Frame, { property }: Broken): boolean {
+  return narration?.facts.some(({ kind, code }) => kind === 'violation' && code === property) ?? false;
 }

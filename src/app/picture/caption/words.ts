@@ -1,17 +1,13 @@
 /** The words of the caption: a headline, and the sentences after it. */
 
-import { weightOf } from '../../../core/kernel/members.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import { faultyNow } from '../../../core/text/fault-budget.ts';
 import {
-  endpointNames,
   formatCount,
   groupDigits,
   joinWithAnd,
   numberWord,
   plural,
-  pluralOf,
-  timerName,
   wholeSentence,
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
@@ -19,10 +15,11 @@ import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
-import { brokenWords } from '../../../session/frames/text/verdicts.ts';
-import type { WhyTimer } from '../../../session/frames/why.ts';
+import { faultWords } from '../../../session/narration/text/replicas.ts';
+import { withoutMarks } from '../../../session/narration/text/values.ts';
+import { alarmWords } from '../../../session/narration/text/violations.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import type { CaptionContent } from './content.ts';
+import { type CaptionContent, tellsViolation } from './content.ts';
 import type { IdleReason } from './idle-reason.ts';
 
 export interface CaptionWords {
@@ -33,21 +30,30 @@ export interface CaptionWords {
 type SaidOfKind<K extends CaptionContent['kind']> = Extract<CaptionContent, { readonly kind: K }>;
 
 export function captionWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
+  const { headline, rest } = markedWords(said, frame, info);
+  return { headline: withoutMarks(headline), rest: withoutMarks(rest) };
+}
+
+/** The same with marks around the names of values. */
+export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
   const [headline = '', ...rest] = captionSentences(said, frame, info).filter((sentence) => sentence !== '');
   return { headline, rest: rest.join(' ') };
 }
 
 function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): readonly string[] {
+  const narrated = frame.narration?.sentences ?? [];
   switch (said.kind) {
     case 'broken': {
-      const { title, faults, promise } = brokenWords(said.broken, frame);
-      return [`${title}.`, said.own ?? faults ?? (promise === null ? '' : `Promised: ${promise}`)];
+      const told = tellsViolation(frame, said.broken) ? narrated : alarmWords(said.broken, frame);
+      return said.own === null ? told : [...told.slice(0, 1), said.own];
     }
     case 'own':
     case 'conclusion':
       return split(said.text);
     case 'local':
-      return localWords(said.replica);
+      return frame.narration?.facts.length && said.replica.glyph
+        ? [...narrated, `You see only what R${said.replica.id} knows.`]
+        : localWords(said.replica);
     case 'act':
       return [...split(said.sentence), frame.faulty.beyond === undefined ? '' : faultyNow(frame.faulty)];
     case 'start':
@@ -56,10 +62,8 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
       return [...doneWords(frame), ...faultWords(frame), verdictWords(frame)];
     case 'rests':
       return restWords(said, frame);
-    case 'messages':
-      return messageWords(said);
-    case 'waiting':
-      return waitingWords(said, frame, info);
+    case 'narrated':
+      return narrated;
   }
 }
 
@@ -72,7 +76,7 @@ function localWords({ id, glyph, waiting }: ReplicaFrame): readonly string[] {
   return [
     `You see only what R${id} knows${viewName(glyph) && `, in ${viewName(glyph)}`}.`,
     waiting === null ? '' : wholeSentence(needWords(waiting)),
-    'A silent replica may be down, slow or cut off: unknown from here.',
+    'It cannot tell whether a silent replica is down, slow or cut off.',
   ];
 }
 
@@ -97,7 +101,7 @@ function startWords(frame: Frame, info: RunInfo): readonly string[] {
     `${keep}; ${cluster.byWork ? 'most of the work must be honest' : may}.`,
     ...faultWords(frame),
     asked === undefined ? '' : `A client asks: ${asked}.`,
-    more,
+    info.gst?.atMs ? `The network is unstable until GST at ${groupDigits(info.gst.atMs)} ms.` : more,
   ];
 }
 
@@ -120,14 +124,18 @@ function doneWords(frame: Frame): readonly string[] {
 /** A violation that a user of the system would notice has an alarm, and never gets here. */
 function verdictWords({ violated, task, faulty }: Frame): string {
   if (violated !== undefined) return `Agreement holds, but “${nameOfProperty(violated).title}” is violated.`;
-  if (task === undefined || faulty.now.length <= faulty.limit) return 'No promise is broken.';
-  return 'No promise is broken: beyond f faults, none applies.';
+  if (task === undefined || faulty.now.length <= faulty.limit) return 'No guarantee is violated.';
+  return 'No guarantee is violated, but none applies with more than f faults.';
 }
 
 function restWords({ rest, act }: SaidOfKind<'rests'>, frame: Frame): readonly string[] {
   const [outcome = ''] = doneWords(frame);
   const happened = act === null ? [outcome, ...faultWords(frame)] : split(act);
-  return [...happened, reasonWords(rest, frame), verdictWords(frame)];
+  const reason = reasonWords(rest, frame);
+  const isLeaderless = frame.replicas.every(({ glyph }) => !glyph?.leaders.length);
+  if (rest.kind === 'no-quorum' && isLeaderless && act === null)
+    return ['Nobody can win an election.', ...faultWords(frame), reason, verdictWords(frame)];
+  return [...happened, reason, verdictWords(frame)];
 }
 
 function reasonWords(rest: IdleReason, { task }: Frame): string {
@@ -155,76 +163,9 @@ function reasonWords(rest: IdleReason, { task }: Frame): string {
   }
 }
 
-function messageWords({ style, count, isNew }: SaidOfKind<'messages'>): readonly string[] {
-  const { type, says, why = says, asks = '' } = style;
-  const coming = count === 1 ? `One ${type} is on its way.` : `${pluralOf(type)} are on their way.`;
-  return isNew ? [asks === '' ? coming : asks, why] : [coming, says];
-}
-
-function waitingWords(
-  { waits, timer }: SaidOfKind<'waiting'>,
-  frame: Frame,
-  info: RunInfo,
-): readonly string[] {
-  const faults = [
-    ...faultWords(frame),
-    frame.cuts.length > 0 && !isCutOff(frame) ? 'Some links are cut.' : '',
-  ];
-  if (info.cluster.byWork) return ['The miners search for the next block.', ...faults];
-  const waiting = waits === null ? '' : `R${waits.replica} waits: ${needWords(waits.waiting)}.`;
-  const trouble = waits === null ? '' : troubleWords(frame);
-  // Where nobody leads, a routine timer begins the election.
-  const next = timer === null || (timer.idle && trouble === '') ? '' : `Next, ${timerWords(timer)}.`;
-  return [trouble, waiting || 'Nothing new is on its way.', ...faults, next];
-}
-
-/** What keeps all replicas waiting; empty if nothing does. */
-function troubleWords({ replicas, faulty, task }: Frame): string {
-  const down = replicas.filter(({ status }) => status !== 'up').map(({ id }) => id);
-  if (weightOf(faulty, down) > faulty.limit) return 'Too many replicas have stopped.';
-  const leaders = replicas.flatMap(({ glyph }) => glyph?.leaders ?? []);
-  if (leaders.length === 0) return task ? '' : 'Nobody leads.';
-  return leaders.every((id) => down.includes(id)) ? 'The leader has stopped.' : '';
-}
-
 /** Without digests, which mean nothing to a reader. The board shows the values. */
 function needWords(waiting: Waiting): string {
   const { value: _value, block, ...place } = waiting.subject;
   const words = waitingShort({ ...waiting, subject: place });
   return block === undefined ? words : `the block${Object.keys(place).length > 0 ? ' of ' : ''}${words}`;
-}
-
-function timerWords({ who, name }: WhyTimer): string {
-  if (typeof who !== 'number') return 'the client asks again';
-  return `R${who}’s ${timerName(name)} runs out`;
-}
-
-/** True if some replicas are cut off from the majority. An even split has no such side. */
-function isCutOff({ replicas }: Frame): boolean {
-  return replicas.some(({ away }) => away === true) && replicas.some(({ away }) => away !== true);
-}
-
-/** With more replicas than this, a sentence gives only their number. */
-const NAMED = 4;
-
-/** "R2 and R3 are down.", "R0 lies." */
-function faultWords(frame: Frame): readonly string[] {
-  const { replicas } = frame;
-  const those = (who: readonly ReplicaFrame[], singular: string, many: string): string => {
-    const names =
-      who.length > NAMED ? formatCount(who.length, 'replica') : endpointNames(who.map(({ id }) => id));
-    return who.length === 0 ? '' : `${names} ${plural(who.length, singular, many)}.`;
-  };
-  const down = replicas.filter(({ status }) => status === 'crashed');
-  const liars = replicas.filter(({ status, behaviour }) => status !== 'crashed' && behaviour !== 'honest');
-  const restarted = replicas.filter(({ id }) => frame.faulty.restarted?.includes(id));
-  const paused = replicas.filter(({ status }) => status === 'paused');
-  const away = replicas.filter(({ status, away }) => status === 'up' && away === true);
-  return [
-    those(down, 'is down', 'are down'),
-    those(restarted, 'was down and counts as faulty', 'were down and count as faulty'),
-    those(paused, 'is paused', 'are paused'),
-    those(isCutOff(frame) ? away : [], 'is cut off', 'are cut off'),
-    those(liars, 'lies', 'lie'),
-  ];
 }

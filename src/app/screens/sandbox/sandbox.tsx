@@ -9,7 +9,7 @@ import { NoticeArea } from '../../controls/header/notice.tsx';
 import { Transport } from '../../controls/transport/transport.tsx';
 import { SkipToStage } from '../../parts/skip-to-stage.tsx';
 import { usePreparedWorkers } from '../../store/hooks/use-prepared.ts';
-import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectPlaying, type UiStore } from '../../store/state/state.ts';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useTitle } from '../../widgets/use-title.ts';
@@ -53,7 +53,12 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
+  const { setSkipsRoutine } = useActions();
   useTitle(title);
+  useEffect(() => {
+    setSkipsRoutine(true);
+    return () => setSkipsRoutine(false);
+  }, [setSkipsRoutine]);
   return (
     <main className="sandbox flex-column">
       <h1 className="visually-hidden">Sandbox</h1>

@@ -1,4 +1,5 @@
 /** Lets playing wait at a turning point until its caption can have been read. */
+import type { FactKind } from '../../../session/narration/fact.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
 import { selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { pause } from './move-shown.ts';
@@ -7,10 +8,20 @@ import { pause } from './move-shown.ts';
 const GLANCE_MS = 1000;
 const WORD_MS = 220;
 
+/** In the sandbox, playing also waits for a headline of the narrator that tells one of these. */
+const TURNING_POINTS: readonly (FactKind | undefined)[] = [
+  'violation',
+  'equivocation',
+  'timeout',
+  'takeover',
+];
+
 /** In ms; 0 unless the playhead rests at a turning point whose caption is on the screen. */
-export function readingTime({ frame, landed, captioned, speed }: UiState): number {
-  if (!captioned || frame?.caption?.from !== frame?.cursor || landed !== frame) return 0;
-  return frame?.caption === undefined ? 0 : timeToRead(frame.caption.text) / speed;
+export function readingTime({ frame, landed, captioned, skipsRoutine, speed }: UiState): number {
+  if (!captioned || frame === null || landed !== frame) return 0;
+  const { caption, narration, cursor } = frame;
+  if (caption !== undefined) return caption.from === cursor ? timeToRead(caption.text) / speed : 0;
+  return skipsRoutine && TURNING_POINTS.includes(narration?.facts[0]?.kind) ? (2 * GLANCE_MS) / speed : 0;
 }
 
 /** In ms. */

@@ -21,13 +21,21 @@ const QUIET_MS = 600;
 /** An idle stretch is shortened if it is longer than this many network delays. */
 const QUIET_DELAYS = 3;
 
-/** How long each frame except the last is shown before the next one, in ms. */
-export function frameDurations(frames: readonly Frame[], pace: PacingOptions): number[] {
+/** All rounds of resends and waiting that a move passes over, ms. */
+const ROUTINE_MS = 600;
+
+/**
+ * How long each frame except the last is shown before the next one, in ms.
+ * @param routineUntil the frames before this cursor are shown quickly
+ */
+export function frameDurations(frames: readonly Frame[], pace: PacingOptions, routineUntil = 0): number[] {
   const instants = frames.filter((frame, index) => frames[index + 1]?.at === frame.at).length;
   const instant = Math.min(INSTANT_MS, INSTANT_TOTAL_MS / Math.max(1, instants));
+  const routine = frames.filter(({ cursor }) => cursor < routineUntil).length;
   const shown = frames
     .slice(0, -1)
-    .map((frame, index) => stretch(frame, frames[index + 1] ?? frame, pace, instant));
+    .map((frame, index) => stretch(frame, frames[index + 1] ?? frame, pace, instant))
+    .map((ms, index) => (index < routine ? Math.min(ms, ROUTINE_MS / routine) : ms));
   const total = shown.reduce((sum, ms) => sum + ms, 0);
   const scale = Math.min(1 / pace.speed, pace.atMost / Math.max(1, total));
   return shown.map((ms) => ms * scale);

@@ -15,7 +15,7 @@ import { modeAfter, type PlayerEvent } from '../state/player.ts';
 import { type ControlId, selectCursor, selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { isLabOverlay } from '../state/tools.ts';
 import type { BesideBranch } from './beside.ts';
-import { waitForReading } from './caption-pause.ts';
+import { readingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
 import { moveInParts, nextSize } from './long-move.ts';
 import { framesBetween, maxDuration, pause, roundPause } from './move-shown.ts';
@@ -127,7 +127,9 @@ export class PlaybackController {
   }
 
   private withCaptions(move: PlayheadMove): PlayheadMove {
-    return move.kind === 'round' && this.store.getState().captioned ? { ...move, toCaption: true } : move;
+    if (move.kind !== 'round') return move;
+    const { captioned, skipsRoutine } = this.store.getState();
+    return { ...move, ...(captioned && { toCaption: true }), ...(skipsRoutine && { skipsRoutine }) };
   }
 
   /** Searches in parts. Null after a problem or a stop, with the reason in a notice. */
@@ -197,7 +199,7 @@ export class PlaybackController {
     this.store.setState({ reach: moved.info.length });
     const atMost = timeLeft(max, performance.now() - since);
     const pace = { delay: moved.info.delayMs.max * 1000, speed: this.isPlaying ? speed : 1, atMost };
-    return { frames, lasting: frameDurations(frames, pace) };
+    return { frames, lasting: frameDurations(frames, pace, moved.routineUntil) };
   }
 
   private settle({ frame, info, stopped }: Moved): void {
@@ -212,8 +214,7 @@ export class PlaybackController {
     const stride = createStride(engine);
     // A visitor who presses Play has read the caption, but not one who has just opened the run.
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
-      if (!isRead && this.store.getState().frame?.caption !== undefined)
-        await waitForReading(loop, this.store);
+      if (!isRead && readingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
       const { speed, info } = this.store.getState();
       const cursor = selectCursor(this.store.getState());

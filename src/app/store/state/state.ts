@@ -82,6 +82,8 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   readonly busy: boolean;
   /** True while a caption is on the screen. Moves then stop at the scenario's turning points. */
   readonly captioned: boolean;
+  /** True in the sandbox, where Deliver passes over rounds that hold only resends and waiting. */
+  readonly skipsRoutine: boolean;
   readonly selection: Selection | null;
   /** The slot that the visitor pinned; null follows the run. */
   readonly pinnedSlot: Slot | null;
@@ -169,6 +171,7 @@ export interface ViewActions {
   pointAt(markKeys: readonly string[]): void;
   /** Says a sentence in the live region. */
   announce(sentence: string): void;
+  setSkipsRoutine(skipsRoutine: boolean): void;
   setCaptioned(captioned: boolean): void;
   setComposing(composing: UiState['composing']): void;
   setLecture(lecture: UiState['lecture']): void;
@@ -224,6 +227,7 @@ export function initialState(kept: Preferences): UiState {
     spoken: '',
     busy: false,
     captioned: false,
+    skipsRoutine: false,
     selection: null,
     pinnedSlot: null,
     enlarged: null,

@@ -1,0 +1,18 @@
+/** A protocol's own words for the caption. The narrator decides when they are said. */
+
+/**
+ * What the caption says when a rule fires. The sentences have the blanks of the rule. Besides, `{who}` names
+ * all replicas that followed the rule, `{value}` is their value, and `{has|have}` agrees with their number.
+ * `{sends}` adds what they sent, if anything: " and send PREVOTE for nil".
+ */
+export interface RuleNarration {
+  /** What kind of change the rule makes. The narrator ranks changes by their kind. */
+  readonly kind: 'decision' | 'takeover' | 'timeout' | 'quorum' | 'proposal' | 'step';
+  /** The headline: "{who} {has|have} a quorum for {value}." */
+  readonly says: string;
+  /** The cause or the consequence, which is said if there is room. */
+  readonly why?: string;
+}
+
+/** By the name of the rule. */
+export type ProtocolNarration = Readonly<Record<string, RuleNarration>>;

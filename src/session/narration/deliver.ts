@@ -1,0 +1,44 @@
+/** Deliver and Back in the sandbox. They pass over rounds that hold only resends and waiting. */
+import { limits } from '../limits.ts';
+import type { Arrival } from '../playback/move.ts';
+import { alarmAt, moveFrom } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { startCursor } from '../run/run-start.ts';
+import { deliveryEnd, deliveryStart } from './deliveries.ts';
+
+export async function deliver(run: PageRun, from: number, back: boolean): Promise<Arrival> {
+  if (back) {
+    const cursor = Math.max(deliveryStart(run, from), Math.min(from, startCursor(run)));
+    return { cursor, stopped: null };
+  }
+  let [routineUntil, cursor] = [from, from];
+  for (let rounds = 0; rounds < 2 * limits.routineRounds; rounds++) {
+    const arrival = await nextRound(run, cursor);
+    if (arrival.cursor === from) return arrival;
+    if (arrival.cursor === cursor) break;
+    [routineUntil, cursor] = [cursor, arrival.cursor];
+    const end = deliveryEnd(run, from, cursor);
+    if (end !== undefined) return { cursor: end, stopped: alarmAt(run, end - 1), routineUntil };
+    if (arrival.stopped !== null) return { ...arrival, routineUntil };
+  }
+  return { cursor, stopped: null, routineUntil };
+}
+
+/** A run rests when nobody can win its elections. Here they go on, so that one can watch them fail. */
+async function nextRound(run: PageRun, cursor: number): Promise<Arrival> {
+  const arrival = await moveFrom(run, cursor, { kind: 'round' });
+  if (arrival.stopped?.kind !== 'done' || !isElecting(run, cursor)) return arrival;
+  const end = (): number | undefined => deliveryEnd(run, cursor, run.length);
+  await run.extend(() => end() !== undefined || run.length > cursor + limits.activitySearch);
+  const found = end();
+  return found === undefined ? arrival : { cursor: found, stopped: null };
+}
+
+/** True if no running replica leads, and one of them has an election timer. */
+function isElecting(run: PageRun, cursor: number): boolean {
+  const up = run.frame(cursor).replicas.filter(({ status }) => status === 'up');
+  return (
+    !up.some(({ id, glyph }) => glyph?.leaders.includes(id)) &&
+    up.some(({ glyph, timers }) => timers.some(({ name, idle }) => idle && glyph?.armed?.includes(name)))
+  );
+}

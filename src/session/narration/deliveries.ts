@@ -1,0 +1,113 @@
+/**
+ * Divides a run into the deliveries that the narrator tells one at a time. A delivery ends with the first
+ * round that holds more than routine, or earlier at an essential fact or an action of the user. The ends
+ * depend only on the trace, so Back, a jump and a reload all find the same ones. A long run is read in
+ * sections that know nothing of each other, which limits the cost of any one moment.
+ */
+import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { toMicroseconds } from '../../core/scenario/types.ts';
+import { limits } from '../limits.ts';
+import { alarmAt } from '../playback/moves.ts';
+import { type RoundWatch, watchRound } from '../playback/round.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Fact } from './fact.ts';
+import { FactReader } from './fact-reader.ts';
+
+/** The two sections of each run that were read last. A move may cross from one into the other. */
+const sections = new WeakMap<PageRun, readonly Section[]>();
+
+/** The cursor at which the delivery began that leads to this cursor. */
+export function deliveryStart(run: PageRun, cursor: number): number {
+  return sectionOf(run, cursor - 1).ends.findLast((end) => end < cursor) ?? 0;
+}
+
+/** The end of the next delivery; undefined if it does not end by the cursor `to`. */
+export function deliveryEnd(run: PageRun, from: number, to: number): number | undefined {
+  if (from >= run.length) return undefined;
+  const section = sectionOf(run, from);
+  section.readThrough(to);
+  return section.ends.find((end) => end > from && end <= to);
+}
+
+/** The facts before a cursor, as far back as its section goes. */
+export function factsBefore(run: PageRun, cursor: number): readonly Fact[] {
+  return sectionOf(run, cursor - 1).facts.filter(({ event }) => event < cursor);
+}
+
+/** The section with this event, read at least so far. Sections begin and end between two instants. */
+function sectionOf(run: PageRun, event: number): Section {
+  const { index } = run.recording.log;
+  const { replicas } = run.assembly.plan;
+  const size = Math.max(limits.eventsPerSection, 2 * replicas * replicas);
+  const first = size * Math.floor(index.instantStart(event) / size);
+  const start = first === 0 ? 0 : index.cursorAt(index.timeOf(first - 1));
+  const kept = sections.get(run) ?? [];
+  const section = kept.find(({ ends }) => ends[0] === start) ?? new Section(run, start, first + size);
+  sections.set(run, [section, ...kept.filter((other) => other !== section)].slice(0, 2));
+  section.readThrough(event);
+  return section;
+}
+
+class Section {
+  readonly facts: Fact[] = [];
+  /** Its start, and then the cursors at which deliveries end. */
+  readonly ends: number[];
+  private readonly run: PageRun;
+  private readonly reader: FactReader;
+  /** It ends before the first instant that begins at this index or later. */
+  private readonly limit: number;
+  private next: number;
+  private last: TraceEvent | undefined;
+  private round: RoundWatch | undefined;
+  /** What the open delivery holds so far. */
+  private open = { rounds: 0, hasNews: false, hasEssential: false };
+
+  constructor(run: PageRun, start: number, limit: number) {
+    this.run = run;
+    this.reader = new FactReader(run, start);
+    this.limit = limit;
+    this.next = start;
+    this.ends = [start];
+  }
+
+  readThrough(index: number): void {
+    while (this.next <= Math.min(index, this.run.length - 1)) {
+      const event = this.run.recording.glance(this.next++);
+      if (event === undefined) return;
+      if (event.index >= this.limit && event.at !== this.last?.at) {
+        this.ends.push(event.index);
+        this.next = Number.POSITIVE_INFINITY;
+      } else this.add(event);
+    }
+  }
+
+  private add(event: TraceEvent): void {
+    const isRoundOver = this.round?.isOverBefore(event) ?? false;
+    const isComplete = isRoundOver && (this.open.hasNews || ++this.open.rounds >= limits.routineRounds);
+    const ends = isComplete || this.isInterruptedBefore(event);
+    if (ends) {
+      this.ends.push(event.index);
+      this.open = { rounds: 0, hasNews: false, hasEssential: false };
+    }
+    if (ends || isRoundOver || this.round === undefined) {
+      this.round = watchRound(this.run, event.index);
+      this.round.isOverBefore(event);
+    }
+    for (const fact of this.reader.read(event)) {
+      this.facts.push(fact);
+      this.open.hasNews ||= fact.weight !== 'routine';
+      this.open.hasEssential ||= fact.weight === 'essential';
+    }
+    this.last = event;
+  }
+
+  private isInterruptedBefore(event: TraceEvent): boolean {
+    const { run, last } = this;
+    if (last === undefined) return false;
+    if (event.at > last.at && (last.at === 0 || this.open.hasEssential)) return true;
+    const endsCommands = last.kind === 'command' && event.kind !== 'command';
+    const isAction =
+      endsCommands && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === last.at);
+    return isAction || alarmAt(run, last.index) !== null;
+  }
+}

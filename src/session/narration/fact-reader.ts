@@ -1,0 +1,182 @@
+/**
+ * Turns events into facts, in the order of the trace. It adds what no single replica knows: lies, losses,
+ * changes of leader and violations. It remembers what it has read, so that a repetition counts as routine.
+ */
+import type { Digest, Endpoint } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { ClientEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
+import type { FirstView } from '../history/timeline-mark.ts';
+import { markAt } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Fact } from './fact.ts';
+import {
+  citesOf,
+  isOrdering,
+  listSendings,
+  messageKey,
+  replicaFacts,
+  styleOf,
+  type Tallies,
+} from './replica-facts.ts';
+
+export class FactReader {
+  private readonly run: PageRun;
+  private readonly tallies: Tallies = new Map();
+  /** By liar, type of message and place in the log: the receivers of each value. */
+  private readonly versions = new Map<string, Map<Digest | null, readonly Endpoint[]>>();
+  /** What has happened since the last answer to a client. */
+  private readonly seen = new Set<string>();
+  private view: FirstView;
+  private decidedSlot = 0;
+
+  /** @param start the index of the first event that it will read */
+  constructor(run: PageRun, start: number) {
+    this.run = run;
+    const mark = run.recording.log.marks.findLast(
+      ({ cursor, leaders }) => cursor <= start && leaders?.length,
+    );
+    this.view = { ...run.firstView, ...mark };
+  }
+
+  read(event: TraceEvent): readonly Fact[] {
+    const lost = groupBy(event.sent, (envelope) => envelope.lost);
+    const facts = [
+      ...this.violations(event),
+      ...this.stabilisation(event),
+      ...this.ownFacts(event),
+      ...[...lost].flatMap(([why, copies]) => (why === null ? [] : this.losses(event, copies, why))),
+    ];
+    return facts.map((fact) => {
+      const weight = this.weigh(fact);
+      return weight === undefined ? fact : { ...fact, weight };
+    });
+  }
+
+  private ownFacts(event: TraceEvent): readonly Fact[] {
+    switch (event.kind) {
+      case 'command':
+        return event.command.do === 'submit' ? [] : [{ kind: 'command', event: event.index, who: [] }];
+      case 'client':
+        return clientFacts(event);
+      case 'lost':
+        return this.losses(event, [event.envelope], event.why);
+      case 'replica': {
+        const facts = replicaFacts(this.run, event, this.tallies);
+        if (!this.isLiar(event.replica, event.index)) return [...facts, ...this.leaders(event)];
+        // What a liar believes does not matter. Only what it sends does.
+        const lies = this.lies(event);
+        const isOpen = lies.length === 0 && event.sent.length > 0;
+        const shown = facts.filter(({ kind }) => isOpen && ['proposal', 'takeover', 'sent'].includes(kind));
+        return [...lies, ...shown, ...this.leaders(event)];
+      }
+    }
+  }
+
+  private weigh({ kind, weight, who, others = [], message, code, slot = 0, event }: Fact): Fact['weight'] {
+    const ifNew = (key: string, otherwise: Fact['weight'] = 'routine'): Fact['weight'] => {
+      if (this.seen.has(key)) return otherwise;
+      this.seen.add(key);
+      return weight;
+    };
+    switch (kind) {
+      case 'decision':
+        if (slot <= this.decidedSlot) return weight;
+        this.decidedSlot = slot;
+        return 'essential';
+      case 'answer':
+        this.seen.clear();
+        return weight;
+      case 'request':
+        return ifNew(kind);
+      case 'lost':
+      case 'received':
+        if (message?.type === 'REQUEST') return ifNew('arrival of a request');
+        return kind === 'lost' ? 'routine' : weight;
+      case 'refusal':
+        return others.some((sender) => this.isLiar(sender, event))
+          ? ifNew(`${who} ${code} ${message?.type}`, 'minor')
+          : (ifNew(`${code} ${message?.type}`) ?? 'minor');
+      case 'equivocation':
+      case 'lie': {
+        const proposes = styleOf(this.run.assembly.manifest, message)?.hue === 'proposal';
+        const repeated = ifNew(`${kind} ${who}`, kind === 'lie' ? 'routine' : 'minor');
+        return proposes ? weight : repeated;
+      }
+      default:
+        return message === undefined ? weight : ifNew(`${kind} ${who} ${others} ${messageKey(message)}`);
+    }
+  }
+
+  private isLiar(end: Endpoint, event: number): boolean {
+    return this.run.recording.log.standingAt(event + 1)?.faults.lied.some((id) => id === end) ?? false;
+  }
+
+  private violations({ index }: TraceEvent): readonly Fact[] {
+    const { monitor } = this.run.assembly.engine.state;
+    if (monitor.firstViolation() === null || !this.run.recording.log.verdicts.isChange(index + 1)) return [];
+    return monitor
+      .verdicts(() => null)
+      .filter(({ verdict, event }) => verdict === 'violated' && event === index)
+      .map(({ property: code, replicas: who }) => {
+        return { kind: 'violation', weight: 'essential', event: index, who, code };
+      });
+  }
+
+  private stabilisation({ index, at }: TraceEvent): readonly Fact[] {
+    const gst = this.run.assembly.plan.network.gst?.at ?? 0;
+    const isFirst = at >= gst && this.run.recording.log.index.timeOf(index - 1) < gst;
+    return isFirst ? [{ kind: 'stable', weight: 'essential', event: index, who: [] }] : [];
+  }
+
+  private losses({ index }: TraceEvent, copies: readonly Envelope[], code: string): readonly Fact[] {
+    const who = copies.slice(0, 1).map(({ from }) => from);
+    return listSendings(this.run.assembly.manifest, copies).map((sending) => {
+      return { kind: 'lost', weight: 'minor', event: index, who, code, ...sending };
+    });
+  }
+
+  /**
+   * The first replica that knows the leader of a later view has a mark, so only those events are examined.
+   */
+  private leaders({ index, replica }: ReplicaEvent): readonly Fact[] {
+    const { run, view: before } = this;
+    const state = markAt(run, index) && run.recording.stateAt(replica, index + 1);
+    if (!state) return [];
+    const { manifest } = run.assembly;
+    const { view, leaders, change } = manifest.glyph(state.protocol, run.contextOf(replica));
+    const slot = manifest.slotOfView?.(state.protocol) ?? 0;
+    const ahead = slot - (before.slot ?? 0) || view - before.number;
+    if (leaders.length === 0 || (ahead <= 0 && before.leaders.length > 0)) return [];
+    this.view = { number: view, slot, leaders };
+    const weight = `${leaders}` === `${before.leaders}` ? 'routine' : 'essential';
+    const place = { view, ...(slot > 0 && { slot }), isPending: change?.target === view };
+    return [{ kind: 'leader', weight, event: index, who: leaders, others: before.leaders, ...place }];
+  }
+
+  private lies(event: ReplicaEvent): readonly Fact[] {
+    const { manifest } = this.run.assembly;
+    const head = { event: event.index, who: [event.replica] };
+    const found = new Map<string, Fact>();
+    for (const { message, others } of listSendings(manifest, event.sent)) {
+      if (!isOrdering(manifest, message) || message.forNone) continue;
+      const key = `${event.replica} ${message.type} ${message.view} ${message.slot}`;
+      const told = this.versions.get(key) ?? new Map<Digest | null, readonly Endpoint[]>();
+      told.set(message.digest, [...new Set([...(told.get(message.digest) ?? []), ...others])]);
+      this.versions.set(key, told);
+      const [values, groups] = [[...told.keys()], [...told.values()]];
+      if (new Set(groups.map(String)).size > 1)
+        found.set(key, { kind: 'equivocation', ...head, message, values, groups });
+    }
+    if (found.size > 0) return [...found.values()];
+    return citesOf(event)
+      .filter(({ rule }) => rule.startsWith('lie/'))
+      .map(({ rule, because }) => ({ kind: 'lie', ...head, code: rule, because }));
+  }
+}
+
+function clientFacts({ action, client, index }: ClientEvent): readonly Fact[] {
+  const head = { event: index, who: [client] };
+  if (action.kind === 'submitted') return [{ kind: 'request', ...head }];
+  if (action.kind === 'retried') return [{ kind: 'retry', weight: 'routine', ...head }];
+  return action.accepted === null ? [] : [{ kind: 'answer', ...head, others: action.accepted.voters }];
+}

@@ -1,0 +1,67 @@
+/** What the narrator finds in a trace, as data, and what it tells of that at one moment. */
+import type { Because } from '../../core/kernel/effect.ts';
+import type { Digest, Endpoint, Slot, View } from '../../core/kernel/ids.ts';
+import type { MessageSummary } from '../../core/kernel/present.ts';
+
+/** The kinds of facts, the most important first. */
+export const FACT_KINDS = [
+  'violation',
+  'equivocation',
+  'lie',
+  'command',
+  'decision',
+  'takeover',
+  'restored',
+  'timeout',
+  'refusal',
+  'quorum',
+  'proposal',
+  'stable',
+  'answer',
+  'step',
+  'leader',
+  'sent',
+  'request',
+  'received',
+  'lost',
+  'retry',
+] as const;
+
+export type FactKind = (typeof FACT_KINDS)[number];
+
+export interface Fact {
+  readonly kind: FactKind;
+  /** The index of its event. If several replicas did the same, it is the first of their events. */
+  readonly event: number;
+  /** Who did it. For `leader`, who leads; for `lost`, who sent the message. */
+  readonly who: readonly Endpoint[];
+  /**
+   * An `essential` fact is always told. A `minor` one ranks below the others. So does a `routine` one, and
+   * Deliver does not stop for it.
+   */
+  readonly weight?: 'essential' | 'minor' | 'routine';
+  /** The message that was sent, received, refused or lost. */
+  readonly message?: MessageSummary;
+  /** The other ends of that message, or the voters of a quorum. */
+  readonly others?: readonly Endpoint[];
+  /** The values that it is about; null for an empty one. */
+  readonly values?: readonly (Digest | null)[];
+  /** For `equivocation`: the receivers of each value. */
+  readonly groups?: readonly (readonly Endpoint[])[];
+  readonly slot?: Slot;
+  readonly view?: View;
+  /** The rule that fired, the code of a refusal, the reason of a loss, or the violated property. */
+  readonly code?: string;
+  /** What fills the blanks of the rule or the refusal. */
+  readonly because?: Because;
+  readonly timer?: string;
+  /** For `leader`: the view change is not complete yet. */
+  readonly isPending?: boolean;
+}
+
+export interface Narration {
+  /** The facts that the sentences tell. The first is that of the headline. */
+  readonly facts: readonly Fact[];
+  /** The headline and what follows it. The names of values are marked (text/values.ts). */
+  readonly sentences: readonly string[];
+}

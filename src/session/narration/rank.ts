@@ -1,0 +1,50 @@
+/** Joins the facts of replicas that did the same, and orders all facts by their importance. */
+import type { Endpoint } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { Manifest } from '../../core/kernel/protocol.ts';
+import { FACT_KINDS, type Fact, type FactKind } from './fact.ts';
+import { messageKey, narrationOf } from './replica-facts.ts';
+
+const WEIGHTS: readonly Fact['weight'][] = ['essential', undefined, 'minor', 'routine'];
+
+/** @param faulty the replicas that are down, cut off or lying */
+export function rankFacts(
+  facts: readonly Fact[],
+  manifest: Manifest,
+  faulty: readonly Endpoint[],
+): readonly Fact[] {
+  const joined = [...groupBy(facts, (fact) => sameKey(fact, manifest)).values()].map(join);
+  const hasTimeout = joined.some(({ kind }) => kind === 'timeout');
+  const ranksAs = ({ kind, weight, isPending, others = [] }: Fact): FactKind => {
+    if (kind === 'decision' && weight !== 'essential') return 'quorum';
+    // Leaders that merely take turns matter less than one that replaces a failed leader.
+    const replaces = kind === 'leader' && (hasTimeout || others.some((id) => faulty.includes(id)));
+    return replaces && !isPending ? 'takeover' : kind;
+  };
+  const rank = (fact: Fact): number =>
+    Math.max(1, WEIGHTS.indexOf(fact.weight)) * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
+  return joined.sort((a, b) => rank(a) - rank(b) || b.who.length - a.who.length);
+}
+
+/** Facts have the same key if one sentence is true of them all. */
+function sameKey(fact: Fact, manifest: Manifest): string {
+  const { kind, code, message, values, slot, timer, because = {}, event } = fact;
+  if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
+    return `${kind} ${event} ${message?.type} ${code}`;
+  const says = narrationOf(manifest, code)?.says;
+  if (says === undefined || kind === 'decision')
+    return [kind, code, message && messageKey(message), values, slot, timer].join(' ');
+  const blanks = Object.entries({ value: values, sends: message?.type, ...because }).filter(([name]) =>
+    says.includes(`{${name}`),
+  );
+  return `${code} ${blanks}`;
+}
+
+function join(same: readonly [Fact, ...Fact[]]): Fact {
+  const first = same.reduce((a, b) => (WEIGHTS.indexOf(b.weight) < WEIGHTS.indexOf(a.weight) ? b : a));
+  return {
+    ...first,
+    who: [...new Set(same.flatMap(({ who }) => who))],
+    ...(first.others && { others: [...new Set(same.flatMap(({ others = [] }) => others))] }),
+  };
+}

@@ -1,0 +1,168 @@
+/**
+ * Finds the facts in one step of a replica, from its input and its effects. The replica itself knows all of
+ * them, so a local view may tell them too.
+ */
+import { type Effect, findRefusal } from '../../core/kernel/effect.ts';
+import type { Endpoint, ReplicaId } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import { weightOf } from '../../core/kernel/members.ts';
+import { listMessageStyles, type MessageStyle, type MessageSummary } from '../../core/kernel/present.ts';
+import type { Manifest } from '../../core/kernel/protocol.ts';
+import type { RuleNarration } from '../../core/kernel/shown/narration.ts';
+import type { Envelope, ReplicaEvent } from '../../core/kernel/trace.ts';
+import { cachedSummary } from '../frames/frame-of.ts';
+import { membersAtCursor } from '../run/members-at.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Fact } from './fact.ts';
+
+type Cite = Extract<Effect, { readonly kind: 'cite' }>;
+/** A fact without its event and its replica. */
+type Found = Omit<Fact, 'event' | 'who'>;
+
+/** Who has voted so far, by receiver and vote. */
+export type Tallies = Map<string, Set<ReplicaId>>;
+
+/** One message with all its receivers. */
+export interface Sending {
+  readonly message: MessageSummary;
+  readonly others: readonly Endpoint[];
+}
+
+export function replicaFacts(run: PageRun, event: ReplicaEvent, tallies: Tallies): readonly Fact[] {
+  const { manifest } = run.assembly;
+  const sendings = listSendings(manifest, event.sent);
+  const quorums = countVotes(run, event, sendings, tallies);
+  const rules = ruleFacts(manifest, event, sendings);
+  const changes = [...stateFacts(manifest, event), ...(rules.length > 0 ? rules : quorums)];
+  const sent = sendings
+    .map((sending) => sentFact(manifest, event, sending))
+    .filter(({ kind }) =>
+      kind === 'proposal' ? rules.every((rule) => rule.kind !== kind) : rules.length === 0,
+    );
+  const found = [...changes, ...sent];
+  const input = inputFacts(manifest, event).filter(({ kind }) => kind === 'refusal' || found.length === 0);
+  return [...found, ...input].map((fact) => ({ ...fact, event: event.index, who: [event.replica] }));
+}
+
+export function narrationOf({ narration, id }: Manifest, rule = ''): RuleNarration | undefined {
+  return rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
+}
+
+export function styleOf(manifest: Manifest, message: MessageSummary | undefined): MessageStyle | undefined {
+  return listMessageStyles(manifest).find(({ type }) => type === message?.type);
+}
+
+/** True for a message that proposes a value or votes for one. */
+export function isOrdering(manifest: Manifest, message: MessageSummary): boolean {
+  return !['neutral', 'change', undefined].includes(styleOf(manifest, message)?.hue);
+}
+
+export function messageKey({ type, view, slot, digest, answer }: MessageSummary): string {
+  return `${type} ${view} ${slot} ${digest} ${answer}`;
+}
+
+/** Leaves out resends, idle traffic, and what only forwards the messages of others. */
+export function listSendings(manifest: Manifest, envelopes: readonly Envelope[]): readonly Sending[] {
+  const fresh = envelopes.filter(
+    ({ resend, duplicate, held, message }) =>
+      !resend && !duplicate && !held && !manifest.idleTypes.includes(message.type),
+  );
+  const byMessage = groupBy(fresh, ({ message }) => messageKey(cachedSummary(message, manifest)));
+  return [...byMessage.values()].flatMap((copies) => {
+    const message = cachedSummary(copies[0].message, manifest);
+    const { small, amongLiars } = styleOf(manifest, message) ?? {};
+    return small || amongLiars ? [] : { message, others: [...new Set(copies.map(({ to }) => to))] };
+  });
+}
+
+export function citesOf({ effects }: ReplicaEvent): readonly Cite[] {
+  return effects.filter((effect) => effect.kind === 'cite');
+}
+
+function ruleOf(cite: Cite | undefined): Pick<Fact, 'code' | 'because'> {
+  return cite === undefined ? {} : { code: cite.rule, because: cite.because };
+}
+
+/** The rules for which the protocol has words. Their value is the one that the step sends, or received. */
+function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly Sending[]): readonly Found[] {
+  const { input } = event;
+  return citesOf(event).flatMap((cite) => {
+    const kind = narrationOf(manifest, cite.rule)?.kind;
+    if (kind === undefined || kind === 'decision') return [];
+    const received = input.kind === 'message' ? [cachedSummary(input.envelope.message, manifest)] : [];
+    const about = [...sendings.map(({ message }) => message), ...received].find(
+      (message) => isOrdering(manifest, message) && message.slot === (cite.because.slot ?? message.slot),
+    );
+    const vote = kind === 'timeout' && sendings[0]?.message;
+    const sent = vote && styleOf(manifest, vote)?.hue !== 'proposal' && { message: vote };
+    return { kind, ...ruleOf(cite), ...sent, ...(about && { values: [about.digest] }) };
+  });
+}
+
+function stateFacts(manifest: Manifest, event: ReplicaEvent): readonly Found[] {
+  const restored = event.effects.flatMap((effect): readonly Found[] =>
+    effect.kind === 'restore' && event.input.kind === 'message' && !manifest.cluster.work
+      ? [{ kind: 'restored', slot: effect.slot }]
+      : [],
+  );
+  const commits = event.effects.filter((effect) => effect.kind === 'commit');
+  const slot = commits.at(-1)?.slot;
+  if (slot === undefined) return restored;
+  const cite = citesOf(event).findLast(({ rule }) => narrationOf(manifest, rule)?.kind === 'decision');
+  const values = commits.map(({ digest }) => digest);
+  return [...restored, { kind: 'decision', slot, values, ...ruleOf(cite) }];
+}
+
+function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Found {
+  const { input } = event;
+  if (styleOf(manifest, sending.message)?.hue === 'proposal') return { kind: 'proposal', ...sending };
+  if (manifest.narration !== undefined) return { kind: 'sent', ...sending };
+  const rule = ruleOf(citesOf(event).at(-1));
+  return input.kind === 'timer'
+    ? { kind: 'timeout', timer: input.timer, ...sending, ...rule }
+    : { kind: 'sent', ...sending, ...rule };
+}
+
+function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): readonly Found[] {
+  if (input.kind !== 'message') return [];
+  const others = [input.envelope.from];
+  const refusal = findRefusal(effects);
+  return listSendings(manifest, [input.envelope]).flatMap(({ message }): Found | readonly Found[] => {
+    const isRequest = message.type === 'REQUEST';
+    if (refusal?.why === 'duplicate-request') return [];
+    if (refusal) return { kind: 'refusal', message, others, code: refusal.why, because: refusal.because };
+    const isNews = isRequest || isOrdering(manifest, message);
+    return { kind: 'received', message, others, weight: isNews ? 'minor' : 'routine' };
+  });
+}
+
+/**
+ * Finds the quorums that no rule reports: those for nil, and all those of a protocol without words. The
+ * replica must have equal votes from a quorum, and act on the last one.
+ */
+function countVotes(
+  run: PageRun,
+  { input, effects, replica, index }: ReplicaEvent,
+  sendings: readonly Sending[],
+  tallies: Tallies,
+): readonly Found[] {
+  const { manifest } = run.assembly;
+  const count = (message: MessageSummary, voter: Endpoint): readonly Found[] => {
+    if (typeof voter !== 'number' || (manifest.narration && !message.forNone)) return [];
+    const key = `${replica} ${messageKey(message)}`;
+    const voters = tallies.get(key) ?? new Set();
+    const members = membersAtCursor(run, index).now;
+    const isQuorum = (): boolean => weightOf(members, [...voters]) >= members.quorum;
+    if (isQuorum()) return [];
+    tallies.set(key, voters.add(voter));
+    const acts = effects.some(({ kind }) => kind !== 'cite');
+    return isQuorum() && acts ? [{ kind: 'quorum', message, others: [...voters] }] : [];
+  };
+  const received = input.kind === 'message' && !findRefusal(effects) ? [input.envelope] : [];
+  return [
+    ...received
+      .filter(({ message }) => message.type !== 'REQUEST' && !manifest.idleTypes.includes(message.type))
+      .flatMap(({ message, from }) => count(cachedSummary(message, manifest), from)),
+    ...sendings.flatMap(({ message, others }) => (others.length > 1 ? count(message, replica) : [])),
+  ];
+}

@@ -1,0 +1,180 @@
+/** The sentences after the headline: why something happened, or why nothing does. Each is empty if untrue. */
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { pluralOf, withFullStop } from '../../../core/text/names.ts';
+import { subjectWords } from '../../../core/text/waiting.ts';
+import type { ReplicaFrame } from '../../frames/frame.ts';
+import { reasonWords, resultWords } from '../../frames/text/explain.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
+import type { Fact } from '../fact.ts';
+import { narrationOf, styleOf } from '../replica-facts.ts';
+import { fillFact, type Telling, valueNames, versionWords } from './facts.ts';
+import { about, groupName } from './replicas.ts';
+
+/** The cause that the fact's own event records. */
+export function factCause(fact: Fact, telling: Telling): string {
+  const { run } = telling;
+  const { manifest } = run.assembly;
+  const { kind, code = '', because = {}, message } = fact;
+  const own = narrationOf(manifest, code);
+  if (own !== undefined) return fillFact(own.why ?? '', fact, telling);
+  switch (kind) {
+    case 'refusal': {
+      const refusal = { kind: 'refuse', why: code, because } as const;
+      const reason = reasonWords(refusal, manifest, (digest, noun) =>
+        noun === 'value' ? valueNames([digest], telling) : undefined,
+      );
+      return `The reason is that ${withFullStop(reason)}`;
+    }
+    case 'lie':
+      return because.why ? `The reason is that ${because.why}.` : '';
+    case 'equivocation':
+      return 'Each of them sees only the version that was sent to it.';
+    case 'quorum':
+      return message?.forNone ? 'These votes back no value, so they decide nothing.' : '';
+    case 'stable':
+      return `Every message now arrives within ${inMs(run.assembly.plan.network.gst?.delta ?? 0)}.`;
+    case 'request':
+    case 'answer':
+      return clientWords(fact, telling);
+    case 'lost':
+      return about(fact.who, 'Nobody tells {who} about the loss.');
+    case 'leader':
+      return leaderTrouble(fact.others ?? [], telling, 'previous leader');
+    case 'received':
+      return '';
+    default:
+      return sendingCause(fact, telling);
+  }
+}
+
+function sendingCause(fact: Fact, telling: Telling): string {
+  const { run, frame, ranked } = telling;
+  const { manifest } = run.assembly;
+  const { kind, code = '', message, who } = fact;
+  if (kind === 'proposal' && frame.replicas[Number(who[0])]?.behaviour === 'equivocate')
+    return about(who, '{who} wants to equivocate, but it has no second value to propose here.');
+  if (message?.type === 'REQUEST')
+    return ranked.some((other) => other.kind === 'retry')
+      ? 'The client got no answer, so it has asked every replica.'
+      : '';
+  const payment = kind === 'proposal' && message?.digest && frame.payments[message.digest];
+  if (payment && !message.hollow && !frame.task && frame.letters?.[message.digest])
+    return `${valueNames([message.digest], telling)} stands for “${payment}”.`;
+  const { asks = '', why = '' } = styleOf(manifest, message) ?? {};
+  return fillFact(manifest.rules[code]?.sentence ?? (why && `${asks} ${why}`.trim()), fact, telling);
+}
+
+function clientWords(fact: Fact, { run }: Telling): string {
+  const event = run.recording.glance(fact.event);
+  const action = event?.kind === 'client' ? event.action : undefined;
+  if (action?.kind === 'submitted') return `It reads “${run.wording.describeOperation(action.operation)}”.`;
+  const result = action?.kind === 'received' ? action.accepted?.result : undefined;
+  return result === undefined ? '' : `The result is “${resultWords(result, run.wording)}”.`;
+}
+
+/** What has become of the latest equivocation, if the headline concerns it. */
+export function lieOutcome(top: Fact, telling: Telling): string {
+  const { run, frame, earlier } = telling;
+  const lie = earlier.findLast(({ kind, weight }) => kind === 'equivocation' && weight === undefined);
+  if (lie === undefined || lie.event >= top.event) return '';
+  const { values = [], groups = [] } = lie;
+  const told = `${groupName(lie.who)} ${versionWords(lie, telling, ['proposed', 'sent'])}.`;
+  const backed = top.because?.digest ? [top.because.digest] : (top.values ?? []);
+  const winner = values.findIndex((digest) => backed.includes(digest));
+  const isOver = earlier.some(
+    ({ kind, event }) => ['decision', 'leader'].includes(kind) && event > lie.event && event < top.event,
+  );
+  if (winner < 0) return !isOver && ['timeout', 'decision'].includes(top.kind) ? told : '';
+  if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
+  const loser = winner === 0 ? 1 : 0;
+  const misled = (groups[loser] ?? []).map(Number);
+  const members = membersAtCursor(run, frame.cursor).now;
+  const votes = weightOf(members, [...new Set([...misled, ...frame.faulty.now])]);
+  const isProposal = styleOf(run.assembly.manifest, lie.message)?.hue === 'proposal';
+  const countsVotes = earlier.some(({ kind, event }) => kind === 'quorum' && event > lie.event);
+  if (frame.faulty.beyond || votes >= members.quorum || !isProposal || !countsVotes) return told;
+  const only = `${groupName(lie.who)} sent ${valueNames([values[loser] ?? null], telling)} only to`;
+  const why = `${only} ${groupName(misled)}, which is not enough for a quorum.`;
+  return top.kind === 'decision' && run.assembly.plan.bugs.length === 0 ? `The lie has failed: ${why}` : why;
+}
+
+/** The fault that keeps the replicas from deciding. */
+export function troubleWords(telling: Telling): string {
+  const { run, frame, earlier, ranked } = telling;
+  const { replicas, groups, cursor, viewer } = frame;
+  if (viewer !== undefined || frame.task || run.assembly.manifest.cluster.work) return '';
+  const members = membersAtCursor(run, cursor).now;
+  const up = replicas.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const lacksQuorum = (group: readonly ReplicaId[]): boolean =>
+    weightOf(
+      members,
+      group.filter((id) => up.includes(id)),
+    ) < members.quorum;
+  const isLed = replicas.some(({ glyph }) => glyph?.leaders.length);
+  const outcome = isLed ? 'Nothing new can be decided' : 'Nobody can win an election';
+  if (up.length === 0) return 'No replica is running.';
+  if (lacksQuorum(up))
+    return about(up, `${outcome}: it takes ${members.quorum} votes, and only {who} {is|are} running.`);
+  if (groups.flat().length === replicas.length && groups.every(lacksQuorum))
+    return `Neither side of the partition has the ${members.quorum} votes that a quorum needs.`;
+  const [top] = ranked;
+  const away = top?.who.filter((id) => replicas[Number(id)]?.away) ?? [];
+  if (away.length > 0 && away.length === top?.who.length)
+    return about(away, '{who} {is|are} cut off from most of the others.');
+  // A timeout concerns the leader that there was before it.
+  const before = top?.kind === 'timeout' ? top.event : cursor;
+  const change = earlier.findLast(({ kind, event }) => kind === 'leader' && event < before);
+  const mark = run.recording.log.marks.findLast((at) => at.cursor <= before && at.leaders?.length);
+  const isTold = ranked.some(({ event, weight }) => event === change?.event && weight === 'essential');
+  return isTold
+    ? ''
+    : leaderTrouble(change?.who ?? mark?.leaders ?? run.firstView.leaders, telling, 'leader');
+}
+
+function leaderTrouble([id]: readonly Endpoint[], { frame }: Telling, role: string): string {
+  const leader = frame.replicas[Number(id)];
+  const fault = leader && faultOf(leader);
+  return fault ? `The ${role}, R${id}, is ${fault}.` : '';
+}
+
+function faultOf({ status, away, behaviour }: ReplicaFrame): string {
+  if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';
+  if (behaviour !== 'honest') return behaviour === 'silent' ? 'silent' : 'a liar';
+  return away ? 'cut off' : '';
+}
+
+export function unstableWords({ run, frame }: Telling): string {
+  const gst = run.assembly.plan.network.gst?.at ?? 0;
+  const isBefore = frame.viewer === undefined && frame.at < gst;
+  return isBefore ? `The network is unstable until GST at ${inMs(gst)}.` : '';
+}
+
+/** What the first honest replica that waits is waiting for, together with all that wait for the same. */
+export function waitingWords({ run, frame }: Telling, among?: readonly Endpoint[]): string {
+  if (run.assembly.manifest.cluster.work) return 'The miners are searching for the next block.';
+  const waits = frame.replicas.flatMap(({ id, status, behaviour, waiting }) =>
+    status === 'up' && behaviour === 'honest' && waiting ? { id, words: needWords(waiting) } : [],
+  );
+  const first = waits.find(({ id }) => among?.includes(id)) ?? waits[0];
+  const who = waits.filter(({ words }) => words === first?.words).map(({ id }) => id);
+  return about(who, first?.words ?? '');
+}
+
+function needWords(waiting: Waiting): string {
+  const waits = '{who} {is|are} waiting for';
+  if ('needs' in waiting) {
+    const { from, needs, type, proposal, weights } = waiting;
+    const held = weightOf(waiting, from) + (proposal ? 1 : 0);
+    const votes = proposal || weights?.some((weight) => weight > 1) ? 'votes' : pluralOf(type);
+    return `{who} {has|each have} ${held || 'none'} of the ${needs} ${votes} that {it needs|they need}.`;
+  }
+  if ('message' in waiting) return `${waits} the ${waiting.message} from R${waiting.of}.`;
+  if ('blocks' in waiting)
+    return `${waits} ${waiting.blocks} ${waiting.phase} blocks in consecutive ${waiting.consecutive}s.`;
+  // Digests mean nothing to a reader.
+  const { value: _value, block: _block, ...place } = waiting.subject;
+  return `${waits} the ${waiting.part}${Object.keys(place).length > 0 ? ` of ${subjectWords(place)}` : ''}.`;
+}

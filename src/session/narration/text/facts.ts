@@ -1,0 +1,201 @@
+/** One sentence for each fact: in the protocol's words if it has some, and otherwise in general ones. */
+import type { Digest } from '../../../core/kernel/ids.ts';
+import type { MessageSummary } from '../../../core/kernel/present.ts';
+import { fill } from '../../../core/text/fill.ts';
+import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
+import type { Frame } from '../../frames/frame.ts';
+import { explainEvent } from '../../frames/text/explain.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import type { Fact } from '../fact.ts';
+import { isOrdering, narrationOf, styleOf } from '../replica-facts.ts';
+import { about, groupName } from './replicas.ts';
+import { markValue } from './values.ts';
+
+/** What the sentences of one moment are made from. */
+export interface Telling {
+  readonly run: PageRun;
+  readonly frame: Frame;
+  /** The facts of the current delivery, the most important first. */
+  readonly ranked: readonly Fact[];
+  /** The recent facts in their order, those of the current delivery included. */
+  readonly earlier: readonly Fact[];
+}
+
+const LIES: Readonly<Record<string, string>> = {
+  'lie/told': '{who} lies to {to} by sending a false {type}.',
+  'lie/nothing': '{who} withholds its {type} from {to}.',
+  'lie/untold': '{who} cannot tell its lie, so it sends the honest {type}.',
+};
+
+const LOSSES: Readonly<Record<string, string>> = {
+  crashed: '{who} {is|are} down',
+  cut: 'the {link is|links are} cut',
+  loss: 'the network loses messages',
+  rule: 'a rule drops such messages',
+  relay: 'a replica on the way has failed',
+};
+
+/** A sentence names at most this many values. */
+const VALUES_NAMED = 3;
+
+export function factWords(fact: Fact, telling: Telling): string {
+  const own = narrationOf(telling.run.assembly.manifest, fact.code)?.says;
+  const isLeader = ({ kind, who, weight }: Fact): boolean =>
+    kind === 'leader' && weight === 'essential' && `${who}` === `${fact.who}`;
+  // One sentence tells who leads and what it proposes.
+  const leader = fact.kind === 'proposal' && own === undefined && telling.ranked.find(isLeader);
+  if (leader) return factWords(leader, telling);
+  return fillFact(own ?? generalWords(fact, telling), fact, telling);
+}
+
+export function fillFact(sentence: string, fact: Fact, telling: Telling): string {
+  const { who, values = [], because, message } = fact;
+  const sends = message ? about(who, ` and {sends|send} ${message.type}${forValue(message, telling)}`) : '';
+  const blanks = Object.entries(because ?? {}).map(([name, blank]) => {
+    if (Array.isArray(blank) && blank.every(Number.isInteger)) return [name, groupName(blank)];
+    const isInput = typeof blank === 'string' && telling.frame.task?.values.includes(blank);
+    return [name, isInput ? markValue(blank) : blank];
+  });
+  const filled = { value: valueNames(values, telling), sends, ...Object.fromEntries(blanks) };
+  return sentenceCase(fill(about(who, sentence), filled, (digest) => valueNames([digest], telling)));
+}
+
+/** The letter that ring and board show. A local view knows only the letters that are in its frame. */
+function letterOf(digest: Digest | null, { run, frame }: Telling): string | null {
+  if (digest === null) return null;
+  const { board, letters, viewer, contested, cursor } = frame;
+  const block = board && 'blocks' in board ? board.blocks.find(({ id }) => id === digest) : undefined;
+  const known =
+    viewer === undefined
+      ? run.recording.log.values.letterAt(digest, cursor)
+      : contested.find((value) => value.digest === digest)?.letter;
+  return block?.letter || letters?.[digest] || known || null;
+}
+
+/** "A and B". Empty values have no letter, and are mentioned only if there is no other. */
+export function valueNames(digests: readonly (Digest | null)[], telling: Telling): string {
+  const { board, task, viewer } = telling.frame;
+  const letters = [...new Set(digests.flatMap((digest) => letterOf(digest, telling) ?? []))].map(markValue);
+  if (letters.length > VALUES_NAMED) return `${letters[0]} and ${letters.length - 1} more values`;
+  if (letters.length > 0) return joinWithAnd(letters);
+  if (task !== undefined) return 'no value';
+  if (viewer !== undefined || digests.length === 0) return 'a value';
+  return board && 'blocks' in board ? 'an empty block' : 'a no-op';
+}
+
+/** " for A", " for nil", or nothing. */
+function forValue(message: MessageSummary | undefined, telling: Telling): string {
+  if (message?.forNone) return ` for ${message.answer ?? 'nil'}`;
+  if (message?.answer) return ` with “${message.answer}”`;
+  const letter =
+    message && isOrdering(telling.run.assembly.manifest, message) && letterOf(message.digest, telling);
+  return letter ? ` for ${markValue(letter)}` : '';
+}
+
+function generalWords(fact: Fact, telling: Telling): string {
+  const { run, frame } = telling;
+  const { message, others = [], code = '' } = fact;
+  const [type, value] = [message?.type ?? '', forValue(message, telling)];
+  const client = frame.clients.length === 1 ? 'the client' : '{client|clients} {who}';
+  const to = others.length < frame.replicas.length - 1 ? ` to ${groupName(others)}` : '';
+  const arrived =
+    type === 'REQUEST'
+      ? `a request from ${groupName(others)}`
+      : `${others.length > 1 ? pluralOf(type) : `the ${type}`}${value} from ${groupName(others)}`;
+  switch (fact.kind) {
+    case 'violation':
+    case 'command': {
+      const event = run.recording.glance(fact.event);
+      return event ? explainEvent(event, run.wording).sentence : '';
+    }
+    case 'equivocation':
+      return `{who} lies: it ${versionWords(fact, telling, ['proposes', 'sends'])}.`;
+    case 'lie':
+      return LIES[code] ?? run.assembly.manifest.rules[code]?.sentence ?? '{who} lies.';
+    case 'decision':
+      return frame.task?.did === 'delivered'
+        ? '{who} {delivers|deliver} {value}.'
+        : '{who} {decides|decide} {value}.';
+    case 'takeover':
+    case 'leader':
+      return leaderWords(fact, telling);
+    case 'restored':
+      return `{who} {catches|catch} up by copying the state after slot ${fact.slot} from another replica.`;
+    case 'timeout':
+      return `The ${timerName(fact.timer ?? '')} runs out at {who}, so {it sends|they send} ${type}${value}.`;
+    case 'refusal':
+      return `{who} {refuses|refuse} ${arrived}.`;
+    case 'quorum':
+      return `{who} {has|have} a quorum of ${pluralOf(type)}${value}.`;
+    case 'proposal':
+      return `{who} {proposes|propose} ${proposalWords(fact, telling)}.`;
+    case 'stable':
+      return 'GST has passed, so the network is stable from now on.';
+    case 'answer':
+      return `${client} has its answer from ${groupName(others)}.`;
+    case 'step':
+    case 'sent':
+      return type === 'REQUEST'
+        ? `{who} {forwards|forward} a client’s request${to}.`
+        : `{who} {sends|send} ${type}${value}${to}.`;
+    case 'request':
+      return `${client} sends a new request.`;
+    case 'received':
+      return `{who} {receives|receive} ${arrived}.`;
+    case 'lost':
+      return lossWords(fact, frame);
+    case 'retry':
+      return `${client} still {has|have} no answer, so {it asks|they ask} again.`;
+  }
+}
+
+/** "proposes A to R1 and R2, but B to R3" */
+export function versionWords(
+  { values = [], groups = [], message }: Fact,
+  telling: Telling,
+  [proposes, sends]: readonly [string, string],
+): string {
+  const isProposal = styleOf(telling.run.assembly.manifest, message)?.hue === 'proposal';
+  const [first, ...rest] = values
+    .slice(0, VALUES_NAMED)
+    .map((digest, at) => `${valueNames([digest], telling)} to ${groupName(groups[at] ?? [])}`);
+  const verb = isProposal && !telling.frame.task ? proposes : `${sends} ${message?.type}`;
+  return `${verb} ${first}, but ${joinWithAnd(rest)}`;
+}
+
+/** "A for slot 1", with the receivers unless all others get it. */
+function proposalWords({ message, others = [] }: Fact, telling: Telling): string {
+  const { task, replicas, board } = telling.frame;
+  const hasSlots = !task && !(board && 'blocks' in board);
+  const slot = hasSlots && message?.slot ? ` for slot ${message.slot}` : '';
+  const to = others.length < replicas.length - 1 ? ` to ${groupName(others)}` : '';
+  return `${valueNames(message?.digest ? [message.digest] : [], telling)}${slot}${to}`;
+}
+
+function leaderWords({ who, view, slot, isPending, weight }: Fact, telling: Telling): string {
+  const { run, frame, ranked } = telling;
+  const own = ranked.filter((fact) => `${fact.who}` === `${who}`);
+  const takeover = own.find(({ kind }) => kind === 'takeover');
+  if (takeover) return factWords(takeover, telling);
+  const place = slot && view === 0 ? `slot ${slot}` : `${run.assembly.manifest.viewWord ?? 'view'} ${view}`;
+  const now = weight === 'essential' ? 'now' : 'also';
+  const leads = isPending ? '{who} {is|are} next in line to lead' : `{who} ${now} {leads|lead} ${place}`;
+  const proposal = own.find(({ kind, message }) => kind === 'proposal' && message);
+  if (proposal) return `${leads} and {proposes|propose} ${proposalWords(proposal, telling)}.`;
+  const isDown = who.every((id) => frame.replicas[Number(id)]?.status === 'crashed');
+  return isDown ? `${leads}, but {it is|they are} down.` : `${leads}.`;
+}
+
+function lossWords({ message, who, others = [], code = '' }: Fact, { groups }: Frame): string {
+  const type = message?.type === 'REQUEST' ? 'request' : (message?.type ?? '');
+  const what = `The {${type}|${pluralOf(type)}} from {who}`;
+  const isPartition = code === 'cut' && groups.length > 1;
+  const why = isPartition ? 'of the partition' : about(others, LOSSES[code] ?? code);
+  if (who.length > 1 && code !== 'crashed')
+    return isPartition
+      ? `${what} cannot cross the partition.`
+      : `Some ${pluralOf(type)} from {who} are lost.`;
+  if (code === 'crashed')
+    return `${about(others, '{who} {is|are} down, so {it misses|they miss}')} t${what.slice(1)}.`;
+  return `${what} does not reach ${groupName(others)}, because ${why}.`;
+}

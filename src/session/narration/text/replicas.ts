@@ -1,0 +1,69 @@
+/** Names groups of replicas, however large they are, and says what is wrong with them. */
+import { type Endpoint, endpointIndex } from '../../../core/kernel/ids.ts';
+import { endpointName, endpointNames, plural } from '../../../core/text/names.ts';
+import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
+
+/** A longer list is shortened. */
+const NAMED = 4;
+
+/** "R1 and R2", "R1 to R15", "R0, R2 and 9 others" */
+export function groupName(ends: readonly Endpoint[]): string {
+  const sorted = ends.toSorted((a, b) => endpointIndex(a) - endpointIndex(b));
+  if (sorted.length <= NAMED) return endpointNames(sorted);
+  const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
+  return endpointIndex(last) - endpointIndex(first) === sorted.length - 1
+    ? `${endpointName(first)} to ${endpointName(last)}`
+    : endpointNames([...sorted.slice(0, 2), `${sorted.length - 2} others`]);
+}
+
+/** Fills `{who}`, and chooses from each `{singular|plural}`. */
+export function about(who: readonly Endpoint[], sentence: string): string {
+  return sentence
+    .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => plural(who.length, one, many))
+    .replaceAll('{who}', groupName(who));
+}
+
+function aboutThose({ replicas }: Frame, test: (replica: ReplicaFrame) => unknown, sentence: string): string {
+  const who = replicas.filter(test).map(({ id }) => id);
+  return who.length === 0 ? '' : about(who, sentence);
+}
+
+/** "R2 and R3 are down.", "R0 lies." A sentence is empty if it is true of nobody. */
+export function faultWords(frame: Frame): readonly string[] {
+  // An even split has no side that is cut off from the majority.
+  const hasMajority = frame.replicas.some(({ away }) => !away);
+  return [
+    aboutThose(frame, ({ status }) => status === 'crashed', '{who} {is|are} down.'),
+    aboutThose(
+      frame,
+      ({ id }) => frame.faulty.restarted?.includes(id),
+      '{who} {was|were} down and {counts|count} as faulty.',
+    ),
+    aboutThose(frame, ({ status }) => status === 'paused', '{who} {is|are} paused.'),
+    aboutThose(
+      frame,
+      ({ status, away }) => hasMajority && status === 'up' && away,
+      '{who} {is|are} cut off.',
+    ),
+    aboutThose(
+      frame,
+      ({ status, behaviour }) => status !== 'crashed' && behaviour !== 'honest',
+      '{who} {lies|lie}.',
+    ),
+    differingHashes(frame),
+  ];
+}
+
+/** Only replicas that have executed equally far can be compared. */
+export function differingHashes(frame: Frame): string {
+  const differs = ({ corrupted, glyph, root }: ReplicaFrame): boolean =>
+    corrupted &&
+    frame.replicas.some(
+      (other) => !other.corrupted && other.glyph?.executedSlot === glyph?.executedSlot && other.root !== root,
+    );
+  return aboutThose(
+    frame,
+    differs,
+    'The state {hash|hashes} of {who} {differs|differ} from the others, because {it was|they were} corrupted.',
+  );
+}
