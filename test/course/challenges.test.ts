@@ -43,13 +43,11 @@ describe.each(challenges)('$id', (challenge) => {
 
   it('has all that its card and its screen show', () => {
     const { says, licence, protocol, lesson } = challenge;
-    const { task, how, hints } = begun.words;
+    const { how, hints } = begun.words;
     expect([says, how, hints[0]].map(Boolean)).toEqual([true, true, true]);
     expect(licence).toBe('CC BY 4.0');
     expect(protocol in known.protocols).toBe(true);
     expect(['', ...lessons.map(({ id }) => id)]).toContain(lesson);
-    for (const text of [task, how, ...hints, solved.says ?? ''])
-      expect(text.split(' ').length, text).toBeLessThanOrEqual(35);
   });
 
   it('is solved at par, also when its hand-in is replayed', async () => {

@@ -33,7 +33,7 @@ const caption = object({
   replica: v.exactOptional(replica),
   slot: v.exactOptional(integer(1, Number.MAX_SAFE_INTEGER, 'The slot that is decided.')),
   times: v.exactOptional(integer(1, limits.cursor, 'How often, since the caption before. Default: 1.')),
-  say: sentences('At most 35 words read well. The first sentence is the headline.'),
+  say: sentences('The first sentence is the headline.'),
 });
 
 /** The keys of a scenario file. */

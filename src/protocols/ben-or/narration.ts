@@ -5,7 +5,7 @@ export const narration: ProtocolNarration = {
   propose: {
     kind: 'quorum',
     says: '{who} {sees|see} a majority for {value} and {proposes|propose} it.',
-    why: '{voters} have reported that value.',
+    why: 'More than half of all replicas have reported that value.',
   },
   unsure: {
     kind: 'step',

@@ -5,7 +5,7 @@ export const narration: ProtocolNarration = {
   found: {
     kind: 'proposal',
     says: '{who} mines {digest} at height {height}.',
-    why: 'Nobody chose this miner: it has found a proof of work.',
+    why: 'Whoever finds a proof of work may add a block.',
   },
   longest: {
     kind: 'step',

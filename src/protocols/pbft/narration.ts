@@ -4,17 +4,17 @@ import type { ProtocolNarration } from '../kit/index.ts';
 export const narration: ProtocolNarration = {
   'pre-prepared': {
     kind: 'step',
-    says: '{who} {accepts|accept} the proposal {value} and {sends|send} PREPARE.',
+    says: '{who} {accepts|accept} {value} for slot {slot} and {sends|send} PREPARE.',
     why: 'The leader could have told others something else, so the replicas compare what they heard.',
   },
   prepared: {
     kind: 'quorum',
     says: '{who} {has|have} a quorum for {value}, so {it sends|they send} COMMIT.',
-    why: '{It knows|Each knows} that {needed} replicas back {value} for slot {slot}, but not yet whether the others know it.',
+    why: 'A replica executes {value} only when it knows that a quorum has come this far.',
   },
   committed: {
     kind: 'decision',
-    says: '{who} {commits|commit} {value} and {executes|execute} it.',
+    says: '{who} {commits and executes|commit and execute} {value}.',
     why: '{It holds|Each holds} a quorum of COMMITs for slot {slot}.',
   },
   certified: {

@@ -23,8 +23,8 @@ import type { Waiting } from '../../core/kernel/shown/waiting.ts';
 import type { Envelope, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
-import type { Narration } from '../narration/fact.ts';
 import type { Board } from './board.ts';
+import type { Narration } from './narration.ts';
 import type { InputTask } from './task.ts';
 
 export interface Frame {

@@ -6,11 +6,11 @@
  */
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
+import type { Fact } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
 import type { PageRun } from '../run/page-run.ts';
-import type { Fact } from './fact.ts';
 import { FactReader } from './fact-reader.ts';
 
 /** The two sections of each run that were read last. A move may cross from one into the other. */

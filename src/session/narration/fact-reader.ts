@@ -5,10 +5,10 @@
 import type { Digest, Endpoint } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { ClientEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
+import type { Fact } from '../frames/narration.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
 import { markAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
-import type { Fact } from './fact.ts';
 import {
   citesOf,
   isOrdering,

@@ -4,18 +4,28 @@
  */
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Frame } from '../frames/frame.ts';
+import type { Fact, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
-import type { Fact, Narration } from './fact.ts';
 import { rankFacts } from './rank.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
-import { factCause, lieOutcome, troubleWords, unstableWords, waitingWords } from './text/causes.ts';
-import { factWords, type Telling } from './text/facts.ts';
-import { differingHashes } from './text/replicas.ts';
-import { violationWords } from './text/violations.ts';
+import {
+  factCause,
+  leaderTrouble,
+  lieOutcome,
+  quorumTrouble,
+  unstableWords,
+  waitingWords,
+} from './sentences/causes.ts';
+import { factWords, type Telling } from './sentences/facts.ts';
+import { alarmWords, violationWords } from './sentences/violations.ts';
+import { differingHashes, isAbsent } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
+
+/** A fact or a sentence that the caption could hold, or nothing. */
+type Candidate = Fact | string | false | undefined;
 
 /** A sentence that is not essential is added only while the caption stays within these limits. */
 const ROOM = { sentences: 3, characters: 200 };
@@ -25,21 +35,26 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const { cursor, viewer, replicas } = frame;
   const earlier = viewer === undefined ? factsBefore(run, cursor) : localFacts(run, frame, viewer);
   const start = viewer === undefined ? deliveryStart(run, cursor) : 0;
-  const faulty = [...frame.faulty.now, ...replicas.filter(({ away }) => away).map(({ id }) => id)];
+  const absent = replicas.filter(isAbsent).map(({ id }) => id);
   const current = earlier.filter(({ event }) => event >= start);
-  const ranked = rankFacts(current, run.assembly.manifest, faulty);
+  const ranked = rankFacts(current, run.assembly.manifest, absent);
   const telling = { run, frame, ranked, earlier };
   const [top] = ranked;
-  if (top !== undefined) return tell(top, telling);
-  const sentences = [troubleWords(telling), waitingWords(telling), unstableWords(telling)].filter(Boolean);
-  return { facts: [], sentences: sentences.length > 0 ? sentences : ['Nothing new has happened.'] };
+  const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
+  return { ...(top === undefined ? tellWaiting(telling) : tell(top, telling)), ...alarm };
+}
+
+function tellWaiting(telling: Telling): Narration {
+  const trouble = quorumTrouble(telling) || leaderTrouble(telling);
+  const sentences = [trouble, waitingWords(telling) || 'Nothing new has happened.', unstableWords(telling)];
+  return { facts: [], sentences: sentences.filter(Boolean) };
 }
 
 function tell(top: Fact, telling: Telling): Narration {
   const { ranked, frame } = telling;
   const facts = ranked.filter(({ kind }) => kind === 'violation');
   const sentences = [...violationWords(facts, telling)];
-  const add = (said: Fact | string | undefined, isEssential = false): void => {
+  const add = (said: Candidate, isEssential = false): void => {
     if (!said || facts.some((fact) => fact === said)) return;
     const isFact = typeof said !== 'string';
     const sentence = isFact ? factWords(said, telling) : said;
@@ -49,6 +64,8 @@ function tell(top: Fact, telling: Telling): Narration {
     if (isFact) facts.push(said);
     if (!sentences.includes(sentence)) sentences.push(sentence);
   };
+  const isHopeless = top.kind === 'timeout' && frame.replicas.every(({ glyph }) => !glyph?.leaders.length);
+  if (isHopeless || top.weight === 'routine') add(quorumTrouble(telling));
   add(top, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
@@ -57,31 +74,40 @@ function tell(top: Fact, telling: Telling): Narration {
   add(unstableWords(telling), top.kind === 'timeout');
   const essential = sentences.length;
   if (ranked.some(({ kind }) => kind === 'decision')) add(differingHashes(frame), true);
-  for (const cause of listCauses(top, telling)) if (sentences.length === essential) add(cause);
+  for (const cause of listCauses(top, telling))
+    if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
   return { facts, sentences };
 }
 
 /** What may explain the headline, the best first. */
-function listCauses(top: Fact, telling: Telling): readonly (Fact | string | undefined)[] {
+function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   const others = telling.ranked.filter((fact) => fact !== top);
   const news = others.filter(({ weight }) => weight === undefined);
   const first = (...kinds: readonly string[]): Fact | undefined =>
     news.find(({ kind }) => kinds.includes(kind));
-  const isStalled = top.weight === 'routine' || top.weight === 'minor';
-  const isChange = others.some(({ kind }) => kind === 'leader') && top.kind === 'quorum';
+  const isStalled = top.weight === 'routine' || (top.weight === 'minor' && top.kind === 'received');
+  const isAlike = ({ kind, code, message, weight }: Fact): boolean =>
+    kind === top.kind && code === top.code && message?.type === top.message?.type && weight !== 'routine';
+  const isLoss = ({ kind, code }: Fact): boolean => kind === 'lost' && code !== 'crashed';
+  const isAbsentLeader = ({ kind, who }: Fact): boolean =>
+    kind === 'leader' &&
+    telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
     first('equivocation', 'lie', 'refusal'),
-    top.kind === 'leader' ? first('timeout', 'quorum') : undefined,
+    top.kind === 'leader' && !first('timeout') && first('quorum'),
     lieOutcome(top, telling),
-    top.kind === 'timeout' || (isStalled && top.kind !== 'lost') ? troubleWords(telling) : undefined,
-    others.find(({ kind, code }) => kind === 'lost' && code !== 'crashed'),
-    isChange ? troubleWords(telling) : undefined,
+    (top.kind === 'timeout' || isStalled) && quorumTrouble(telling),
+    ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),
+    ['decision', 'takeover', 'leader'].includes(top.kind) && factCause(top, telling),
+    others.find(isLoss),
+    others.find(isAbsentLeader),
     first('takeover', 'timeout'),
-    news.find(({ kind, code }) => kind === top.kind && code === top.code),
+    top.kind !== 'answer' && others.find(isAlike),
+    top.kind === 'lost' && others.find(({ kind }) => kind === 'received'),
     factCause(top, telling),
-    news[0],
-    isStalled ? waitingWords(telling, top.who) : undefined,
+    news.find(({ who }) => `${who}` !== `${top.who}`),
+    isStalled && waitingWords(telling, top.who),
   ];
 }
 

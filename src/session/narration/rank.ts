@@ -2,23 +2,23 @@
 import type { Endpoint } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { FACT_KINDS, type Fact, type FactKind } from './fact.ts';
+import { FACT_KINDS, type Fact, type FactKind } from '../frames/narration.ts';
 import { messageKey, narrationOf } from './replica-facts.ts';
 
 const WEIGHTS: readonly Fact['weight'][] = ['essential', undefined, 'minor', 'routine'];
 
-/** @param faulty the replicas that are down, cut off or lying */
+/** @param absent the replicas that the others do not hear */
 export function rankFacts(
   facts: readonly Fact[],
   manifest: Manifest,
-  faulty: readonly Endpoint[],
+  absent: readonly Endpoint[],
 ): readonly Fact[] {
   const joined = [...groupBy(facts, (fact) => sameKey(fact, manifest)).values()].map(join);
   const hasTimeout = joined.some(({ kind }) => kind === 'timeout');
   const ranksAs = ({ kind, weight, isPending, others = [] }: Fact): FactKind => {
     if (kind === 'decision' && weight !== 'essential') return 'quorum';
     // Leaders that merely take turns matter less than one that replaces a failed leader.
-    const replaces = kind === 'leader' && (hasTimeout || others.some((id) => faulty.includes(id)));
+    const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending ? 'takeover' : kind;
   };
   const rank = (fact: Fact): number =>

@@ -11,9 +11,9 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import type { RuleNarration } from '../../core/kernel/shown/narration.ts';
 import type { Envelope, ReplicaEvent } from '../../core/kernel/trace.ts';
 import { cachedSummary } from '../frames/frame-of.ts';
+import type { Fact } from '../frames/narration.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
-import type { Fact } from './fact.ts';
 
 type Cite = Extract<Effect, { readonly kind: 'cite' }>;
 /** A fact without its event and its replica. */
@@ -132,7 +132,7 @@ function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): reado
     if (refusal?.why === 'duplicate-request') return [];
     if (refusal) return { kind: 'refusal', message, others, code: refusal.why, because: refusal.because };
     const isNews = isRequest || isOrdering(manifest, message);
-    return { kind: 'received', message, others, weight: isNews ? 'minor' : 'routine' };
+    return isNews ? { kind: 'received', message, others, weight: 'minor' } : [];
   });
 }
 

@@ -10,7 +10,6 @@ import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox
 /** Where replicas decide once, the menu has no group of liars. One liar equivocates there. */
 const FAULTS = ['crash', 'pause', 'isolate', 'lose-disk', 'silent', 'conspiracy'] as const;
 const MOMENTS = ['start', 'middle', 'rest'] as const;
-const CAPTION_WORDS = 35;
 
 const answers = ({ clients }: Frame): number => clients.reduce((sum, { accepted }) => sum + accepted, 0);
 const leaderIn = ({ task, replicas }: Frame): number =>
@@ -28,12 +27,11 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   const told = frame.broken?.property ?? frame.violated;
   if (told === undefined) expect(violated, words).toEqual([]);
   else expect(violated, words).toContain(told);
-  expect(words.includes('No promise is broken'), words).toBe(violated.length === 0);
+  expect(words.includes('No guarantee is violated'), words).toBe(violated.length === 0);
   expect(info.branches).toHaveLength(1);
   if (told !== undefined) expect(frame.faulty.beyond, `within its limits: ${words}`).toBeDefined();
   if (said.kind === 'broken') return `broken ${told}`;
   if (said.kind !== 'rests') throw new Error(`expected the reason for the rest, found: ${words}`);
-  expect(words.split(' ').length, words).toBeLessThanOrEqual(CAPTION_WORDS);
   const { inFlight, replicas } = frame;
   const moving = inFlight.filter(({ idle, to }) => !idle && replicas[Number(to)]?.status !== 'paused');
   if (replicas.every(({ behaviour }) => behaviour !== 'collude')) expect(moving, words).toEqual([]);

@@ -147,10 +147,10 @@ it('playing waits at a turning point until its caption can be read', async () =>
 
 it.each([
   ['first-light', 0, 'start'],
-  ['first-light', 3, 'messages'],
+  ['first-light', 3, 'narrated'],
   ['first-light', 5, 'done'],
   ['primary-crash', 0, 'act'],
-  ['lie-silent-primary', 1, 'waiting'],
+  ['lie-silent-primary', 1, 'narrated'],
   ['fork-two-colluders', 4, 'broken'],
 ] as const)('without own words, %s after %i moves says what the frame shows', async (id, moves, kind) => {
   const { actions, deliver, now } = await page({ kind: 'catalogue', id, seed: 7 });

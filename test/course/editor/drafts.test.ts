@@ -64,7 +64,7 @@ it('a lecture says the acts in plain words, and ends in the same run', async () 
   expect(await eventsOf(shot.session, shot.to)).toEqual(await eventsOf(run.session, run.cursor));
 });
 
-it('notes become captions or the speaker’s notes, and a lesson ends with a question', async () => {
+it('notes become captions of any length, and a lesson ends with a question', async () => {
   const long = 'word '.repeat(40).trim();
   const notes = [
     { cursor: 9, text: 'Look at\n{this}.' },
@@ -73,7 +73,7 @@ it('notes become captions or the speaker’s notes, and a lesson ends with a que
   const session = { version: 1, session: { scenario: 'first-light', commands: [], notes } };
   const text = await draft('lesson', { session, cursor: 60 });
   expect((await engine.lessonStep(text, {}, 2)).shot.caption).toEqual(['Look at (this).', '']);
-  expect(text).toContain(`notes: ${long}`);
+  expect(text).toContain(`say: ${long}`);
   expect((await engine.lessonStep(text, {}, 3)).answers.filter(({ isRight }) => isRight)).toHaveLength(1);
 });
 

@@ -20,7 +20,6 @@ it.each([
   ['a key without a text', step('do:', 'say: A.'), 4, 'do:'],
   ['no caption', step('do: crash R1'), 2, 'say:'],
   ['two captions', step('say: A.', 'say: B.'), 5, 'second'],
-  ['a long caption', step(`say: ${'word '.repeat(36)}`), 4, '36'],
   ['long notes', step('say: A.', `notes: ${'x'.repeat(3_001)}`), 5, '3001'],
   ['an unknown blank in the notes', step('say: A.', 'notes: {height}'), 5, 'height'],
   ['a caption of braces', step(`say: ${'{'.repeat(150_000)}`), 4, '}'],

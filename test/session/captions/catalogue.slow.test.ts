@@ -1,7 +1,6 @@
 /** Every scenario of the catalogue speaks at its turning points, and reaches its conclusion. */
 import { describe, expect, it } from 'vitest';
 import { captionForFrame } from '../../../src/app/picture/caption/content.ts';
-import { captionWords } from '../../../src/app/picture/caption/words.ts';
 import { catalogue, findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
@@ -12,7 +11,6 @@ import type { Moved } from '../../../src/session/open/call.ts';
 import type { PlayheadMove } from '../../../src/session/playback/move.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
-const WORDS = 35;
 /** A scenario with such a time limit may never come to rest. */
 const SHORT_MS = 5000;
 
@@ -23,12 +21,11 @@ function ownAt({ frame, info }: Moved): string | null {
 }
 
 describe.each(catalogue)('$id', ({ id, hidden, until }) => {
-  it('has short captions that a file could hold', async () => {
+  it('has captions that a file could hold', async () => {
     const { captions = [], conclusion = '' } = await loadCommentary(id);
     const checked = validateScenario({ ...findSource(id, known), captions, conclusion }, known);
     expect(checked.ok || checked.problem).toBe(true);
     expect(captions.length).toBeGreaterThan(1);
-    for (const { say } of captions) expect(say.split(' ').length, say).toBeLessThanOrEqual(WORDS);
   });
 
   // A hidden liar is seen in a local view only.
@@ -47,8 +44,6 @@ describe.each(catalogue)('$id', ({ id, hidden, until }) => {
     if (target !== toMicroseconds(ms)) await go({ kind: 'quiet' });
     for (let rounds = 0; rounds < 30; rounds++) await go({ kind: 'round' });
     expect(ownAt(at)).toBe(conclusion);
-    const { headline, rest } = captionWords(captionForFrame(at.frame, at.info), at.frame, at.info);
-    expect(`${headline} ${rest}`.split(' ').length).toBeLessThanOrEqual(WORDS);
   });
 });
 

@@ -15,9 +15,9 @@ import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
+import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
-import { alarmWords } from '../../../session/narration/text/violations.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { type CaptionContent, tellsViolation } from './content.ts';
 import type { IdleReason } from './idle-reason.ts';
@@ -44,7 +44,8 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
   const narrated = frame.narration?.sentences ?? [];
   switch (said.kind) {
     case 'broken': {
-      const told = tellsViolation(frame, said.broken) ? narrated : alarmWords(said.broken, frame);
+      const alarm = frame.narration?.alarm ?? split(spokenBroken(said.broken, frame));
+      const told = tellsViolation(frame, said.broken) ? narrated : alarm;
       return said.own === null ? told : [...told.slice(0, 1), said.own];
     }
     case 'own':
@@ -117,6 +118,7 @@ function doneWords(frame: Frame): readonly string[] {
   if (task) return [wholeSentence(decisionWords(frame))];
   const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
   if (answers > 1) return [`All ${groupDigits(answers)} requests are answered.`];
+  if (frame.narration?.facts[0]?.kind === 'answer') return frame.narration.sentences;
   const outcome = clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '';
   return ['The client has its answer.', wholeSentence(outcome)];
 }

@@ -1,5 +1,5 @@
 /** Lets playing wait at a turning point until its caption can have been read. */
-import type { FactKind } from '../../../session/narration/fact.ts';
+import type { FactKind } from '../../../session/frames/narration.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
 import { selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { pause } from './move-shown.ts';

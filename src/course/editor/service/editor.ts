@@ -8,8 +8,6 @@ import type { PlayerTurn } from '../../challenges/model/challenge-state.ts';
 import { SEARCH_TRIES, type SeedTrial } from '../../challenges/model/seed-trial.ts';
 import { trySeed } from '../../challenges/service/seeds.ts';
 import type { ItemKind } from '../../path/model/custom-file.ts';
-import { wordCount } from '../../script/model/caption.ts';
-import { limits } from '../../script/model/limits.ts';
 import { Mistake, toProblem } from '../../script/model/mistake.ts';
 import { acts } from '../../script/service/acts.ts';
 import { events } from '../../script/service/events.ts';
@@ -123,7 +121,7 @@ async function lessonDraft({ opening, stops }: Retold, asks: boolean): Promise<s
   return `${[head, ...steps].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-/** What does not fit into a caption is kept for the speaker. */
+/** The caption is the user's note, or else what was done. */
 function wordLines({ notes, told }: DraftStep, isFirst: boolean): readonly string[] {
   const plain = (text: string): string =>
     text
@@ -131,11 +129,9 @@ function wordLines({ notes, told }: DraftStep, isFirst: boolean): readonly strin
       .replaceAll('{', '(')
       .replaceAll('}', ')')
       .trim();
-  const fits = (text: string): boolean => text !== '' && wordCount(text) <= limits.captionWords;
   const [noted, acted] = [plain(notes.join(' ')), plain(told.map(wholeSentence).join(' '))];
   const usual = isFirst ? 'Here are {n} replicas.' : 'Now {time} ms have passed.';
-  const say = `say: ${[noted, acted].find(fits) ?? usual}`;
-  return noted === '' || fits(noted) ? [say] : [say, `notes: ${noted}`];
+  return [`say: ${noted || acted || usual}`];
 }
 
 async function questionAfter(scene: ScriptState, run: readonly string[] = ['until: 1000 ms pass']) {

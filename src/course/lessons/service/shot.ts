@@ -1,7 +1,6 @@
 /** Makes the shots of a lesson: a part of a run with the words at its end. */
 import { sessionFile } from '../../../session/run/session-data.ts';
 import { headingAndRest, wordCount } from '../../script/model/caption.ts';
-import { limits } from '../../script/model/limits.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
 import { expectedError } from '../../script/model/mistake.ts';
 import { fillBlanks, type ScriptState } from '../../script/service/script-state.ts';
@@ -17,7 +16,7 @@ export async function createShot(
   from: number,
   line: ScriptLine,
   lines: readonly ScriptLine[],
-  maxWords: number = limits.captionWords,
+  maxWords: number = Number.POSITIVE_INFINITY,
 ): Promise<Omit<Shot, 'focus'>> {
   const { run, cursor: to, viewer, shownSince } = scene;
   const [show, card] = [scene.card?.withBoard ? 'board' : scene.show, scene.card?.id ?? null];

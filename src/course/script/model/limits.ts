@@ -8,7 +8,6 @@ export const limits = {
   proofWords: 20,
   /** Of one scene, or of the run of one answer. */
   runLines: 200,
-  captionWords: 35,
   /** Of a title, a question or an answer. */
   labelCharacters: 160,
   /** Of all notes for the speaker in one step. */

@@ -23,6 +23,11 @@ export function about(who: readonly Endpoint[], sentence: string): string {
     .replaceAll('{who}', groupName(who));
 }
 
+/** True for a replica that most others do not hear. */
+export function isAbsent({ status, away, behaviour }: ReplicaFrame): boolean {
+  return status !== 'up' || away === true || behaviour === 'silent';
+}
+
 function aboutThose({ replicas }: Frame, test: (replica: ReplicaFrame) => unknown, sentence: string): string {
   const who = replicas.filter(test).map(({ id }) => id);
   return who.length === 0 ? '' : about(who, sentence);
@@ -64,6 +69,6 @@ export function differingHashes(frame: Frame): string {
   return aboutThose(
     frame,
     differs,
-    'The state {hash|hashes} of {who} {differs|differ} from the others, because {it was|they were} corrupted.',
+    '{who} {was|were} corrupted, so {its state hash differs|their state hashes differ} from the others.',
   );
 }

@@ -62,6 +62,8 @@ export interface Fact {
 export interface Narration {
   /** The facts that the sentences tell. The first is that of the headline. */
   readonly facts: readonly Fact[];
-  /** The headline and what follows it. The names of values are marked (text/values.ts). */
+  /** The headline and what follows it. The names of values are marked. */
   readonly sentences: readonly string[];
+  /** The same for the violation that raised the latest alarm, also if that was in an earlier delivery. */
+  readonly alarm?: readonly string[];
 }

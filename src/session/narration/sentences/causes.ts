@@ -6,12 +6,12 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { pluralOf, withFullStop } from '../../../core/text/names.ts';
 import { subjectWords } from '../../../core/text/waiting.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
+import type { Fact } from '../../frames/narration.ts';
 import { reasonWords, resultWords } from '../../frames/text/explain.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
-import type { Fact } from '../fact.ts';
 import { narrationOf, styleOf } from '../replica-facts.ts';
+import { about, groupName, isAbsent } from '../text/replicas.ts';
 import { fillFact, type Telling, valueNames, versionWords } from './facts.ts';
-import { about, groupName } from './replicas.ts';
 
 /** The cause that the fact's own event records. */
 export function factCause(fact: Fact, telling: Telling): string {
@@ -42,7 +42,7 @@ export function factCause(fact: Fact, telling: Telling): string {
     case 'lost':
       return about(fact.who, 'Nobody tells {who} about the loss.');
     case 'leader':
-      return leaderTrouble(fact.others ?? [], telling, 'previous leader');
+      return successionWords(fact, telling);
     case 'received':
       return '';
     default:
@@ -53,9 +53,7 @@ export function factCause(fact: Fact, telling: Telling): string {
 function sendingCause(fact: Fact, telling: Telling): string {
   const { run, frame, ranked } = telling;
   const { manifest } = run.assembly;
-  const { kind, code = '', message, who } = fact;
-  if (kind === 'proposal' && frame.replicas[Number(who[0])]?.behaviour === 'equivocate')
-    return about(who, '{who} wants to equivocate, but it has no second value to propose here.');
+  const { kind, code = '', message } = fact;
   if (message?.type === 'REQUEST')
     return ranked.some((other) => other.kind === 'retry')
       ? 'The client got no answer, so it has asked every replica.'
@@ -78,11 +76,15 @@ function clientWords(fact: Fact, { run }: Telling): string {
 /** What has become of the latest equivocation, if the headline concerns it. */
 export function lieOutcome(top: Fact, telling: Telling): string {
   const { run, frame, earlier } = telling;
-  const lie = earlier.findLast(({ kind, weight }) => kind === 'equivocation' && weight === undefined);
+  const isAlone = top.kind === 'proposal' && top.who.length === 1;
+  if (isAlone && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate')
+    return about(top.who, '{who} wants to equivocate, but it sends no second value for this proposal.');
+  const backed: readonly unknown[] = top.because?.digest ? [top.because.digest] : (top.values ?? []);
+  const lies = earlier.filter(({ kind, weight }) => kind === 'equivocation' && weight === undefined);
+  const lie = lies.findLast(({ values }) => values?.some((value) => backed.includes(value))) ?? lies.at(-1);
   if (lie === undefined || lie.event >= top.event) return '';
   const { values = [], groups = [] } = lie;
   const told = `${groupName(lie.who)} ${versionWords(lie, telling, ['proposed', 'sent'])}.`;
-  const backed = top.because?.digest ? [top.because.digest] : (top.values ?? []);
   const winner = values.findIndex((digest) => backed.includes(digest));
   const isOver = earlier.some(
     ({ kind, event }) => ['decision', 'leader'].includes(kind) && event > lie.event && event < top.event,
@@ -101,11 +103,11 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   return top.kind === 'decision' && run.assembly.plan.bugs.length === 0 ? `The lie has failed: ${why}` : why;
 }
 
-/** The fault that keeps the replicas from deciding. */
-export function troubleWords(telling: Telling): string {
-  const { run, frame, earlier, ranked } = telling;
+/** Why no quorum can form. */
+export function quorumTrouble({ run, frame }: Telling): string {
+  const { work, leakRule } = run.assembly.manifest.cluster;
   const { replicas, groups, cursor, viewer } = frame;
-  if (viewer !== undefined || frame.task || run.assembly.manifest.cluster.work) return '';
+  if (viewer !== undefined || frame.task || work || leakRule) return '';
   const members = membersAtCursor(run, cursor).now;
   const up = replicas.filter(({ status }) => status === 'up').map(({ id }) => id);
   const lacksQuorum = (group: readonly ReplicaId[]): boolean =>
@@ -114,12 +116,18 @@ export function troubleWords(telling: Telling): string {
       group.filter((id) => up.includes(id)),
     ) < members.quorum;
   const isLed = replicas.some(({ glyph }) => glyph?.leaders.length);
-  const outcome = isLed ? 'Nothing new can be decided' : 'Nobody can win an election';
+  const outcome = isLed ? 'No new quorum can form' : 'Nobody can win an election';
   if (up.length === 0) return 'No replica is running.';
   if (lacksQuorum(up))
     return about(up, `${outcome}: it takes ${members.quorum} votes, and only {who} {is|are} running.`);
-  if (groups.flat().length === replicas.length && groups.every(lacksQuorum))
-    return `Neither side of the partition has the ${members.quorum} votes that a quorum needs.`;
+  const isSplit = groups.flat().length === replicas.length && groups.every(lacksQuorum);
+  return isSplit ? `No side of the partition has the ${members.quorum} votes that a quorum needs.` : '';
+}
+
+/** Why the replicas of the headline do not hear their leader. */
+export function leaderTrouble({ run, frame, earlier, ranked }: Telling): string {
+  const { replicas, cursor, viewer, task } = frame;
+  if (viewer !== undefined || task !== undefined) return '';
   const [top] = ranked;
   const away = top?.who.filter((id) => replicas[Number(id)]?.away) ?? [];
   if (away.length > 0 && away.length === top?.who.length)
@@ -128,16 +136,16 @@ export function troubleWords(telling: Telling): string {
   const before = top?.kind === 'timeout' ? top.event : cursor;
   const change = earlier.findLast(({ kind, event }) => kind === 'leader' && event < before);
   const mark = run.recording.log.marks.findLast((at) => at.cursor <= before && at.leaders?.length);
-  const isTold = ranked.some(({ event, weight }) => event === change?.event && weight === 'essential');
-  return isTold
-    ? ''
-    : leaderTrouble(change?.who ?? mark?.leaders ?? run.firstView.leaders, telling, 'leader');
+  const leader = replicas[Number((change?.who ?? mark?.leaders ?? run.firstView.leaders)[0])];
+  return leader && faultOf(leader) ? `The leader, R${leader.id}, is ${faultOf(leader)}.` : '';
 }
 
-function leaderTrouble([id]: readonly Endpoint[], { frame }: Telling, role: string): string {
-  const leader = frame.replicas[Number(id)];
-  const fault = leader && faultOf(leader);
-  return fault ? `The ${role}, R${id}, is ${fault}.` : '';
+function successionWords({ others = [] }: Fact, { frame, ranked }: Telling): string {
+  const previous = frame.replicas[Number(others[0])];
+  const timeout = ranked.find(({ kind }) => kind === 'timeout');
+  if (previous === undefined) return '';
+  if (timeout) return about(timeout.who, `{who} timed out under the previous leader, R${previous.id}.`);
+  return isAbsent(previous) ? `The previous leader, R${previous.id}, is ${faultOf(previous)}.` : '';
 }
 
 function faultOf({ status, away, behaviour }: ReplicaFrame): string {

@@ -4,12 +4,12 @@ import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
 import type { Frame } from '../../frames/frame.ts';
+import type { Fact } from '../../frames/narration.ts';
 import { explainEvent } from '../../frames/text/explain.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import type { Fact } from '../fact.ts';
 import { isOrdering, narrationOf, styleOf } from '../replica-facts.ts';
-import { about, groupName } from './replicas.ts';
-import { markValue } from './values.ts';
+import { about, groupName } from '../text/replicas.ts';
+import { markValue } from '../text/values.ts';
 
 /** What the sentences of one moment are made from. */
 export interface Telling {
@@ -61,7 +61,7 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
 }
 
 /** The letter that ring and board show. A local view knows only the letters that are in its frame. */
-function letterOf(digest: Digest | null, { run, frame }: Telling): string | null {
+export function letterOf(digest: Digest | null, { run, frame }: Telling): string | null {
   if (digest === null) return null;
   const { board, letters, viewer, contested, cursor } = frame;
   const block = board && 'blocks' in board ? board.blocks.find(({ id }) => id === digest) : undefined;
@@ -98,10 +98,6 @@ function generalWords(fact: Fact, telling: Telling): string {
   const [type, value] = [message?.type ?? '', forValue(message, telling)];
   const client = frame.clients.length === 1 ? 'the client' : '{client|clients} {who}';
   const to = others.length < frame.replicas.length - 1 ? ` to ${groupName(others)}` : '';
-  const arrived =
-    type === 'REQUEST'
-      ? `a request from ${groupName(others)}`
-      : `${others.length > 1 ? pluralOf(type) : `the ${type}`}${value} from ${groupName(others)}`;
   switch (fact.kind) {
     case 'violation':
     case 'command': {
@@ -124,7 +120,7 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'timeout':
       return `The ${timerName(fact.timer ?? '')} runs out at {who}, so {it sends|they send} ${type}${value}.`;
     case 'refusal':
-      return `{who} {refuses|refuse} ${arrived}.`;
+      return `{who} {refuses|refuse} ${arrivalWords(fact, telling)}.`;
     case 'quorum':
       return `{who} {has|have} a quorum of ${pluralOf(type)}${value}.`;
     case 'proposal':
@@ -141,12 +137,19 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'request':
       return `${client} sends a new request.`;
     case 'received':
-      return `{who} {receives|receive} ${arrived}.`;
+      return `{who} {receives|receive} ${arrivalWords(fact, telling)}.`;
     case 'lost':
       return lossWords(fact, frame);
     case 'retry':
       return `${client} still {has|have} no answer, so {it asks|they ask} again.`;
   }
+}
+
+/** Several senders are named only for a single receiver, because each may have heard other ones. */
+function arrivalWords({ message, who, others = [] }: Fact, telling: Telling): string {
+  const type = message?.type === 'REQUEST' ? 'request' : (message?.type ?? '');
+  const from = who.length > 1 && others.length > 1 ? '' : ` from ${groupName(others)}`;
+  return `${others.length > 1 ? pluralOf(type) : `the ${type}`}${forValue(message, telling)}${from}`;
 }
 
 /** "proposes A to R1 and R2, but B to R3" */
@@ -159,7 +162,7 @@ export function versionWords(
   const [first, ...rest] = values
     .slice(0, VALUES_NAMED)
     .map((digest, at) => `${valueNames([digest], telling)} to ${groupName(groups[at] ?? [])}`);
-  const verb = isProposal && !telling.frame.task ? proposes : `${sends} ${message?.type}`;
+  const verb = isProposal ? proposes : `${sends} ${message?.type} for`;
   return `${verb} ${first}, but ${joinWithAnd(rest)}`;
 }
 
@@ -197,5 +200,5 @@ function lossWords({ message, who, others = [], code = '' }: Fact, { groups }: F
       : `Some ${pluralOf(type)} from {who} are lost.`;
   if (code === 'crashed')
     return `${about(others, '{who} {is|are} down, so {it misses|they miss}')} t${what.slice(1)}.`;
-  return `${what} does not reach ${groupName(others)}, because ${why}.`;
+  return `${what} never reaches ${groupName(others)}, because ${why}.`;
 }

@@ -1,0 +1,54 @@
+/**
+ * In random runs with faults, whatever the caption tells is in the trace, and it mentions every change of
+ * leader, first decision and violation.
+ */
+import { describe, expect, it } from 'vitest';
+import { narrated } from '../../support/app/narrated.ts';
+import { drawnFor } from '../../support/explanations/drawn.ts';
+import { findInventions, listDemands } from '../../support/narration.ts';
+import { protocolIds } from '../../support/runs/budget.ts';
+
+/** Seed 2 changes the members, and seed 5 has too many liars. */
+const seeds = process.env['RUNS'] ? [...Array(Number(process.env['RUNS'])).keys()] : [1, 2, 3, 5];
+const PRESSES = 60;
+
+describe.each(protocolIds)('%s', (id) => {
+  it.each([...seeds.map((seed) => [seed, true]), [4, false]])('seed %i, own words: %s', async (seed, own) => {
+    const { run, captions } = await narrated(drawnFor(id, seed), PRESSES, own);
+    expect(captions.length).toBeGreaterThan(0);
+    expect(findInventions(run, captions)).toEqual([]);
+    expect(listDemands(run, captions).filter(({ isMet }) => !isMet)).toEqual([]);
+  });
+});
+
+describe('the checks notice', () => {
+  const crashes = [0, 1].map((replica) => ({ atMs: 1000 * replica, do: 'crash', replica }));
+  const scenario = {
+    version: 1,
+    id: 'crashes',
+    protocol: { id: 'pbft', replicas: 4 },
+    workload: { count: 2, everyMs: 1100 },
+    commands: crashes,
+  };
+  const kindsOf = (found: string[]) => [...new Set(found.map((line) => line.split(':')[0]))];
+
+  it('a caption that only names the messages', async () => {
+    const { run, captions } = await narrated(scenario, PRESSES);
+    const missed = (told) => listDemands(run, told).flatMap(({ kind, isMet }) => (isMet ? [] : kind));
+    const vague = captions.map((told) => ({ ...told, text: 'COMMITs are on their way.' }));
+    expect([missed(captions), kindsOf(missed(vague))]).toEqual([[], ['leader', 'decision', 'violation']]);
+  });
+
+  it.each([
+    ['replica', { who: [0] }, ['timeout', 'leader', 'takeover', 'quorum', 'decision']],
+    ['value', { values: ['0'.repeat(64)] }, ['decision']],
+    ['moment', { event: 0 }, ['timeout', 'decision']],
+  ])('a wrong %s', async (_, change, kinds) => {
+    const { run, captions } = await narrated(scenario, 10);
+    const wrong = captions.map((told) => {
+      return { ...told, text: `${told.text} R0`, facts: told.facts.map((fact) => ({ ...fact, ...change })) };
+    });
+    expect(findInventions(run, captions)).toEqual([]);
+    expect(kindsOf(findInventions(run, wrong))).toEqual(expect.arrayContaining(kinds));
+  });
+});

@@ -1,0 +1,146 @@
+/**
+ * Compares what the narrator tells with the raw trace. It uses none of the narrator's code: the leaders come
+ * from the replicas' states, and everything else from the events and the verdicts.
+ */
+import type { Fact } from '../../src/session/frames/narration.ts';
+import type { PageRun } from '../../src/session/run/page-run.ts';
+
+/** One Deliver, with the caption after it. */
+export interface Told {
+  from: number;
+  to: number;
+  text: string;
+  facts: readonly Fact[];
+}
+
+/** The replicas that a text names, ranges included. */
+function namedIn(text: string): number[] {
+  const ranges = [...text.matchAll(/(?<!from )R(\d+) to R(\d+)/g)].flatMap(([, first, last]) =>
+    last - first < 4 ? [] : Array.from({ length: last - first }, (_, step) => Number(first) + step),
+  );
+  return [...ranges, ...[...text.matchAll(/\bR(\d+)/g)].map(([, id]) => Number(id))];
+}
+
+function glyphAfter(run: PageRun, { replica, index }) {
+  const { manifest } = run.assembly;
+  const state = run.recording.stateAt(replica, index + 1)?.protocol;
+  return (
+    state && { ...manifest.glyph(state, run.contextOf(replica)), slot: manifest.slotOfView?.(state) ?? 0 }
+  );
+}
+
+const violations = (run: PageRun) =>
+  run.assembly.engine.state.monitor.verdicts(() => null).filter(({ verdict }) => verdict === 'violated');
+
+/** True if `who` did, between the two cursors, what the fact says. */
+function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
+  const { manifest, plan } = run.assembly;
+  const [events, past] = [run.recording.slice(from, to), run.recording.slice(0, to)];
+  const own = events.filter((event) => (event.replica ?? event.client) === who);
+  const effects = own.flatMap((event) => event.effects ?? []);
+  const matches = (envelope, digest = fact.message.digest): boolean => {
+    const summary = envelope && manifest.summary(envelope.message);
+    return summary?.type === fact.message.type && summary.digest === digest;
+  };
+  const isFrom = (envelope) => matches(envelope) && fact.others.includes(envelope.from);
+  const isTo = (envelope) => matches(envelope) && envelope.from === who && fact.others.includes(envelope.to);
+  switch (fact.kind) {
+    case 'violation':
+      return violations(run).some(({ property, event }) => property === fact.code && event === fact.event);
+    case 'command':
+      return past[fact.event].kind === 'command';
+    case 'stable':
+      return past[fact.event - 1].at < plan.network.gst.at && past[fact.event].at >= plan.network.gst.at;
+    case 'leader':
+      return glyphAfter(run, past[fact.event]).leaders.includes(who);
+    case 'decision':
+      return fact.values.every((value) => effects.some((e) => e.kind === 'commit' && e.digest === value));
+    case 'restored':
+      return effects.some(({ kind, slot }) => kind === 'restore' && slot === fact.slot);
+    case 'equivocation': {
+      const sent = past.flatMap((event) => event.sent).filter((envelope) => envelope.from === who);
+      return fact.groups.every((group, at) =>
+        group.every((end) => sent.some((copy) => copy.to === end && matches(copy, fact.values[at]))),
+      );
+    }
+    case 'refusal':
+      return own.some((e) => isFrom(e.input.envelope) && e.effects.some(({ why }) => why === fact.code));
+    case 'received':
+      return own.some(({ input }) => isFrom(input.envelope));
+    case 'lost':
+      return events
+        .flatMap((e) => (e.kind === 'lost' ? e.envelope : e.sent.filter((c) => c.lost)))
+        .some(isTo);
+    case 'request':
+    case 'retry':
+      return own.some(({ action }) => action.kind === (fact.kind === 'retry' ? 'retried' : 'submitted'));
+    case 'answer':
+      return own.some(({ action }) => `${action.accepted?.voters}` === `${fact.others}`);
+  }
+  if (fact.code !== undefined) return effects.some(({ rule }) => rule === fact.code);
+  if (fact.kind !== 'quorum') return own.some(({ sent }) => sent.some(isTo));
+  const votes = past.flatMap((e) => (e.replica === who ? [e.input.envelope, ...e.sent] : [])).filter(isFrom);
+  const { weights, quorum } = run.recording.log.standingAt(fact.event).members.now;
+  return [...new Set(votes.map((vote) => vote.from))].reduce((sum, id) => sum + weights[id], 0) >= quorum;
+}
+
+/** What the captions claim and the trace does not hold. */
+export function findInventions(run: PageRun, captions: readonly Told[]): string[] {
+  return captions.flatMap((told) => {
+    const untrue = told.facts.filter((fact) => {
+      const isInside = fact.event >= told.from && fact.event < told.to;
+      return (
+        !isInside || (fact.who.length ? fact.who : [null]).some((who) => !happened(run, told, fact, who))
+      );
+    });
+    const unnamed = told.facts.filter(
+      ({ kind, who }) =>
+        kind !== 'violation' &&
+        who.length <= 4 &&
+        who.some((id) => typeof id === 'number' && !namedIn(told.text).includes(id)),
+    );
+    const blanks = /[{}]|undefined|NaN|Rnull/.test(told.text) ? ['blank'] : [];
+    return [...untrue, ...unnamed]
+      .map(({ kind }) => kind)
+      .concat(blanks)
+      .map((kind) => `${kind}: ${told.text}`);
+  });
+}
+
+/** Every change of leader, first decision of a slot and violation, and whether its caption mentions it. */
+export function listDemands(run: PageRun, captions: readonly Told[]) {
+  const demands: { kind: string; isMet: boolean; text: string }[] = [];
+  const demand = (kind: string, index: number, test: (sentence: string) => boolean) => {
+    const text = captions.find(({ from, to }) => from <= index && index < to)?.text;
+    if (text !== undefined) demands.push({ kind, text, isMet: text.split(/(?<=\.) /).some(test) });
+  };
+  const names = (sentence: string, id: number) =>
+    namedIn(sentence).includes(id) || /\d others/.test(sentence);
+  let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
+  let decided = 0;
+  for (const event of run.recording.slice(0, captions.at(-1)?.to ?? 0)) {
+    if (event.kind !== 'replica' || event.effects.length === 0) continue;
+    const { index, replica, effects } = event;
+    const glyph = glyphAfter(run, event);
+    if (
+      glyph?.leaders.length &&
+      ((glyph.slot - led.slot || glyph.view - led.view) > 0 || !led.leaders.length)
+    ) {
+      if (`${glyph.leaders}` !== `${led.leaders}`)
+        demand('leader', index, (sentence) => /lead/.test(sentence) && names(sentence, glyph.leaders[0]));
+      led = glyph;
+    }
+    const slot = effects.findLast(({ kind }) => kind === 'commit')?.slot ?? 0;
+    if (slot <= decided || run.recording.log.standingAt(index + 1).faults.lied.includes(replica)) continue;
+    decided = slot;
+    const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
+    demand('decision', index, (sentence) => verb.test(sentence) && names(sentence, replica));
+  }
+  for (const { property, event } of violations(run)) {
+    const { broken } = run.frame(event + 1);
+    const title = property.replace(/.*\//, '').replaceAll('-', ' ');
+    const words = ((broken?.property === property && broken.headline) || title).toLowerCase();
+    demand('violation', event, (sentence) => sentence.toLowerCase().includes(words));
+  }
+  return demands;
+}
