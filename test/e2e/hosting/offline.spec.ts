@@ -204,7 +204,7 @@ async function withoutNetwork(page: Page): Promise<void> {
   // Everything that loads later is there too: panels, menus, links, figures.
   await side(page, 'Log and ledger');
   await page.keyboard.press('1');
-  await expect(page.getByRole('heading', { name: 'Statecharts' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Variables' })).toBeVisible();
   await fromMenu(page, 'Share');
   await expect(page.getByRole('button', { name: 'SVG' })).toBeVisible();
   await page.keyboard.press('Escape');

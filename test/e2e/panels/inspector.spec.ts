@@ -8,12 +8,40 @@ import { button, expectCursor, runUntil, side, waitForMove } from '../support/pa
 test(
   'one replica and its links',
   journey({
+    'the statechart and the last step follow the selected replica': async (page) => {
+      await openPage(page, '#/pbft/primary-crash?at=219&select=R1&open=inspector&tab=inside');
+      const inside = page.locator('.inside');
+      await expect(inside.getByRole('img', { name: /^View of R1.*is changing: collecting/ })).toBeInViewport({ ratio: 0.99 });
+      await expect(inside.locator('.is-taken')).toHaveCount(1);
+      await expect(inside.locator('.inside-needs')).toContainText('VIEW-CHANGE');
+      const steps = page.getByRole('region', { name: 'Steps of R1' });
+      await expect(steps).toContainText(/request timer.*§4\.4.*VIEW-CHANGE/);
+      await expectNoAxeViolations(inside);
+      await button(page, 'Show the earlier step').press('Enter');
+      await expect(steps).toContainText('1 step earlier');
+      await inside.getByRole('button', { name: 'State' }).click();
+      await expect(inside.locator('.is-lit text')).toHaveText('current');
+      await page.keyboard.press('0');
+      await expect(inside).toContainText('R0 has crashed');
+      await expect(inside.locator('.is-lit')).toHaveCount(0);
+    },
+    'the enlarged card shows all charts with their labels': async (page) => {
+      const before = page.viewportSize();
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await button(page, 'Enlarge the panel').click();
+      const charts = page.locator('.inside .chart');
+      await expect(charts).toHaveCount(3);
+      for (const chart of await charts.all()) await expect(chart).toBeInViewport({ ratio: 0.99 });
+      await expect(charts.locator('text', { hasText: 'request timer' })).toBeVisible();
+      await button(page, 'Shrink the panel').click();
+      await page.setViewportSize(before);
+    },
     'the moves of the statecharts so far, each a way back': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=262&select=R1&open=inspector');
-      const opener = page.getByRole('button', { name: 'The moves so far' });
+      const opener = page.getByRole('button', { name: 'The transitions so far' });
       await opener.focus();
       await page.keyboard.press('Enter');
-      const moves = page.getByRole('list', { name: 'Moves of the statecharts, newest first' });
+      const moves = page.getByRole('list', { name: 'Transitions of the statecharts, newest first' });
       const left = moves.getByRole('listitem').filter({ hasText: 'normal.waiting → changing.collecting' });
       await expect(left).toContainText('timer request');
       await expectNoAxeViolations(areas(page, 'side'));

@@ -10,14 +10,14 @@ import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { expectCursor, moveByKey, savedBy, side, textOf } from '../support/page.ts';
 
-const MOMENT = '#/pbft/equivocating-primary?at=40&select=R1&open=inspector,timeline';
+const MOMENT = '#/pbft/equivocating-primary?at=40&select=R1&open=inspector,timeline&tab=inside';
 
 const FIGURES = [
   ['Stage', ['R0', 'liar', 'view 0', 'c0']],
   ['Ring and board', ['liar', 'USD']],
   ['Timeline', ['R0', 'R3', 'view 0']],
-  [/^Statechart: Slots/, ['pre-prepared', 'committed']],
-  [/^Statechart: Mode/, ['waiting', 'changing']],
+  [/^Statechart: Slot/, ['pre-prepared', 'committed']],
+  [/^Statechart: View/, ['waiting', 'changing']],
 ] as const;
 
 test(
@@ -25,8 +25,9 @@ test(
   journey({
     'every figure is an SVG that stands by itself': async (page) => {
       await openPage(page, MOMENT);
-      await expect(page.getByRole('heading', { name: 'Statecharts' })).toBeVisible();
+      await expect(page.getByRole('img', { name: /^Slot \d+ of R1/ })).toBeVisible();
       for (const [figure, expected] of FIGURES) {
+if (figure === FIGURES.at(-1)[0]) await page.getByRole('group', { name: 'Statechart' }).getByRole('button', { name: 'View' }).click();
         const svg = await textOf(await save(page, figure, 'SVG'));
         const seen = await inspect(page, svg);
         expect(seen).toMatchObject({ valid: true, referring: [], foreign: [], dangling: [] });
@@ -54,7 +55,7 @@ test(
       const figures = async () => [
         await textOf(await save(page, 'Stage', 'SVG')),
         await textOf(await save(page, 'Timeline', 'SVG')),
-        await textOf(await save(page, /^Statechart: Mode/, 'SVG')),
+        await textOf(await save(page, /^Statechart: View/, 'SVG')),
       ];
       const light = await figures();
       await page.emulateMedia({ colorScheme: 'dark' });

@@ -1,7 +1,7 @@
 /** What the statecharts of a replica went through: each move once, newest first, with its signal. */
 
 import { beforeEach, expect, it } from 'vitest';
-import { moveWords } from '../../../src/app/inspector/replica/replica-charts.tsx';
+import { moveWords } from '../../../src/app/inspector/replica/chart-history.tsx';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Transition } from '../../../src/session/inspection/transitions.ts';

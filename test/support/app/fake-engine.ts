@@ -112,6 +112,7 @@ export function createFakeEngine(): FakeEngine {
     search: async () => [],
     event: async () => problem,
     metrics: async () => ({ slots: [], views: [], accepted: [], byType: [] }),
+    inside: async () => problem,
     compareLedgers: async () => problem,
     traceHash: async () => '0'.repeat(64),
     annotate: async () => problem,

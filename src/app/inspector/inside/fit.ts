@@ -14,28 +14,30 @@ export interface ChartFit extends Size {
   readonly textScale: number;
 }
 
-/**
- * In px, as in inside.css: the room for the text below the charts, for a chart's title, and between charts.
- */
-const TEXT = 120;
+/** The least and the usual height of the text below the charts, in px. */
+const TEXT = 116;
+const ROOMY_TEXT = 160;
+/** The height of a chart's title and the space between two charts, as in inside.css. */
 const TITLE = 18;
-const GAP = 24;
-const SCALES = [2, 1.8, 1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1];
+const GAP = 16;
+const SCALES = Array.from({ length: 21 }, (_, step) => 2 - step / 20);
 
 export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size): ChartFit {
   const labelled = graphs.map((graph) => layoutChart(graph, 'labelled'));
   for (const scale of SCALES) {
     const needed = wrappedHeight(labelled, scale, width);
     const charts = labelled.map((layout) => ({ layout, scale }));
-    const textScale = Math.max(1, Math.min(scale, width / 640, height / 300));
-    if (needed + TEXT * textScale <= height) return { kind: 'all', charts, width, height: needed, textScale };
+    if (needed + TEXT * scale > height) continue;
+    const textScale = Math.max(1, Math.min(1.4, width / 640, (height - needed) / ROOMY_TEXT));
+    const room = Math.max(needed, height - ROOMY_TEXT * textScale);
+    return { kind: 'all', charts, width, height: graphs.length === 0 ? 0 : room, textScale };
   }
   const scaleOf = (layout: Size): number =>
-    Math.min(width / layout.width, (height - TEXT - GAP) / layout.height);
+    Math.min(width / layout.width, (height - TEXT) / layout.height);
   const rows = graphs.map((graph, index) => {
     const full = labelled[index];
     const layout = full && scaleOf(full) >= 1 ? full : layoutChart(graph, 'row');
-    return { layout, scale: Math.max(1, Math.min(1.4, scaleOf(layout))) };
+    return { layout, scale: Math.max(1, Math.min(height / 200, scaleOf(layout))) };
   });
   const kind = rows.every(({ layout }) => layout.width <= width) ? 'one' : 'column';
   const charts =
@@ -53,7 +55,7 @@ function wrappedHeight(layouts: readonly Size[], scale: number, room: number): n
     if (width * scale > room) return Number.POSITIVE_INFINITY;
     if (x + width * scale > room) [x, top] = [0, bottom];
     x += width * scale + GAP;
-    bottom = Math.max(bottom, top + (height + title) * scale);
+    bottom = Math.max(bottom, top + height * scale + title);
   }
   return bottom;
 }

@@ -1,5 +1,5 @@
 /** The tab "Inside": the selected replica's statecharts, what it needs next, and its last step. */
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { sentenceCase, timerName } from '../../../core/text/names.ts';
 import { type ChartRegion, listRegions } from '../../../session/frames/charts.ts';
@@ -17,7 +17,7 @@ import './inside.css';
 export function InsideReplica(): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const inside = useInside();
+  const inside = useInside(size !== null && size.height > 0);
   const { store } = usePage();
   const run = useUi(({ info }) => `${info?.protocol.id} ${info?.generation}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies: every frame brings a copy of the run's charts.
@@ -41,9 +41,11 @@ export function InsideView({ inside, regions, fit }: InsideViewProps): ReactNode
   const [chosen, setChosen] = useState<number | null>(null);
   const shown = fit.kind === 'all' ? inside.main : (chosen ?? inside.main);
   const titles = regions.map(({ name }) => (name === 'slot' ? `Slot ${inside.slot}` : sentenceCase(name)));
+  // React's type for styles has no custom properties.
+  const style = { '--scale': fit.textScale } as CSSProperties;
   const room = fit.kind === 'column' ? { width: fit.width } : { minHeight: fit.height };
   return (
-    <div className={`inside-view is-${fit.kind}`} style={{ fontSize: `${fit.textScale}em` }}>
+    <div className={`inside-view is-${fit.kind}`} style={style}>
       <div className="inside-charts" style={room}>
         {regions.length === 0 && <p className="hint">This protocol does not define a statechart.</p>}
         {titles.map((title, index) => {
@@ -105,7 +107,7 @@ function Needs({ inside, shown, region }: NeedsProps): ReactNode {
           <Words text={needs} />
         </strong>
       )}
-      {timer && ` The ${timerName(timer.name)} expires in ${inMs(timer.left)}.`}
+      {timer && ` The ${timerName(timer.name)} expires in ${inMs(1000 * Math.ceil(timer.left / 1000))}.`}
     </p>
   );
 }

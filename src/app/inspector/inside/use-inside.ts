@@ -8,11 +8,12 @@ import { selectPlaying } from '../../store/state/state.ts';
 const PLAY_INTERVAL_MS = 250;
 
 /** The last answer stays until the next one arrives, and at most one question is open at a time. */
-export function useInside(): Inside | null {
+export function useInside(isVisible: boolean): Inside | null {
   const { store } = usePage();
   const engine = useEngine();
   const [inside, setInside] = useState<Inside | null>(null);
   useEffect(() => {
+    if (!isVisible) return;
     let [asked, isWaiting, isMounted] = ['', false, true];
     const update = async (): Promise<void> => {
       const { frame, info, selection, pinnedSlot } = store.getState();
@@ -34,6 +35,6 @@ export function useInside(): Inside | null {
       isMounted = false;
       unsubscribe();
     };
-  }, [store, engine]);
+  }, [store, engine, isVisible]);
   return inside;
 }
