@@ -1,10 +1,12 @@
 /**
  * The services that act on the open run or look into it. They load together, and need no further protocol.
  */
+
 import { accountabilityService } from '../session/accountability/service.ts';
 import { actsService } from '../session/branches/acts-service.ts';
 import { comparisonService } from '../session/branches/comparison-service.ts';
 import { branchService } from '../session/branches/service.ts';
+import { faultService } from '../session/faults/service.ts';
 import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
 import { lieService } from '../session/lies/service.ts';
@@ -13,6 +15,7 @@ import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
   actsService,
+  faultService,
   branchService,
   comparisonService,
   timelineService,

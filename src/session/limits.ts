@@ -71,6 +71,9 @@ export const limits = {
   eventsToEnd: 50_000,
   /** How far ahead the search for a replica's next message goes, in events. */
   lieAhead: 600,
+  /** How far the Lie tool tries each lie ahead, and the last cursor at which it does so, in events. */
+  lieTrial: 600,
+  lieTrialUntil: 20_000,
   /** How far the search for an event's consequences goes, in events. */
   consequencesWithin: 5_000,
   /** The most events in a chain of causes. */

@@ -39,6 +39,7 @@ const MESSAGES_WALKED = 200;
 
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
+const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
 const MessageMenu = lazyPart(() => import('../controls/faults/message-menu.tsx'), 'MessageMenu');
 
 type StageProps = Pick<LabelContext, 'hasCard'> & {
@@ -113,6 +114,7 @@ function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) 
   return (
     <>
       {info.replicas < MATRIX_FROM ? <RingStage {...scene} telling={telling} /> : <MatrixStage {...scene} />}
+      {editable && info.replicas >= MATRIX_FROM && <FaultOverlay {...scene} />}
       <svg
         className="stage-svg stage-figures"
         viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -179,6 +181,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
   return (
     <>
       {ring}
+      {editable && <FaultOverlay {...{ frame, info, layout, layer }} />}
       {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </>
   );

@@ -12,8 +12,8 @@ import {
   useState,
 } from 'react';
 import type { ClientId } from '../../core/kernel/ids.ts';
+import type { FaultTarget } from '../../session/frames/fault-tools.ts';
 import { useActions, usePage } from '../store/hooks/use-store.ts';
-import type { Selection } from '../store/state/selection.ts';
 import { selectPlaying } from '../store/state/state.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
@@ -107,11 +107,11 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     onClick(event: ReactMouseEvent) {
       if (stroke.wasDrawn()) return;
       const figure = findFigure(event.target);
-      // Where replicas are answers or moves, a message beside one must not take its click.
-      const target = editable || figure === null ? under(event) : null;
-      if (target !== null) actions.select({ kind: 'message', id: target.id });
+      // Where replicas are answers, moves or targets, a message beside one must not take its click.
+      const target = (editable && !store.getState().activeTool) || figure === null ? under(event) : null;
+      if (target !== null) void actions.pickTarget({ kind: 'message', id: target.id });
       else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
-      else if (figure !== null) actions.select(figure.selection);
+      else if (figure !== null) void actions.pickTarget(figure.selection);
     },
     onContextMenu(event: ReactMouseEvent) {
       const target = under(event);
@@ -124,8 +124,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
     onKeyDown(event: KeyboardEvent) {
       const figure = findFigure(event.target);
       if (figure === null || (event.key !== 'Enter' && event.key !== ' ')) return;
-      if (figure.replica === undefined) actions.select(figure.selection);
-      else onReplica(figure.replica, figure.element);
+      if (figure.replica === undefined) void actions.pickTarget(figure.selection);
+      else onReplica(figure.replica, figure.element, true);
       event.preventDefault();
     },
   };
@@ -140,7 +140,7 @@ interface ClientPoint {
 interface Figure {
   readonly element: Element;
   readonly replica?: number;
-  readonly selection: Selection;
+  readonly selection: FaultTarget;
 }
 
 function findFigure(target: EventTarget): Figure | null {

@@ -3,7 +3,9 @@
  * this file has the actions that concern only the page. Changes that the next visit should keep call
  * `setPreference`.
  */
+
 import { createStore } from 'zustand/vanilla';
+import { createFaultToolActions } from './actions/fault-tool-actions.ts';
 import { createLocalViewActions } from './actions/local-view-actions.ts';
 import { createMinimiseActions } from './actions/minimise-actions.ts';
 import { createSearchActions } from './actions/search-actions.ts';
@@ -30,6 +32,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       ...createSearchActions(dependencies.engine, store),
       ...createMinimiseActions(dependencies, store),
       ...createLocalViewActions(dependencies.engine, store),
+      ...createFaultToolActions(store),
       ...createViewActions(store),
       select: (selection) => {
         const { composing } = get();

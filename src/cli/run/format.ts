@@ -75,12 +75,23 @@ export function reportAsText(report: RunReport, wallMs: number): string {
 function logLines(report: RunReport): readonly string[] {
   return [
     ...clientLines(report),
+    ...singleValueLines(report),
     '',
     ...formatColumns(replicaRows(report)),
     '',
     ...memberLines(report),
     ...commitLines(report),
   ];
+}
+
+/** Without this line, a reader would think that the protocol had withstood two conflicting requests. */
+function singleValueLines({ replicas, clients }: RunReport): readonly string[] {
+  const why = 'the clients signed fewer than two, and a liar cannot forge one';
+  return replicas.flatMap(({ behaviour }, id) =>
+    clients.submitted < 2 && ['equivocate', 'collude'].includes(behaviour)
+      ? `R${id} had no second request to offer: ${why}`
+      : [],
+  );
 }
 
 /** A protocol with inputs has no clients, no slots and no ledger. */

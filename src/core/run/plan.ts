@@ -16,6 +16,7 @@ import { lastMs } from '../scenario/last-ms.ts';
 import { type CityNamed, type WrittenOut, writtenOut } from '../scenario/network-links.ts';
 import { type SingleCommand, singleCommands } from '../scenario/operators.ts';
 import { verdictName } from '../scenario/renamed-verdicts.ts';
+import { countClients } from '../scenario/rows/workload.ts';
 import {
   type DelayMs,
   type OperationRow,
@@ -73,7 +74,6 @@ export function createPlanner(
     applicationBugs: scenario.applicationBugs ?? [],
     authenticator: protocol.options.authenticator,
     network: createNetworkConfig(network, protocol.replicas, seed),
-    clients,
     preface: hashRunSetup(source, network),
   };
   const genesis = genesisForWorkload(authenticator, rows, workload.opening, modules);
@@ -84,6 +84,10 @@ export function createPlanner(
     const used = modulesFor(modules, [...rows, ...submittedRows(commands)], planted);
     return {
       ...fixed,
+      clients: Array.from(
+        { length: countClients(scenario, written) },
+        (_, number) => clients[number] ?? { id: `c${number}`, operations: [], every: 0 },
+      ),
       genesis: { ...genesis, modules: used.map(({ id }) => id) },
       until: stopCondition(source, hasColluders(commands, members, manifest)),
       commands: compileCommands(commands, signer.copy()),

@@ -1,22 +1,16 @@
 /** The calls by which the user acts at the playhead, and takes an act back. */
 
-import { loaded } from '../../assembly/loaded.ts';
-import type { Snapshot } from '../../core/kernel/application.ts';
 import { unreachable } from '../../core/kernel/assert.ts';
 import { coversLink } from '../../core/kernel/commands/standing-rules.ts';
 import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
-import type { SimCommand } from '../../core/kernel/commands/types.ts';
-import type { Hex } from '../../core/kernel/ids.ts';
-import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { Note, ScenarioCommand } from '../../core/scenario/types.ts';
+import { nextPayment } from '../faults/payments.ts';
 import { actionKind } from '../frames/action-kind.ts';
-import { limits } from '../limits.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
-import { listAccounts } from '../open/run-info-of.ts';
 import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
@@ -26,8 +20,6 @@ import { dropsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
 import { cursorAfterAct, type Intervention, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
-
-const AMOUNTS = ['10.00', '0.10'];
 
 export const actsService = (session: OpenSession) => ({
   /**
@@ -122,70 +114,25 @@ function carryNotes(run: PageRun, notes: readonly Note[], cursor: number): void 
 }
 
 /**
- * Finds one more payment that the ledger will accept: the preset of the form, and what a button sends. Each
- * candidate is tried on a copy of the ledger, after the requests that are still to come. The first candidate
- * if none can be paid. Null if the run has no accounts.
- */
-function nextPayment(run: PageRun, cursor: number): OperationRow | null {
-  const { application, planner, plan } = run.assembly;
-  const { scenario, interventions } = run.session;
-  const now = placeCommand(run.recording, cursor, { do: 'heal' });
-  const commands = [...scenario.commands, ...interventions.filter((act) => isBefore(act, now))];
-  const { clients, replicas, at } = run.frame(cursor);
-  // The ledger refuses a request that it has executed already, so it does no harm to repeat one.
-  const submittedOperations = (all: readonly SimCommand[]): readonly Hex[] =>
-    all.flatMap((command) => (command.do === 'submit' && command.at <= at ? command.operation : []));
-  const planned = plan.clients.flatMap(({ operations }, client) =>
-    operations.slice(clients[client]?.accepted).slice(0, limits.requestsAhead),
-  );
-  const executedSlotAt = (id: number): number => replicas[id]?.glyph?.executedSlot ?? -1;
-  const [furthest = 0] = [...replicas.keys()].sort((a, b) => executedSlotAt(b) - executedSlotAt(a));
-  const slot = Math.max(0, executedSlotAt(furthest)) + 1;
-  const before: Snapshot = run.recording.stateAt(furthest, cursor)?.application ?? application.genesis;
-  const { state } = application.execute(before, slot, [
-    ...planned,
-    ...submittedOperations(planner(commands).commands),
-  ]);
-
-  const candidates = candidatesAmong(listAccounts(run));
-  const isPaid = (row: OperationRow): boolean => {
-    const signed = submittedOperations(
-      planner([...commands, { atMs: now.atMs, do: 'submit', row }]).commands,
-    ).slice(-1);
-    const [receipt = ''] = application.execute(state, slot + 1, signed).receipts;
-    return application.readReceipt(receipt)?.code === 0;
-  };
-  return candidates.slice(0, limits.paymentsTried).find(isPaid) ?? candidates[0] ?? null;
-}
-
-function candidatesAmong(accounts: readonly number[]): readonly OperationRow[] {
-  return AMOUNTS.flatMap((amount) =>
-    loaded.declaration.assets.flatMap(({ name: asset }) =>
-      accounts.map((account) => {
-        const to = accounts.find((other) => other !== account) ?? account;
-        return { kind: 'transfer', account, to, asset, amount };
-      }),
-    ),
-  );
-}
-
-/**
  * A run opens after the events of time 0, so the first messages have left already. A fault that the user adds
  * there is meant for them too. It is therefore placed before the first event. The user's acts, all placed
  * before the first event. Null if they stay where they are, because the playhead is not at the start or the
  * newest act is not too late for any message.
  */
-async function movedBeforeStart(
+export async function movedBeforeStart(
   run: PageRun,
   cursor: number,
   acts: readonly ScenarioCommand[],
+  firstNew: number = acts.length - 1,
 ): Promise<readonly ScenarioCommand[] | null> {
-  const act = acts.at(-1);
+  const act = acts[firstNew];
   if (act?.atMs !== 0 || !acts.every((command) => hasTrait(command, 'worksAtStart'))) return null;
   const { idleTypes } = run.assembly.manifest;
   const sent = run.recording.slice(0, cursor).flatMap((event) => event.sent);
   const isLate = sent.some(
-    (envelope) => !idleTypes.includes(envelope.message.type) && concerns(act, envelope),
+    (envelope) =>
+      !idleTypes.includes(envelope.message.type) &&
+      acts.slice(firstNew).some((part) => concerns(part, envelope)),
   );
   const followsMoved = act.do !== 'submit' && acts.slice(0, -1).some(isBeforeStart);
   if (!(isLate || followsMoved) || cursor < (await openingCursor(run))) return null;

@@ -36,12 +36,18 @@ export async function cursorAfterAct(run: PageRun, cursor: number): Promise<numb
   const parts = run.session.interventions.filter((act) => act.atMs === atMs && act.after === place).length;
   if (parts > 1) {
     await run.extend(() => run.length > cursor + parts);
-    return Math.min(run.length, cursor + parts);
+    return cursorAfterRequests(run, Math.min(run.length, cursor + parts), parts);
   }
   const { cursor: after } = await moveFrom(run, cursor, { kind: 'step' });
+  return cursorAfterRequests(run, after, 1);
+}
+
+/** If the last event gave a client a request, moves on until the clients have sent theirs. */
+async function cursorAfterRequests(run: PageRun, after: number, most: number): Promise<number> {
   const command = run.recording.event(after - 1);
   if (command?.kind !== 'command' || command.command.do !== 'submit') return after;
   await run.extend(() => run.length > after && run.assembly.engine.atRest);
-  const next = run.recording.event(after);
-  return next?.kind === 'client' && next.at === command.at ? after + 1 : after;
+  const next = run.recording.slice(after, Math.min(run.length, after + most));
+  const other = next.findIndex(({ kind, at }) => kind !== 'client' || at !== command.at);
+  return after + (other < 0 ? next.length : other);
 }

@@ -158,6 +158,8 @@ export interface ReplicaFrame {
   readonly also?: readonly string[];
   /** True after `corrupt` until the state has healed. */
   readonly corrupted: boolean;
+  /** The commands that take the corruption back. Absent: there are none. */
+  readonly repairs?: readonly FaultCommand[];
   /** True when a link to or from another replica is cut. */
   readonly cutOff: boolean;
   /**
@@ -186,6 +188,9 @@ export interface ReplicaFrame {
 export type Trigger =
   | { readonly kind: 'quorum'; readonly at: TimeUs; readonly slot: Slot | null; readonly ring: Ring }
   | { readonly kind: 'timeout'; readonly at: TimeUs; readonly timer: string };
+
+/** A command without its time. */
+export type FaultCommand = { readonly do: string } & Readonly<Record<string, unknown>>;
 
 /** A timer that runs. A replica lists the one that ends first at the front. */
 export interface TimerFrame {

@@ -6,6 +6,7 @@
 import { digestText } from '../../core/kernel/crypto/hash.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
+import { withRepairs } from '../faults/repairs.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { StopReason } from '../frames/stop.ts';
 import type { Moved } from '../open/call.ts';
@@ -22,7 +23,7 @@ export function frameAt({ run, view, told, narration }: OpenSession, cursor: num
   const frame = run.frame(cursor);
   const shown =
     view === null
-      ? { ...run.withBoard(frame), ...told?.toldAt(frame), ...actAt(run, frame) }
+      ? { ...withRepairs(run, run.withBoard(frame)), ...told?.toldAt(frame), ...actAt(run, frame) }
       : visibleFrame(view, frame);
   // If the viewer is the hidden liar, what it sends would reveal that.
   const isSilent = narration === null || run.session.ringOnly || view?.hidesLiar || cursor === 0;

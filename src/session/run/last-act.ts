@@ -1,8 +1,11 @@
 /** Tells an act of the user as a whole, where the sentence of the last event would tell only a part of it. */
+import { affects } from '../../core/kernel/commands/traits.ts';
 import type { SimCommand } from '../../core/kernel/commands/types.ts';
 import type { CommandEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import { endpointName, endpointNames, formatCount, joinWithAnd, plural } from '../../core/text/names.ts';
+import { listRepairs } from '../faults/repairs.ts';
+import { caughtSentence, lieSentences, partitionSentence } from '../faults/text/sentences.ts';
 import type { Frame } from '../frames/frame.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import type { PageRun } from './page-run.ts';
@@ -24,10 +27,42 @@ export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
     .slice()
     .filter(({ index }) => index < frame.cursor)
     .slice(-parts.length);
+  const last = events.at(-1);
+  if (last === undefined) return {};
+  // The requests that an action asks for belong to it.
   const hasEnded = isEarly
     ? frame.cursor === startCursor(run)
-    : parts.length > 1 && events.at(-1)?.index === frame.cursor - 1;
-  return hasEnded && events.length > 0 ? { act: actWords(run, frame, events) } : {};
+    : frame.cursor - last.index <= parts.length &&
+      run.recording
+        .slice(last.index + 1, frame.cursor)
+        .every(({ kind, sent }) => kind === 'client' && sent.length > 0);
+  if (!hasEnded || parts.length === 0) return {};
+  const act = faultWords(run, frame, events);
+  if (act !== null) return { act };
+  return isEarly || parts.length > 1 ? { act: actWords(run, frame, events) } : {};
+}
+
+/** What a fault tool or a repair did; null for any other action. */
+function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[]): string | null {
+  const [first] = events;
+  if (first === undefined || first.refused !== null || first.command.do === 'drop-all') return null;
+  const { command } = first;
+  const lie = lieSentences(
+    events.map((event) => event.command),
+    frame,
+  );
+  if (lie.length > 0) return lie.join(' ');
+  if (
+    command.do === 'corrupt' &&
+    !command.disk &&
+    listRepairs(run, frame.cursor, command.replica)?.length === 0
+  )
+    return `R${command.replica}’s balance is repaired. It counts as faulty until the others confirm its state.`;
+  const causes = events.filter((event) => !affects(event.command, 'message'));
+  const caught = caughtSentence(events.length - causes.length, command.do === 'delay-all');
+  if (command.do === 'partition' && command.groups.length === 2 && causes.length === 1)
+    return `${partitionSentence(command.groups)} ${caught}`.trim();
+  return caught !== '' && affects(command, 'links') ? `${actWords(run, frame, causes)} ${caught}` : null;
 }
 
 function actWords(run: PageRun, frame: Frame, events: readonly CommandEvent[]): string {

@@ -2,20 +2,10 @@
 
 import { weakQuorum } from '../../../core/kernel/cluster.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { splitInHalves, weightOf } from '../../../core/kernel/members.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
-import type { ClientFrame, Frame } from '../../../session/frames/frame.ts';
-import type { RunInfo } from '../../../session/open/run-info.ts';
-
-/** All others in two groups. With weights, the heaviest replica that is left joins the lighter group. */
-export function sidesAgainst(liars: readonly ReplicaId[], { replicas, faulty }: Frame) {
-  const rest = replicas.map(({ id }) => id).filter((id) => !liars.includes(id));
-  if (faulty.weights === undefined) return splitInHalves(rest);
-  const [a, b]: [ReplicaId[], ReplicaId[]] = [[], []];
-  for (const id of rest.sort((x, y) => weightOf(faulty, [y]) - weightOf(faulty, [x])))
-    (weightOf(faulty, a) <= weightOf(faulty, b) ? a : b).push(id);
-  return { a, b };
-}
+import { sidesAgainst } from '../../../session/frames/fault-tools.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
 
 export function collusionCommands(liars: readonly ReplicaId[], frame: Frame): readonly Intervention[] {
   const sides = sidesAgainst(liars, frame);
@@ -26,18 +16,6 @@ export function collusionCommands(liars: readonly ReplicaId[], frame: Frame): re
     with: liars.filter((other) => other !== replica),
     ...sides,
   }));
-}
-
-/** A fork needs two different payments, and liars cannot make one up. So clients send the missing ones. */
-export function missingPayments({ clients }: Frame, { load }: RunInfo): readonly Intervention[] {
-  const count = (pick: (client: ClientFrame) => number): number =>
-    clients.reduce((sum, client) => sum + pick(client), 0);
-  const asked = Math.max(
-    load?.count ?? 0,
-    count(({ submitted }) => submitted),
-  );
-  const open = asked - count(({ accepted }) => accepted);
-  return Array.from({ length: Math.max(0, 2 - open) }, () => ({ do: 'submit' }));
 }
 
 /** Cuts the links between the two groups that the liars tell different things, and asks for two payments. */

@@ -1,6 +1,6 @@
 /**
- * The content of the fault menu: the replica's condition and six common faults. More shows all others,
- * with the reason if one is impossible, and their forms.
+ * The content of the fault menu: the replica's condition and the faults that take one click. More shows
+ * all others that are possible now, with their forms.
  */
 
 import { X } from 'lucide-react';
@@ -18,16 +18,8 @@ import { Button } from '../../widgets/button.tsx';
 import { LieForm } from '../lies/lie-form.tsx';
 import { SayForm } from '../lies/say-form.tsx';
 import { CorruptForm } from './corrupt-form.tsx';
-import {
-  commonFaults,
-  type FaultItem,
-  formParameters,
-  keepingLies,
-  networkFaults,
-  replicaFaults,
-} from './fault-list.ts';
+import { commonFaults, type FaultItem, formParameters, keepingLies, replicaFaults } from './fault-list.ts';
 import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
-import { PartitionEditor } from './partition-editor.tsx';
 import { describeRole, listConditions } from './status.ts';
 
 interface FaultBodyProps {
@@ -38,7 +30,7 @@ interface FaultBodyProps {
 export function FaultBody({ replica, onDone }: FaultBodyProps) {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const { interveneAll, composeLie, select, showSide } = useActions();
+  const { applyFault, composeLie, select, showSide } = useActions();
   /** The id of the item whose form is open. */
   const [open, setOpen] = useState<string | null>(null);
   const [more, setMore] = useState(false);
@@ -48,7 +40,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
     if (item.form === 'tell') return composeLie(replica, also);
     if (item.form !== null) return setOpen(open === item.id ? null : item.id);
     const runs = also ? item.runs.map((run) => keepingLies(run, replica)) : item.runs;
-    if (await interveneAll(runs, 'faults')) onDone();
+    if (await applyFault(item.fault ?? { commands: runs })) onDone();
   };
   const inspect = () => {
     select({ kind: 'replica', replica });
@@ -59,13 +51,15 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
       <FaultButton item={item} expanded={open === item.id} onPress={() => void onItem(item)} />
       {open === item.id && (
         <div ref={bringIntoView}>
-          <FormFor item={item} {...{ replica, frame, info, also, onDone }} />
+          <FormFor item={item} {...{ replica, info, also, onDone }} />
         </div>
       )}
     </div>
   );
   const { common, rest } = commonFaults(replicaFaults(frame, info, replica));
-  const groups = more ? [...rest, { title: 'The whole network', items: networkFaults(frame) }] : [];
+  const groups = more
+    ? rest.filter(({ title, items }) => title === 'Its links' || items.some(isPossible))
+    : [];
   return (
     <>
       <FaultHead frame={frame} replica={replica} />
@@ -88,7 +82,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
         {groups.map((group) => (
           <section key={group.title} className="ctl-section">
             <h3>{group.title}</h3>
-            {group.items.map(itemOf)}
+            {group.items.filter(isPossible).map(itemOf)}
             {group.title === 'Its links' && <ItsLinks frame={frame} replica={replica} />}
           </section>
         ))}
@@ -102,6 +96,8 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
     </>
   );
 }
+
+const isPossible = ({ refused }: FaultItem): boolean => refused === null;
 
 /** The number of faults left before f. It heads what More shows, and leads eye and keyboard there. */
 function Budget({ text }: { readonly text: string }) {
@@ -145,11 +141,11 @@ const maxMatrixSize = 16;
 
 /** A press cuts or mends one link in one direction. */
 function ItsLinks({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaId }) {
-  const { intervene } = useActions();
+  const { applyFault } = useActions();
   if (frame.replicas.length > maxMatrixSize)
-    return <p className="hint ctl-condition">Single links: use groups below.</p>;
+    return <p className="hint ctl-condition">To cut single links, open the Network tab.</p>;
   const toggle = ([from, to]: ReplicaLink, isCut: boolean) =>
-    void intervene({ do: isCut ? 'mend' : 'cut', from, to }, 'faults');
+    void applyFault({ commands: [{ do: isCut ? 'mend' : 'cut', from, to }] });
   return (
     <div className="ctl-links">
       <LinkMatrix frame={frame} of={replica} onPress={toggle} />
@@ -166,12 +162,11 @@ function bringIntoView(form: HTMLElement | null): void {
 interface FormForProps extends FaultBodyProps {
   /** For a lie's own form, its id is the name of the behaviour. */
   readonly item: FaultItem;
-  readonly frame: Frame;
   readonly info: RunInfo;
   readonly also: boolean;
 }
 
-function FormFor({ item: { id, form }, replica, frame, info, also, onDone }: FormForProps) {
+function FormFor({ item: { id, form }, replica, info, also, onDone }: FormForProps) {
   if (form === 'corrupt') return <CorruptForm replica={replica} info={info} onDone={onDone} />;
   if (form === 'corrupt-disk') return <CorruptForm replica={replica} info={info} onDone={onDone} disk />;
   if (form === 'say' && info.task) return <SayForm replica={replica} task={info.task} onDone={onDone} />;
@@ -186,7 +181,7 @@ function FormFor({ item: { id, form }, replica, frame, info, also, onDone }: For
         onDone={onDone}
       />
     );
-  return <PartitionEditor frame={frame} control="faults" onDone={onDone} />;
+  return null;
 }
 
 interface FaultButtonProps {

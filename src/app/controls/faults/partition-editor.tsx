@@ -15,17 +15,16 @@ import '../../widgets/controls.css';
 interface PartitionEditorProps {
   readonly frame: Frame;
   readonly control: ControlId;
-  readonly onDone?: () => void;
 }
 
 const letters = ['A', 'B', 'C', 'D'] as const;
 
-export function PartitionEditor({ frame, control, onDone }: PartitionEditorProps) {
-  const { intervene } = useActions();
+export function PartitionEditor({ frame, control }: PartitionEditorProps) {
+  const { applyFault } = useActions();
   const [numbers, setNumbers] = useState(() => startingGroups(frame));
   const command = partitionCommand(numbers);
   const apply = async (heal: boolean) => {
-    if (await intervene(heal ? { do: 'heal' } : command, control)) onDone?.();
+    await applyFault({ commands: [heal ? { do: 'heal' } : command] }, control);
   };
   const cut = frame.groups.length > 0;
   return (

@@ -23,15 +23,15 @@ export function useGestures(): Gestures {
   return useContext(GesturesContext);
 }
 
-/** What a click or Enter on a replica does on this screen. */
-export function useReplicaClick(): (replica: ReplicaId, anchor: Element) => void {
+/** What a click on a replica does on this screen. Enter passes `opensMenu`. */
+export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMenu?: boolean) => void {
   const { store } = usePage();
   const { editable, onReplica } = useGestures();
-  return (replica, anchor) => {
+  return (replica, anchor, opensMenu) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
-    store.getState().actions.select({ kind: 'replica', replica });
-    // While a lie is composed, the click has chosen the version that this replica receives.
-    const { composing, actions } = store.getState();
-    if (editable && composing === null) actions.openFaultMenu(replica, anchor);
+    // While a lie is composed, the click chooses the version that this replica receives.
+    const { activeTool, composing, actions } = store.getState();
+    void actions.pickTarget({ kind: 'replica', replica });
+    if (opensMenu && editable && !activeTool && !composing) actions.openFaultMenu(replica, anchor);
   };
 }

@@ -4,12 +4,14 @@
  */
 
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { type LinkEnds, linkExists, linkKey } from '../../widgets/geometry/link-words.ts';
+import { computeSides } from './sides.ts';
 
 export interface Stroke {
   readonly points: readonly Point[];
@@ -50,6 +52,10 @@ export function interpretStroke({ points, crossed }: Stroke, layout: Layout): St
   const links = [...crossed.values()];
   if (links.length === 0) return { label: 'cross links to cut them', acts: [], closed: false };
   if (links.length > MAX_CUTS) {
+    const sides = computeSides({ cuts: links }, layout);
+    const groups = [...groupBy(sides.keys(), (id) => sides[id]).values()];
+    if (groups.length > 1)
+      return { label: groups.map(names).join(' | '), acts: [{ do: 'partition', groups }], closed: false };
     const label = `crosses ${links.length} links: close the stroke around replicas instead`;
     return { label, acts: [], closed: false };
   }

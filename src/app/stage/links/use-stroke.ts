@@ -64,7 +64,7 @@ export function useStroke(layout: Layout) {
     end() {
       const acts = shown?.acts ?? [];
       drop();
-      if (acts.length > 0) void actions.interveneAll(acts, 'faults');
+      if (acts.length > 0) void actions.applyFault({ commands: acts });
     },
     cancel: drop,
     /** True once after a stroke, so that the click at its end selects nothing. */

@@ -29,7 +29,7 @@ export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly la
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
-  const { select, openFaultMenu } = useActions();
+  const { pickTarget, openFaultMenu } = useActions();
   const { editable } = useGestures();
   const onReplica = useReplicaClick();
   const selection = useUi((state) => state.selection);
@@ -47,7 +47,7 @@ export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly la
     const cell = cellAtPointer(event);
     if (cell === null) return;
     const flight = newest.get(linkNumber(cell.from, cell.to));
-    if (flight !== undefined) select({ kind: 'message', id: flight.id });
+    if (flight !== undefined) void pickTarget({ kind: 'message', id: flight.id });
     else if (cell.from === cell.to) onReplica(cell.from, event.currentTarget);
   };
   const words = frame.inFlight.length === 0 ? 'no message is in flight' : formatFlights(frame.inFlight);

@@ -20,7 +20,7 @@ interface MessageStopProps {
 
 export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageStopProps) {
   const { clock } = usePage();
-  const { select } = useActions();
+  const { pickTarget } = useActions();
   const payments = usePayments();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -53,7 +53,7 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
       aria-label={describeFlight(flight, payments)}
       onClick={(event) => {
         event.stopPropagation();
-        select({ kind: 'message', id: flight.id });
+        void pickTarget({ kind: 'message', id: flight.id });
       }}
       onContextMenu={(event) => {
         event.preventDefault();

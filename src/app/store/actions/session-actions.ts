@@ -1,6 +1,8 @@
 /** All store actions that call the engine: open, restart, move, act, undo, branches. */
+
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import { actWords, keptWords } from '../../../session/open/text/acts.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
@@ -115,6 +117,10 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     intervene: (intervention, control = 'faults') =>
       act(dependencies, store, controller, [intervention], control),
     interveneAll: (parts, control = 'faults') => act(dependencies, store, controller, parts, control),
+    applyFault: (fault, control = 'faults') => {
+      store.setState({ activeTool: null });
+      return act(dependencies, store, controller, [fault], control);
+    },
     undo: () => again('Undone', 'undo'),
     redo: () => again('Done again', 'redo'),
     switchBranch: (id) =>
@@ -179,6 +185,7 @@ function withoutLastRun({ side, cover, goal }: UiState, info: Moved['info']): Pa
     search: null,
     minimising: null,
     faultMenu: null,
+    activeTool: null,
     composing: null,
     mailboxOf: null,
     side: side === 'compose' || side === 'evidence' ? null : side,
@@ -192,15 +199,18 @@ async function act(
   { engine }: Dependencies,
   { getState: get }: UiStore,
   controller: PlaybackController,
-  parts: readonly Intervention[],
+  parts: readonly (Intervention | Fault)[],
   control: ControlId,
 ): Promise<boolean> {
   const { frame: before, info } = get();
   const known = new Set(info?.branches.map(({ id }) => id));
   const told: string[] = [];
   let hint: string | null = null;
-  for (const [index, intervention] of parts.entries()) {
-    const question = () => engine.intervene(selectCursor(get()), intervention, index > 0);
+  for (const [index, part] of parts.entries()) {
+    const question = () =>
+      'do' in part
+        ? engine.intervene(selectCursor(get()), part, index > 0)
+        : engine.applyFault(selectCursor(get()), part);
     const done = await controller.jump(control, question, ({ frame: after, info: now }) => {
       const kept = keptWords(now.branches, known);
       hint = before === null ? null : actWords({ before, after }, kept);

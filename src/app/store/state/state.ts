@@ -2,9 +2,11 @@
  * The state of the page: playhead, current frame, selection, open panels. The engine decides everything about
  * the run. The animated time is in clock.ts, so that an animation step renders no component.
  */
+
 import type { StoreApi } from 'zustand/vanilla';
 import type { ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -142,6 +144,8 @@ export interface RunActions {
   intervene(intervention: Intervention, control?: ControlId): Promise<boolean>;
   /** Several parts as one act: announced and undone together. Ends at the first part that is refused. */
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
+  /** Uses a fault tool, and puts it away. A cut or a rule also catches the messages in flight. */
+  applyFault(fault: Fault, control?: ControlId): Promise<boolean>;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
   /** Opens another branch at the same simulated time. If it is on the second stage, the two swap places. */

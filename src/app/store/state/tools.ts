@@ -2,10 +2,12 @@
  * The state of the page's tools: the goal of `until`, a long move, the second stage,
  * the search, and the minimal run.
  */
+
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import type { Minimised, MinimiseProgress } from '../../../explore/minimise/types.ts';
 import type { BranchComparison } from '../../../session/branches/compare.ts';
+import type { FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
@@ -62,7 +64,18 @@ export interface MinimisingView {
   readonly branch: number | null;
 }
 
+/** The fault tool that waits for a target. */
+export interface ActiveTool {
+  readonly tool: FaultTool;
+  /** The replicas that Partition has collected for one side. */
+  readonly side: readonly ReplicaId[];
+  /** Why the last target was refused. */
+  readonly refusal?: string;
+}
+
 export interface ToolState {
+  /** Null is Inspect. */
+  readonly activeTool: ActiveTool | null;
   readonly goal: UntilGoal;
   readonly progress: MoveProgress | null;
   readonly beside: Beside | null;
@@ -80,6 +93,9 @@ export interface ToolState {
 }
 
 export interface ToolActions {
+  pickTool(tool: FaultTool | null): void;
+  /** Uses the active tool on this target. Without one, it selects the target. */
+  pickTarget(target: FaultTarget): Promise<void>;
   /** Opens the form for composing this replica's lie. */
   composeLie(liar: ReplicaId, also?: boolean): void;
   /** Opens the mailbox with the order of delivery at this receiver. */
@@ -101,6 +117,7 @@ export interface ToolActions {
 }
 
 export const INITIAL_TOOLS: ToolState = {
+  activeTool: null,
   goal: { kind: 'commit' },
   progress: null,
   beside: null,

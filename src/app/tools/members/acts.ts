@@ -1,12 +1,14 @@
 /** Turns what was typed into the panel of members into commands. */
+
 import type { MemberRules } from '../../../core/kernel/cluster.ts';
 import { canVote, type Members, membersWith } from '../../../core/kernel/members.ts';
 import { limits } from '../../../core/scenario/limits.ts';
 import type { ReplicaOperator } from '../../../core/scenario/types.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import { sidesAgainst } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { collusionCommands, sidesAgainst } from '../../controls/faults/collusion.ts';
+import { collusionCommands } from '../../controls/faults/collusion.ts';
 import { readTyped } from '../../widgets/fields/typed.ts';
 import { badWeightWords, memberTexts } from './words.ts';
 

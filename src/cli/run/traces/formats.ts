@@ -3,6 +3,7 @@
 import { getManifest } from '../../../assembly/loaded.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
 import type { Checked } from '../../../core/scenario/problem.ts';
+import { countClients } from '../../../core/scenario/rows/workload.ts';
 import type { Scenario } from '../../../core/scenario/types.ts';
 import { endpointName } from '../../../core/text/names.ts';
 import type { Lines } from '../../cli.ts';
@@ -22,11 +23,12 @@ export interface TraceFile {
   close(): Checked<null>;
 }
 
-export function traceFile(lines: Lines, format: TraceFormat, { protocol, workload }: Scenario): TraceFile {
+export function traceFile(lines: Lines, format: TraceFormat, scenario: Scenario): TraceFile {
+  const { protocol, commands } = scenario;
   const manifest = getManifest(protocol.id);
   const writer = format(lines.write, {
     replicas: Array.from({ length: protocol.replicas }, (_, id) => endpointName(id)),
-    clients: Array.from({ length: workload.clients }, (_, id) => `c${id}`),
+    clients: Array.from({ length: countClients(scenario, commands) }, (_, id) => `c${id}`),
   });
   return {
     add: (event) => writer.add(toExportedEvent(event, manifest)),

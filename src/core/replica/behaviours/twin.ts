@@ -1,11 +1,11 @@
 /**
  * Two copies of a replica with one key (Twins, Bano et al. 2020). Side `a` talks to the first copy, side `b`
- * to the second, and each copy is honest. Clients and all other replicas talk to both. The second copy has no
- * disk, and its timers have a prefix that keeps them apart from the first copy's. Colluders are twins whose
- * second copies talk to each other in asides.
+ * to the second, and each copy is honest. Clients and all other replicas talk to both, unless `client` gives
+ * each copy its own requests. The second copy has no disk, and its timers have a prefix that keeps them apart
+ * from the first copy's. Colluders are twins whose second copies talk to each other in asides.
  */
 import type { Effect } from '../../kernel/effect.ts';
-import type { ReplicaId } from '../../kernel/ids.ts';
+import { isClient, type ReplicaId } from '../../kernel/ids.ts';
 import type { Input } from '../../kernel/input.ts';
 import type { Behaviour, Copy, LieTurn } from '../../kernel/lie.ts';
 import type { Message } from '../../kernel/message.ts';
@@ -28,23 +28,35 @@ export function isTwinTimer(input: Input): boolean {
   return input.kind === 'timer' && input.timer.startsWith(prefix);
 }
 
+const copies = {
+  a: { kind: 'side', says: 'Who talks to the first copy.' },
+  b: { kind: 'side', says: 'Who talks to the second copy.' },
+  client: {
+    kind: 'client',
+    optional: true,
+    inFilesOnly: true,
+    says: 'The only client of the second copy. The first copy serves the others.',
+  },
+} as const;
+
 export const twin: Behaviour = {
   title: 'runs two copies with one key',
   parameters: {
-    a: { kind: 'side', says: 'Who talks to the first copy.' },
-    b: { kind: 'side', says: 'Who talks to the second copy.' },
+    ...copies,
+    with: { kind: 'replicas', optional: true, inFilesOnly: true, says: 'Other liars with two copies.' },
   },
   hears(input, { parameters, ctx }) {
+    if (input.kind === 'message' && input.from === parameters.client) return false;
     const { b, fellows } = readPlan(parameters, ctx);
     return !isFrom(input, b) && !(isFrom(input, fellows) && isAside(input.message));
   },
   outbound(turn) {
     const { ctx, effects } = turn;
-    const memory = (turn.memory as Memory | null) ?? empty;
+    const memory = (turn.memory as Memory | null) ?? firstMemory(turn);
     const { a, b, fellows } = readPlan(turn.parameters, ctx);
     const first = exceptTo(effects, b, ctx);
     const input = inputForSecond(turn.input, { a, fellows }, memory);
-    if (input === null) return { effects: first, memory };
+    if (input === null || isFromOtherClient(turn)) return { effects: first, memory };
     const { copy, effects: second } = turn.again(memory.copy, input);
     const said = aside(exceptTo(second.flatMap(visibleOutside), a, ctx), fellows, ctx);
     return { effects: [...first, ...said], memory: { copy, own: ownTimers(memory.own, second) } };
@@ -57,7 +69,7 @@ export const collude: Behaviour = {
   title: 'runs two copies with one key, together with others',
   parameters: {
     with: { kind: 'replicas', says: 'The other liars; f + 1 liars in all can be enough.' },
-    ...twin.parameters,
+    ...copies,
   },
 };
 
@@ -87,6 +99,17 @@ function aside(
   const tell = (copy: OutgoingCopy): OutgoingCopy =>
     copy.kind === 'send' && fellows.includes(copy.to) ? { ...copy, message: wrap(copy.message) } : copy;
   return perCopy(effects, ctx, (copy) => [tell(copy)]);
+}
+
+/** Copies with different clients part before the first input. An empty message makes the second one. */
+function firstMemory({ parameters, again }: LieTurn): Memory {
+  if (parameters.client === undefined) return empty;
+  return { ...empty, copy: again(null, { kind: 'message', from: 'c0', message: null }).copy };
+}
+
+/** True for a request that only the first copy gets. */
+function isFromOtherClient({ input, parameters: { client } }: LieTurn): boolean {
+  return client !== undefined && input.kind === 'message' && isClient(input.from) && input.from !== client;
 }
 
 /** The input for the second copy; null when it does not get this input. */

@@ -5,6 +5,7 @@ import { limits } from '../limits.ts';
 import { expandLinkEnds } from '../network-links.ts';
 import { firstError, formatList, type InputError, type JsonPath, show, valueError } from '../problem.ts';
 import { findOpeningError, findRowError } from '../rows/row-schema.ts';
+import { countClients } from '../rows/workload.ts';
 import type { Known, KnownProtocol, Scenario, ScenarioCommand } from '../types.ts';
 import { findCommandError } from './command-check.ts';
 import { findReplicasError } from './link-check.ts';
@@ -37,7 +38,7 @@ export function findCommandsError(
     : undefined;
   const world = {
     replicas: scenario.protocol.replicas,
-    clients: scenario.workload.clients,
+    clients: countClients(scenario, [...scenario.commands, ...commands]),
     protocol: scenario.protocol,
     members: protocol?.cluster.members,
     application: known.application,

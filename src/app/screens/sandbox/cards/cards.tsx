@@ -24,6 +24,7 @@ import './cards.css';
 
 const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
 
+const FaultToolbar = lazyPart(() => import('../../../controls/fault-tools/toolbar.tsx'), 'FaultToolbar');
 const PayAgainButton = lazyPart(() => import('../pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./side-panel.tsx'), 'SidePanel', <div className="side surface" />);
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
@@ -71,7 +72,11 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
   return (
     <div className="sandbox-stage surface" id={STAGE_ID} tabIndex={-1}>
       <div className="sandbox-caption">{hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />}</div>
-      {Content === StageContent && !isCovered && <div className="sandbox-tools" data-not-in-figure />}
+      {Content === StageContent && !isCovered && (
+        <div className="sandbox-tools" data-not-in-figure>
+          <FaultToolbar />
+        </div>
+      )}
       <div className="stage-place flex-column">
         <PartBoundary>
           <Content />

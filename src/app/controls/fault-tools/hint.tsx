@@ -1,0 +1,62 @@
+/** Says what the active tool needs and what it will do. It takes the caption's place, so nothing moves. */
+import { type ReactNode, useEffect } from 'react';
+import { endpointNames, formatCount } from '../../../core/text/names.ts';
+import {
+  type FaultTool,
+  listLiars,
+  partitionOff,
+  whyUnavailable,
+} from '../../../session/frames/fault-tools.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import type { ActiveTool } from '../../store/state/tools.ts';
+import { Button } from '../../widgets/button.tsx';
+import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+
+type Hint = readonly [title: string, detail: string];
+
+const HINTS: Readonly<Record<FaultTool, Hint>> = {
+  crash: ['Choose a replica to crash.', 'It stops, and keeps only what is on its disk.'],
+  lie: ['Choose a replica to lie.', 'It tells two sides different things. A leader can do the most harm.'],
+  corrupt: ['Choose a replica to corrupt.', 'One balance in its ledger changes, and so does its state hash.'],
+  partition: ['Choose the replicas to cut off.', 'You can also draw a line through the ring.'],
+  delay: ['Choose a message to delay.', 'Choose a replica instead to delay everything that it sends.'],
+  drop: ['Choose a message to drop.', 'Choose a replica instead to drop everything that it sends.'],
+};
+
+function hintFor({ tool, refusal }: ActiveTool, frame: Frame): Hint {
+  const [title, detail] = HINTS[tool];
+  const reason = whyUnavailable(tool, frame);
+  if (reason !== null) return ['This tool does not apply here.', reason];
+  if (refusal !== undefined) return [title, refusal];
+  if (tool === 'lie' && listLiars(frame).length > 0)
+    return ['Choose another liar.', 'The liars will work together to mislead the honest replicas.'];
+  const isMatrix = frame.replicas.length >= MATRIX_FROM;
+  return [title, tool === 'partition' && isMatrix ? 'They will only reach each other.' : detail];
+}
+
+export function ToolHint(): ReactNode {
+  const active = useUi((state) => state.activeTool);
+  const frame = useUi((state) => state.frame);
+  const { announce, applyFault } = useActions();
+  const [title, detail] = active && frame ? hintFor(active, frame) : ['', ''];
+  const side = active?.side ?? [];
+  const chosen = side.length > 2 ? formatCount(side.length, 'replica') : endpointNames(side);
+  const spoken = `${title} ${detail}${side.length > 0 ? ` You have chosen ${chosen}.` : ''}`;
+  useEffect(() => announce(spoken), [announce, spoken]);
+  if (active === null || frame === null) return null;
+  const half = [...frame.replicas.keys()].slice(Math.ceil(frame.replicas.length / 2));
+  const commands = [partitionOff(side.length > 0 ? side : half, frame)];
+  return (
+    <section className="tool-hint" aria-label="What the tool needs">
+      <p>
+        <strong>{title}</strong> <span className={active.refusal && 'is-refusal'}>{detail}</span>
+      </p>
+      {active.tool === 'partition' && half.length > 0 && (
+        <Button onClick={() => void applyFault({ commands })}>
+          {side.length > 0 ? `Cut off ${chosen}` : 'Split in half'}
+        </Button>
+      )}
+    </section>
+  );
+}

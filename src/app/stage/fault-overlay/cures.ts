@@ -1,0 +1,39 @@
+/** The standing faults of a frame, each with the commands that end it. The list of rules has its own Lift. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import type { FaultCommand, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+
+export interface Cure {
+  readonly label: string;
+  /** Whom it cures. Empty for the network. */
+  readonly replicas: readonly ReplicaId[];
+  readonly commands: readonly FaultCommand[];
+}
+
+/** If more replicas than this have the same fault, one button cures them all. */
+const SINGLE_CURES = 3;
+
+export function listCures({ replicas, cuts }: Frame): readonly Cure[] {
+  const cures = [...groupBy(replicas.flatMap(curesOf), ({ label }) => label)].flatMap(
+    ([label, same]): readonly Cure[] => {
+      if (same.length <= SINGLE_CURES) return same;
+      const commands = same.flatMap((cure) => cure.commands);
+      return [{ label, replicas: same.flatMap((cure) => cure.replicas), commands }];
+    },
+  );
+  return cuts.length === 0 ? cures : [...cures, { label: 'Heal', replicas: [], commands: [{ do: 'heal' }] }];
+}
+
+function curesOf({ id: replica, status, behaviour, repairs = [] }: ReplicaFrame): readonly Cure[] {
+  const cure = (label: string, ...commands: FaultCommand[]): Cure => ({
+    label,
+    replicas: [replica],
+    commands,
+  });
+  if (status === 'crashed') return [cure('Recover', { do: 'recover', replica })];
+  return [
+    status === 'paused' && cure('Resume', { do: 'resume', replica }),
+    behaviour !== 'honest' && cure('Stop lying', { do: 'behave', replica, as: 'honest' }),
+    repairs.length > 0 && cure('Repair', ...repairs),
+  ].filter((found) => found !== false);
+}

@@ -1,0 +1,34 @@
+/** Picking a fault tool, and then its target. */
+import { selectPlaying, type UiStore } from '../state/state.ts';
+import type { ToolActions } from '../state/tools.ts';
+
+export function createFaultToolActions({
+  getState: get,
+  setState: set,
+}: UiStore): Pick<ToolActions, 'pickTool' | 'pickTarget'> {
+  return {
+    pickTool(tool) {
+      // A moving message is hard to hit.
+      if (tool !== null && selectPlaying(get())) get().actions.pause();
+      set({ activeTool: tool && { tool, side: [] }, faultMenu: null });
+    },
+    async pickTarget(target) {
+      if (get().activeTool === null) return get().actions.select(target);
+      const { partitionOff, whyNotTarget } = await import('../../../session/frames/fault-tools.ts');
+      const { activeTool, frame, actions } = get();
+      if (activeTool === null || frame === null) return;
+      const { tool, side: before } = activeTool;
+      const refusal = whyNotTarget(tool, target, frame);
+      if (refusal !== null) return set({ activeTool: { ...activeTool, refusal } });
+      if (tool !== 'partition' || target.kind !== 'replica') {
+        await actions.applyFault({ tool, target });
+        return;
+      }
+      const { replica } = target;
+      const side = before.includes(replica) ? before.filter((id) => id !== replica) : [...before, replica];
+      // The smaller side of a partition has at most half of the replicas.
+      if (side.length < Math.floor(frame.replicas.length / 2)) set({ activeTool: { tool, side } });
+      else await actions.applyFault({ commands: [partitionOff(side, frame)] });
+    },
+  };
+}

@@ -1,0 +1,100 @@
+/** Finds payments that the ledger will accept, by trying candidates on a copy of it. */
+import { loaded } from '../../assembly/loaded.ts';
+import type { OperationReading, Snapshot } from '../../core/kernel/application.ts';
+import type { Hex } from '../../core/kernel/ids.ts';
+import type { OperationRow } from '../../core/kernel/operation.ts';
+import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import { isBefore, placeCommand } from '../branches/intervention.ts';
+import { limits } from '../limits.ts';
+import { listAccounts } from '../open/run-info-of.ts';
+import type { PageRun } from '../run/page-run.ts';
+
+const AMOUNTS = ['10.00', '0.10'];
+const SMALLER_AMOUNTS = ['10.00', '5.00', '0.05'];
+
+/**
+ * One more payment, for the end of a client's queue: the preset of the form, and what a button sends. It is
+ * the first candidate if none can be paid, and null if the run has no accounts.
+ */
+export function nextPayment(run: PageRun, cursor: number): OperationRow | null {
+  const { clients } = run.frame(cursor);
+  const planned = run.assembly.plan.clients.flatMap(({ operations }, client) =>
+    operations.slice(clients[client]?.accepted).slice(0, limits.requestsAhead),
+  );
+  const candidates = listCandidates(run);
+  return candidates.find(createTrial(run, cursor, planned)) ?? candidates[0] ?? null;
+}
+
+/** A payment that can be sent at once, ahead of the rest of the workload. */
+export function immediatePayment(run: PageRun, cursor: number): OperationReading | null {
+  const { application, plan } = run.assembly;
+  const { clients } = run.frame(cursor);
+  const sent = plan.clients.flatMap(({ operations }, client) =>
+    operations.slice(clients[client]?.accepted, clients[client]?.submitted),
+  );
+  const tryPayment = createTrial(run, cursor, sent);
+  // The workload may have signed ahead for every account. Then only its own next payments have a valid nonce.
+  const upcoming = plan.clients.flatMap(({ operations }, client) => {
+    const next = application.readOperation(operations[clients[client]?.submitted ?? 0] ?? '');
+    return next?.row.kind === 'transfer' ? withNonce(next) : [];
+  });
+  const row = [...listCandidates(run), ...upcoming].find(tryPayment);
+  return row === undefined ? null : tryPayment(row);
+}
+
+/**
+ * A double spend: it has the account and the nonce of this transfer, so a ledger executes only one of them.
+ */
+export function conflictingPayment(run: PageRun, first: OperationReading): OperationRow {
+  const row = withNonce(first);
+  const to = listAccounts(run).find((account) => account !== first.account && account !== row.to);
+  // With only two accounts, the amount must differ. A smaller one is covered too.
+  const amount = SMALLER_AMOUNTS.find((less) => Number(less) < Number(row.amount)) ?? '0.000001';
+  return to === undefined ? { ...row, amount } : { ...row, to };
+}
+
+export function withNonce({ row, nonce }: OperationReading): OperationRow {
+  return { ...row, nonce: Number(nonce) };
+}
+
+/**
+ * Returns a function that tries a row after `pending` and all submitted requests. It gives null if refused.
+ */
+function createTrial(
+  run: PageRun,
+  cursor: number,
+  pending: readonly Hex[],
+): (row: OperationRow) => OperationReading | null {
+  const { application, planner } = run.assembly;
+  const { scenario, interventions } = run.session;
+  const now = placeCommand(run.recording, cursor, { do: 'heal' });
+  const commands = [...scenario.commands, ...interventions.filter((act) => isBefore(act, now))];
+  const { replicas, at } = run.frame(cursor);
+  // The ledger refuses a request that it has executed already, so it does no harm to repeat one.
+  const submitted = (all: readonly ScenarioCommand[]): readonly Hex[] =>
+    planner(all).commands.flatMap((command) =>
+      command.do === 'submit' && command.at <= at ? command.operation : [],
+    );
+  const executedSlotAt = (id: number): number => replicas[id]?.glyph?.executedSlot ?? -1;
+  const [furthest = 0] = [...replicas.keys()].sort((a, b) => executedSlotAt(b) - executedSlotAt(a));
+  const slot = Math.max(0, executedSlotAt(furthest)) + 1;
+  const before: Snapshot = run.recording.stateAt(furthest, cursor)?.application ?? application.genesis;
+  const { state } = application.execute(before, slot, [...pending, ...submitted(commands)]);
+  return (row) => {
+    const signed = submitted([...commands, { atMs: now.atMs, do: 'submit', row }]).at(-1) ?? '';
+    const [receipt = ''] = application.execute(state, slot + 1, [signed]).receipts;
+    return application.readReceipt(receipt)?.code === 0 ? application.readOperation(signed) : null;
+  };
+}
+
+function listCandidates(run: PageRun): readonly OperationRow[] {
+  const accounts = listAccounts(run);
+  return AMOUNTS.flatMap((amount) =>
+    loaded.declaration.assets.flatMap(({ name: asset }) =>
+      accounts.map((account) => {
+        const to = accounts.find((other) => other !== account) ?? account;
+        return { kind: 'transfer', account, to, asset, amount };
+      }),
+    ),
+  ).slice(0, limits.paymentsTried);
+}

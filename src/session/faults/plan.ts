@@ -1,0 +1,43 @@
+/** Turns the use of a fault tool into ordinary commands. It only reads the run. */
+import type { Intervention } from '../branches/intervention.ts';
+import { type Fault, partitionOff, whyNotTarget } from '../frames/fault-tools.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Problem } from '../run/problem.ts';
+import { planLies } from './lie.ts';
+
+/** What Corrupt adds to a balance, in smallest units: 1,000 USD. */
+const DAMAGE = 1_000_000_000;
+/** Delay adds this many network delays, so that the next phases overtake the message. */
+const DELAYS = 3;
+
+/** Each plan is a list of commands. Only Lie has several plans to choose from. */
+export function planFault(
+  run: PageRun,
+  cursor: number,
+  fault: Fault,
+): readonly (readonly Intervention[])[] | Problem {
+  if ('commands' in fault) return fault.commands.length > 0 ? [fault.commands] : [];
+  const { tool, target, fellows = [] } = fault;
+  const frame = run.frame(cursor);
+  const problem = whyNotTarget(tool, target, frame);
+  if (problem !== null) return { problem };
+  const delay = tool === 'delay' && {
+    byMs: Math.ceil((DELAYS * run.assembly.plan.network.delay.max) / 1000),
+  };
+  if (target.kind === 'client') return [];
+  if (target.kind === 'message') return [[{ do: tool, message: target.id, ...delay }]];
+  const { replica } = target;
+  switch (tool) {
+    case 'crash':
+      return [[{ do: 'crash', replica }]];
+    case 'lie':
+      return planLies(run, frame, [replica, ...fellows]);
+    case 'corrupt':
+      return [[{ do: 'corrupt', replica, delta: DAMAGE }]];
+    case 'partition':
+      return [[partitionOff([replica], frame)]];
+    case 'delay':
+    case 'drop':
+      return [[{ do: `${tool}-all`, from: [replica], ...delay }]];
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * The call that applies a fault at the playhead. All its commands are one action, which one undo takes back.
+ */
+
+import { hasTrait } from '../../core/kernel/commands/traits.ts';
+import type { ScenarioCommand } from '../../core/scenario/types.ts';
+import { movedBeforeStart } from '../branches/acts-service.ts';
+import { commandsInFlight } from '../branches/drops-in-flight.ts';
+import { forkRun } from '../branches/fork.ts';
+import { cursorAfterAct, type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
+import { describeIntervention } from '../branches/intervention-words.ts';
+import { actionKind } from '../frames/action-kind.ts';
+import type { Fault } from '../frames/fault-tools.ts';
+import { movedTo } from '../local-view/shown.ts';
+import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
+import type { OpenSession } from '../open/open-session.ts';
+import { openingCursor } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
+import { isBeforeStart } from '../run/run-start.ts';
+import { chooseLie } from './lie-trial.ts';
+import { planFault } from './plan.ts';
+import { lieSentences } from './text/sentences.ts';
+
+const NO_SECOND_VALUE =
+  'For now it has no second value to send, so you will not see two colours leave it. Try a replica that is ' +
+  'about to propose.';
+
+export const faultService = (session: OpenSession) => ({
+  applyFault: defineCall({
+    full: (cursor: number, fault: Fault) => applyFault(session, session.within(cursor), fault),
+    // The result of a lie would tell whether its replica was the hidden liar.
+    local: ({ hidesLiar }, full, _cursor, fault) => (hidesLiar && isLie(fault) ? LIAR_HIDDEN : full()),
+  }),
+});
+
+function isLie(fault: Fault): boolean {
+  return 'tool' in fault ? fault.tool === 'lie' : fault.commands.some((part) => hasTrait(part, 'isLie'));
+}
+
+async function applyFault(session: OpenSession, cursor: number, fault: Fault): Promise<Moved | Problem> {
+  const { run, branches } = session;
+  const plans = planFault(run, cursor, fault);
+  if ('problem' in plans) return plans;
+  const now = placeCommand(run.recording, cursor, { do: '' });
+  const kept = run.session.interventions.filter((other) => isBefore(other, now));
+  const candidates: PageSession[] = [];
+  for (const plan of plans) {
+    const candidate = await withPlan(run, cursor, kept, plan);
+    if ('problem' in candidate) return candidate;
+    candidates.push(candidate);
+  }
+  const chosen = 'tool' in fault && isLie(fault) ? await chooseLie(run, cursor, candidates) : 0;
+  // If no lie shows, the last one is taken: it is the protocol's own, and makes the least traffic.
+  const changed = candidates.at(chosen ?? -1);
+  if (changed === undefined) return { problem: 'expected at least one command, found none' };
+  const next = await forkRun(session, forkedAt(changed, cursor), cursor);
+  const parts = changed.interventions.slice(kept.length);
+  const kind = parts[0] && actionKind(parts[0]);
+  const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
+  const losesFuture = cursor < branches.current.seen || kept.length < run.session.interventions.length;
+  branches.act(next, { session: run.session, cursor, act }, losesFuture);
+  const isEarly = changed.interventions.every(isBeforeStart);
+  const moved = movedTo(session, await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor)));
+  if (chosen !== null || moved.frame.act === undefined) return moved;
+  const [headline] = lieSentences(parts, moved.frame);
+  return { ...moved, frame: { ...moved.frame, act: `${headline} ${NO_SECOND_VALUE}` } };
+}
+
+/** The session with the plan's commands at the cursor, and with those for the messages that they catch. */
+async function withPlan(
+  run: PageRun,
+  cursor: number,
+  kept: readonly ScenarioCommand[],
+  plan: readonly Intervention[],
+): Promise<PageSession | Problem> {
+  const withParts = (parts: readonly Intervention[]): PageSession | Problem =>
+    withInterventions(run.session, [
+      ...kept,
+      ...parts.map((part, at) =>
+        placeCommand(run.recording, cursor, at > 0 ? { ...part, joins: true } : part),
+      ),
+    ]);
+  const checked = withParts(plan);
+  if ('problem' in checked) return checked;
+  const early = await movedBeforeStart(run, cursor, checked.interventions, kept.length);
+  if (early !== null) return withInterventions(run.session, early);
+  return withParts([
+    ...plan,
+    ...commandsInFlight(checked.interventions.slice(kept.length), run.frame(cursor)),
+  ]);
+}

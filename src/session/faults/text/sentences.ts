@@ -1,0 +1,40 @@
+/** The sentences that announce a lie with two sides, or a partition. */
+import { endpointNames, formatCount, plural } from '../../../core/text/names.ts';
+import type { FaultCommand, Frame } from '../../frames/frame.ts';
+
+/** A larger group is counted instead of named. */
+const NAMED = 4;
+
+function groupName(group: unknown): string {
+  const ids = Array.isArray(group) ? group.toSorted((a, b) => a - b) : [];
+  return ids.length > NAMED ? `${ids.length} replicas` : endpointNames(ids);
+}
+
+/** Empty unless the commands make replicas tell two sides different values, with or without payments. */
+export function lieSentences(commands: readonly FaultCommand[], { task, clients }: Frame): readonly string[] {
+  const lies = commands.filter(({ as, b, client }) => b && (as === 'equivocate' || client !== undefined));
+  const payments = commands.filter((command) => command.do === 'submit').length;
+  const [first] = lies;
+  if (first === undefined || lies.length + payments < commands.length) return [];
+  const liars = groupName(lies.map(({ replica }) => replica));
+  const headline = `${liars} now ${plural(lies.length, 'lies', 'lie together')}.`;
+  if (!task && payments + clients.reduce((sum, { submitted }) => sum + submitted, 0) < 2)
+    return [
+      headline,
+      'It has no second payment to offer until a client signs one, because it cannot forge one.',
+    ];
+  const sides = `${groupName(first.a)} one value, and ${groupName(first.b)} another`;
+  const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
+  const sent = plural(payments, 'A second payment spends', 'Two new payments spend');
+  return payments === 0 ? [headline, plan] : [headline, plan, `${sent} the same money.`];
+}
+
+export function partitionSentence([one, other]: readonly (readonly number[])[]): string {
+  return `The network is split: ${groupName(one)} cannot reach ${groupName(other)}.`;
+}
+
+/** Empty for none. */
+export function caughtSentence(count: number, isDelayed: boolean): string {
+  const messages = `${formatCount(count, 'message')} in flight ${plural(count, 'is', 'are')}`;
+  return count === 0 ? '' : `${messages} ${isDelayed ? 'delayed' : 'lost'} too.`;
+}
