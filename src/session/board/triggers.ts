@@ -50,8 +50,8 @@ function lastTrigger(
 
 function inputKind({ assembly }: PageRun, { input }: ReplicaEvent): string {
   if (input.kind !== 'message') return input.kind;
-  const { type, view, slot } = assembly.manifest.summary(input.envelope.message);
-  return `${type} ${view} ${slot}`;
+  const { type, view } = assembly.manifest.summary(input.envelope.message);
+  return `${type} ${view}`;
 }
 
 function triggerOf(run: PageRun, { index, at, input }: ReplicaEvent, ctx: DescribeContext): Trigger | null {

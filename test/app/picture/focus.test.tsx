@@ -3,14 +3,13 @@ import { expect, it } from 'vitest';
 import { fitGrid, withoutColumns } from '../../../src/app/board/grid/fit.ts';
 import { TextWithNames } from '../../../src/app/picture/focus/named.tsx';
 import { Figures } from '../../../src/app/stage/figures.tsx';
-import { replicaLines } from '../../../src/app/stage/glyphs/replica-lines.ts';
 import { byFocus } from '../../../src/app/stage/messages/in-focus.ts';
 import type { MessageMark } from '../../../src/app/stage/messages/mark.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import type { StepFocus } from '../../../src/session/frames/step-focus.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup } from '../../support/app/render.ts';
-import { tellingOf } from '../../support/app/ring-words.ts';
+import { saidBeside, tellingOf } from '../../support/app/ring-words.ts';
 import { catalogueRun, gridAt } from '../../support/runs/grids.ts';
 
 const frame = scriptedFrame(16);
@@ -47,10 +46,7 @@ it('a message is pale, unless it or a member of its broadcast is in focus or poi
 });
 
 it('a replica says nothing of views and votes that the step does not use', () => {
-  const said = (unused: string[]) =>
-    replicaLines(frame.replicas[1], { ...tellingOf(frame), unused })
-      .flatMap(({ forms }) => forms)
-      .join();
+  const said = (unused: string[]) => saidBeside(frame, { unused, hasCard: true })[1].join();
   expect(said([])).toMatch(/view 0.* of 3/);
   expect(said(['views', 'votes'])).not.toMatch(/\d/);
 });

@@ -1,6 +1,7 @@
 /** An altered message has a zigzag around it, and a refusal is named as one. */
+
 import { describe, expect, it } from 'vitest';
-import { footLines } from '../../../src/app/stage/foot.tsx';
+import { createLetterLookup } from '../../../src/app/format/values.ts';
 import { drawMarks } from '../../../src/app/stage/messages/draw-marks.ts';
 import { WordPlaces } from '../../../src/app/stage/messages/word-places.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
@@ -16,7 +17,7 @@ function marksOf(frame: Frame) {
     frame,
     layout,
     styles: new Map(),
-    letters: new Map(),
+    letters: createLetterLookup(frame),
     focus: 0,
     selected: null,
     split: null,
@@ -39,8 +40,7 @@ function linesOf(frame: Frame): number {
     set: () => true,
     has: () => false,
   }) as unknown as CanvasRenderingContext2D;
-  // A texture would need a document.
-  const marks = marksOf(frame).map((mark) => ({ ...mark, rank: 0 }));
+  const marks = marksOf(frame);
   drawMarks(pen, { marks, fronts: [] }, PALETTES.light, new WordPlaces(layout));
   return lines;
 }
@@ -74,10 +74,20 @@ it('a message that a liar makes up has the same mark', async () => {
   expect(marked.map(({ to, summary }) => `${summary.type} ${to}`).sort()).toEqual(['COMMIT 1', 'COMMIT 2']);
 });
 
-it('a message that answers no or nil says so beside its mark and in the key', async () => {
+it('a message that answers no or nil says so beside its mark', async () => {
   const { frame } = (await openScenario('equivocating-primary', 12)).at;
   const [flight] = frame.inFlight;
   const refusal = { ...frame, inFlight: [{ ...flight, summary: { ...flight.summary, answer: 'no' } }] };
   expect(marksOf(refusal).map(({ name }) => name)).toEqual([`${flight.summary.type}: no`]);
-  expect(footLines(refusal)).toHaveLength(footLines(frame).length + 1);
+});
+
+it('an empty block travels with its letter and colour once it has a rival', async () => {
+  const { frame } = (await openScenario('equivocating-primary', 12)).at;
+  const [flight] = frame.inFlight;
+  const inFlight = [{ ...flight, summary: { ...flight.summary, digest: 'ee', hollow: true } }];
+  const contested = [{ slot: 1, byView: true, digest: 'ee', letter: 'B', rank: 1 }];
+  expect(marksOf({ ...frame, inFlight })).toMatchObject([{ letter: null, hollow: true }]);
+  expect(marksOf({ ...frame, inFlight, contested })).toMatchObject([
+    { letter: 'B', colour: 'valueB', hollow: false },
+  ]);
 });

@@ -1,8 +1,10 @@
 /** A replica on the ring: its role, its votes, its lock and its timer, as words and as forms. */
+
 import { describe, expect, it } from 'vitest';
 import { ReplicaGlyphView } from '../../../src/app/stage/glyphs/replica.tsx';
-import { countedWords, replicaLines, shownRing } from '../../../src/app/stage/glyphs/replica-lines.ts';
-import { drawTimers, runningTimer } from '../../../src/app/stage/glyphs/timers.ts';
+import { replicaLines } from '../../../src/app/stage/glyphs/replica-lines.ts';
+import { drawTimers, runningTimer, shownTimer } from '../../../src/app/stage/glyphs/timers.ts';
+import { shownVotes, votesLine } from '../../../src/app/stage/glyphs/votes.ts';
 import { PALETTES } from '../../../src/app/theme/tokens.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import type { ReplicaGlyph } from '../../../src/core/kernel/present.ts';
@@ -39,30 +41,25 @@ function drawn(frame: Frame, id: number, layout = stageLayout(4, 1, 650, 350)) {
   );
 }
 
-const rolesIn = (frame: Frame) => saidBeside(frame).map(([role]) => role);
+const rolesIn = (frame: Frame) => saidBeside(frame, { unused: ['votes'] }).map(([role]) => role);
 
 describe('a role', () => {
-  it('is leader or follower unless the protocol names it, and two views can each have a leader', async () => {
+  it('is named unless it is follower, and two views can each have a leader', async () => {
     const frame = changeReplica(3, {}, { role: 'scribe' }, changeReplica(2, {}, { view: 2, leaders: [2] }));
-    expect(rolesIn(frame)).toEqual([
-      'leader, view 0',
-      'follower, view 0',
-      'leader, view 2',
-      'scribe, view 0',
-    ]);
+    expect(rolesIn(frame)).toEqual(['leader, view 0', undefined, 'leader, view 2', 'scribe']);
     const crowned = await Promise.all(
       [0, 1, 2].map(async (id) => (await drawn(frame, id)).includes('crown')),
     );
     expect(crowned).toEqual([true, false, true]);
   });
 
-  it('is liar with a jagged edge, and then the others are honest', async () => {
+  it('is lying with a spiked outline, and the others need no word', async () => {
     const frame = changeReplica(1, { behaviour: 'silent' });
-    expect(rolesIn(frame).slice(0, 3)).toEqual(['honest leader, view 0', 'liar, view 0', 'honest, view 0']);
+    expect(rolesIn(frame).slice(0, 3)).toEqual(['leader', 'lying', undefined]);
     expect(await drawn(frame, 1)).toContain('<path class="ground is-liar"');
     expect(await drawn(frame, 2)).toContain('<circle class="ground"');
     const [mine] = replicaLines(frame.replicas[1] as ReplicaFrame, { ...tellingOf(frame), yours: [1] });
-    expect(mine?.forms).toContain('liar (you)');
+    expect(mine?.forms).toContain('lying (you)');
   });
 
   it('is down after a crash, and the others want the next view before its leader has a crown', async () => {
@@ -70,9 +67,9 @@ describe('a role', () => {
     const { frame } = good(await engine.move(0, { kind: 'event', target: 225 }));
     expect(saidBeside(frame)).toEqual([
       ['down', 'was leader'],
-      ['next leader, view 1', '1 of 3 VIEW-CHANGEs'],
-      ['wants view 1', '1 of 3 VIEW-CHANGEs'],
-      ['wants view 1', '1 of 3 VIEW-CHANGEs'],
+      ['next leader, timed out, view 1', '1 of 3 VIEW-CHANGEs'],
+      ['timed out, wants view 1', '1 of 3 VIEW-CHANGEs'],
+      ['timed out, wants view 1', '1 of 3 VIEW-CHANGEs'],
     ]);
     expect(await drawn(frame, 1)).not.toContain('crown');
   });
@@ -80,19 +77,14 @@ describe('a role', () => {
   it('is unknown in a local view, where nobody is called honest or down', () => {
     const unknown = { glyph: null, heard: null };
     const frame = changeReplica(3, { ...unknown, behaviour: 'convicted' }, {}, changeReplica(0, unknown));
-    expect(rolesIn({ ...frame, viewer: 1 })).toEqual([
-      'unknown from here',
-      'follower, view 0',
-      'follower, view 0',
-      'liar',
-    ]);
+    expect(rolesIn({ ...frame, viewer: 1 })).toEqual(['unknown from here', 'view 0', 'view 0', 'lying']);
   });
 
   it('says in which direction a replica is cut off, and that it is not while it has a link', () => {
     const away = changeReplica(0, { away: true });
     const [into, outOf] = [[1, 2, 3].map((id) => [id, 0] as const), [1, 2, 3].map((id) => [0, id] as const)];
     const words = [into, outOf, [...into, ...outOf], [...into.slice(1), ...outOf.slice(1)]].map(
-      (cuts) => saidBeside({ ...away, cuts })[0]?.[1],
+      (cuts) => saidBeside({ ...away, cuts })[0]?.[0].split(', ')[1],
     );
     expect(words).toEqual(['hears nobody', 'unheard', 'cut off', '1 link left']);
   });
@@ -103,19 +95,21 @@ describe('votes', () => {
     const phone = await drawn(VOTING, 1, stageLayout(4, 1, 366, 260));
     expect(phone).toMatch(/>\d of 3 COMMITs</);
     expect(phone).not.toContain('prepared');
-    expect(phone.match(/class="segment /g)).toHaveLength(4);
+    expect(phone.match(/class="vote-seat /g)).toHaveLength(3);
   });
 
-  it('of more than are needed are only a number, so that it agrees with the board', () => {
+  it('of more than are needed are a quorum, so that no number differs from the seats', () => {
     const ring = { label: 'VOTE', hue: 'vote1', segments: [], proposer: null, threshold: 3 } as const;
-    expect([3, 4].map((count) => countedWords({ ...ring, count })[0])).toEqual(['3 of 3', '4']);
+    expect(
+      [3, 4].map((count) => votesLine({ ring: { ...ring, count }, name: 'A', view: null }).forms[0]),
+    ).toEqual(['3 VOTEs for A', 'quorum for A']);
   });
 
   it('are not drawn before the first one, nor when their slot is over unless it is pinned', async () => {
-    expect(await drawn(scriptedFrame(1), 1)).not.toContain('segment');
+    expect(await drawn(scriptedFrame(1), 1)).not.toContain('vote-seat');
     const over = { ...changeReplica(1, {}, { executedSlot: 1 }), inFlight: [] };
     const ringOf = (keepsVotes: boolean) =>
-      shownRing(over.replicas[1]?.glyph ?? null, { ...tellingOf(over), slot: 1, keepsVotes });
+      shownVotes(over.replicas[1], { ...tellingOf(over), slot: 1, keepsVotes })?.ring;
     expect([ringOf(false), ringOf(true)?.label]).toEqual([undefined, 'COMMIT']);
   });
 });
@@ -164,9 +158,23 @@ describe('a timer', () => {
     const arc = (...numbers: number[]) => arcs.push((numbers[4] ?? 0) - (numbers[3] ?? 0));
     // The pen has only what an arc needs.
     const pen = { beginPath() {}, moveTo() {}, stroke() {}, arc } as unknown as CanvasRenderingContext2D;
-    const scene = { frame: { ...VOTING, replicas: [withTimers()] }, layout: stageLayout(4, 1, 650, 350) };
+    const scene = {
+      frame: { ...VOTING, inFlight: [], replicas: [withTimers()] },
+      layout: stageLayout(4, 1, 650, 350),
+    };
     for (const time of [100, 400, 600, 300]) drawTimers(pen, { ...scene, time }, PALETTES.light);
     expect(arcs.map((angle) => Math.round((100 * angle) / (arcs[0] ?? 1)))).toEqual([100, 25, 0, 50]);
+  });
+
+  it('has an arc only if it is nearly over, nothing else happens, or a lesson is about it', () => {
+    const hasArc = (changes, isAsked = false) =>
+      shownTimer(withTimers(), { ...VOTING, at: 150, ...changes }, isAsked) !== null;
+    expect([hasArc({}), hasArc({ at: 400 }), hasArc({ inFlight: [] }), hasArc({}, true)]).toEqual([
+      false,
+      true,
+      true,
+      true,
+    ]);
   });
 
   it('knows when it was armed', async () => {
@@ -213,7 +221,9 @@ describe('who is cut off', () => {
 
 it('of two leaders, the one of the lower view is called old, unless it has executed more', () => {
   const isOld = (frame: Frame) =>
-    frame.replicas.map((replica) => replicaLines(replica, tellingOf(frame))[0]?.forms[0]?.includes('old'));
+    frame.replicas.map(
+      (replica) => replicaLines(replica, tellingOf(frame))[0]?.forms[0]?.includes('old') === true,
+    );
   const two = changeReplica(1, {}, { view: 1, leaders: [1], executedSlot: 1 });
   expect(isOld(two)).toEqual([true, false, false, false]);
   expect(isOld(changeReplica(0, {}, { executedSlot: 9 }, two))).not.toContain(true);

@@ -16,10 +16,11 @@ const PLAIN: MessageMark = {
   dy: 0,
   size: 14,
   shape: 'diamond',
-  hue: 'change',
+  colour: 'valueA',
+  tail: 40,
   hollow: false,
   double: false,
-  outlined: true,
+  quiet: false,
   pips: 0,
   letter: null,
   side: 1,
@@ -51,7 +52,6 @@ function drawn(change: Partial<MessageMark>) {
     moveTo: (x: number, y: number) => points.push({ x, y }),
     lineTo: (x: number, y: number) => points.push({ x, y }),
     measureText: () => ({ width: 20 }),
-    createPattern: () => null,
   };
   const pen = new Proxy(state, {
     get: (_, name: string) => calls[name] ?? (state as Record<string, unknown>)[name] ?? (() => {}),
@@ -81,19 +81,25 @@ describe('a tag', () => {
 describe('a mark', () => {
   it('has an arrow whose head lies before it', () => {
     const ahead = drawn({ dx: 0, dy: -1 }).points.filter(({ y }) => y < PLAIN.y - PLAIN.size / 2 - 2);
-    expect(ahead.map(({ x }) => Math.sign(x - PLAIN.x)).sort()).toEqual([-1, 0, 0, 1]);
+    expect(ahead.map(({ x }) => Math.sign(x - PLAIN.x)).sort()).toEqual([-1, 0, 1]);
+  });
+
+  it('has a tail behind it, unless it is quiet', () => {
+    const behind = (quiet: boolean) =>
+      drawn({ dy: -1, quiet }).points.filter(({ y }) => y > PLAIN.y + PLAIN.size);
+    expect([behind(false), behind(true)]).toEqual([[{ x: PLAIN.x, y: PLAIN.y + PLAIN.tail }], []]);
   });
 
   it('that is a certificate has a second outline, as far off on all sides of every shape', () => {
     for (const shape of ['bar', 'diamond', 'triangle', 'disc'] as const) {
       const { strokes } = drawn({ shape, double: true });
-      const { ink, paper } = PALETTES.light;
+      const { valueA, surface } = PALETTES.light;
       expect(strokes, shape).toEqual([
-        { width: 7.5, colour: ink },
-        { width: 5, colour: paper },
-        { width: 1.25, colour: ink },
+        { width: 7.5, colour: valueA },
+        { width: 5, colour: surface },
+        { width: 2, colour: valueA },
       ]);
-      expect(drawn({ shape }).strokes, shape).toHaveLength(1);
+      expect(drawn({ shape }).strokes, shape).toEqual(strokes.slice(1));
     }
   });
 

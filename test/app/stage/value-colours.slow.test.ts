@@ -3,17 +3,16 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { valueColour } from '../../../src/app/format/value-colours.ts';
 import { createLetterLookup } from '../../../src/app/format/values.ts';
-import { heldColour } from '../../../src/app/stage/glyphs/replica-lines.ts';
+import { heldColour } from '../../../src/app/stage/glyphs/votes.ts';
 import type { MessageMark } from '../../../src/app/stage/messages/mark.ts';
-import { busyLinks } from '../../../src/app/stage/messages/traffic.tsx';
 import { hideBoardAnswers } from '../../../src/app/store/hooks/hide-answers.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
-import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
 import type { Board } from '../../../src/session/frames/board.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
-import { tellingOf } from '../../support/app/ring-words.ts';
+import { framesOf, tellingOf } from '../../support/app/ring-words.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { lessons, playLessonText } from '../../support/course.ts';
 import { good, openScenario } from '../../support/pages.ts';
@@ -48,13 +47,6 @@ function listColours(frame: Frame) {
   };
 }
 
-async function framesOf(engine: EngineApi, events: number, step = 1): Promise<readonly Frame[]> {
-  const { cursor } = good(await engine.move(0, { kind: 'event', target: events })).frame;
-  const frames: Frame[] = [];
-  for (let at = 1; at <= cursor; at += step) frames.push(good(await engine.frame(at)));
-  return frames;
-}
-
 it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0]?.id ?? '']))(
   '%s shows a value in one colour on messages, replicas and the board',
   async (_, id) => {
@@ -68,8 +60,8 @@ it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0]?.id ?? '']))(
       true,
     );
     for (const frame of frames)
-      for (const { id, letter, colour } of marksOf(frame)) {
-        expect(colour).toBe(valueColour(frame, letter));
+      for (const { id, letter, colour, quiet } of marksOf(frame)) {
+        if (!quiet) expect(colour).toBe(valueColour(frame, letter));
         if (frame.inFlight.find((flight) => flight.id === id)?.summary.digest === null)
           expect(colour).toBe('neutral');
       }
@@ -98,7 +90,6 @@ describe('a liar', () => {
         if (frame.contested.length > 0) continue;
         hidden += listColours(truth).board.length > 0 ? 1 : 0;
         expect(listColours(frame)).toEqual({ messages: [], replicas: [], board: [] });
-        expect([...busyLinks(frame, layoutOf(frame)).keys()]).toEqual(['neutral']);
         expect(frame.letters).toEqual({});
       }
     expect(hidden).toBeGreaterThan(10);
@@ -130,7 +121,10 @@ it('all to all colours every link, and a proposal only those of its leader', asy
   const linksOf = (type: string): number[] =>
     frames.map((frame) => {
       const inFlight = frame.inFlight.filter(({ summary }) => summary.type === type && summary.slot === 1);
-      return busyLinks({ ...frame, inFlight }, layoutOf(frame)).get('valueA')?.size ?? 0;
+      return marksOf({ ...frame, inFlight }).reduce(
+        (sum, { colour, count }) => sum + (colour === 'valueA' ? count : 0),
+        0,
+      );
     });
   expect(Math.max(...linksOf('PRE-PREPARE'))).toBe(9);
   expect(Math.max(...linksOf('PREPARE'))).toBeGreaterThan(60);

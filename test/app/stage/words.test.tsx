@@ -69,7 +69,7 @@ describe('below the ring', () => {
 
   it('a crowd has its roles and its timer named once, and a bar with a tick at the quorum', async () => {
     const frame = await crowd();
-    expect(longest(footLines(frame, { namesRoles: true }))).toEqual([
+    expect(longest(footLines({ ...frame, inFlight: [] }, { namesRoles: true }))).toEqual([
       'leader: R0',
       'down: R5',
       'view 0',
@@ -81,7 +81,8 @@ describe('below the ring', () => {
 
   it('a timer that has run out has no arc, and is not named', async () => {
     const frame = await crowd();
-    const hasTimer = (at: number) => footLines({ ...frame, at }).some(({ sign }) => sign === 'timer');
+    const hasTimer = (at: number) =>
+      footLines({ ...frame, inFlight: [], at }).some(({ sign }) => sign === 'timer');
     expect([frame.at, Number.MAX_SAFE_INTEGER].map(hasTimer)).toEqual([true, false]);
   });
 

@@ -71,6 +71,14 @@ describe('layout', () => {
     }
   });
 
+  it('is wide in the sandbox, and stays in place when a client joins', () => {
+    for (const high of [340, 380]) {
+      const { radii, replicas } = stageLayout(4, 1, 690, high);
+      expect(radii.x / radii.y).toBeGreaterThan(1.35);
+      expect(stageLayout(4, 2, 690, high).replicas).toEqual(replicas);
+    }
+  });
+
   it('grows with its box, and so do its words', () => {
     expect(stageLayout(4, 1, 366, 260).zoom).toBe(1);
     expect(12 * stageLayout(4, 1, 925, 750).zoom).toBeGreaterThan(20);
@@ -166,8 +174,27 @@ describe('marks', () => {
     const { summary } = frame.inFlight[0] as Flight;
     const letters = new Map([[valueKey(summary.slot, summary.digest), 'B']]);
     const marks = placeMarks({ ...scene, frame, layout: stageLayout(4, 1, 366, 210), letters, time: 0 });
-    // A mark without an outline bears none.
-    expect(marks.every(({ letter, outlined }) => letter === 'B' && outlined)).toBe(true);
+    expect(marks.every(({ letter }) => letter === 'B')).toBe(true);
+  });
+
+  it('are quiet if they are sent again or routine, unless a lesson names them', () => {
+    const [flight] = scriptedFrame(2).inFlight;
+    const isQuiet = (changes, marks = {}) => {
+      const frame = { ...scriptedFrame(2), inFlight: [{ ...flight, ...changes }] };
+      return placeMarks({
+        ...scene,
+        frame,
+        layout: stageLayout(4, 1, 640, 524),
+        time: 0,
+        stepFocus: { marks },
+      })[0].quiet;
+    };
+    expect([{}, { resend: true }, { idle: true }].map((changes) => isQuiet(changes))).toEqual([
+      false,
+      true,
+      true,
+    ]);
+    expect(isQuiet({ idle: true }, { [`message ${flight.id}`]: true })).toBe(false);
   });
 
   it('are small where a type only passes on what others said', () => {

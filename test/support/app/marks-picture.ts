@@ -26,21 +26,22 @@ interface Cell {
 }
 
 const PLAIN: MessageMark = {
-  ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', colour: 'neutral', outlined: true, text: '' },
+  ...{ id: '', x: 0, y: 0, size: 14, shape: 'triangle', colour: 'neutral', quiet: false, text: '' },
   ...{ hollow: false, double: false, pips: 0, letter: null, side: 1, inward: null, count: 1, usual: false },
   ...{ next: false, selected: false, held: false, altered: false, duplicate: false, resend: false },
-  ...{ dx: 0, dy: 0, name: null, way: 0 },
+  ...{ dx: 0, dy: 0, tail: 0, name: null, way: 0 },
 };
 
 const PROPOSAL = { shape: 'square' } as const;
 
 const ADDED: readonly Cell[] = [
   { words: 'the first value', mark: { ...PROPOSAL, size: 20, letter: 'A', colour: 'valueA' } },
-  { words: 'its rival', mark: { ...PROPOSAL, size: 20, letter: 'B', colour: 'valueB', rank: 1 } },
-  { words: 'a third value', mark: { ...PROPOSAL, size: 20, letter: 'C', colour: 'valueC', rank: 2 } },
+  { words: 'its rival', mark: { ...PROPOSAL, size: 20, letter: 'B', colour: 'valueB' } },
+  { words: 'a third value', mark: { ...PROPOSAL, size: 20, letter: 'C', colour: 'valueC' } },
   { words: 'says “nothing”', mark: { ...PROPOSAL, hollow: true } },
   { words: '2 certificates', mark: { shape: 'diamond', pips: 2 } },
-  { words: 'goes to the right', mark: { dx: 1 } },
+  { words: 'goes to the right', mark: { dx: 1, tail: 26 } },
+  { words: 'sent again', mark: { size: 7, quiet: true } },
   { words: 'arrives next', mark: { next: true } },
   { words: 'selected', mark: { selected: true } },
   { words: 'held back', mark: { held: true } },
@@ -64,14 +65,14 @@ export function marksPicture(protocols: readonly Manifest[]): string {
   for (const { title, messages } of protocols) section(title, messages.map(cellOf));
   section('Added to a mark', ADDED);
   const box = { width: WIDTH, height: top + 8 };
-  const ground = element('rect', { ...box, fill: palette.paper });
+  const ground = element('rect', { ...box, fill: palette.surface });
   const picture = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${box.width} ${box.height}`, ...box };
   return `${element('svg', { ...picture, 'font-family': FONT }, `\n${ground}\n${pen.markup()}\n`)}\n`;
 }
 
 function cellOf({ type, shape, double, hollow, small }: Manifest['messages'][number]): Cell {
   const look = { shape, double: double === true, hollow: hollow === true };
-  return { words: type, mark: small === true ? { ...look, size: 7, outlined: false } : look };
+  return { words: type, mark: small === true ? { ...look, size: 7, quiet: true } : look };
 }
 
 function drawCell(pen: SvgPen, { words, mark }: Cell, x: number, y: number): void {

@@ -9,7 +9,7 @@ import type { Room } from '../parts/measure.ts';
 import { BlockGrid } from '../tree/block-cells.tsx';
 import { layoutGraph, WIDE } from './layout.ts';
 import { Logs } from './logs.tsx';
-import { Authors, BlockMark, blockRoles, References, Rounds, Tags } from './marks.tsx';
+import { Authors, BlockMark, backedLetter, blockRoles, References, Rounds, Tags } from './marks.tsx';
 import { nodeWords } from './words.ts';
 import './graph.css';
 
@@ -38,11 +38,17 @@ export function GraphView({ board, room }: { readonly board: GraphBoard; readonl
     mark: (
       <>
         <rect {...padBox(box, box.height / 4)} rx={4} className="board-target" />
-        <BlockMark block={block} box={box} role={roles.get(index)} />
+        <BlockMark
+          block={block}
+          box={box}
+          role={roles.get(index)}
+          backs={backedLetter(board, layout, index)}
+        />
       </>
     ),
   }));
-  const leaderColour = useValueColour(board.blocks[layout.focus?.blocks[0] ?? -1]?.letter);
+  const [proposed = -1, rival] = layout.focus?.blocks ?? [];
+  const leaderColour = useValueColour(rival === undefined ? board.blocks[proposed]?.letter : undefined);
   return (
     <g className="graph" data-colour={leaderColour}>
       <Tags board={board} layout={layout} />

@@ -4,7 +4,7 @@ import type { GraphBoard } from '../../../session/frames/board.ts';
 import type { GraphLabel } from '../../../session/frames/graph-board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { fateWord } from '../../../session/frames/text/graph.ts';
-import { useValueColour } from '../../parts/value-chip.tsx';
+import { useValueColour, useValueColours } from '../../parts/value-chip.tsx';
 import { type MarkAttributes, useMarks } from '../../store/hooks/use-focus.ts';
 import { CROWN } from '../../widgets/geometry/outlines.ts';
 import { type CellRect, padBox } from '../parts/cell-box.tsx';
@@ -21,9 +21,11 @@ interface BlockProps {
   readonly box: CellRect;
   /** What it is to the marked leader. */
   readonly role?: string | undefined;
+  /** The letter of the leader's block that it is, or that it votes for. */
+  readonly backs?: string | undefined;
 }
 
-export function BlockMark({ block, box, role }: BlockProps) {
+export function BlockMark({ block, box, role, backs }: BlockProps) {
   const { letter, place, leads, isPartial, isBroken } = block;
   const { x, y, width, height } = box;
   const rx = letter ? height / 4 : height / 2;
@@ -31,10 +33,18 @@ export function BlockMark({ block, box, role }: BlockProps) {
   const fitting = [blockLabel(block), letter].find((text) => text && textWidth(text, font, true) <= width);
   const looks = [place && 'is-final', isPartial && 'is-partial', isBroken && 'is-broken'].filter(Boolean);
   const colour = useValueColour(letter);
+  const rimColour = useValueColour(backs);
   const rim = Math.min(3, height / 6);
   return (
     <g className={place ? 'is-final' : undefined} data-colour={colour}>
-      {role && <rect {...padBox(box, rim)} rx={rx + rim} className={`graph-rim is-${role}`} />}
+      {role && (
+        <rect
+          {...padBox(box, rim)}
+          rx={rx + rim}
+          className={`graph-rim is-${role}`}
+          data-colour={rimColour}
+        />
+      )}
       <rect {...box} rx={rx} className={['board-box', ...looks].join(' ')} />
       {leads && <Crown x={x + width / 2} y={y - (role ? rim : 0)} size={height} />}
       {font > 0 && fitting && (
@@ -78,6 +88,16 @@ export function blockRoles({ focus: leader, tags }: GraphLayout): ReadonlyMap<nu
   ]);
 }
 
+/** A leader that lies has several blocks, and each vote has the colour of the one that it references. */
+export function backedLetter(
+  { blocks }: GraphBoard,
+  { focus }: GraphLayout,
+  index: number,
+): string | undefined {
+  const backed = focus?.blocks.find((block, at) => block === index || focus.votes[at]?.includes(index));
+  return blocks[backed ?? -1]?.letter;
+}
+
 /** The lines and tags of the marked leader share the focus of its blocks and its votes. */
 function useLeaderMarks(blocks: GraphBoard['blocks'], { focus }: GraphLayout): MarkAttributes {
   const indices = focus ? [...focus.blocks, ...focus.votes.flat()] : [];
@@ -88,6 +108,7 @@ function useLeaderMarks(blocks: GraphBoard['blocks'], { focus }: GraphLayout): M
 export function References({ board: { blocks, needed }, layout }: GraphProps) {
   const { boxes, focus } = layout;
   const marked = useLeaderMarks(blocks, layout);
+  const colourOf = useValueColours();
   const line = (child: number, parent: number): string => {
     const [from, to] = [boxes[child], boxes[parent]];
     if (!from || !to) return '';
@@ -112,7 +133,14 @@ export function References({ board: { blocks, needed }, layout }: GraphProps) {
       <path className="is-plain" d={lines(blocks.map((_, index) => index))} />
       <g {...marked}>
         <path className="is-certificate" d={lines(whole, votes.flat())} />
-        <path className="is-vote" d={lines(votes.flat(), focus?.blocks ?? [])} />
+        {focus?.blocks.map((block, at) => (
+          <path
+            key={block}
+            className="is-vote"
+            data-colour={colourOf(blocks[block]?.letter)}
+            d={lines(votes[at] ?? [], [block])}
+          />
+        ))}
         <path className="is-anchor" d={path.map((node, step) => line(node, path[step + 1] ?? -1)).join('')} />
       </g>
     </g>

@@ -68,6 +68,9 @@ export function drawMatrix(pen: Pen, drawing: MatrixDrawing): void {
   pen.clearRect(0, 0, side, side);
   // Written pixels replace what is below them, so the messages come first.
   drawMessages(pen, drawing, cell);
+  pen.strokeStyle = drawing.palette.hair;
+  pen.lineWidth = 1;
+  pen.strokeRect(MARGIN - 1.5, MARGIN - 1.5, side - MARGIN + 1, side - MARGIN + 1);
   drawSeats(pen, drawing, cell);
   drawLinks(pen, drawing, cell);
   drawChosen(pen, drawing, cell);
@@ -143,7 +146,7 @@ function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, ce
   pen.font = `12px ${SANS}`;
   pen.textBaseline = 'middle';
   // Leaves out numbers that would overlap: each needs one line of height and up to three digits of width.
-  const [down, across] = [Math.ceil(16 / cell), Math.ceil(30 / cell)];
+  const [down, across] = [Math.ceil(24 / cell), Math.ceil(30 / cell)];
   const isNumbered = (id: number, every: number) =>
     id === chosen || (id % every === 0 && !(typeof chosen === 'number' && Math.abs(id - chosen) < every));
   for (const { id, status, glyph } of frame.replicas) {
@@ -161,7 +164,7 @@ function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, ce
       pen.lineWidth = 1;
       pen.strokeRect(start + 0.5, start + 0.5, cell - 2, cell - 2);
     }
-    pen.fillStyle = palette.ink;
+    pen.fillStyle = id === chosen ? palette.ink : palette.muted;
     pen.textAlign = 'right';
     if (isNumbered(id, down)) pen.fillText(String(id), MARGIN - 6, start + cell / 2);
     pen.textAlign = 'center';

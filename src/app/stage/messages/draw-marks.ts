@@ -222,10 +222,11 @@ function drawNotes(
   const notes = [name ?? '', isCounted ? `×${mark.count}` : '', mark.resend && name !== null ? 'again' : ''];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
-  const room = mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(mark.dx));
+  const roomFor = (ahead: number): number => mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(ahead));
+  const [room, roomY] = [roomFor(mark.dx), roomFor(mark.dy)];
   const { side, inward } = mark;
   const need = name === null ? 'must' : 'may';
-  return places.draw(pen, text, mark, palette, { side, room, inward, need, isQuiet: mark.quiet });
+  return places.draw(pen, text, mark, palette, { side, room, roomY, inward, need, isQuiet: mark.quiet });
 }
 
 /** Space for what surrounds the mark: the box of the next message, bars, pips, a second outline. */
@@ -233,7 +234,7 @@ function extraRoom({ next, selected, altered, held, pips: carried, double }: Mes
   if (held) return 10;
   if (next && (double || carried > 0)) return 12;
   if (next || selected || altered) return 8;
-  return carried > 0 ? 8 : double ? 7 : 3;
+  return carried > 0 ? 8 : double ? 7 : 4;
 }
 
 function bars(pen: Pen, mark: MessageMark, palette: Palette): void {

@@ -30,6 +30,8 @@ interface Placement {
   readonly side: 1 | -1;
   /** Distance from the point to the words. */
   readonly room: number;
+  /** The same for words above or below it, if that differs. */
+  readonly roomY?: number;
   /** Unit vector of the direction to try first. */
   readonly inward?: Point | null;
   /** `must` also tries the corners. */
@@ -72,7 +74,7 @@ export class WordPlaces {
     text: string,
     at: Point,
     palette: Palette,
-    { side, room, inward = null, need, isQuiet }: Placement,
+    { side, room, roomY = room, inward = null, need, isQuiet }: Placement,
   ): boolean {
     if (this.count >= MAX_TEXTS) return false;
     const width = measureWidth(pen, text);
@@ -81,10 +83,10 @@ export class WordPlaces {
       place(to === 1 ? at.x + room : at.x - room - width, at.y + 4 + down);
     const places = [
       ...(inward === null ? [] : [0, HIGH].map((far) => place(...towards(at, inward, room + far, width)))),
-      place(at.x - width / 2, at.y + room + ASCENT),
+      place(at.x - width / 2, at.y + roomY + ASCENT),
       beside(side),
       beside(side === 1 ? -1 : 1),
-      place(at.x - width / 2, at.y - room - 4),
+      place(at.x - width / 2, at.y - roomY - 4),
       // Words at a corner may seem to belong to another mark, so only necessary words go there.
       ...(need === 'may' ? [] : [HIGH, -HIGH]).flatMap((down) => [
         beside(side, down),

@@ -245,7 +245,8 @@ function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: numbe
       y: y + side * (reach + height / 2 + (side < 0 ? CROWN_ROOM : 0)),
     }));
   if (Math.abs(x - centre.x) < 1) return [...beside(1), ...over(down).slice(0, 1), ...beside(-1)];
-  if (Math.abs(y - centre.y) < 1) return [...over(1), ...beside(out), ...over(-1)];
+  if (Math.abs(y - centre.y) < 1)
+    return [...over(1), ...over(1).map((at) => ({ ...at, y: at.y + HALO })), ...beside(out)];
   return [...beside(out), ...over(down), ...over(-down)];
 }
 
