@@ -38,8 +38,16 @@ export function glyphOf(state: GasperState, ctx: DescribeContext): ReplicaGlyph 
   const { slot, tip, lastExec } = state;
   const election = checkpointVotes(state, ctx);
   const looks = { label: 'ATTEST', hue: 'vote1', threshold: election?.needs ?? 0 } as const;
-  const rings = election === null ? [] : [ringFrom(election.from, looks, ctx)];
-  const head = { slot: tip.length, digest: tip.digest, phase: 'tentative', level: 1, rings } as const;
+  const rings =
+    election === null ? [] : [{ ...ringFrom(election.from, looks, ctx), value: election.subject.block }];
+  const head = {
+    slot: tip.length,
+    digest: tip.digest,
+    backs: tip.digest,
+    phase: 'tentative',
+    level: 1,
+    rings,
+  } as const;
   return {
     view: slot,
     phasesOf: 'block',

@@ -15,11 +15,12 @@ import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { placeMarks } from '../../support/app/place-marks.ts';
 
 const layout = stageLayout(4, 1, 1200, 460);
+const EMPTY = { ...layout, replicas: [], labels: [] };
 const WIDE = 6.5;
 
 /** Where words were drawn, as boxes. */
-function page(reserved: readonly Box[] = []) {
-  const places = new WordPlaces(layout, reserved);
+function page(reserved: readonly Box[] = [], stage = layout) {
+  const places = new WordPlaces(stage, reserved);
   const boxes: { left: number; top: number; right: number; bottom: number }[] = [];
   const pen = {
     measureText: (text: string) => ({ width: text.length * WIDE }),
@@ -34,7 +35,7 @@ function page(reserved: readonly Box[] = []) {
 
 describe('words beside marks', () => {
   it('never lie over each other: the names of two messages at one place, and a row of "again"', () => {
-    const { say, boxes } = page();
+    const { say, boxes } = page([], EMPTY);
     say('NEW-VIEW', { x: 600, y: 230 });
     say('PRE-PREPARE', { x: 602, y: 231 });
     for (let step = 0; step < 8; step += 1) say('again', { x: 600 + 9 * step, y: 230 });
@@ -44,10 +45,10 @@ describe('words beside marks', () => {
   });
 
   it('stand clear of other marks: the name of one of three proposals that have just left', () => {
-    const { say, boxes, places } = page();
+    const { say, boxes, places } = page([], EMPTY);
     const mark = (x: number, y: number, next = false) => ({ x, y, size: 14, next });
     const beside = mark(640, 222, true);
-    places.avoid([mark(600, 230), beside]);
+    places.avoid([mark(600, 230), mark(600, 252), beside]);
     say('PRE-PREPARE', { x: 600, y: 230 });
     const [box] = boxes;
     expect(box?.right).toBeLessThan(600);
@@ -82,7 +83,7 @@ describe('words beside marks', () => {
     const [name] = nameBoxes([{ name: 'Acme', replicas: [1, 2] }], layout) as [Box];
     const covers = (reserved: readonly Box[]) => {
       const { say, boxes } = page(reserved);
-      say('PROPOSAL ×8', { x: name.left - 20, y: name.top + 8 });
+      say('PROPOSAL ×8', { x: name.left, y: name.top - 12 });
       return boxes.map((box) => intersects(box, name));
     };
     expect([covers([]), covers([name])]).toEqual([[true], [false]]);

@@ -24,11 +24,11 @@ test(
     'a crowd of messages is saved as vectors': async (page) => {
       await expect(page.getByRole('img', { name: /In flight: 90 COMMITs/ })).toBeVisible();
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
-      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2150CE"\/>/g)]
+      const discs = [...svg.matchAll(/<path d="([^"]+)" fill="#2150CE"[^>]*\/>/g)]
         .map(([, path]) => path)
         .join('');
-      // One mark for each broadcast, and a dot for each copy.
-      expect(discs.match(/M/g)).toHaveLength(10 + 90);
+      // One mark and its arrowhead for each broadcast, and a dot for each copy.
+      expect(discs.match(/M/g)).toHaveLength(2 * 10 + 90);
       expect(await inspect(page, svg)).toMatchObject({ valid: true, foreign: [] });
     },
     'the tables name all ten': async (page) => {

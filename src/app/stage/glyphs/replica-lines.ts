@@ -27,8 +27,7 @@ export interface LabelContext extends VoteContext {
 export function replicaLines(replica: ReplicaFrame, telling: LabelContext): LabelLine[] {
   const { glyph, heard } = replica;
   const status = statusLine(replica, telling);
-  // The crown already shows who leads, so that word gives way to all others.
-  const isObvious = status?.tone === 'muted' ? glyph !== null : status?.forms[0] === 'leader';
+  const isObvious = status?.tone !== 'strong' && glyph !== null;
   const lines: (LabelLine | null)[] = [
     isObvious ? null : status,
     heard === undefined ? null : heardLine(heard),
@@ -61,6 +60,8 @@ function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | n
     .filter((form) => form !== '');
   const [longest] = forms;
   if (longest === undefined) return null;
+  // The crown already shows who leads, so that word gives way to all others.
+  if (longest === 'leader') return { forms, tone: 'plain' };
   const isPlain = news.length === 0 && replica.glyph?.change === null && !actsAsLeader(replica);
   return { forms: [...forms, ...lineBreakOptions(longest)], tone: isPlain ? 'muted' : 'strong' };
 }

@@ -2,14 +2,14 @@
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import { shapeReach, traceShape } from '../../widgets/canvas/shapes.ts';
-import type { MessageMark } from './mark.ts';
+import { FAINT, type MessageMark, prominentMarks } from './mark.ts';
 import type { Front } from './placement.ts';
 
 /** With more marks than this, arrows would hide them. */
 const MAX_ARROWS = 120;
 
 /** The longest tail. It is shorter among more than a few marks. */
-const TAIL = { long: 64, short: 26, longUpTo: 12, opacity: 0.35 } as const;
+const TAIL = { long: 64, short: 26, longUpTo: 12 } as const;
 
 /** Draws a tail and an arrowhead in each mark's colour, so that a message at rest shows where it goes. */
 export function drawArrows(
@@ -18,8 +18,8 @@ export function drawArrows(
   palette: Palette,
 ): void {
   if (marks.length > MAX_ARROWS) return;
-  const longest = marks.length > TAIL.longUpTo ? TAIL.short : TAIL.long;
-  const moving = marks.filter(({ dx, dy }) => dx !== 0 || dy !== 0);
+  const moving = prominentMarks(marks).filter(({ dx, dy }) => dx !== 0 || dy !== 0);
+  const longest = moving.length > TAIL.longUpTo ? TAIL.short : TAIL.long;
   const opacity = pen.globalAlpha;
   for (const [colour, alike] of groupBy(moving, (mark) => mark.colour)) {
     pen.beginPath();
@@ -30,7 +30,7 @@ export function drawArrows(
     }
     pen.lineWidth = 2.25;
     pen.strokeStyle = palette[colour];
-    pen.globalAlpha = opacity * TAIL.opacity;
+    pen.globalAlpha = opacity * FAINT;
     pen.stroke();
     pen.globalAlpha = opacity;
     pen.beginPath();
@@ -55,6 +55,8 @@ const COPY = 5;
 
 /** Draws where the copies of each broadcast are, while one mark stands for all of them. */
 export function drawFronts(pen: CanvasRenderingContext2D, fronts: readonly Front[], palette: Palette): void {
+  const opacity = pen.globalAlpha;
+  pen.globalAlpha = opacity * FAINT;
   pen.lineWidth = 1;
   for (const colour of new Set(fronts.map((front) => front.colour))) {
     pen.beginPath();
@@ -65,8 +67,9 @@ export function drawFronts(pen: CanvasRenderingContext2D, fronts: readonly Front
         else pen.lineTo(x, y);
       }
     pen.fillStyle = palette[colour];
-    pen.strokeStyle = palette.hair;
+    pen.strokeStyle = palette[colour];
     if (fronts[0]?.isDotted) pen.fill();
     else pen.stroke();
   }
+  pen.globalAlpha = opacity;
 }

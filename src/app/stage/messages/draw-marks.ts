@@ -9,7 +9,7 @@ import { type Palette, SANS, textOn } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Brush, Pen, SpriteBatch } from '../../widgets/canvas/sprites.ts';
 import { drawArrows, drawFronts } from './arrows.ts';
-import type { MessageMark } from './mark.ts';
+import { FAINT, type MessageMark, prominentMarks } from './mark.ts';
 import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
 
@@ -87,9 +87,7 @@ function drawNames(
   places: WordPlaces,
 ): ReadonlySet<MessageMark> {
   const said = new Set<MessageMark>();
-  // Quiet messages are named only when nothing else is in flight.
-  const loud = marks.filter(({ quiet }) => !quiet);
-  const candidates = (loud.length > 0 ? loud : marks)
+  const candidates = prominentMarks(marks)
     .slice(0, NAME_TRIES)
     .filter(({ name }) => name !== null);
   const before = (mark: MessageMark) => (lastNamed.get(mark.name ?? '') === mark.id ? 1 : 0);
@@ -139,7 +137,7 @@ function drawBatch(pen: Brush, batch: readonly MessageMark[], palette: Palette):
   if (first === undefined) return;
   pen.beginPath();
   for (const mark of batch) traceShape(pen, mark.shape, mark.x, mark.y, mark.size);
-  const colour = palette[first.quiet && first.colour === 'neutral' ? 'line' : first.colour];
+  const colour = palette[first.colour];
   const outline = (width: number, style: string): void => {
     pen.lineWidth = width;
     pen.strokeStyle = style;
@@ -150,12 +148,15 @@ function drawBatch(pen: Brush, batch: readonly MessageMark[], palette: Palette):
   if (first.double) outline(2 * (GAP + OUTLINE), colour);
   if (!first.quiet) outline(2 * GAP, palette.surface);
   pen.fillStyle = first.hollow ? palette.surface : colour;
+  const opacity = pen.globalAlpha;
+  if (first.quiet) pen.globalAlpha = opacity * FAINT;
   pen.fill();
   outline(first.quiet ? 1 : 2, colour);
+  pen.globalAlpha = opacity;
 }
 
 /**
- * The certificates that a message carries, as small shapes: a triangle for each certificate, or a square for
+ * The certificates that a message carries, as small shapes: a dot for each certificate, or a square for
  * each proposal if the message is itself a certificate. More than three end in a plus.
  */
 function pips(pen: Pen, mark: MessageMark): void {
@@ -163,7 +164,7 @@ function pips(pen: Pen, mark: MessageMark): void {
   const top = mark.y - mark.size / 2 + 2;
   pen.beginPath();
   for (let pip = 0; pip < Math.min(MAX_PIPS, mark.pips); pip += 1)
-    traceShape(pen, mark.double ? 'square' : 'triangle', x, top + pip * 6, 5);
+    traceShape(pen, mark.double ? 'square' : 'disc', x, top + pip * 6, 4);
   pen.fill();
   if (mark.pips <= MAX_PIPS) return;
   pen.fillRect(x - 2.5, top + MAX_PIPS * 6 - 0.5, 5, 1.25);

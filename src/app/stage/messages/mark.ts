@@ -49,6 +49,14 @@ export interface MessageMark {
   readonly text: string;
 }
 
+/** The opacity of tails, of the copies of a broadcast, and of quiet marks. */
+export const FAINT = 0.35;
+
+/** The marks that get an arrow and a name. Quiet ones do only when nothing else is in flight. */
+export function prominentMarks(marks: readonly MessageMark[]): readonly MessageMark[] {
+  return marks.every(({ quiet }) => quiet) ? marks : marks.filter(({ quiet }) => !quiet);
+}
+
 /** The mark nearest to a point, within `reach`; null if there is none. */
 export function markAt(marks: readonly MessageMark[], point: Point, reach: number): MessageMark | null {
   let found: MessageMark | null = null;

@@ -31,7 +31,7 @@ export interface Layout {
   readonly neighbours?: Neighbours | undefined;
 }
 
-/** Least distance between the words of two replicas, and between words and the link of two neighbours. */
+/** Least distance between the words of two replicas, and between words and a link. */
 const APART = 4;
 const FROM_LINK = 3;
 const LINK_SAMPLES = 32;
@@ -40,7 +40,9 @@ const LINK_SAMPLES = 32;
 export const CLIENTS_SHOWN = 3;
 /** The room around a replica for its timer, and above that for its crown. */
 export const HALO = 8;
-const CROWN_ROOM = 12;
+const CROWN_ROOM = 11;
+/** The room below the lowest replica, for its bar or its words. */
+const FOOT_ROOM = 5;
 const EDGE = 2;
 /** The size of the words on the stage. */
 export const TEXT = 12;
@@ -51,9 +53,9 @@ const STRETCH = { wide: [1.7, 1.55, 1.4, 1.25, 1.12, 1], high: 1.1 } as const;
 const LABELS = [
   { width: 152, height: SEATS_HEIGHT + 2 * LEADING, worth: 1 },
   { width: 132, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.95 },
-  { width: 108, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.87 },
-  { width: 84, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.77 },
-  { width: 108, height: SEATS_HEIGHT + LEADING, worth: 0.7 },
+  { width: 112, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.9 },
+  { width: 84, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.7 },
+  { width: 112, height: SEATS_HEIGHT + LEADING, worth: 0.76 },
   { width: 84, height: SEATS_HEIGHT + LEADING, worth: 0.62 },
   { width: 68, height: SEATS_HEIGHT + LEADING, worth: 0.55 },
   { width: 68, height: SEATS_HEIGHT, worth: 0.4 },
@@ -122,7 +124,7 @@ function candidateRings(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count:
   const angles = Array.from({ length: count }, (_, id) => replicaAngle(id, count));
   // With an odd number of replicas nobody stands at the lowest point.
   const low = Math.max(0, ...angles.map((angle) => -Math.cos(angle)));
-  const maxY = Math.max(reach, (room.bottom - room.top - CROWN_ROOM - 2 * reach) / (1 + low));
+  const maxY = Math.max(reach, (room.bottom - room.top - CROWN_ROOM - FOOT_ROOM - 2 * reach) / (1 + low));
   const maxX = Math.max(reach, (room.right - room.left) / 2 - reach);
   const full = Math.min(maxX, maxY);
   const sizes = SHRINK.flatMap((share) => {
@@ -135,7 +137,7 @@ function candidateRings(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count:
     .map((radii) => {
       const centre = {
         x: (room.left + room.right) / 2,
-        y: (room.top + CROWN_ROOM + room.bottom + radii.y * (1 - low)) / 2,
+        y: (room.top + CROWN_ROOM + room.bottom - FOOT_ROOM + radii.y * (1 - low)) / 2,
       };
       const replicas = angles.map((angle) => onRing(centre, radii.y, angle, radii.x / radii.y));
       return { ...stage, centre, radii, replicas };
@@ -215,13 +217,12 @@ function labelBoxes(seating: Seating, width: number, height: number): Box[] | nu
   const { replicas, reach, taken, room } = seating;
   const boxes: Box[] = [];
   const crowns = replicas.map(({ x, y }) => boxAround({ x, y: y - reach }, CROWN_ROOM - 1));
-  for (const [id, place] of replicas.entries()) {
-    const neighbours = [replicas.at(id - 1), replicas[(id + 1) % replicas.length]];
+  for (const place of replicas) {
     const isFree = (box: Box) =>
       replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
       !taken.concat(boxes).some((other) => intersects(padBox(box), other)) &&
       !crowns.some((crown) => intersects(box, crown)) &&
-      neighbours.every((to = place) => isClear(box, place, to));
+      replicas.every((to) => isClear(box, place, to));
     const found = middlesAround(place, seating, width, height)
       .map((middle) => boxWithin(room, middle, width, height))
       .find(isFree);
@@ -235,7 +236,7 @@ function labelBoxes(seating: Seating, width: number, height: number): Box[] | nu
 function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: number, height: number): Point[] {
   const [out, down] = [x < centre.x - 1 ? -1 : 1, y < centre.y - 1 ? -1 : 1];
   const beside = (side: number) =>
-    [0, 0.12, 0.25, 0.5].map((shift) => ({
+    [0, 0.12, 0.25, 0.5, -0.25].map((shift) => ({
       x: x + side * (reach + APART + width / 2),
       y: y + down * shift * height,
     }));

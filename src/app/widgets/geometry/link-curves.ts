@@ -45,7 +45,7 @@ function computeLane(layout: Layout, from: Endpoint, to: Endpoint): Curve {
   const rim = level.glyph / 2 + ARROW_ROOM;
   const start = Math.min(
     MAX_SKIPPED * length,
-    level.crowd ? rim : Math.max(rim + 4, fanned, START_SHARE * length),
+    level.crowd ? rim + ARROW_ROOM : Math.max(rim + 4, fanned, START_SHARE * length),
   );
   const end = length - Math.min(MAX_SKIPPED * length, level.crowd ? rim - ARROW_ROOM / 2 : rim);
   return { from: at(start), control: at((start + end) / 2), to: at(end) };
