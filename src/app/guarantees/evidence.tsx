@@ -112,6 +112,6 @@ function describeLiveness({ frame: { viewer, task }, verdicts }: JudgedMoment): 
   const [obstacle] = verdicts.flatMap((verdict) => verdict.obstacle ?? []);
   if (obstacle !== undefined) return [OBSTACLE_SENTENCES[obstacle]];
   return [
-    `Liveness means that ${task ? `a value is eventually ${task.did}` : 'every request is eventually answered'}.`,
+    `Liveness means that ${task ? 'a value' : 'every request'} is eventually ${task?.did ?? 'answered'}.`,
   ];
 }

@@ -81,7 +81,7 @@ function NotGuaranteed() {
       <ul className="insp-bullets">
         {Object.entries(protocol.notPromised).map(([id, reason]) => (
           <li key={id}>
-            <strong>{nameOfProperty(id).title}</strong>: {protocol.title} does not guarantee this, because{' '}
+            <strong>{nameOfProperty(id).title}</strong> is not guaranteed by {protocol.title}, because{' '}
             {reason}.
           </li>
         ))}
