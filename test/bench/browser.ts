@@ -88,7 +88,7 @@ async function longRun(ground: Ground, events: number, aim: string, note: Note):
   // for.
   const requests = Math.max(1, Math.floor(events / EVENTS_PER_REQUEST));
   await loadRun(page, { replicas: REPLICAS, requests, clients: 1 });
-  await page.getByRole('button', { name: 'Timeline', expanded: false }).click();
+  await page.getByRole('button', { name: 'Enlarge the diagram' }).click();
   await watchTasks(page);
   const begun = performance.now();
   await runTo(page, events);

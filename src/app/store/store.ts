@@ -66,7 +66,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),
-      setSwapped: (swapped) => set({ swapped }),
+      setSwapped: (swapped) => set({ swapped, ...(swapped && { enlarged: null }) }),
       setTheme: (theme) => setPreference(store, { theme }),
       setLetterKeys: (letterKeys) => setPreference(store, { letterKeys }),
       notify: (control, notice) => set({ notices: withNotice(get(), control, notice) }),

@@ -138,7 +138,9 @@ function useAxis(
   version: number,
   live: ArrowStore,
 ): DiagramAxis {
-  const delay = axisUnit(info);
+  // With uneven delays, a phase lasts about as long as an average one.
+  const average = Math.max(1, 500 * (info.delayMs.min + info.delayMs.max));
+  const delay = isScrubber ? Math.min(average, axisUnit(info)) : axisUnit(info);
   const last = Math.max(frame.at, info.endedAt, data.arrows.lastEnd());
   const flying = axis === 'steps' ? live : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the version says that the data have grown.

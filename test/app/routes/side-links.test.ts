@@ -27,7 +27,8 @@ it.each([
 
 it('the timeline and the diagram open beside any view', async () => {
   expect(await openQuery('open=feed,timeline')).toMatchObject({ panels: { timeline: true }, swapped: false });
-  expect(await openQuery('open=diagram')).toMatchObject({ panels: { timeline: true }, swapped: true });
+  expect(await openQuery('open=diagram')).toMatchObject({ swapped: true });
+  expect(await openQuery('open=timeline,diagram')).toMatchObject({ swapped: true });
 });
 
 it('every view comes back from its link', async () => {

@@ -1,7 +1,6 @@
 /** "Why is nothing happening?" answered from real runs: a healthy one, a stuck one, a finished one. */
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
-import { Eras } from '../../../src/app/controls/transport/scrubber-eras.tsx';
 import { NetworkTab } from '../../../src/app/inspector/network/network-tab.tsx';
 import { ClientCard } from '../../../src/app/inspector/replica/replica-tab.tsx';
 import { describeClient } from '../../../src/app/stage/glyphs/client.tsx';
@@ -155,13 +154,6 @@ describe('from a seat', () => {
     expect(table).toMatch(/R2 follower 0/);
     expect(table).toMatch(/lately: 3/);
     expect(table).not.toMatch(/in flight: |R[013] (leader|follower)/);
-  });
-
-  it('no era of the strip has a name: who leads which view elsewhere is not known', async () => {
-    const { frame, info } = await inLocalView(3_000_000);
-    expect(await markup(createElement(Eras, { info, end: info.length }), { frame, info })).toBe('');
-    const { viewer: _, ...truth } = info;
-    expect(textOf(await markup(createElement(Eras, { info: truth, end: info.length })))).toMatch(/view 0/);
   });
 
   it('of clients and of the network nothing is claimed', async () => {

@@ -96,9 +96,9 @@ test(
         await close();
         await expect(notes).toBeHidden();
       }
-      await button(page, 'Timeline').click();
+      await button(page, 'Enlarge the diagram').click();
       await page.keyboard.press('Escape');
-      await expect(button(page, 'Timeline')).toHaveAttribute('aria-expanded', 'false');
+      await expect(button(page, 'Enlarge the diagram')).toBeVisible();
     },
     'without popovers, as in Safari 16, a term is explained below its word': async (page) => {
       // With a fault, the line below the picture explains f.

@@ -27,7 +27,10 @@ test(
       await openPage(page, MOMENT);
       await expect(page.getByRole('img', { name: /^Slot \d+ of R1/ })).toBeVisible();
       for (const [figure, expected] of FIGURES) {
-if (figure === FIGURES.at(-1)[0]) await page.getByRole('group', { name: 'Statechart' }).getByRole('button', { name: 'View' }).click();
+        if (figure === 'Timeline') {
+          await page.getByRole('button', { name: 'Enlarge the diagram' }).click();
+          await expect(page.locator('.timeline-strip')).toBeVisible();
+        }
         const svg = await textOf(await save(page, figure, 'SVG'));
         const seen = await inspect(page, svg);
         expect(seen).toMatchObject({ valid: true, referring: [], foreign: [], dangling: [] });
@@ -96,7 +99,7 @@ if (figure === FIGURES.at(-1)[0]) await page.getByRole('group', { name: 'Statech
       expect(sizes.length).toBeGreaterThan(10);
       const points = (Math.min(...sizes) * 85 * 72) / 25.4 / Number(units);
       expect(points).toBeGreaterThanOrEqual(7);
-      const playhead = /<path d="M([\d.]+),[\d.]+L\1,[\d.]+"[^>]* stroke="#161AB0"/;
+      const playhead = /<path d="M([\d.]+),[\d.]+L\1,[\d.]+"[^>]* stroke="#151926" stroke-width="2"/;
       for (const part of [/>The leader says two things</, />Quorumscope · trace/, playhead]) {
         expect(sheet).toMatch(part);
         expect(svg).not.toMatch(part);

@@ -138,7 +138,7 @@ test(
       await openPage(page, '#/pbft/fault-free?at=30');
       await crash(page, 3);
       await round(page);
-      await button(page, 'Timeline').click();
+      await button(page, 'Enlarge the diagram').click();
       await page.keyboard.press('2');
       await page.keyboard.press('i');
       await copy(page, 'Copy');

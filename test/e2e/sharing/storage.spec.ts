@@ -119,7 +119,9 @@ test(
       await page.keyboard.press('Escape');
     },
     'branches are in the address, the list and the file': async (page) => {
+      await button(page, 'More moves').click();
       await button(page, 'To the start').click();
+      await button(page, 'More moves').click();
       await crash(page, 2);
       await expect.poll(() => keptFiles(page)).toEqual([expect.stringContaining('"branches"')]);
       // The address and the list are written independently.

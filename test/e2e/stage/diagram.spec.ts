@@ -4,10 +4,51 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
-import { pointAt, surplusWidth } from '../support/geometry.ts';
+import { pointAt, resize, stillBox, surplusWidth } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { cursor, expectCursor } from '../support/page.ts';
+import { button, crash, cursor, expectCursor, playhead, round } from '../support/page.ts';
+
+test(
+  'the diagram as the scrubber',
+  journey({
+    'a click, a drag and a key move the playhead': async (page) => {
+      await openPage(page);
+      const start = await cursor(page);
+      for (let rounds = 0; rounds < 4; rounds += 1) await round(page);
+      await expect(page.locator('.scrubber')).toHaveAccessibleName(/pre-prepare, 3.*commit, 12.*reply/);
+      const end = await cursor(page);
+      const { x, y } = await stillBox(page.locator('.scrubber-playhead'));
+      await page.mouse.click(x - 200, y + 40);
+      await expect.poll(() => cursor(page)).toBeLessThan(end);
+      expect((await stillBox(page.locator('.scrubber-playhead'))).x).toBeCloseTo(x - 200, -1);
+      await page.mouse.down();
+      await page.mouse.move(0, y, { steps: 4 });
+      await expectCursor(page, start);
+      await page.mouse.move(x, y, { steps: 4 });
+      await page.mouse.up();
+      await expectCursor(page, end);
+      await playhead(page).press('ArrowLeft');
+      await expectCursor(page, end - 1);
+    },
+    'a fault is marked, Undo names it, and the card keeps its height': async (page) => {
+      const { height } = await stillBox(areas(page, 'transport'));
+      await crash(page, 3);
+      await expect(page.locator('.scrubber')).toHaveAccessibleName(/R3 crashes/);
+      expect((await stillBox(areas(page, 'transport'))).height).toBe(height);
+      await expectNoAxeViolations(areas(page, 'transport'));
+      await page.getByText('Undo the crash').click();
+      await expect(page.locator('.scrubber')).not.toHaveAccessibleName(/R3 crashes/);
+    },
+    'in a low window it is a strip, which a button unfolds': async (page) => {
+      await resize(page, 1366, 650);
+      expect((await stillBox(areas(page, 'transport'))).height).toBeLessThanOrEqual(64);
+      await button(page, 'Unfold the diagram').click();
+      await expect(page).toHaveURL(/open=.*timeline/);
+      expect((await stillBox(areas(page, 'transport'))).height).toBe(160);
+    },
+  }),
+);
 
 test(
   'the diagram',
@@ -113,6 +154,8 @@ test(
     },
     'd enlarges the diagram, beside a ring that takes acts, and puts it back': async (page) => {
       await page.keyboard.press('d');
+      await expect(areas(page, 'timeline')).toHaveCount(0);
+      await page.keyboard.press('d');
       await expect.poll(async () => (await strip(page)).height).toBeGreaterThanOrEqual(380);
       await expect(page.locator('.board')).toHaveCount(0);
       await page.locator('.picture [data-replica="1"]').click();
@@ -120,10 +163,11 @@ test(
       await page.keyboard.press('Escape');
       await expectNoAxeViolations(areas(page, 'stage'));
       await page.keyboard.press('d');
-      await expect.poll(async () => (await strip(page)).height).toBeLessThan(200);
+      await expect(areas(page, 'timeline')).toHaveCount(0);
     },
     'on a phone time runs downward and lanes are wide enough to touch': async (page) => {
       await page.setViewportSize({ width: 390, height: 844 });
+      await openDiagram(page);
       await expect.poll(async () => (await strip(page)).width).toBeLessThanOrEqual(390);
       const before = await picture(page);
       await page.getByRole('button', { name: 'Wider' }).click();
@@ -135,7 +179,7 @@ test(
 );
 
 async function openDiagram(page: Page): Promise<void> {
-  await openPage(page, '#/fault-free?at=36&open=timeline');
+  await openPage(page, '#/fault-free?at=36&open=diagram');
   await expect.poll(() => countDrawnPixels(page)).toBeGreaterThan(0);
 }
 
@@ -170,7 +214,7 @@ function countDrawnPixels(page: Page): Promise<number> {
 async function findMessage(page: Page): Promise<string> {
   const box = await strip(page);
   for (let turn = 0; turn < 120; turn += 1) {
-    await pointAt(page, box.x + 60 + ((turn * 37) % (box.width - 200)), box.y + 30 + ((turn * 13) % 70));
+    await pointAt(page, box.x + 60 + ((turn * 37) % (box.width - 200)), box.y + 60 + ((turn * 13) % 200));
     const tip = page.locator('.timeline-tip');
     const words = (await tip.isVisible()) ? ((await tip.textContent()) ?? '') : '';
     if (words.includes('→')) return words;

@@ -90,7 +90,7 @@ function PlayButton() {
 function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
   const isOpen = useUi((state) => state.panels.timeline);
   const isLarge = useUi((state) => state.swapped);
-  const { setPanel, setSwapped } = useActions();
+  const { setPanel, setSwapped, showSide } = useActions();
   const fold = isOpen ? 'Fold the diagram' : 'Unfold the diagram';
   const enlarge = isLarge ? 'Shrink the diagram' : 'Enlarge the diagram';
   return (
@@ -109,7 +109,11 @@ function SizeButtons({ canFold }: { readonly canFold: boolean }): ReactNode {
         icon={isLarge ? Minimize2 : Maximize2}
         label={enlarge}
         title={`${enlarge} (d)`}
-        onClick={() => setSwapped(!isLarge)}
+        onClick={() => {
+          // In a small window, an open panel would take the diagram's room.
+          if (canFold && !isLarge) showSide(null);
+          setSwapped(!isLarge);
+        }}
       />
     </div>
   );

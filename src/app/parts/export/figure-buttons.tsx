@@ -42,7 +42,7 @@ export function FigureButtons() {
     <div className="menu-part">
       <h2 className="pop-title">Figures</h2>
       <label className="hint" htmlFor={id}>
-        What is on the page now, in print colours. Open the timeline or the side panel to find theirs here.
+        What is on the page now, in print colours. Enlarge the diagram or open a tab to save its figures.
       </label>
       <div className="ctl-row">
         <Select

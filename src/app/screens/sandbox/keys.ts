@@ -183,6 +183,7 @@ function closeOpen(store: UiStore): void {
   else if (selection !== null) actions.select(null);
   else if (beside?.viewer !== undefined) void actions.setLocalViewBeside(null);
   else if (beside !== null) void actions.standBeside(null);
+  else if (state.swapped) actions.setSwapped(false);
   else if (panels.timeline) actions.setPanel('timeline', false);
 }
 

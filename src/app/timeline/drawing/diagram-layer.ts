@@ -61,7 +61,7 @@ interface LastDraw {
 }
 
 /** Readable scale in CSS px per unit. */
-const COMFORTABLE = { time: 64, steps: 104 } as const;
+const COMFORTABLE = { time: 84, steps: 104 } as const;
 
 export function createDiagramLayer(
   canvases: { readonly main: HTMLCanvasElement; readonly mini: HTMLCanvasElement | null },

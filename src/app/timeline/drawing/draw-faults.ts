@@ -17,6 +17,13 @@ import type { FetchedLaneMark } from '../scene/mark-store.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Ink } from './ink.ts';
 
+// Each icon's module also exports its shapes. All icons share one file of types, which leaves them out.
+declare module 'lucide-react/dist/esm/icons/power.mjs' {
+  export const __iconData: {
+    readonly node: readonly (readonly [tag: string, attributes: Readonly<Record<string, string>>])[];
+  };
+}
+
 type Icon = typeof crash;
 
 /** Requests and deliveries have no icon, because their arrows show them. */

@@ -70,9 +70,10 @@ export function scrubberView(
   const steps = Math.ceil(Math.log(Math.max(1, length / SCRUBBER.units)) / Math.log(SCRUBBER.growth));
   const units = Math.min(SCRUBBER.units * SCRUBBER.growth ** steps, Math.max(3, room / minScale));
   const scale = room / units;
-  const shown = length <= units ? 0 : (before?.invertX(geometry.head + MARGIN) ?? 0);
-  const stays = length <= units || (playhead >= shown && playhead <= shown + units - 0.9);
-  const from = stays ? shown : Math.max(0, playhead - units * 0.6);
+  const lastStart = length <= units ? 0 : Math.ceil(length - units * 0.9);
+  const shown = before?.invertX(geometry.head + MARGIN) ?? 0;
+  const stays = playhead > shown - 0.1 && playhead <= shown + units - 0.9;
+  const from = Math.min(lastStart, stays ? shown : Math.max(0, Math.ceil(playhead - units * 0.7)));
   const view = viewFrom(from - MARGIN / scale, scale, geometry);
   return before?.k === scale && Math.abs(before.x - view.x) < 0.5 ? before : view;
 }

@@ -29,7 +29,7 @@ const OVERVIEW_REACH = 12;
 /** The playhead snaps to the edge of a phase from this distance, CSS px. */
 const SNAP = 8;
 /** The narrowest unit of the axis, which has room for the name of a phase, CSS px. */
-const MIN_SCALE = 92;
+const MIN_SCALE = 88;
 
 export class ScrubberLayer {
   painting: Painting | null = null;
@@ -44,8 +44,7 @@ export class ScrubberLayer {
     flags: readonly number[],
   ): Painting | null {
     // After an action the data is fetched again. The old picture stays until then, so nothing flickers.
-    if (input.isLoading && this.painting !== null && input.viewKey !== this.painting.input.viewKey)
-      return null;
+    if (input.isLoading && input.viewKey !== this.painting?.input.viewKey) return null;
     const { axis, geometry } = input;
     const before = this.painting;
     const playhead = playheadPosition(input, time);

@@ -68,8 +68,8 @@ export function SearchPanel() {
       <div className="search-found">
         {search === null ? (
           <p className="hint">
-            The scrubber marks the events that match, and the timeline shows only their messages. These are
-            the timeline’s filters.
+            The scrubber marks the events that match, and the enlarged diagram shows only their messages. It
+            uses the same filters.
           </p>
         ) : (
           <Found search={search} info={info} />

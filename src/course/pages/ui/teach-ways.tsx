@@ -46,7 +46,7 @@ function InALecture() {
         <NotesLink />
       </Way>
       <Way title="Save a figure or a video" says="“Share” in the menu saves them for your slides.">
-        <a href={`${moment}&open=timeline`}>Open a picture with its diagram</a>
+        <a href={`${moment}&open=diagram`}>Open a picture with its diagram</a>
       </Way>
     </section>
   );
