@@ -32,10 +32,7 @@ export function FeedPanel() {
   return (
     <section className="feed flex-column" aria-label="Story and events">
       <StoryCard scenario={info.scenario} />
-      <div className="feed-bar flex-line">
-        <h3>Events</h3>
-        <Checkbox label="every delivery" checked={quiet} onChange={setQuiet} />
-      </div>
+      <h3 className="visually-hidden">Events</h3>
       <FeedList lines={lines} current={cursor - 1} earlier={feed.held.from > 0 ? feed.earlier : null} />
       <p className="feed-foot small-text flex-row">
         {cursor === 0 ? 'Nothing has happened yet.' : `${formatCount(cursor, 'event')} so far.`}
@@ -44,6 +41,7 @@ export function FeedPanel() {
             {formatCount(later, 'later one')} known: to the end
           </LinkButton>
         )}
+        <Checkbox label="every delivery" checked={quiet} onChange={setQuiet} />
       </p>
     </section>
   );
@@ -87,9 +85,9 @@ function linkify(text: string) {
   );
 }
 
-/** The scenario's title and story. The story can be folded. */
+/** The scenario's title and story. The story starts folded, so that the events have room. */
 export function StoryCard({ scenario }: { readonly scenario: RunInfo['scenario'] }) {
-  const [open, setOpen] = useState(true);
+  const [open, setOpen] = useState(false);
   const changed = useUi(({ info, catalogue }) => isVariant(info?.session, catalogue));
   const body = useId();
   return (
@@ -97,6 +95,7 @@ export function StoryCard({ scenario }: { readonly scenario: RunInfo['scenario']
       <h2 className="story-head">
         <button type="button" aria-expanded={open} aria-controls={body} onClick={() => setOpen(!open)}>
           <span>{scenario.title}</span>
+          <span className="hint">{open ? 'Hide the story' : 'Read the story'}</span>
           <ChevronDown size={16} className={open ? 'is-open' : ''} />
         </button>
       </h2>

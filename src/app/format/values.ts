@@ -40,14 +40,3 @@ export function letterOfValue(
   const letter = name && frame.task ? initialOf(name) : frame.viewer === undefined ? name : '';
   return contested.get(valueKey(slot, digest)) ?? (letter || null);
 }
-
-/** 0 for the first value of a slot, and for the only one. */
-export function valueRank(
-  { contested }: Pick<Frame, 'contested'>,
-  slot: Slot | null,
-  digest: Digest | null,
-): number {
-  return (
-    contested.find((value) => value.digest === digest && (value.byView || value.slot === slot))?.rank ?? 0
-  );
-}

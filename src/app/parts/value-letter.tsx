@@ -3,7 +3,7 @@
  * one value.
  */
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
-import { createLetterLookup, valueKey, valueRank } from '../format/values.ts';
+import { createLetterLookup, valueKey } from '../format/values.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { ValueChip } from './value-chip.tsx';
 
@@ -28,10 +28,4 @@ export function useLetter(slot: Slot | null, digest: Digest | null): string | nu
   return useUi(({ frame }) =>
     frame === null ? null : (createLetterLookup(frame).get(valueKey(slot, digest)) ?? null),
   );
-}
-
-/** The first value of a slot is solid, the second has stripes, and all others have dots. */
-export function useTexture(slot: Slot | null, digest: Digest | null): 'solid' | 'stripes' | 'dots' {
-  const rank = useUi(({ frame }) => (frame === null ? 0 : valueRank(frame, slot, digest)));
-  return (['solid', 'stripes'] as const)[rank] ?? 'dots';
 }

@@ -1,6 +1,6 @@
 /**
  * Splits a protocol's statecharts into regions that have one active state each, and works out which
- * transitions a step has taken. The trace records no signals, so a transition counts only if it is certain.
+ * transitions a step has taken. The trace records no signals, so they follow from the states around it.
  */
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { ChartGraph, ChartMove, ChartNode } from '../../core/kernel/present.ts';
@@ -72,17 +72,17 @@ export function movesTaken(
 ): readonly ChartMove[] {
   const timed = graph.moves.find((move) => move.timer && move.on === timer && isWithin(from, move.from));
   if (timed !== undefined) return [timed, ...movesTaken(graph, initialLeaf(graph, timed.to), to, null)];
-  const signals = graph.moves.filter((move) => !move.timer);
-  const isReachableWithout = (arrow: readonly ChartMove[]): boolean => {
+  const leadThere = (moves: readonly ChartMove[]): boolean => {
     const reached = new Set([from]);
     for (const state of reached)
-      for (const move of signals)
-        if (!arrow.includes(move) && isWithin(state, move.from)) reached.add(initialLeaf(graph, move.to));
+      for (const move of moves) if (isWithin(state, move.from)) reached.add(initialLeaf(graph, move.to));
     return reached.has(to);
   };
-  return isReachableWithout([])
-    ? groupArrows(signals)
-        .filter((arrow) => !isReachableWithout(arrow))
-        .flat()
-    : [];
+  const signals = graph.moves.filter((move) => !move.timer);
+  // A path that first resets the chart is considered only if there is no other.
+  const withoutResets = signals.filter((move) => move.from !== null || initialLeaf(graph, move.to) === to);
+  const possible = [withoutResets, signals].find(leadThere) ?? [];
+  return groupArrows(possible)
+    .filter((arrow) => !leadThere(possible.filter((move) => !arrow.includes(move))))
+    .flat();
 }

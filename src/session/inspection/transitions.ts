@@ -19,7 +19,7 @@ export interface Transition {
   readonly slot: number | null;
   readonly from: string;
   readonly to: string;
-  /** The transitions of the chart that it has certainly taken. */
+  /** The transitions of the chart that explain it. */
   readonly moves: readonly ChartMove[];
   /** The signal or timer that triggered it; null when several transitions lead there. */
   readonly on: string | null;
@@ -94,7 +94,7 @@ function movesBetween(
 ): Transition[] {
   const input = event.kind === 'replica' ? event.input : null;
   const timer = input?.kind === 'timer' ? input.timer : null;
-  return regions.flatMap((region) => {
+  return regions.toReversed().flatMap((region) => {
     const between = (slot: number | null, from: string | null, to: string | null): Transition[] => {
       if (from === null || to === null || from === to) return [];
       const moves = input === null || input.kind === 'recover' ? [] : movesTaken(region, from, to, timer);

@@ -191,19 +191,18 @@ describe('letters of contested values', () => {
       frame: { ...scriptedFrame(16), contested },
     });
 
-  it('stand in the log, in the texture that the stage gives them', async () => {
+  it('stand in the log, in the colour that the stage gives them', async () => {
     const html = await log([
       { slot: 1, digest: 'a'.repeat(64), letter: 'A', rank: 0 },
       { slot: 1, digest: 'b'.repeat(64), letter: 'B', rank: 1 },
     ]);
     expect(html).toMatch(/class="value-chip" data-colour="valueB"/);
-    expect(html).toMatch(/insp-level is-full is-stripes has-letter/);
     expect(textOf(html)).toMatch(/value B/);
-    expect(html.match(/has-letter/g)).toHaveLength(1);
+    expect(html.slice(html.indexOf('insp-cell')).match(/value-chip/g)).toHaveLength(1);
   });
 
   it('are absent while a slot has had one value', async () => {
-    expect(await log([])).not.toMatch(/value-chip|has-letter/);
+    expect(await log([])).not.toMatch(/value-chip/);
     expect(await log([{ slot: 2, digest: 'b'.repeat(64), letter: 'B', rank: 1 }])).not.toMatch(/value-chip/);
   });
 });

@@ -32,8 +32,7 @@ export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size
     const room = Math.max(needed, height - ROOMY_TEXT * textScale);
     return { kind: 'all', charts, width, height: graphs.length === 0 ? 0 : room, textScale };
   }
-  const scaleOf = (layout: Size): number =>
-    Math.min(width / layout.width, (height - TEXT) / layout.height);
+  const scaleOf = (layout: Size): number => Math.min(width / layout.width, (height - TEXT) / layout.height);
   const rows = graphs.map((graph, index) => {
     const full = labelled[index];
     const layout = full && scaleOf(full) >= 1 ? full : layoutChart(graph, 'row');

@@ -34,7 +34,26 @@ export function NetworkTab() {
   return (
     <>
       <section className="insp-section">
-        <h3>Links</h3>
+        <h3 className="visually-hidden">Links</h3>
+        <div className="insp-links flex-wrap">
+          {' '}
+          {frame.replicas.length <= maxMatrixSize ? (
+            <div>
+              <LinkMatrix frame={frame} open={link} onPress={setLink} />
+              <p className="hint">
+                Each number counts messages in flight. − is the share that is lost, + the share that arrives
+                twice. Choose a link to set it.
+              </p>
+              <CsvButton name="Links" data={() => linksTable(frame)} />
+            </div>
+          ) : (
+            <CutList cuts={frame.cuts} />
+          )}
+          <div>
+            <NoticeFor control="network" />
+            <LinkForm frame={frame} info={info} link={link} onLink={setLink} />
+          </div>
+        </div>
         <p>
           {min === max ? `A message takes ${min} ms` : `A message takes ${min} to ${max} ms`}
           {sharesWords(info)} unless its link was set otherwise;{' '}
@@ -52,20 +71,6 @@ export function NetworkTab() {
         )}
         {info.bandwidthMbps !== undefined && <p>A link carries {info.bandwidthMbps} Mbit/s.</p>}
         {info.regions !== undefined && <p>Regions: {info.regions.map(regionWords).join('; ')}.</p>}
-        {frame.replicas.length <= maxMatrixSize ? (
-          <>
-            <LinkMatrix frame={frame} open={link} onPress={setLink} />
-            <p className="hint">
-              Each number counts messages in flight. − is the share that is lost, + the share that arrives
-              twice. Choose a link to set it below.
-            </p>
-            <CsvButton name="Links" data={() => linksTable(frame)} />
-          </>
-        ) : (
-          <CutList cuts={frame.cuts} />
-        )}
-        <NoticeFor control="network" />
-        <LinkForm frame={frame} info={info} link={link} onLink={setLink} />
       </section>
       <NewRule frame={frame} info={info} />
       <section className="insp-section">

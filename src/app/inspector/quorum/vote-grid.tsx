@@ -8,7 +8,8 @@ import { pluralOf } from '../../../core/text/names.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { endpointName, endpointNames } from '../../format/names.ts';
 import { valueName } from '../../format/payments.ts';
-import { createLetterLookup, valueKey } from '../../format/values.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import { createLetterLookup, letterOfValue, valueKey } from '../../format/values.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { SeatBox } from '../../parts/signers.tsx';
 import { TableHead } from '../../widgets/table-head.tsx';
@@ -38,7 +39,10 @@ export function VoteGrid({ frame, replica }: VoteGridProps) {
               names={[frame.task ? 'phase' : 'slot and phase', ...seats.map(endpointName), 'of q']}
             />
             {slots.map(({ slot, digest, rings }) => (
-              <tbody key={slot}>
+              <tbody
+                key={slot}
+                data-colour={valueColour(frame, digest && letterOfValue(frame, letters, slot, digest))}
+              >
                 <tr className="quorum-slot">
                   <th scope="rowgroup" colSpan={seats.length + 2}>
                     <strong>{frame.task ? 'For' : `Slot ${slot}`}</strong>{' '}

@@ -4,7 +4,7 @@ import type { LogCell, LogRow, LogTable } from '../../../core/kernel/present.ts'
 import { noOpWords } from '../../../session/frames/text/glyphs.ts';
 import { valueName } from '../../format/payments.ts';
 import { CsvButton } from '../../parts/export/csv-button.tsx';
-import { useLetter, useTexture, ValueLetter } from '../../parts/value-letter.tsx';
+import { useLetter, ValueLetter } from '../../parts/value-letter.tsx';
 import { usePayments } from '../../store/hooks/use-store.ts';
 import { TableHead } from '../../widgets/table-head.tsx';
 import { logTable } from './csv.ts';
@@ -84,17 +84,14 @@ interface CellProps extends Omit<RowProps, 'viewWord'> {
 
 function Cell({ cell, column, row: { slot, digest }, columns, changes, versus, onCell }: CellProps) {
   const letter = useLetter(slot, digest);
-  const texture = useTexture(slot, digest);
   const change = changes.get(`${slot}/${column}`);
   const name = `${columns[column]}, slot ${slot}${letter === null ? '' : `, value ${letter}`}`;
   const words = cellWords(cell, columns[column], usePayments());
-  const level = cell.reached ? `insp-level is-full is-${texture}` : 'insp-level';
+  const level = cell.reached ? 'insp-level is-full' : 'insp-level';
   const inside = (
     <>
       {cell.reached && letter !== null ? (
-        <span className={`${level} has-letter`} aria-hidden="true">
-          <span className="insp-letter-name">{letter}</span>
-        </span>
+        <ValueLetter slot={slot} digest={digest} />
       ) : (
         <span className={level} aria-hidden="true" />
       )}

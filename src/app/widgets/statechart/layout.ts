@@ -81,7 +81,7 @@ function placeStates(graph: ChartGraph, arrows: readonly Arrow[], isColumn: bool
   // Each of these returns the room that it has taken, which a frame around it must enclose.
   const placeGap = (): Rectangle[] => {
     const here = arrows.filter((arrow) => arrow.start !== arrow.end && labelGap(arrow) === row.gaps.length);
-    const width = Math.max(20, textWidth(here.flatMap(({ lines }) => lines)) + 10);
+    const width = Math.max(isColumn ? 16 : 20, textWidth(here.flatMap(({ lines }) => lines)) + 10);
     const middle = x + width / 2;
     row.gaps.push(middle);
     x += width;

@@ -18,11 +18,12 @@ export interface ReplicaMoment {
   readonly transitions: readonly Transition[];
 }
 
-/** The slot that the stage shows, unless the replica collects no votes for it and waits for another one. */
+/** The slot that the stage shows, unless the replica is not working on it and waits for another one. */
 export function slotInWork(frame: Frame, { waiting, glyph }: ReplicaFrame): Slot {
   const { slot, block } = waiting?.subject ?? {};
   const shown = focusSlot(frame, null);
-  if (typeof slot === 'number') return openVotes(glyph, shown) === undefined ? slot : shown;
+  const level = slotGlyph(glyph, shown)?.level ?? 0;
+  if (typeof slot === 'number') return level > 0 && level < 4 ? shown : slot;
   return glyph?.slots.find(({ digest }) => digest === block)?.slot ?? shown;
 }
 

@@ -180,11 +180,16 @@ function sentWords({ sent }: ReplicaEvent, wording: StepWording): string {
   const copies = sent.filter(({ duplicate }) => !duplicate);
   const groups = [...groupBy(copies, ({ message }) => messageName(message, wording))];
   if (groups.length > MAX_LISTED) return `${copies.length} messages`;
-  const parts = groups.map(([name, envelopes]) => {
+  const byReceivers = groupBy(groups, ([, envelopes]) => {
     const receivers = [...new Set(envelopes.map(({ to }) => to))];
     const isToAll = receivers.filter((to) => typeof to === 'number').length === wording.replicas - 1;
-    if (isToAll && receivers.length > 2) return `${name} to all`;
-    return `${name} to ${receivers.length > MAX_LISTED ? `${receivers.length} others` : endpointNames(receivers)}`;
+    if (isToAll && receivers.length > 2) return 'all';
+    return receivers.length > MAX_LISTED
+      ? `${endpointNames(receivers.slice(0, 1))} and ${receivers.length - 1} others`
+      : endpointNames(receivers);
   });
+  const parts = [...byReceivers].map(
+    ([to, messages]) => `${joinWithAnd(messages.map(([name]) => name))} to ${to}`,
+  );
   return parts.join(', and ') || 'nothing';
 }

@@ -1,10 +1,17 @@
 /** The tab "Inside" shows only what the trace and the replica's state record. */
-import { expect, it } from 'vitest';
+
+import { createElement } from 'react';
+import { expect, it, onTestFinished } from 'vitest';
+import { fitCharts } from '../../../src/app/inspector/inside/fit.ts';
+import { InsideView } from '../../../src/app/inspector/inside/inside.tsx';
+import { loaded } from '../../../src/assembly/loaded.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { endpointName } from '../../../src/core/text/names.ts';
 import { collectCalls, createSession, firstServices } from '../../../src/engine/first-calls.ts';
 import { sessionServices } from '../../../src/engine/session-calls.ts';
 import { listRegions } from '../../../src/session/frames/charts.ts';
+import { markup } from '../../support/app/render.ts';
+import { loadFiles, template, unload, withChart } from '../../support/cli/custom-protocols.ts';
 import { good } from '../../support/pages.ts';
 
 async function open(id: string, target: number) {
@@ -41,11 +48,14 @@ it.each(packs)('agrees with the trace of $definition.id', async ({ scenarios }) 
     const { run, inside, end } = await open(id, 100);
     const { manifest } = run.assembly;
     const regions = listRegions(manifest.charts);
-    const stateAt = (cursor) => [run.recording.stateAt(1, cursor).protocol, run.contextOf(1)];
-    const statesAt = (cursor) => manifest.describe(...stateAt(cursor)).chart.split(' + ');
-    for (const event of run.recording.slice(0, end).filter(({ replica }) => replica === 1)) {
+    for (const event of run.recording.slice(0, end).filter(({ kind }) => kind === 'replica')) {
+      const stateAt = (at) => [
+        run.recording.stateAt(event.replica, at).protocol,
+        run.contextOf(event.replica),
+      ];
+      const statesAt = (at) => manifest.describe(...stateAt(at)).chart.split(' + ');
       const cursor = event.index + 1;
-      const shown = await inside(1, cursor);
+      const shown = await inside(event.replica, cursor);
       expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object|\{\w+[:}]|u0000/);
       const charts = (of) => shown.charts.filter((_, index) => regions[index].of === of);
       expect(charts('replica').map(({ active }) => active)).toEqual(statesAt(cursor));
@@ -114,4 +124,19 @@ it('hides what every replica sends while a liar is hidden', async () => {
     await engine.setLocalView(viewer, end);
     expect(new Set((await inside(viewer)).steps.map(({ effect }) => effect))).toEqual(new Set([null]));
   }
+});
+
+it.each([
+  [0, { 'protocol.ts': template }],
+  [1, withChart()],
+])("shows a user's protocol with %i charts", async (count, files) => {
+  onTestFinished(unload);
+  const regions = listRegions((await loadFiles(files)).charts);
+  const { run, inside } = await open(loaded.customScenarios[0].id, 14);
+  const shown = await inside(1);
+  expectStepOf(run.recording.event(shown.steps[0].event), shown.steps[0], run.assembly.manifest);
+  const fit = fitCharts(regions, { width: 486, height: 187 });
+  const html = await markup(createElement(InsideView, { inside: shown, regions, fit }));
+  expect(html.match(/chart-state is-lit/g) ?? []).toHaveLength(count);
+  expect(html).toContain('Steps of R1');
 });
