@@ -53,6 +53,7 @@ function parametersWords(lie: Lie): string {
 const PARAMETERS: ReadonlyMap<string, string> = new Map([
   ['a', 'A to …'],
   ['b', 'B to …'],
+  ['with', 'together with …'],
   ['shown', 'blocks to …'],
   ['told', 'votes to …'],
   ['types', 'only …'],

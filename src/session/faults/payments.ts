@@ -33,11 +33,12 @@ export function immediatePayment(run: PageRun, cursor: number): OperationReading
     operations.slice(clients[client]?.accepted, clients[client]?.submitted),
   );
   const tryPayment = createTrial(run, cursor, sent);
-  // The workload may have signed ahead for every account. Then only its own next payments have a valid nonce.
-  const upcoming = plan.clients.flatMap(({ operations }, client) => {
-    const next = application.readOperation(operations[clients[client]?.submitted ?? 0] ?? '');
-    return next?.row.kind === 'transfer' ? withNonce(next) : [];
-  });
+  // The workload may have signed ahead for every account. Then its own next payments tell the valid nonces.
+  const upcoming = plan.clients
+    .flatMap(({ operations }, client) => operations.slice(clients[client]?.submitted))
+    .slice(0, limits.paymentsTried)
+    .map((operation) => application.readOperation(operation))
+    .flatMap((next) => (next?.row.kind === 'transfer' ? { ...withNonce(next), amount: '0.10' } : []));
   const row = [...listCandidates(run), ...upcoming].find(tryPayment);
   return row === undefined ? null : tryPayment(row);
 }

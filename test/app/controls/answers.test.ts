@@ -1,5 +1,7 @@
 /** What the page answers to single faults. fault-table.slow.test.ts crosses them with all protocols. */
+
 import { describe, expect, it } from 'vitest';
+import { collusionCommands } from '../../../src/app/controls/faults/collusion.ts';
 import { createStride } from '../../../src/app/store/playback/playback-controller.ts';
 import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 
@@ -45,15 +47,15 @@ it.each([
 
 it('two liars of four fork the first scenario, with a second payment that the caption names', async () => {
   const page = await sandbox('first-light');
-  await page.act(page.menu(0, 'conspiracy'));
-  expect(page.caption().words).toMatch(/R0 and R1 .* two payments/);
+  await page.choose(0, 'conspiracy');
+  expect(page.caption().words).toMatch(/R0 and R1 .* second payment/);
   await page.play();
   expect(page.now().frame.broken).toMatchObject({ property: 'agreement', slot: 1 });
 });
 
 it('the caption names a violated step of the proof, which raises no alarm', async () => {
   const page = await sandbox('first-light');
-  await page.act(page.menu(0, 'conspiracy').filter((part) => part.do !== 'submit'));
+  await page.act(collusionCommands([0, 1], page.now().frame));
   await page.play();
   const { frame } = page.now();
   expect([frame.broken, frame.violated]).toEqual([undefined, 'certificates']);

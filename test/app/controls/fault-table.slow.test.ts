@@ -34,7 +34,8 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   if (said.kind !== 'rests') throw new Error(`expected the reason for the rest, found: ${words}`);
   const { inFlight, replicas } = frame;
   const moving = inFlight.filter(({ idle, to }) => !idle && replicas[Number(to)]?.status !== 'paused');
-  if (replicas.every(({ behaviour }) => behaviour !== 'collude')) expect(moving, words).toEqual([]);
+  if (replicas.every(({ behaviour }) => !['collude', 'twin'].includes(behaviour)))
+    expect(moving, words).toEqual([]);
   if (frame.task === undefined) expect(answers(frame)).toBeGreaterThanOrEqual(info.load?.count ?? 1);
   else if (said.rest.kind !== 'no-sender') expect(said.rest.kind, words).toBe('decided');
   return `rests ${said.rest.kind}`;
@@ -54,7 +55,7 @@ describe.each(firstScenarios)('%s', (id) => {
       const page = await sandbox(id, cursors[moment]);
       const { frame } = page.now();
       const replica = leaderIn(frame);
-      await page.act(page.menu(replica, fault === 'conspiracy' && frame.task ? 'equivocate' : fault));
+      await page.choose(replica, fault === 'conspiracy' && frame.task ? 'equivocate' : fault);
       if (moment === 'start' && fault !== 'conspiracy') {
         const sent = page.now().frame.inFlight.filter(({ from, idle }) => from === replica && !idle);
         expect(sent, 'the fault applies before the first message').toEqual([]);

@@ -3,7 +3,6 @@ import {
   commonFaults,
   type FaultItem,
   messageFaults,
-  networkFaults,
   replicaFaults,
 } from '../../../src/app/controls/faults/fault-list.ts';
 import { faultBudget } from '../../../src/core/text/fault-budget.ts';
@@ -39,7 +38,7 @@ describe('faults of a replica', () => {
     ]);
   });
 
-  it('begin with six that take one click; one that is there already gives way to its end', async () => {
+  it('begin with five that take one click; one that is there already gives way to its end', async () => {
     const info = await runInfo();
     const silent = info.protocol.behaviours.find(({ id }) => id === 'silent');
     const lying = { ...info, protocol: { ...info.protocol, behaviours: [silent, { id: 'equivocate' }] } };
@@ -50,9 +49,9 @@ describe('faults of a replica', () => {
       expect(new Set(all)).toEqual(new Set(groups.flatMap((group) => group.items)));
       return split.common.map(({ id, form }) => form ?? id).join(' ');
     };
-    expect(common(scriptedFrame(16))).toBe('crash pause isolate lose-disk silent equivocate');
+    expect(common(scriptedFrame(16))).toBe('crash pause isolate lose-disk silent');
     expect(common(frameWith(1, { status: 'crashed' }))).toMatch(/^recover pause /);
-    expect(common(frameWith(1, { behaviour: 'silent' }))).toMatch(/ honest equivocate$/);
+    expect(common(frameWith(1, { behaviour: 'silent' }))).toMatch(/ honest$/);
   });
 
   it('stay in the menu with a reason when they are impossible', async () => {
@@ -113,7 +112,7 @@ describe('faults of a replica', () => {
   });
 });
 
-describe('faults of a message and of the network', () => {
+describe('faults of a message', () => {
   it('need a message that is on its way', () => {
     const frame = scriptedFrame(5);
     const flying = frame.inFlight[0]?.id ?? '';
@@ -121,11 +120,5 @@ describe('faults of a message and of the network', () => {
     expect(refused).toEqual([null, null, null, null, null, expect.stringContaining('R1 is honest'), null]);
     expect(messageFaults(frame, flying)[2]?.runs).toEqual([{ do: 'drop', message: flying }]);
     expect(messageFaults(frame, 'r0>1#99').every(({ refused }) => refused !== null)).toBe(true);
-  });
-
-  it('offer healing only when something is cut', () => {
-    const frame = scriptedFrame(16);
-    says(networkFaults(frame)[1]?.refused);
-    expect(networkFaults({ ...frame, cuts: [[0, 1]] })[1]?.refused).toBeNull();
   });
 });

@@ -47,9 +47,9 @@ it.each([0, 5])(
   async (rounds) => {
     const { actions, press, now } = await firstLight(rounds);
     const menu = replicaFaults(now().frame, now().info, 1).flatMap(({ items }) => items);
-    const { runs = [], label } = menu.find(({ id }) => id === 'conspiracy') ?? {};
+    const { fault, label } = menu.find(({ id }) => id === 'conspiracy') ?? {};
     expect(label).toContain('R0');
-    await actions.interveneAll(runs);
+    await actions.applyFault(fault);
     await press(5 - rounds);
     await actions.intervene(pay);
     await press(6);
@@ -63,7 +63,7 @@ it.each([5, 6, 7, 8])('as many liars as it takes, with %i replicas', async (repl
   await actions.restart({ replicas });
   await press(5);
   const menu = replicaFaults(now().frame, now().info, 1).flatMap(({ items }) => items);
-  await actions.interveneAll(menu.find(({ id }) => id === 'conspiracy')?.runs ?? []);
+  await actions.applyFault(menu.find(({ id }) => id === 'conspiracy')?.fault);
   await actions.intervene(pay);
   await press(6);
   expect(now().frame.broken?.property).toBe('agreement');

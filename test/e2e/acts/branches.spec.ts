@@ -36,7 +36,7 @@ test(
         await waitForMove(page, () => runUntil(page, 'commit'));
       for (let rounds = 0; rounds < 3; rounds += 1)
         await waitForMove(page, () => button(page, 'Back').click());
-      await clickOn(page, 3);
+      await clickOn(page, 3, 'right');
       await page
         .getByRole('dialog', { name: 'Faults of R3' })
         .getByRole('button', { name: /^Crash/ })

@@ -59,8 +59,8 @@ export const JOURNEY: Readonly<Record<string, Step>> = {
 
   async sandbox(visitor) {
     await go(visitor, '#/sandbox', '.sandbox [data-replica]');
+    await visitor.press('.fault-tools button', 'Crash');
     await visitor.press('[data-replica="3"] .ground');
-    await visitor.press('[role=dialog] button', 'Crash');
     await visitor.see('[data-replica="3"][aria-label*="down"]');
     await visitor.press('.transport button', 'Play');
     const executedSlots = () =>

@@ -25,8 +25,8 @@ test(
       await resize(page, 360, 640);
       for (const name of ['Back', 'Deliver', 'Step', 'Play'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+      await button(page, 'Crash').tap();
       await replica(page, 1).tap();
-      await page.getByRole('dialog', { name: 'Faults of R1' }).getByRole('button', { name: 'Crash' }).tap();
       await expect(replica(page, 1)).toHaveAccessibleName(/^R\d+, down/);
     },
     'a restart closes the settings, and a refusal does not': async (page) => {

@@ -81,9 +81,10 @@ test(
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toHaveCount(0);
       }
-      const menu = await allFaults(page, 2);
-      await menu.getByRole('button', { name: /^Partition/ }).click();
-      await menu.getByRole('button', { name: 'Partition', exact: true }).click();
+      await expect(await allFaults(page, 2)).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Escape');
+      await button(page, 'Partition').click();
+      await button(page, 'Split in half').click();
       for (const name of ['Step', 'Deliver', 'Play'])
         await expect(button(page, name)).toBeInViewport({ ratio: 1 });
     },

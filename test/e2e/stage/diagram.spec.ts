@@ -158,7 +158,7 @@ test(
       await page.keyboard.press('d');
       await expect.poll(async () => (await strip(page)).height).toBeGreaterThanOrEqual(380);
       await expect(page.locator('.board')).toHaveCount(0);
-      await page.locator('.picture [data-replica="1"]').click();
+      await page.locator('.picture [data-replica="1"]').press('Enter');
       await expect(page.getByRole('toolbar', { name: 'Faults' })).toBeVisible();
       await page.keyboard.press('Escape');
       await expectNoAxeViolations(areas(page, 'stage'));

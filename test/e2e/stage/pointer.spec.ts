@@ -38,12 +38,13 @@ test(
       await expect(page.getByRole('dialog', { name: /^Message: REQUEST/ })).toBeVisible();
       await page.keyboard.press('Escape');
     },
-    'a click or a right click on a replica opens its faults, and Escape closes them': async (page) => {
+    'a replica’s button or a right click opens its faults, and Escape closes them': async (page) => {
       for (const [id, key] of [
         [2, 'left'],
         [1, 'right'],
       ] as const) {
         await clickOn(page, id, key);
+        if (key === 'left') await button(page, `Actions for R${id}`).click();
         const menu = page.getByRole('dialog', { name: `Faults of R${id}` });
         await expect(menu).toBeVisible();
         await page.keyboard.press('Escape');

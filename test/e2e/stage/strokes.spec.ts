@@ -4,7 +4,10 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { fingerOn, middleOf } from '../support/geometry.ts';
 import { journey, journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, moveByKey, replica } from '../support/page.ts';
+import { button, moveByKey, replica, useTool } from '../support/page.ts';
+
+const pollGroups = (page) =>
+  expect.poll(() => page.evaluate(() => quorumscope.store.getState().frame?.groups));
 
 test(
   'by mouse and keys',
@@ -55,17 +58,17 @@ test(
         await page.mouse.move(r1.x + x, r1.y + y, { steps: 6 });
       await expect(page.locator('.stroke-label')).toHaveText('{R1} | {R0, R2, R3}');
       await page.mouse.up();
-      await expect(page.getByText('network in parts: R1 | R0 R2 R3')).toBeVisible();
+      await pollGroups(page).toEqual([[1], [0, 2, 3]]);
       await expect(page.locator('.fence')).toHaveCount(1);
     },
-    'the fault menu parts the network by keys, too': async (page) => {
+    'the Partition tool splits the network by keys, too': async (page) => {
       await openPage(page);
-      const menu = await allFaults(page, 0);
-      await menu.getByRole('button', { name: 'Partition into groups…' }).press('Enter');
-      const send = menu.getByRole('button', { name: 'Partition', exact: true });
-      await expect(send).toBeInViewport({ ratio: 1 });
-      await send.press('Enter');
-      await expect(page.getByText('network in parts: R0 R1 | R2 R3')).toBeVisible();
+      await useTool(page, 'Partition');
+      await button(page, 'Split in half').press('Enter');
+      await pollGroups(page).toEqual([
+        [0, 1],
+        [2, 3],
+      ]);
     },
   }),
 );
@@ -109,6 +112,7 @@ test.describe(() => {
         await expect(menu).toHaveAccessibleName('Faults of R1');
         await page.keyboard.press('Escape');
         await page.touchscreen.tap(r1.x, r1.y);
+        await button(page, 'Actions for R1').tap();
         await expect(menu).toHaveAccessibleName('Faults of R1');
       },
     }),

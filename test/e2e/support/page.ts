@@ -51,6 +51,12 @@ export async function allFaults(page: Page, id: number): Promise<Locator> {
   return menu;
 }
 
+/** Picks a fault tool, and then these replicas by keys. */
+export async function useTool(page: Page, name: string, ...ids: number[]): Promise<void> {
+  await page.getByRole('toolbar', { name: 'Fault tools' }).getByRole('button', { name }).click();
+  for (const id of ids) await page.locator(`.stage [data-replica="${id}"]`).press('Enter');
+}
+
 /** Chooses an item of the bar's menu. */
 export async function fromMenu(page: Page, item: string): Promise<void> {
   await button(page, 'Menu').click();

@@ -49,7 +49,9 @@ const CONTROLS: Readonly<Record<string, Control>> = {
   deliver: { weight: 4, press: (walk) => pressAny(walk, '.transport-moves .primary') },
   move: { weight: 3, press: (walk) => pressAny(walk, '.transport-moves button:not(.transport-play)') },
   play: { weight: 1, press: playAndPause },
-  fault: { weight: 7, press: fault },
+  fault: { weight: 3, press: fault },
+  tool: { weight: 5, press: faultTool },
+  cure: { weight: 2, press: (walk) => pressAny(walk, '.cure, .network-rules button') },
   undo: { weight: 1, press: (walk) => pressAny(walk, '.transport-undo') },
   branch: {
     weight: 2,
@@ -232,6 +234,22 @@ async function fault(walk: Walk): Promise<void> {
   // An item that opens a form has this attribute.
   if (!(await pressAny(walk, '.ctl-item:not([aria-expanded])'))) await page.keyboard.press('Escape');
   await until(walk, '.ctl-faults', false);
+}
+
+/** Any tool on any target, also a wrong one. */
+async function faultTool(walk: Walk): Promise<void> {
+  if (!(await pressAny(walk, '.fault-tools [aria-pressed=false]'))) return;
+  const target = await walk.page.evaluate(async (drawn) => {
+    const { frame, actions } = quorumscope.store.getState();
+    const targets = [
+      ...frame.replicas.map(({ id }) => ({ kind: 'replica', replica: id })),
+      ...frame.inFlight.slice(0, 2).map(({ id }) => ({ kind: 'message', id })),
+    ];
+    await actions.pickTarget(targets[drawn % targets.length]);
+    return targets[drawn % targets.length];
+  }, walk.draw(720_720));
+  walk.log.push(JSON.stringify(target));
+  if (!(await pressAny(walk, '.tool-hint button'))) await pressAny(walk, '.fault-tools button', 'Inspect');
 }
 
 const SETTINGS: readonly (readonly [label: string, values: readonly number[]])[] = [

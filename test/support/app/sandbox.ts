@@ -44,12 +44,24 @@ export async function sandbox(id: string, cursor?: number) {
       if (max === undefined) throw new Error(`expected Play to stop, found ${MAX_DELIVERIES} deliveries`);
       return max;
     },
+    /** Uses a fault tool on a replica, or on the message with this id. */
+    async use(tool, on: number | string): Promise<void> {
+      const target = typeof on === 'number' ? { kind: 'replica', replica: on } : { kind: 'message', id: on };
+      now = good(await engine.applyFault(now.frame.cursor, { tool, target }));
+    },
+    /** Presses an entry of a replica's menu. */
+    async choose(replica: number, entry: string): Promise<void> {
+      const items = replicaFaults(now.frame, now.info, replica).flatMap((group) => group.items);
+      const fault = items.find(({ id }) => id === entry)?.fault ?? { commands: this.menu(replica, entry) };
+      now = good(await engine.applyFault(now.frame.cursor, fault));
+    },
     /** What an entry of a replica's menu does. The form of a lie is sent as it opens. */
     menu(replica: number, entry: string): readonly Intervention[] {
       const { frame, info } = now;
       const items = replicaFaults(frame, info, replica).flatMap((group) => group.items);
       const item = items.find((candidate) => candidate.id === entry);
       if (item?.refused !== null) throw new Error(`expected ${entry} in the menu, found ${item?.refused}`);
+      if (item.fault) throw new Error(`expected commands for ${entry}, found a tool: use choose()`);
       if (item.form !== 'lie') return item.runs;
       const parameters = formParameters(info, entry);
       const values = chosenValues(firstValues(parameters, replica, info), parameters, info);

@@ -136,7 +136,7 @@ function Runs({ runs }: { readonly runs: readonly CatalogueEntry[] }) {
 function Behaviours({ protocol }: { readonly protocol: RunInfo['protocol'] }) {
   return (
     <details>
-      <summary>In the sandbox, click a replica and choose what it does</summary>
+      <summary>In the sandbox, open a replica’s menu and choose what it does</summary>
       <ul className="protocol-list">
         {protocol.behaviours.map(({ id, title }) => (
           <li key={id}>It {title}.</li>

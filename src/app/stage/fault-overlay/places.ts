@@ -28,7 +28,6 @@ export function placeButtons(
   const radius = layout.level.glyph / 2 + HALO;
   const taken = [
     ...reserved,
-    ...layout.labels,
     ...layout.replicas.map(({ x, y }) => boxAround({ x, y: y - radius }, CROWN)),
     ...layout.clients.flatMap((at) => [boxAround(at, layout.clientRadius + HALO), layout.clientLabel]),
   ];
@@ -53,11 +52,19 @@ function nearestBox(
       const box = boxWithin(room, { x: near.x + dx, y: near.y + dy }, width, height);
       const distance = gapTo(box, near) + (Math.abs(dx) + Math.abs(dy)) / 8;
       if (distance >= best.cost || !isFree(box)) continue;
-      const cost = distance + (reachesInside(box, layout) ? INSIDE_COST : 0);
+      const cost = distance + (reachesInside(box, layout) ? INSIDE_COST : 0) + labelCost(box, layout);
       if (cost < best.cost) best = { box, cost };
     }
   }
   return best.box;
+}
+
+/** On a full stage, a button takes as little of the labels' room as it can. Their text seldom fills it. */
+function labelCost(box: Box, { labels }: Layout): number {
+  const overlap = ({ left, top, right, bottom }: Box): number =>
+    (Math.min(right, box.right) - Math.max(left, box.left)) *
+    (Math.min(bottom, box.bottom) - Math.max(top, box.top));
+  return labels.reduce((sum, label) => (intersects(box, label) ? sum + 2 * REACH + overlap(label) : sum), 0);
 }
 
 /** False if the whole box is outside a link between two neighbours, and clear of the messages on it. */

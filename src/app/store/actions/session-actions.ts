@@ -34,7 +34,11 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
   const { setState: set, getState: get } = store;
   let scrubGoal: PlayheadMove | null = null;
   return {
-    move: (goal) => controller.move(fromStart(goal, get().info?.start)),
+    move: (goal) => {
+      // The hint of a tool would hide the caption of the move.
+      set({ activeTool: null });
+      return controller.move(fromStart(goal, get().info?.start));
+    },
     untilGoal: async (back) => {
       const { goal, selection } = get();
       const wanted = moveTo(goal, back, selection);
@@ -66,7 +70,10 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
         ...(goal.kind === 'time' && moved.stopped === null && { displayTime: goal.target ?? 0 }),
       }));
     },
-    play: () => controller.play(),
+    play: () => {
+      set({ activeTool: null });
+      controller.play();
+    },
     pause: () => controller.pause(),
     setSpeed: (speed) => set({ speed }),
     walkDifference: async (back) =>

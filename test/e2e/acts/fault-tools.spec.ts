@@ -1,0 +1,58 @@
+/** The fault tools: pick a tool, pick a target, and cure the fault again. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoAxeViolations } from '../support/axe.ts';
+import { clickOn } from '../support/geometry.ts';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { button, replica, round, useTool } from '../support/page.ts';
+
+const hint = (page: Page) => page.getByRole('region', { name: 'What the tool needs' });
+const pollFrame = (page: Page, key: string) =>
+  expect.poll(() => page.evaluate((name) => quorumscope.store.getState().frame[name], key));
+
+test(
+  'fault tools',
+  journey({
+    'two clicks crash a replica; a wrong target is refused, and Escape puts the tool away': async (page) => {
+      await openPage(page);
+      await useTool(page, 'Crash');
+      await clickOn(page, 3);
+      await expect(button(page, 'Recover R3')).toBeVisible();
+      await useTool(page, 'Corrupt', 3);
+      await expect(page.locator('.fault-targets g')).toHaveCount(3);
+      await expect(hint(page)).toContainText('R3');
+      await expectNoAxeViolations(page.locator('.sandbox-tools'));
+      await page.keyboard.press('Escape');
+      await expect(hint(page)).toBeHidden();
+      await button(page, 'Recover R3').click();
+      await expect(replica(page, 3)).not.toHaveAccessibleName(/down/);
+    },
+    'keys alone make the leader lie, and drop one of its proposals': async (page) => {
+      await openPage(page);
+      await button(page, 'Inspect').focus();
+      for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+      await expect(replica(page, 0)).toBeFocused();
+      await page.keyboard.press('Enter');
+      await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await round(page);
+      await pollFrame(page, 'contested').toHaveLength(2);
+      await button(page, 'Drop').press('Enter');
+      await expect(replica(page, 0)).toBeFocused();
+      await page.keyboard.press('ArrowUp');
+      await page.locator('.message-stop').press('Enter');
+      await pollFrame(page, 'inFlight').toHaveLength(2);
+    },
+    'three clicks split the network, and lose the message that crosses it': async (page) => {
+      await useTool(page, 'Partition');
+      for (const id of [2, 3]) await clickOn(page, id);
+      await pollFrame(page, 'inFlight').toHaveLength(1);
+      await button(page, 'Heal the network').click();
+      await pollFrame(page, 'cuts').toEqual([]);
+    },
+    'beside the matrix, the replicas are buttons': async (page) => {
+      await page.evaluate(() => quorumscope.store.getState().actions.restart({ replicas: 64 }));
+      await useTool(page, 'Crash', 40);
+      await expect(button(page, 'Recover R40')).toBeVisible();
+    },
+  }),
+);
