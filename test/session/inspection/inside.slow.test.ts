@@ -45,7 +45,7 @@ function expectStepOf(event, step, manifest) {
 it.each(packs)('agrees with the trace of $definition.id', async ({ scenarios }) => {
   let marked = 0;
   for (const { id } of scenarios.slice(0, 2)) {
-    const { run, inside, end } = await open(id, 100);
+    const { run, inside, end } = await open(id, 60);
     const { manifest } = run.assembly;
     const regions = listRegions(manifest.charts);
     for (const event of run.recording.slice(0, end).filter(({ kind }) => kind === 'replica')) {

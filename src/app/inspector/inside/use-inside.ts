@@ -5,7 +5,8 @@ import { useEngine, usePage } from '../../store/hooks/use-store.ts';
 import { runKey } from '../../store/state/run-key.ts';
 import { selectPlaying } from '../../store/state/state.ts';
 
-const PLAY_INTERVAL_MS = 250;
+/** The pause between two questions while the run moves on by itself, so that they do not slow it down. */
+const PAUSE_MS = 300;
 
 /** The last answer stays until the next one arrives, and at most one question is open at a time. */
 export function useInside(isVisible: boolean): Inside | null {
@@ -14,19 +15,26 @@ export function useInside(isVisible: boolean): Inside | null {
   const [inside, setInside] = useState<Inside | null>(null);
   useEffect(() => {
     if (!isVisible) return;
-    let [asked, isWaiting, isMounted] = ['', false, true];
+    let asked = '';
+    let phase: 'ready' | 'asking' | 'pausing' = 'ready';
+    let isMounted = true;
+    let pause: ReturnType<typeof setTimeout> | undefined;
+    const resume = (): void => {
+      phase = 'ready';
+      void update();
+    };
     const update = async (): Promise<void> => {
-      const { frame, info, selection, pinnedSlot } = store.getState();
-      if (isWaiting || !isMounted || frame === null || info === null) return;
+      const { frame, info, selection, pinnedSlot, mode, progress } = store.getState();
+      if (phase === 'asking' || !isMounted || frame === null || info === null) return;
+      if (phase === 'pausing' && (selectPlaying({ mode }) || progress !== null)) return;
       const replica = frame.viewer ?? (selection?.kind === 'replica' ? selection.replica : 0);
       const key = `${replica} ${frame.cursor} ${pinnedSlot} ${info.generation} ${runKey(info)}`;
       if (key === asked) return;
-      [asked, isWaiting] = [key, true];
+      clearTimeout(pause);
+      [asked, phase] = [key, 'asking'];
       const answer = await engine.inside(frame.cursor, replica, pinnedSlot);
       setInside('problem' in answer ? null : answer);
-      if (selectPlaying(store.getState()))
-        await new Promise((resume) => setTimeout(resume, PLAY_INTERVAL_MS));
-      isWaiting = false;
+      [phase, pause] = ['pausing', setTimeout(resume, PAUSE_MS)];
       void update();
     };
     void update();

@@ -191,5 +191,5 @@ function sentWords({ sent }: ReplicaEvent, wording: StepWording): string {
   const parts = [...byReceivers].map(
     ([to, messages]) => `${joinWithAnd(messages.map(([name]) => name))} to ${to}`,
   );
-  return parts.join(', and ') || 'nothing';
+  return (parts.length > 2 ? joinWithAnd(parts) : parts.join(', and ')) || 'nothing';
 }
