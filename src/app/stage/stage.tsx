@@ -97,7 +97,7 @@ function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) 
   const pinned = useUi((state) => state.pinnedSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
   const isCaptioned = useUi((state) => state.captioned);
-  const { yours } = useGestures();
+  const { yours, editable } = useGestures();
   const boxesNext = useBoxesNext(frame);
   const telling: LabelContext = {
     frame,
