@@ -161,7 +161,13 @@ function compileCommand(command: SingleCommand, signer: RowSigner): SimCommand {
     }
     case 'submit': {
       const client = body.client === undefined ? signer.clientOf(body.row) : (`c${body.client}` as const);
-      return { ...time, do: 'submit', client, operation: signer.sign(body.row) };
+      return {
+        ...time,
+        do: 'submit',
+        client,
+        operation: signer.sign(body.row),
+        ...(body.to !== undefined && { to: body.to }),
+      };
     }
     case 'read':
       return { ...time, do: 'submit', client: `c${body.client ?? 0}`, operation: encodeRead(body.account) };

@@ -61,9 +61,11 @@ function sendOut(core: Core, instant: Instant, next: ReturnType<typeof submit>):
   const index = state.events;
   const sent: Envelope[] = [];
   const sending = { from: id, message: request, at: instant.at, cause: index, resend: attempt > 0 };
-  for (const to of setup.clientRule.targets(attempt, client.leader, setup.plan.replicas, setup.bugs)) {
-    send(core, sending, to, sent);
-  }
+  const targets =
+    outstanding.to === undefined
+      ? setup.clientRule.targets(attempt, client.leader, setup.plan.replicas, setup.bugs)
+      : [outstanding.to];
+  for (const to of targets) send(core, sending, to, sent);
   core.record(instant, { kind: 'client', index, at: instant.at, cause: -1, sent, client: id, action }, '');
   const again = instant.at + setup.plan.options.clientRetry;
   state.agenda.put(again, { kind: 'retry', client: id, timestamp: request.timestamp });

@@ -31,9 +31,11 @@ export interface QueuedOperation {
   readonly operation: Hex;
   /** Null: `every` after the previous operation. */
   readonly dueAt: TimeUs | null;
+  /** The only replica that the client asks. Absent: the protocol's client rule decides. */
+  readonly to?: ReplicaId;
 }
 
-export interface Outstanding {
+export interface Outstanding extends Pick<QueuedOperation, 'to'> {
   readonly request: Request;
   readonly dueAt: TimeUs;
   readonly sentAt: TimeUs;
@@ -87,10 +89,11 @@ export function submit(
   const unsigned = { type: 'REQUEST', client: client.id, timestamp, operation: next.operation } as const;
   const signature = world.authenticator.sign(client.id, requestDigest(unsigned));
   const request: Request = Object.assign(unsigned, { signature });
-  const outstanding = { request, dueAt, sentAt: now, attempt: 0, replies: [] };
+  const only = next.to !== undefined && { to: next.to };
+  const outstanding = { request, dueAt, sentAt: now, attempt: 0, replies: [], ...only };
   return {
     client: { ...client, next: client.next + 1, timestamp, lastDueAt: dueAt, outstanding },
-    action: { kind: 'submitted', timestamp, operation: next.operation, dueAt },
+    action: { kind: 'submitted', timestamp, operation: next.operation, dueAt, ...only },
   };
 }
 
@@ -99,19 +102,23 @@ export function retry(client: ClientState): { client: ClientState; action: Clien
   const { outstanding } = client;
   if (outstanding === null) return null;
   const attempt = outstanding.attempt + 1;
+  const only = outstanding.to !== undefined && { to: outstanding.to };
   return {
     client: { ...client, outstanding: { ...outstanding, attempt } },
-    action: { kind: 'retried', timestamp: outstanding.request.timestamp, attempt },
+    action: { kind: 'retried', timestamp: outstanding.request.timestamp, attempt, ...only },
   };
 }
 
 /** A change of members does not wait for the workload, only for earlier changes. */
-export function append(client: ClientState, operation: Hex, dueAt: TimeUs): ClientState {
+export function append(client: ClientState, operation: Hex, dueAt: TimeUs, to?: ReplicaId): ClientState {
   const { queue, next } = client;
   const place = isChange(operation)
     ? Math.max(next, 1 + queue.findLastIndex((queued) => isChange(queued.operation)))
     : queue.length;
-  return { ...client, queue: queue.toSpliced(place, 0, { operation, dueAt }) };
+  return {
+    ...client,
+    queue: queue.toSpliced(place, 0, { operation, dueAt, ...(to !== undefined && { to }) }),
+  };
 }
 
 /** Handles any message to the client. A liar may send anything, so a reply is checked before it counts. */

@@ -6,7 +6,7 @@ import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { Envelope } from '../../core/kernel/trace.ts';
 import { joinedNotes } from '../../core/scenario/notes.ts';
 import type { Note, ScenarioCommand } from '../../core/scenario/types.ts';
-import { nextPayment } from '../faults/payments.ts';
+import { nextPayment, requestTo } from '../faults/payments.ts';
 import { actionKind } from '../frames/action-kind.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
@@ -25,7 +25,7 @@ export const actsService = (session: OpenSession) => ({
   /**
    * Acts at the playhead. A future that was already seen or planned is kept as a branch. With `joins`, the
    * act belongs to the one before it, and undo takes back both. A `submit` without a row sends the next
-   * payment.
+   * payment. If it names a replica in `to`, a free client sends it at once.
    */
   intervene: defineCall({
     full: (cursor: number, intervention: Intervention, joins: boolean = false) =>
@@ -53,7 +53,9 @@ async function intervene(
   const { run, branches } = session;
   const { interventions } = run.session;
   const needsRow = intervention.do === 'submit' && intervention.row === undefined;
-  const row = needsRow && { row: nextPayment(run, cursor) };
+  const { to } = intervention;
+  const row =
+    needsRow && (typeof to === 'number' ? requestTo(run, cursor, to) : { row: nextPayment(run, cursor) });
   const command = placeCommand(run.recording, cursor, { ...intervention, ...row });
   const kept = interventions.filter((other) => isBefore(other, command));
   const losesFuture = cursor < branches.current.seen || kept.length < interventions.length;

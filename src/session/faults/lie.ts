@@ -10,7 +10,7 @@ import type { Intervention } from '../branches/intervention.ts';
 import { listLiars, sidesAgainst } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { conflictingPayment, immediatePayment, withNonce } from './payments.ts';
+import { conflictingPayment, freeClients, immediatePayment, withNonce } from './payments.ts';
 
 interface DoubleSpend {
   /** The client that sends the second payment. */
@@ -67,13 +67,4 @@ function planDoubleSpend(run: PageRun, frame: Frame): DoubleSpend | null {
   const second = conflictingPayment(run, first);
   if (sent) return { client: one, commands: [submit(second, one)] };
   return { client: other, commands: [submit(withNonce(first), one), submit(second, other)] };
-}
-
-/** Two clients that would send a request at once. A client sends one at a time, so they may be new ones. */
-function freeClients({ assembly: { plan } }: PageRun, { clients }: Frame): readonly [number, number] {
-  const idle = clients.flatMap(({ request, submitted }, number) =>
-    request?.state !== 'waiting' && submitted >= (plan.clients[number]?.operations.length ?? 0) ? number : [],
-  );
-  const [one = clients.length, other = Math.max(one + 1, clients.length)] = idle;
-  return [one, other];
 }

@@ -1,10 +1,12 @@
 /** Finds payments that the ledger will accept, by trying candidates on a copy of it. */
+
 import { loaded } from '../../assembly/loaded.ts';
 import type { OperationReading, Snapshot } from '../../core/kernel/application.ts';
-import type { Hex } from '../../core/kernel/ids.ts';
+import type { Hex, ReplicaId } from '../../core/kernel/ids.ts';
 import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
-import { isBefore, placeCommand } from '../branches/intervention.ts';
+import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
+import type { Frame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
 import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -52,6 +54,24 @@ export function conflictingPayment(run: PageRun, first: OperationReading): Opera
   // With only two accounts, the amount must differ. A smaller one is covered too.
   const amount = SMALLER_AMOUNTS.find((less) => Number(less) < Number(row.amount)) ?? '0.000001';
   return to === undefined ? { ...row, amount } : { ...row, to };
+}
+
+/** Two clients that would send a request at once. A client sends one at a time, so they may be new ones. */
+export function freeClients({ assembly: { plan } }: PageRun, { clients }: Frame): readonly [number, number] {
+  const idle = clients.flatMap(({ request, submitted }, number) =>
+    request?.state !== 'waiting' && submitted >= (plan.clients[number]?.operations.length ?? 0) ? number : [],
+  );
+  const [one = clients.length, other = Math.max(one + 1, clients.length)] = idle;
+  return [one, other];
+}
+
+/** The command by which a free client sends a payment to this replica alone. */
+export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Intervention {
+  const [client] = freeClients(run, run.frame(cursor));
+  const payment = immediatePayment(run, cursor);
+  const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
+  const isNew = client >= run.session.scenario.workload.clients;
+  return { do: 'submit', row, client, to, ...(isNew && { newClient: true }) };
 }
 
 export function withNonce({ row, nonce }: OperationReading): OperationRow {

@@ -52,9 +52,14 @@ export class ValueNames {
       ?.original;
   }
 
+  /** The number of values that have a letter at this cursor. */
+  countAt(cursor: number): number {
+    return this.named.countUpTo((entry) => entry.cursor, cursor);
+  }
+
   upTo(cursor: number): ValueNames {
     const copy = new ValueNames();
-    copy.named = this.named.upTo(this.named.countUpTo((entry) => entry.cursor, cursor));
+    copy.named = this.named.upTo(this.countAt(cursor));
     copy.numbers = this.numbers;
     return copy;
   }

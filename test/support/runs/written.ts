@@ -12,12 +12,12 @@ const usual = {
   workload: { count: 1 },
 };
 
-/** The report, and every copy that was sent. Throws the sentence of a refusal. */
+/** The report, the events, and every copy that was sent. Throws the sentence of a refusal. */
 export async function runWritten(changes: object) {
   const checked = validateScenario({ ...usual, ...changes }, known);
   if (!checked.ok) throw new Error(checked.problem);
-  const sent = [];
+  const events = [];
   const rows = workloadRows(checked.value, null).value;
-  const report = await runScenario(checked.value, rows, { onEvent: (event) => sent.push(...event.sent) });
-  return { report, sent };
+  const report = await runScenario(checked.value, rows, { onEvent: (event) => events.push(event) });
+  return { report, events, sent: events.flatMap(({ sent }) => sent) };
 }

@@ -20,6 +20,7 @@ import { SayForm } from '../lies/say-form.tsx';
 import { CorruptForm } from './corrupt-form.tsx';
 import { commonFaults, type FaultItem, formParameters, keepingLies, replicaFaults } from './fault-list.ts';
 import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
+import { ReplicaActions } from './replica-actions.tsx';
 import { describeRole, listConditions } from './status.ts';
 
 interface FaultBodyProps {
@@ -78,6 +79,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
         onKeyDown={walk}
       >
         {common.map(itemOf)}
+        <ReplicaActions {...{ frame, info, replica, onDone }} />
         {more && <Budget text={faultBudget(frame, replica)} />}
         {groups.map((group) => (
           <section key={group.title} className="ctl-section">

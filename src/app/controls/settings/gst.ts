@@ -2,14 +2,17 @@
  * The switch for an unstable network until GST. It chooses the delays and the GST from the protocol's
  * timeout, so that replicas time out before GST and make progress after it.
  */
+
 import { clearText } from '../../../core/kernel/amount.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { bounds, readDelay } from '../../widgets/fields/bounds.ts';
 import type { FieldTexts } from './fields.ts';
+import type { RangeTexts } from './timeouts.ts';
 
-/** Both are multiples of the timeout. Longer delays would fill the picture with resent messages. */
+/** These are multiples of the timeout. Larger ones would fill the picture with resent messages. */
+const SHORTEST_DELAY = 1;
 const LONGEST_DELAY = 2;
-const GST = 4;
+const GST = 4.5;
 
 /** Why the switch does not apply to this run, or null if it does. */
 export function whyNoGst({ timing, regions, protocol: { title } }: RunInfo): string | null {
@@ -20,20 +23,25 @@ export function whyNoGst({ timing, regions, protocol: { title } }: RunInfo): str
   return regions === undefined ? null : 'In this scenario, the regions determine the delays.';
 }
 
-/** Switches GST on. The current longest delay becomes Δ. */
-export function withGst(texts: FieldTexts, { timeouts = [] }: RunInfo): FieldTexts {
-  const waits = timeouts[0]?.ranges.map(({ min }) => min) ?? [];
-  const timeout = Math.max(1, delayIn(texts.maxDelay), ...waits);
+/** Switches GST on. The current longest delay becomes Δ. `timeouts` are the rows of the main timeout. */
+export function withGst(texts: FieldTexts, timeouts: readonly RangeTexts[]): FieldTexts {
+  const timeout = Math.max(1, delayIn(texts.maxDelay), ...timeouts.map(({ min }) => delayIn(min)));
   const times = (factor: number): string =>
     clearText(Math.min(Math.ceil(factor * timeout), bounds.maxDelayMs));
-  return { ...texts, maxDelay: times(LONGEST_DELAY), gst: times(GST), delta: texts.maxDelay };
+  return {
+    ...texts,
+    minDelay: times(SHORTEST_DELAY),
+    maxDelay: times(LONGEST_DELAY),
+    gst: times(GST),
+    delta: texts.maxDelay,
+  };
 }
 
 /** Switches GST off. The network is then always as fast as it was after GST. */
-export function withoutGst(texts: FieldTexts): FieldTexts {
+export function withoutGst(texts: FieldTexts, open: FieldTexts): FieldTexts {
   const delta = delayIn(texts.delta);
   const capped = (text: string): string => (delta > 0 && delayIn(text) > delta ? texts.delta : text);
-  return { ...texts, minDelay: capped(texts.minDelay), maxDelay: capped(texts.maxDelay), gst: '', delta: '' };
+  return { ...texts, minDelay: capped(open.minDelay), maxDelay: capped(texts.maxDelay), gst: '', delta: '' };
 }
 
 /** Why the GST in these fields would make no difference, or null. */

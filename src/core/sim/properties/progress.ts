@@ -6,7 +6,7 @@
  * miners that leave.
  */
 import { hasTrait } from '../../kernel/commands/traits.ts';
-import type { ClientId, TimeUs } from '../../kernel/ids.ts';
+import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import type { Reply } from '../../kernel/message.ts';
 import type { WaitConditions } from '../../kernel/protocol.ts';
 import { inMs } from '../../kernel/time-text.ts';
@@ -39,6 +39,8 @@ interface OpenRequest {
   readonly client: ClientId;
   readonly timestamp: number;
   readonly sentAt: TimeUs;
+  /** The only replica that the client asks. Protocols guarantee an answer only to a client that asks all. */
+  readonly to: ReplicaId | undefined;
   /** The groups that have been up and connected since `from`. If none is enough, only the heaviest. */
   readonly groups: readonly ReplicaGroup[];
   /** When the measured wait began, and the conditions at that time. */
@@ -148,7 +150,7 @@ function onClient(waitPolicy: WaitPolicy, memory: Memory, event: ClientEvent, wo
     const others = memory.waiting.map((wait) =>
       wait.ahead < ahead ? withAhead(waitPolicy, wait, ahead) : wait,
     );
-    const request = { client, timestamp: action.timestamp, sentAt: at };
+    const request = { client, timestamp: action.timestamp, sentAt: at, to: action.to };
     memory.waiting = [...others, begun(waitPolicy, memory, request, ahead, at, world)];
   } else if (action.kind === 'received' && action.accepted !== null) {
     const { timestamp } = action.envelope.message as Reply; // a client accepts well-formed replies only
@@ -159,7 +161,7 @@ function onClient(waitPolicy: WaitPolicy, memory: Memory, event: ClientEvent, wo
 function begun(
   waitPolicy: WaitPolicy,
   memory: Memory,
-  { client, timestamp, sentAt }: Pick<OpenRequest, 'client' | 'timestamp' | 'sentAt'>,
+  { client, timestamp, sentAt, to }: Pick<OpenRequest, 'client' | 'timestamp' | 'sentAt' | 'to'>,
   ahead: number,
   at: TimeUs,
   world: TraceWorld,
@@ -168,11 +170,13 @@ function begun(
   const enough = all.filter((group) => whyProgressNotPromised(world, group, client) === null);
   const groups = enough.length > 0 ? enough : all.slice(0, 1);
   const from = Math.max(at, world.settledAt);
-  const whyNotPromised = enough.length > 0 ? null : whyProgressNotPromised(world, all[0] ?? [], client);
+  const asksOne = to === undefined ? null : `no answer is guaranteed, because the client asks only R${to}`;
+  const whyNotPromised = enough.length > 0 ? asksOne : whyProgressNotPromised(world, all[0] ?? [], client);
   const request = {
     client,
     timestamp,
     sentAt,
+    to,
     groups,
     from,
     whyNotPromised,
@@ -186,12 +190,12 @@ function withAhead(
   request: Omit<OpenRequest, 'ahead' | 'until'>,
   ahead: number,
 ): OpenRequest {
-  const { client, timestamp, sentAt, groups, from, whyNotPromised, conditions } = request;
+  const { client, timestamp, sentAt, to, groups, from, whyNotPromised, conditions } = request;
   const until =
     whyNotPromised === null
       ? from + waitPolicy.bound({ ahead, missed: 0, ...conditions })
       : Number.POSITIVE_INFINITY;
-  return { client, timestamp, sentAt, groups, from, whyNotPromised, conditions, ahead, until };
+  return { client, timestamp, sentAt, to, groups, from, whyNotPromised, conditions, ahead, until };
 }
 
 function connectedWith(client: ClientId, { connected }: Memory, world: TraceWorld): readonly ReplicaGroup[] {

@@ -78,7 +78,8 @@ function guessesFor(command: Intervention, at: EventRange): readonly string[] {
     case 'submit': {
       const { amount, asset, account, to: payee } = Object(rest.row);
       const pay = `pay ${amount} ${asset} from account ${account} to account ${payee}`;
-      return [pay, `${pay} by c${rest.client}`];
+      const via = 'to' in command ? ` via R${command.to}` : '';
+      return [`${pay}${via}`, `${pay} by c${rest.client}${via}`];
     }
     case 'crash':
     case 'recover':

@@ -10,6 +10,7 @@ import { inputActs } from './inputs.ts';
 import { labActs } from './labs.ts';
 import { matchPhrase, type PhraseArguments, parseNumber, unknownPhraseError } from './phrase.ts';
 import { type ActPhrase, type EventRange, frameAt, replicaIds } from './reading.ts';
+import { requestActs, timeOut } from './requests.ts';
 
 /** The view is an `id`, because a number that is left out would be 0. */
 const EVERY = 'every (?:message|<type>)[ of (?:view|term|round|epoch|ballot) <id>][ from <from>][ to <to>]';
@@ -118,37 +119,10 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
       form: 'time out <replicas>',
       example: 'time out R1',
       means: 'its next timer that is no routine runs out now',
-      commands: ({ replicas }, at) =>
-        replicas.map((replica) => {
-          const { timers = [], glyph } = frameAt(at).replicas[replica] ?? {};
-          const timer = timers.find(({ name, idle }) => glyph?.armed?.includes(name) ?? !idle);
-          if (timer === undefined) throw new NotNow(`expected a running timer at R${replica}, found none`);
-          return { do: 'expire', replica, timer: timer.name };
-        }),
+      commands: ({ replicas }, at) => replicas.map((replica) => timeOut(at, replica)),
     },
   ],
-  submit: [
-    {
-      form: 'pay <number> <word> from account <account> to account <payee>[ by <client>][ with nonce <id>]',
-      example: 'pay 25 USD from account 1 to account 2 by c0 with nonce 0',
-      means:
-        'a client gets one more request; `by` and `with` are optional; of two equal nonces only one is paid',
-      commands: ({ number, word: asset, account, payee: to, client, id }, { run }) => [
-        {
-          do: 'submit',
-          row: {
-            kind: 'transfer',
-            account,
-            to,
-            asset,
-            amount: String(number),
-            ...(id !== '' && { nonce: id }),
-          },
-          ...(client !== '' && { client: run.assembly.plan.clients.findIndex(({ id }) => id === client) }),
-        },
-      ],
-    },
-  ],
+  submit: requestActs,
   read: [
     {
       form: 'read account <account> by <client>',

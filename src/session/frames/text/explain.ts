@@ -202,19 +202,21 @@ export function sentWords(from: Endpoint, text: Text): string {
 function clientLine(event: ClientEvent, wording: Wording): Line {
   const { action, client } = event;
   const none = { rule: null, message: null };
+  const only = 'to' in action ? `R${action.to} alone` : '';
   switch (action.kind) {
     case 'submitted':
       return {
         ...none,
         weight: 'normal',
-        sentence: `${client} asks: ${wording.describeOperation(action.operation)}.`,
+        sentence: `${client} asks${only && ` ${only}`}: ${wording.describeOperation(action.operation)}.`,
       };
     case 'retried':
       return {
         ...none,
         weight: 'normal',
         sentence:
-          `${client} has no result yet and sends request ${action.timestamp} again, to ` + `every replica.`,
+          `${client} has no result yet and sends request ${action.timestamp} again, to ` +
+          `${only || 'every replica'}.`,
       };
     case 'received': {
       const { envelope, refused, equal, accepted } = action;

@@ -61,7 +61,7 @@ function overWords(faulty: NextOfKind<'timer'>['faulty']): string {
 /** While somebody waits, a timer that is always armed may be what helps, so it is not called routine. */
 function timerWords({ who, name, left, idle }: WhyTimer, waits: boolean, hasIdle = false): string {
   if (typeof who !== 'number') {
-    return `Next that matters: ${who} sends its request again, to every replica, in ${inMs(left)}.`;
+    return `Next that matters: ${who} sends its request again in ${inMs(left)}.`;
   }
   if (!idle) return `Next that matters: R${who}’s ${timerName(name)} fires in ${inMs(left)}.`;
   const next = hasIdle ? 'Besides routine messages, next' : 'Next';

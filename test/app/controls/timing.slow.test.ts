@@ -1,0 +1,87 @@
+/** The controls for timeouts, GST and single replicas, in the first scenario of every protocol. */
+import { describe, expect, it } from 'vitest';
+import { sendRequest, timeOutNow } from '../../../src/app/controls/faults/replica-actions.tsx';
+import { fieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
+import { whyNoEffect, whyNoGst, withGst, withoutGst } from '../../../src/app/controls/settings/gst.ts';
+import { openTimeouts, readTimeouts, timeoutRows } from '../../../src/app/controls/settings/timeouts.ts';
+import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { good } from '../../support/pages.ts';
+import { runWritten } from '../../support/runs/written.ts';
+
+describe.each(firstScenarios)('%s', (id) => {
+  it('has timeouts before GST and its first answer after it, without a flood', async () => {
+    const page = await sandbox(id);
+    const { info } = page.now();
+    if (whyNoGst(info) !== null) return expect(['synchronous', 'asynchronous']).toContain(info.timing);
+    const open = fieldTexts(info);
+    const unstable = withGst(open, timeoutRows(info.timeouts[0], openTimeouts(info.timeouts), 1));
+    expect([whyNoEffect(unstable), withoutGst(unstable, open)]).toEqual([null, open]);
+    expect(whyNoEffect({ ...unstable, maxDelay: unstable.delta })).not.toBeNull();
+    await page.press(page.engine.restart(readFields(unstable, open, {}).changes, 0));
+    const { events, sent, report } = await runWritten(page.now().info.session.session.scenario);
+    const gst = 1000 * report.gst.atMs;
+    const timers = events.filter(({ at, input }) => at < gst && input?.kind === 'timer');
+    expect(timers.filter(({ input }) => !/status|heartbeat/.test(input.timer)).length).toBeGreaterThan(0);
+    expect(events.find(({ action }) => action?.accepted).at).toBeGreaterThan(gst);
+    const inFlight = ({ at }) => sent.filter(({ sentAt, dueAt }) => sentAt <= at && at < dueAt).length;
+    expect(Math.max(...events.map(inFlight))).toBeLessThan(80);
+    expect(report.verdicts.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+  });
+
+  it('keeps each timeout in a saved session and with fewer replicas, until it is undone', async () => {
+    const page = await sandbox(id);
+    const { timeouts, switches } = page.now().info;
+    expect([...timeouts, ...switches].filter(({ name, label }) => name === label)).toEqual([]);
+    const typed = Object.fromEntries(
+      timeouts.map(({ name }) => [
+        name,
+        [
+          { min: '70', max: '90' },
+          { min: '80', max: '80' },
+        ],
+      ]),
+    );
+    const { problems, ...changes } = readTimeouts(timeouts, { typed, perReplica: true }, 5);
+    expect(problems).toEqual({});
+    await page.press(page.engine.restart({ ...changes, replicas: 5 }, 0));
+    await page.press(page.engine.restart({ replicas: 4 }, 0));
+    const { session } = page.now().info;
+    await page.press(page.engine.undo());
+    await page.press(page.engine.undo());
+    expect(page.now().info.timeouts).toEqual(timeouts);
+    const { info } = good(await page.engine.open({ kind: 'json', value: session }, 'inline'));
+    for (const { ranges, shared, random } of info.timeouts) {
+      const first = random ? 90 : 70;
+      expect(ranges.map(({ max }) => max)).toEqual(shared ? [first] : [first, 80, first, 80]);
+    }
+  });
+
+  it('lets a replica time out if the protocol has timeouts', async () => {
+    const page = await sandbox(id);
+    const find = () =>
+      page
+        .now()
+        .frame.replicas.map((replica) => timeOutNow(replica, page.now().info))
+        .findLast((action) => typeof action !== 'string');
+    for (let round = 0; round < 3 && !find(); round++) await page.play(1);
+    const command = find();
+    expect(command !== undefined).toBe(page.now().info.timing === 'timeouts');
+    if (command === undefined) return;
+    await page.act([command]);
+    const { cursor, at } = page.now().frame;
+    const { frame } = await page.engine.move(cursor, { kind: 'step' });
+    expect(frame.line).toMatchObject({ at, where: command.replica, message: null });
+  });
+
+  it('sends a request to one replica at once', async () => {
+    const page = await sandbox(id);
+    const { frame, info } = page.now();
+    const command = sendRequest(frame.replicas[1], info);
+    if (typeof command === 'string') return expect(info.task).toBeDefined();
+    await page.act([command]);
+    const client = page.now().info.session.session.commands.at(-1).client;
+    expect(page.now().frame.inFlight.filter(({ from }) => from === `c${client}`)).toMatchObject([{ to: 1 }]);
+    await page.play(40);
+    expect(page.now().frame.broken).toBeUndefined();
+  });
+});

@@ -1,0 +1,55 @@
+/** Settings, the number of replicas, and the two actions of a replica's menu. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoAxeViolations } from '../support/axe.ts';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { button, caption, replica, round, waitForMove } from '../support/page.ts';
+
+const settings = (page: Page) => page.getByRole('button', { name: /^Settings of the run/ });
+const timeout = (page: Page) => page.getByRole('textbox', { name: 'Replica timeout of R2' });
+const foot = (page: Page) => page.locator('.stage-foot');
+
+test(
+  'timeouts and GST',
+  journey({
+    'a replica gets a request of its own, and then times out': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await replica(page, 2).press('Enter');
+      await expect(page.getByRole('button', { name: /^Time out now/ })).toBeDisabled();
+      await waitForMove(page, () => button(page, 'Send it a request').click());
+      await expect(caption(page)).toContainText('R2');
+      await round(page);
+      await replica(page, 2).press('Enter');
+      await button(page, 'Time out now').click();
+      await expect(foot(page)).toContainText('VIEW-CHANGE');
+    },
+    'the stepper restarts with one more replica': async (page) => {
+      await button(page, 'Add a replica and restart').click();
+      await expect(replica(page, 4)).toBeVisible();
+    },
+    'a timeout that is not a number is refused beside its field': async (page) => {
+      await settings(page).click();
+      await page.getByLabel('Give each replica its own timeout').check();
+      await timeout(page).fill('soon');
+      await button(page, 'Restart').click();
+      await expect(timeout(page)).toHaveAccessibleDescription(/soon/);
+      await expectNoAxeViolations(page.getByRole('dialog'));
+    },
+    'one switch makes the network unstable, and the link keeps the settings': async (page) => {
+      const before = page.url();
+      await timeout(page).fill('150');
+      await page.getByLabel('Unstable network until GST').check();
+      await button(page, 'Restart').click();
+      await expect(foot(page)).toContainText('Before GST');
+      await expect(page).not.toHaveURL(before);
+      await page.reload();
+      await settings(page).click();
+      await expect(timeout(page)).toHaveValue('150');
+      await page.keyboard.press('Escape');
+    },
+    'the first commit comes after GST': async (page) => {
+      await replica(page, 0).press('c');
+      await expect(foot(page)).toContainText('After GST');
+    },
+  }),
+);
