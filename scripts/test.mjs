@@ -14,7 +14,7 @@ import { ensureQueueServer } from './find-queue-server.mjs';
 import { readFlags, refuseFlags } from './flags.mjs';
 import { affectedSpecs, affectedTests, allCode, changedSince, testsNamed } from './reach.mjs';
 import { fromRoot, runQuietly, runTool } from './run.mjs';
-import { formatFailures, formatSlowest, playwrightCounts, vitestCounts } from './test-reports.mjs';
+import { formatFailures, formatSlowest, playwrightCounts, vitestCounts } from './testing/test-reports.mjs';
 
 /**
  * The arguments of each step; null leaves the step out.
@@ -68,7 +68,7 @@ let passed = 0;
 let failed = 0;
 /** @type {string[]} */
 const summary = [];
-/** @type {import('./test-reports.mjs').Failure[]} */
+/** @type {import('./testing/test-reports.mjs').Failure[]} */
 const failures = [];
 /** What Playwright and the steps that failed wrote. It is printed after Vitest's own output. */
 let heldBack = '';
@@ -233,7 +233,7 @@ async function step(name, tool, args) {
  * @template Report
  * @param {string} name
  * @param {string} report path of the JSON it writes
- * @param {(report: Report) => import('./test-reports.mjs').Counts} count
+ * @param {(report: Report) => import('./testing/test-reports.mjs').Counts} count
  * @param {() => Promise<number>} work
  */
 async function tests(name, report, count, work) {

@@ -7,7 +7,7 @@ test.each([
   'start.mjs',
   'build.mjs',
   'test.mjs',
-  'watch.mjs',
+  'testing/watch.mjs',
   'tool.mjs lint',
   'ensure.mjs',
   'find-browser.mjs',
@@ -22,7 +22,7 @@ test.each([
   expect(stderr).toMatch(/^Unknown.*--no-such-flag.*\n$/);
 });
 
-test.each(['test.mjs', 'watch.mjs'])('%s refuses a name that fits no test', (program) => {
+test.each(['test.mjs', 'testing/watch.mjs'])('%s refuses a name that fits no test', (program) => {
   const { status, stderr } = call(program, 'no-such-file');
   expect([status, stderr]).toEqual([2, expect.stringContaining('no-such-file')]);
 });

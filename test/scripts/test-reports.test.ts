@@ -6,7 +6,7 @@ import {
   formatSlowest,
   playwrightCounts,
   vitestCounts,
-} from '../../scripts/test-reports.mjs';
+} from '../../scripts/testing/test-reports.mjs';
 
 it('counts skipped tests, and a file that does not load as a failure', () => {
   const file = { name: fromRoot('a.test.ts'), startTime: 1_000, endTime: 4_000, assertionResults: [] };

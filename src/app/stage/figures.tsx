@@ -91,7 +91,7 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
     hasTimedOut(replica) && 'timed out',
     timer !== null && `${timer.word} timer runs`,
     waiting !== null && waitingWords(waiting),
-    isBlamed(replica, frame) && 'broken promise',
+    isBlamed(replica, frame) && 'violated guarantee',
   ];
   return parts.filter((part) => typeof part === 'string' && part !== '').join(', ');
 }

@@ -24,9 +24,9 @@ test(
       await expect(caption(page)).toContainText('(R0 and R3)');
       await expect(spoken(page)).toContainText('about slot 2');
       for (const id of [1, 2])
-        await expect(replica(page, id)).toHaveAttribute('aria-label', /broken promise/);
+        await expect(replica(page, id)).toHaveAttribute('aria-label', /violated guarantee/);
       for (const id of [0, 3])
-        await expect(replica(page, id)).not.toHaveAttribute('aria-label', /broken promise/);
+        await expect(replica(page, id)).not.toHaveAttribute('aria-label', /violated guarantee/);
       await expectNoAxeViolations(page);
       await safety.getByRole('button', { name: 'See the two certificates' }).click();
       await expect(page.getByRole('heading', { name: 'The two certificates' })).toBeVisible();

@@ -1,7 +1,7 @@
 /** Reads the JSON reports of Vitest and Playwright. Imports only Node's own modules. */
 import { relative, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../run.mjs';
 
 /**
  * @typedef {{ path: string, ms: number }} Timed

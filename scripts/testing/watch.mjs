@@ -4,10 +4,10 @@
  */
 import { watch } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ensureDependencies } from './ensure.mjs';
-import { readFlags, refuseFlags } from './flags.mjs';
-import { affectedTests, allCode, testsNamed } from './reach.mjs';
-import { fromRoot, runTool } from './run.mjs';
+import { ensureDependencies } from '../ensure.mjs';
+import { readFlags, refuseFlags } from '../flags.mjs';
+import { affectedTests, allCode, testsNamed } from '../reach.mjs';
+import { fromRoot, runTool } from '../run.mjs';
 
 const HELP = `npm run test:watch -- [FILE…]
     Runs the named tests in Node, and runs them again whenever you save a file that they use.
