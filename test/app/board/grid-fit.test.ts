@@ -29,7 +29,7 @@ it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
           for (const part of [row.end.root.slice(0, 4), row.end.balance ?? '']) expect(drawn).toContain(part);
         }
         const names = fit.columns.map(({ name }) => name);
-        if (board.kind === 'logs') expect(names).toContain(`slot ${board.focus}`);
+        if (board.kind === 'logs') expect(names).toContain(`slot ${board.overview ? board.lastSlot : board.focus}`);
         const held = board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot);
         if (held.some(({ name }) => !names.includes(name))) expect(fit.leftOut).not.toBe('');
         for (const { x, text } of layOutLegend(footerText(board, fit), room.width, room.font, 2))
@@ -80,5 +80,5 @@ it('the ends of the rows give their room to columns in focus, unless they are in
   const columns = ['slot 1', 'slot 2'];
   const hasEnds = (width: number, marks = {}) =>
     withEndsFor(board, { ...PHONE, width }, { columns, marks }).account !== '';
-  expect([hasEnds(230), hasEnds(230, { 'state 1': true }), hasEnds(900)]).toEqual([false, true, true]);
+  expect([hasEnds(250), hasEnds(250, { 'state 1': true }), hasEnds(900)]).toEqual([false, true, true]);
 });

@@ -1,47 +1,50 @@
-/**
- * Nothing is set smaller than 12 px, and there are two weights. Hex digits have 11 px, and the small print of
- * an embed in a low frame has 10.
- */
-import { readdirSync, readFileSync } from 'node:fs';
+/** Sizes of text and radii come from the tokens. No text is under 12 px, and there are three weights. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { SANS } from '../../../src/app/theme/tokens.ts';
+import { filesBelow } from '../../architecture/source.ts';
 
-const files = (ending: RegExp) =>
-  readdirSync('src/app', { recursive: true, encoding: 'utf8' })
-    .filter((file) => ending.test(file))
-    .map((file) => ({ file, text: readFileSync(`src/app/${file}`, 'utf8') }));
+const read = (path) => readFileSync(path, 'utf8');
 
-const rules = files(/\.css$/).flatMap(({ file, text }) =>
-  [...text.replace(/\/\*[\s\S]*?\*\//g, '').matchAll(/([^{}]+)\{([^{}]*)\}/g)].map(
-    ([, selector = '', body = '']) => ({
-      where: `${file}: ${selector.trim()}`,
-      body,
-    }),
-  ),
-);
+/** A size may also follow its box, from a floor of 12 px or more. Points are for paper. */
+const SIZE = /^(var\(--[\w-]+\)|inherit|0|[\d.]+pt|(max|clamp)\((max\()?(1[2-9]px|[2-9]\dpx|1em|var).*|calc\(\d+ \* var.*)$/s;
+const ALLOWED = {
+  'font-size': SIZE,
+  '--(?:text|caption|title)': /^(?!(\w+\()?(\d|1[01])px)/,
+  font: /^(inherit|(\d00 )?(var\(|(max|clamp)\(1[2-9]px))/,
+  'font-weight': /^([456]00|inherit)$/,
+  'border[a-z-]*radius': /^((var\(--radius[a-z-]*\)|0|50%|inherit) ?)+$/,
+};
 
-it('in style sheets', () => {
-  expect(rules.length).toBeGreaterThan(300);
-  const min = (where: string) => (where.includes('embed/low.css') ? 10 : /hex/.test(where) ? 11 : 12);
-  const small = rules.filter(({ where, body }) =>
-    [...body.matchAll(/font-size:\s*([\d.]+)px/g)].some(([, size]) => Number(size) < min(where)),
+function faultsInCss(css) {
+  // The probe is hidden, and is only measured.
+  const shown = css.replace(/\.spacing-probe \{[^}]*/, '');
+  return Object.entries(ALLOWED).flatMap(([property, allowed]) =>
+    [...shown.matchAll(new RegExp(`(?<=\\s)${property}: ([^;]*);`, 'g'))]
+      .filter(([, value]) => !allowed.test(value))
+      .map(([declaration]) => declaration),
   );
-  expect(small.map(({ where }) => where)).toEqual([]);
-  const heavy = rules.filter(({ body }) =>
-    [...body.matchAll(/font-weight:\s*(\w+)/g)].some(
-      ([, weight = '']) => !/^(400|600|inherit)$/.test(weight),
-    ),
-  );
-  expect(heavy.map(({ where }) => where)).toEqual([]);
+}
+
+function faultsInCode(code) {
+  return code.match(/px system-ui|\b(\d|1[01]|[1-37-9]00 \d+)px \$\{(SANS|FONT)|fontSize=\{(\d|1[01])\}/g) ?? [];
+}
+
+it.each([
+  [['.css'], faultsInCss],
+  [['.ts', '.tsx'], faultsInCode],
+])('the files %s keep to the scale', (endings, faultsIn) => {
+  const paths = filesBelow('src', endings);
+  expect(paths.length).toBeGreaterThan(100);
+  expect(paths.flatMap((path) => faultsIn(read(path)).map((fault) => `${path}: ${fault}`))).toEqual([]);
 });
 
-it('on canvases', () => {
-  const fonts = files(/\.tsx?$/).flatMap(({ file, text }) =>
-    [...text.matchAll(/font = '(?:(\d+) )?([\d.]+)px/g)].map(([, weight = '400', size]) => ({
-      file,
-      weight,
-      size: Number(size),
-    })),
-  );
-  expect(fonts.length).toBeGreaterThan(2);
-  expect(fonts.filter(({ size, weight }) => size < 12 || !['400', '600'].includes(weight))).toEqual([]);
+it.each(['font-size: 13px;', 'font-size: 0.8em;', 'font-size: max(11px, 1vw);', '--text: 11px;', 'font: 400 10px serif;', 'font-weight: 700;', 'border-radius: 0 3px;'])('refuses %s', (declaration) => expect(faultsInCss(`a { ${declaration} }`)).toEqual([declaration]));
+
+it.each(['12px system-ui', `600 9px \${SANS}`, 'fontSize={11}'])('refuses %s', (code) =>
+  expect(faultsInCode(code)).toHaveLength(1),
+);
+
+it('canvases and exports name the same typefaces as the page', () => {
+  expect(read('src/app/theme/theme.css')).toContain(`--sans: ${SANS.replaceAll("'", '"')};`);
 });

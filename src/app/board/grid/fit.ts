@@ -34,12 +34,12 @@ export interface Fit extends GridStyle {
 /** Sizes in font sizes: the heads of the columns, the line of the brackets, and the highest row. */
 export const [HEAD, BRACKETS, MAX_ROW] = [1.4, 1.5, 3.3];
 /** The lowest rows with one and with two lines. */
-const [LOW_ROW, TALL_ROW] = [1.55, 2.85];
+const [LOW_ROW, TALL_ROW] = [1.42, 2.85];
 const GAP = 0.55;
 /** The widths of a box: wished for, least, least for a letter and its view in one line, and most. */
 const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.2, 4.6, 5.6, 11];
-/** The least width of a box that has its phase below its letter. */
-const TALL_BOX = 6.8;
+/** The least widths of a box that has its phase below its letter, and of one without words. */
+const [TALL_BOX, LETTER_BOX] = [6.8, 3.3];
 /** The least width of a box in an overview. */
 const SLIM_BOX = 1.5;
 const NARROW_BELOW = 33;
@@ -68,13 +68,18 @@ export function withoutColumns(board: GridBoard, unused: readonly string[]): Gri
   };
 }
 
-/** Leaves out the rows' ends if a column in focus needs their room. Ends that differ or are in focus stay. */
+/**
+ * Leaves out the rows' ends if a column in focus or an overview needs their room. Ends that differ or are in
+ * focus stay.
+ */
 export function withEndsFor(board: GridBoard, room: Room, focus: StepFocus | null): GridBoard {
-  if (focus === null) return board;
+  const slots = board.overview ? board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot) : [];
+  const wanted = [...(focus?.columns ?? []), ...slots.map(({ name }) => name)];
+  if (wanted.length === 0) return board;
   const isNeeded = ({ end, replicas }: GridRow): boolean =>
-    end?.differs !== 'no' || replicas.some((id) => focus.marks[markKey.state(id)]);
+    end?.differs !== 'no' || replicas.some((id) => focus?.marks[markKey.state(id)]);
   const countNamed = (shown: GridBoard): number =>
-    fitGrid(shown, room, focus.columns).columns.filter(({ name }) => focus.columns.includes(name)).length;
+    fitGrid(shown, room, focus?.columns).columns.filter(({ name }) => wanted.includes(name)).length;
   const bare = { ...board, account: '' };
   return !board.rows.some(isNeeded) && countNamed(bare) > countNamed(board) ? bare : board;
 }
@@ -118,7 +123,7 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
   const boxes = Math.max(
     fitting(BOX),
     Math.min(SLOTS_WISHED, used.length, fitting(hasViews ? LOW_BOX : isTall ? TALL_BOX : BOX)),
-    Math.min(namedSlots, fitting(NARROW_BOX)),
+    Math.min(namedSlots, fitting(leastBox(look))),
   );
   const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX)) : boxes);
   const shown = [...kept, ...slotsAround(board, slots, count)];
@@ -136,7 +141,7 @@ function placeColumns(board: GridBoard, shown: readonly Column[], look: GridStyl
   const extra = Math.min((WIDE_BOX - NARROW_BOX) * font, spare / Math.max(1, boxes));
   let x = nameWidth(board.rows, font, look) + GAP * font;
   const columns = shown.map((column) => {
-    const width = columnWidth(board, column, font) + (isBoxed(board, column.index) ? extra : 0);
+    const width = columnWidth(board, column, look) + (isBoxed(board, column.index) ? extra : 0);
     x += width + GAP * font;
     return { ...column, x: x - width - GAP * font, width };
   });
@@ -151,7 +156,7 @@ function usedWidth(board: GridBoard, columns: readonly Column[], look: GridStyle
     ...endHeads(board.account, font, look).map(([text, x]) => x + textWidth(text, smallFont(font))),
   );
   const sides = nameWidth(board.rows, font, look) + 1.5 * GAP * font + (board.account === '' ? 0 : end);
-  return columns.reduce((sum, column) => sum + columnWidth(board, column, font) + GAP * font, sides);
+  return columns.reduce((sum, column) => sum + columnWidth(board, column, look) + GAP * font, sides);
 }
 
 function columnCells({ rows }: GridBoard, index: number): readonly BoardCell[] {
@@ -162,14 +167,19 @@ function isBoxed(board: GridBoard, index: number): boolean {
   return columnCells(board, index).some(({ form }) => form !== 'plain');
 }
 
-function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Column, font: number): number {
+function leastBox({ isTall }: GridStyle): number {
+  return isTall ? NARROW_BOX : LETTER_BOX;
+}
+
+function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Column, look: GridStyle): number {
+  const { font } = look;
   if (board.overview && slot !== undefined) return SLIM_BOX * font;
   const texts = columnCells(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
   const plain = Math.max(
     textWidth(sentenceCase(name), smallFont(font)) + 2,
     widestText([longest, ...texts], font) + font / 4,
   );
-  return isBoxed(board, index) ? Math.max(plain, NARROW_BOX * font) : plain;
+  return isBoxed(board, index) ? Math.max(plain, leastBox(look) * font) : plain;
 }
 
 function minNeeded(columns: readonly BoardColumn[], named: readonly string[]): number {

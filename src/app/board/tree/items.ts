@@ -22,8 +22,8 @@ export interface TreeItem {
 
 /** In units of the font. From this width on, a block always has the word for its number. */
 const WIDE = 60;
-const MIN_WIDTH = 3.8;
-const GAP = { least: 1.3, most: 2.4 } as const;
+const MIN_WIDTH = 3.1;
+const GAP = { least: 1.1, most: 2.4 } as const;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
 export function layoutItems(

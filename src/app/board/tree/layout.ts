@@ -42,11 +42,11 @@ export interface PlacedBracket {
 }
 
 /** In units of the font of the blocks, or of the small one. */
-export const BLOCK = 2.1;
+export const BLOCK = 1.8;
 export const SIGN = 1.1;
-const LINE = 1.3;
+const LINE = 1.22;
 const BRACKET = 2.1;
-const BETWEEN_LANES = 0.5;
+const BETWEEN_LANES = 0.35;
 /** How far the notes of a block may reach beyond it. */
 const SPREAD = 7;
 

@@ -26,7 +26,7 @@ export type RowsBoard = TreeBoard & { readonly hidesStates?: boolean };
 /** The headings and two rows, whatever the room. */
 const MIN_LINES = 3;
 /** In units of the font. */
-const PITCH = { least: 1.45, most: 1.7 } as const;
+const PITCH = { least: 1.2, most: 1.7 } as const;
 
 export function layoutRows(board: RowsBoard, room: Room): RowsLayout {
   const line = board.hidesStates ? layoutInOneLine(board.rows, room.font) : null;

@@ -32,3 +32,12 @@ it('a lock on a block that takes up an older payment has the letter of that paym
   expect([lost.place, locked.place]).toEqual([1, 3]);
   expect(withBoard(run, run.frame(commit)).letters?.[locked.id]).toBe('A');
 });
+
+it('a certificate that only a lying leader holds is counted, with its name', async () => {
+  const commands = [{ atMs: 0, do: 'byzantine', replica: 0, strategy: 'equivocate' }];
+  const run = await treeRun({ ...runs[0], commands }, 24);
+  const { blocks } = treeAt(run, 24);
+  const { parent } = blocks.find(({ carries }) => carries === 'QC');
+  expect(blocks.find(({ id }) => id === parent).count).toMatchObject({ has: 3, needed: 3, at: 0 });
+  expect(treeAt(run, 24, 2).blocks.find(({ id }) => id === parent).count.has).toBe(0);
+});

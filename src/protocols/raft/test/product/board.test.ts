@@ -1,4 +1,6 @@
 /** The board of Raft: an election, and an entry that is overwritten. */
+import { readFileSync } from 'node:fs';
+import { pageSession, runTo, scenarioFrom } from '../../../../../test/support/pages.ts';
 import { expect, it } from 'vitest';
 import { catalogueRun, column, getGrid, gridAt, whyAt } from '../../../../../test/support/runs/grids.ts';
 import { fitGrid } from '../../../../app/board/grid/fit.ts';
@@ -88,4 +90,12 @@ it.each([
 ])('%s at event %i has the column %s', async (id, cursor, name, texts) => {
   const cells = column(gridAt(await catalogueRun(id, cursor), cursor), name);
   expect(cells.map(({ text }) => text)).toEqual(texts);
+});
+
+it.each([300, 500, 2400])('logs that end in different terms show their ends in %i px', async (width) => {
+  const source = JSON.parse(readFileSync(new URL('five-logs.json', import.meta.url), 'utf8'));
+  const board = gridAt(await runTo(pageSession({ scenario: scenarioFrom(source), commands: [] }), 168), 168);
+  const slots = fitGrid(board, { width, height: 180, font: 14 }).columns.map(({ slot }) => slot);
+  expect([board.overview, board.lastSlot]).toEqual(['term', 7]);
+  expect(slots).toEqual(expect.arrayContaining(width < 500 ? [7] : [1, 2, 3, 4, 5, 6, 7]));
 });
