@@ -29,7 +29,8 @@ it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
           for (const part of [row.end.root.slice(0, 4), row.end.balance ?? '']) expect(drawn).toContain(part);
         }
         const names = fit.columns.map(({ name }) => name);
-        if (board.kind === 'logs') expect(names).toContain(`slot ${board.overview ? board.lastSlot : board.focus}`);
+        if (board.kind === 'logs')
+          expect(names).toContain(`slot ${board.overview ? board.lastSlot : board.focus}`);
         const held = board.columns.filter(({ slot = 0 }) => slot <= board.lastSlot);
         if (held.some(({ name }) => !names.includes(name))) expect(fit.leftOut).not.toBe('');
         for (const { x, text } of layOutLegend(footerText(board, fit), room.width, room.font, 2))

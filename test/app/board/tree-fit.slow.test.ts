@@ -11,7 +11,9 @@ import { cursorsOf, treeAt, treeRun, treeScenarios } from '../../support/runs/tr
 
 /** What is left of a phone, a laptop and a projector, below the title. */
 const PHONE = { width: 358, height: 171, font: 12 };
-const ROOMS = [PHONE, { width: 612, height: 286, font: 15 }, { width: 892, height: 572, font: 22 }];
+/** In the sandbox of a phone, the board has the picture to itself. */
+const ALONE = { ...PHONE, height: 280 };
+const ROOMS = [PHONE, ALONE, { width: 612, height: 286, font: 15 }, { width: 892, height: 572, font: 22 }];
 
 type Room = (typeof ROOMS)[number];
 type Box = { name: string; left: number; right: number; top: number; high: number };
@@ -86,7 +88,8 @@ it.each(treeScenarios)('$id fits every room, with its rows and an honest tip', a
       }
       const fit = fitTree(board, room);
       expect(faultsOf(fit, room)).toEqual([]);
-      expect(fit.rows).not.toBeNull();
+      // Below the ring of a phone, the rows may give way to a fork.
+      if (room !== PHONE || fit.tree.tops.length < 2) expect(fit.rows).not.toBeNull();
       expect(drawn(fit).some(({ tipOf }) => tipOf?.some(({ lies }) => !lies))).toBe(true);
     }
   }

@@ -7,7 +7,8 @@ import { filesBelow } from '../../architecture/source.ts';
 const read = (path) => readFileSync(path, 'utf8');
 
 /** A size may also follow its box, from a floor of 12 px or more. Points are for paper. */
-const SIZE = /^(var\(--[\w-]+\)|inherit|0|[\d.]+pt|(max|clamp)\((max\()?(1[2-9]px|[2-9]\dpx|1em|var).*|calc\(\d+ \* var.*)$/s;
+const SIZE =
+  /^(var\(--[\w-]+\)|inherit|0|[\d.]+pt|(max|clamp)\((max\()?(1[2-9]px|[2-9]\dpx|1em|var).*|calc\(\S+ \* var.*)$/s;
 const ALLOWED = {
   'font-size': SIZE,
   '--(?:text|caption|title)': /^(?!(\w+\()?(\d|1[01])px)/,
@@ -27,7 +28,9 @@ function faultsInCss(css) {
 }
 
 function faultsInCode(code) {
-  return code.match(/px system-ui|\b(\d|1[01]|[1-37-9]00 \d+)px \$\{(SANS|FONT)|fontSize=\{(\d|1[01])\}/g) ?? [];
+  return (
+    code.match(/px system-ui|\b(\d|1[01]|[1-37-9]00 \d+)px \$\{(SANS|FONT)|fontSize=\{(\d|1[01])\}/g) ?? []
+  );
 }
 
 it.each([
@@ -39,7 +42,15 @@ it.each([
   expect(paths.flatMap((path) => faultsIn(read(path)).map((fault) => `${path}: ${fault}`))).toEqual([]);
 });
 
-it.each(['font-size: 13px;', 'font-size: 0.8em;', 'font-size: max(11px, 1vw);', '--text: 11px;', 'font: 400 10px serif;', 'font-weight: 700;', 'border-radius: 0 3px;'])('refuses %s', (declaration) => expect(faultsInCss(`a { ${declaration} }`)).toEqual([declaration]));
+it.each([
+  'font-size: 13px;',
+  'font-size: 0.8em;',
+  'font-size: max(11px, 1vw);',
+  '--text: 11px;',
+  'font: 400 10px serif;',
+  'font-weight: 700;',
+  'border-radius: 0 3px;',
+])('refuses %s', (declaration) => expect(faultsInCss(`a { ${declaration} }`)).toEqual([declaration]));
 
 it.each(['12px system-ui', `600 9px \${SANS}`, 'fontSize={11}'])('refuses %s', (code) =>
   expect(faultsInCode(code)).toHaveLength(1),

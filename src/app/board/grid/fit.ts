@@ -1,12 +1,13 @@
 /** Chooses the columns of logs and tables that fit into a width, and places them. Pure. */
 
-import { formatCount, sentenceCase } from '../../../core/text/names.ts';
+import { formatCount } from '../../../core/text/names.ts';
 import type { BoardCell, BoardColumn, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { equalRowsJoined } from '../../../session/frames/equal-rows.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import type { LegendContent } from '../parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
 import { endHeads, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
+import { columnHeading } from '../parts/words.ts';
 
 interface Column extends BoardColumn {
   /** Its place among the board's columns and in each row's cells. */
@@ -37,7 +38,7 @@ export const [HEAD, BRACKETS, MAX_ROW] = [1.4, 1.5, 3.3];
 const [LOW_ROW, TALL_ROW] = [1.42, 2.85];
 const GAP = 0.55;
 /** The widths of a box: wished for, least, least for a letter and its view in one line, and most. */
-const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.2, 4.6, 5.6, 11];
+const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.2, 4.6, 5.4, 11];
 /** The least widths of a box that has its phase below its letter, and of one without words. */
 const [TALL_BOX, LETTER_BOX] = [6.8, 3.3];
 /** The least width of a box in an overview. */
@@ -176,7 +177,7 @@ function columnWidth(board: GridBoard, { index, name, slot, longest = '' }: Colu
   if (board.overview && slot !== undefined) return SLIM_BOX * font;
   const texts = columnCells(board, index).flatMap(({ form, text }) => (form === 'plain' ? [text] : []));
   const plain = Math.max(
-    textWidth(sentenceCase(name), smallFont(font)) + 2,
+    textWidth(columnHeading(name), smallFont(font)) + 2,
     widestText([longest, ...texts], font) + font / 4,
   );
   return isBoxed(board, index) ? Math.max(plain, leastBox(look) * font) : plain;

@@ -4,7 +4,6 @@
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
 import { useId, useState } from 'react';
-import { sentenceCase } from '../../../core/text/names.ts';
 import type { Board, BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
@@ -14,7 +13,7 @@ import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
 import { endHeads, RowEndView, RowName } from '../parts/row-parts.tsx';
 import { Why } from '../parts/why.tsx';
-import { describeCell, describeRow } from '../parts/words.ts';
+import { columnHeading, describeCell, describeRow } from '../parts/words.ts';
 import { CellText, cellFit } from './cell-text.tsx';
 import { BRACKETS, computeRowHeight, type Fit, HEAD } from './fit.ts';
 import { useCellFocus } from './use-cell-focus.ts';
@@ -79,7 +78,7 @@ function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: nu
           </text>
         ) : (
           <text key={name} {...head} x={x + 2}>
-            {sentenceCase(name)}
+            {columnHeading(name)}
           </text>
         ),
       )}

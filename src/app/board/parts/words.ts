@@ -1,6 +1,11 @@
 /** The board in words, for its drawing, its text twin and screen readers. */
-import { endpointNames, formatCount, shortDigest } from '../../../core/text/names.ts';
+import { endpointNames, formatCount, sentenceCase, shortDigest } from '../../../core/text/names.ts';
 import type { BoardCell, BoardRow, BoardValue, RowEnd } from '../../../session/frames/board.ts';
+
+/** A word gets a capital, but a symbol such as "x" or "lockedValue" stays as it is written. */
+export function columnHeading(name: string): string {
+  return /^[a-z]{3,}\b/.test(name) ? sentenceCase(name) : name;
+}
 
 /** "R2", "13 replicas" */
 export function rowName({ replicas }: BoardRow): string {

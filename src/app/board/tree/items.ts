@@ -22,8 +22,10 @@ export interface TreeItem {
 
 /** In units of the font. From this width on, a block always has the word for its number. */
 const WIDE = 60;
-const MIN_WIDTH = 3.1;
-const GAP = { least: 1.1, most: 2.4 } as const;
+const MIN_WIDTH = 4;
+/** The words of a fold stand above and below the arrows, so they may reach into the gaps. */
+const FOLD_WIDTH = 3.2;
+const GAP = { least: 1.3, most: 2.4 } as const;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
 export function layoutItems(
@@ -46,7 +48,7 @@ function placeItems(
   const { axis } = board;
   const widths = new Map<number, number>();
   const widthOf = ({ from, isFold }: TreeColumn): number => {
-    if (isFold) return (MIN_WIDTH + 0.6) * font;
+    if (isFold) return FOLD_WIDTH * font;
     const labels = () => branches.flatMap(({ blocks, depth }) => blocks[from - depth] ?? []);
     const known = widths.get(from) ?? Math.max(0, ...labels().map((block) => labelWidth(block, axis, font)));
     widths.set(from, known);

@@ -42,7 +42,7 @@ export interface PlacedBracket {
 }
 
 /** In units of the font of the blocks, or of the small one. */
-export const BLOCK = 1.8;
+export const BLOCK = 1.9;
 export const SIGN = 1.1;
 const LINE = 1.22;
 const BRACKET = 2.1;
@@ -170,7 +170,9 @@ function layoutNotes(
       const sign = note.look === 'tip' || note.look === 'lock' ? SIGN * font : 0;
       return wrapNote(note, to - from - sign, font).map((text, row) => {
         const size = textWidth(text, font, isBold(note)) + (row === 0 ? sign : 0);
-        const x = within((item.left + item.right) / 2, from + size / 2, to - size / 2);
+        const middle = within((item.left + item.right) / 2, from + size / 2, to - size / 2);
+        // A word that is wider than its share still stays on the board.
+        const x = Math.min(middle, width - size / 2);
         return { ...note, text, x, width: size, hasSign: sign > 0 && row === 0 };
       });
     });

@@ -13,7 +13,7 @@ export function element(tag: string, attributes: Attributes, inside = ''): strin
   return `<${tag}${words.join('')}${inside === '' ? '/>' : `>${inside}</${tag}>`}`;
 }
 
-/** Reads a canvas font such as `600 11px system-ui, sans-serif`. */
+/** Reads a canvas font such as `600 12px Inter, sans-serif`. */
 export function parseFont(font: string): {
   readonly size: number;
   readonly weight: string;

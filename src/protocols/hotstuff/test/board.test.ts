@@ -1,6 +1,6 @@
 /** What the tree shows of HotStuff: the certificates in blocks, the locks, and the commit rule. */
 import { expect, it } from 'vitest';
-import { treeAt, treeRun } from '../../../../test/support/runs/trees.ts';
+import { cursorsOf, treeAt, treeRun } from '../../../../test/support/runs/trees.ts';
 import { withBoard } from '../../../session/board/board-of.ts';
 import { runs } from '../scenarios/runs.ts';
 
@@ -34,10 +34,11 @@ it('a lock on a block that takes up an older payment has the letter of that paym
 });
 
 it('a certificate that only a lying leader holds is counted, with its name', async () => {
-  const commands = [{ atMs: 0, do: 'byzantine', replica: 0, strategy: 'equivocate' }];
-  const run = await treeRun({ ...runs[0], commands }, 24);
-  const { blocks } = treeAt(run, 24);
+  const commands = [{ atMs: 0, do: 'behave', replica: 0, as: 'equivocate', a: [1, 2], b: [3] }];
+  const run = await treeRun({ ...runs[0], commands }, 40);
+  const cursor = cursorsOf(run, 40).find((at) => treeAt(run, at).blocks.some(({ carries }) => carries));
+  const { blocks } = treeAt(run, cursor);
   const { parent } = blocks.find(({ carries }) => carries === 'QC');
   expect(blocks.find(({ id }) => id === parent).count).toMatchObject({ has: 3, needed: 3, at: 0 });
-  expect(treeAt(run, 24, 2).blocks.find(({ id }) => id === parent).count.has).toBe(0);
+  expect(treeAt(run, cursor, 2).blocks.find(({ id }) => id === parent).count.has).toBe(0);
 });

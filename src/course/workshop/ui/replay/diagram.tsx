@@ -89,9 +89,9 @@ function Background({ replay, layout: { x, y, views, phases }, now }: ReplayProp
           <line x2={x(replay.end) - 21} />
           {role === 'liar' ? <path d={starOutline(17)} /> : <circle r={16} />}
           {id === 0 && views.length === 0 && <path d={CROWN} transform="translate(0 -20) scale(0.8)" />}
-          <text y={role === 'liar' ? -4 : 0}>R{id}</text>
+          <text y={role === 'liar' ? -5 : 0}>R{id}</text>
           {role === 'liar' && (
-            <text y={7} fontSize={10} fontWeight={400}>
+            <text y={7} fontSize={12} fontWeight={400}>
               liar
             </text>
           )}
@@ -170,7 +170,7 @@ function CarriedVotes({ replay, layout: { x, y, phases }, now }: ReplayProps) {
         >
           <title>{describeArrow(arrow)}</title>
           <rect y={-8} width={width} height={16} rx={8} />
-          <text x={width / 2} fontSize={11}>{`${value ?? ''} ×${signers}${inView}`}</text>
+          <text x={width / 2} fontSize={12}>{`${value ?? ''} ×${signers}${inView}`}</text>
         </g>
       );
     }),

@@ -1,7 +1,7 @@
 /** The board of Raft: an election, and an entry that is overwritten. */
 import { readFileSync } from 'node:fs';
-import { pageSession, runTo, scenarioFrom } from '../../../../../test/support/pages.ts';
 import { expect, it } from 'vitest';
+import { pageSession, runTo, scenarioFrom } from '../../../../../test/support/pages.ts';
 import { catalogueRun, column, getGrid, gridAt, whyAt } from '../../../../../test/support/runs/grids.ts';
 import { fitGrid } from '../../../../app/board/grid/fit.ts';
 import { layOutLegend } from '../../../../app/board/parts/legend.tsx';

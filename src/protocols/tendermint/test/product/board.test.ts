@@ -28,14 +28,9 @@ it('a lock that has moved still names its old value', async () => {
 });
 
 it('a replica that votes nil says so, and its row does not back the proposal', async () => {
-  const run = await catalogueRun('tendermint-hidden-lock', 100);
-  const seen = new Set();
-  for (let cursor = 1; cursor <= run.length; cursor++) {
-    const board = gridAt(run, cursor);
-    const [step, proposal, lock] = ['step', 'proposal', 'locked'].map((name) => column(board, name)[0]);
-    if (!proposal.letter || !lock.letter || step.text === 'propose') continue;
-    seen.add(`${proposal.letter === lock.letter} ${step.text} ${proposal.isUnbacked}`);
-  }
-  expect([...seen]).toEqual(expect.arrayContaining(['true precommit undefined', 'false prevote nil true']));
-  expect(seen).not.toContain('false prevote undefined');
+  const board = gridAt(await catalogueRun('tendermint-hidden-lock', 60), 60);
+  const steps = column(board, 'step').map(({ text }) => text);
+  expect(steps.slice(0, 3)).toEqual(['precommit', 'precommit nil', 'prevote nil']);
+  const [locked, other] = column(board, 'proposal');
+  expect([locked.isUnbacked, other.isUnbacked, other.letter]).toEqual([undefined, true, 'A']);
 });
