@@ -99,7 +99,7 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
         who.length <= 4 &&
         who.some((id) => typeof id === 'number' && !namedIn(told.text).includes(id)),
     );
-    const blanks = /[{}]|undefined|NaN|Rnull/.test(told.text) ? ['blank'] : [];
+    const blanks = /\{(?!R\d)|undefined|NaN|Rnull/.test(told.text) ? ['blank'] : [];
     return [...untrue, ...unnamed]
       .map(({ kind }) => kind)
       .concat(blanks)

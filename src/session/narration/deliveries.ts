@@ -7,6 +7,7 @@
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Fact } from '../frames/narration.ts';
+import { applyEvent, type Picture } from '../frames/picture.ts';
 import { limits } from '../limits.ts';
 import { alarmAt } from '../playback/moves.ts';
 import { type RoundWatch, watchRound } from '../playback/round.ts';
@@ -56,6 +57,8 @@ class Section {
   private readonly reader: FactReader;
   /** It ends before the first instant that begins at this index or later. */
   private readonly limit: number;
+  /** The picture before the next event. It tells a round which messages are in flight. */
+  private readonly picture: Picture;
   private next: number;
   private last: TraceEvent | undefined;
   private round: RoundWatch | undefined;
@@ -66,6 +69,7 @@ class Section {
     this.run = run;
     this.reader = new FactReader(run, start);
     this.limit = limit;
+    this.picture = run.recording.pictureAt(start);
     this.next = start;
     this.ends = [start];
   }
@@ -90,7 +94,7 @@ class Section {
       this.open = { rounds: 0, hasNews: false, hasEssential: false };
     }
     if (ends || isRoundOver || this.round === undefined) {
-      this.round = watchRound(this.run, event.index);
+      this.round = watchRound(this.run, event.index, this.picture);
       this.round.isOverBefore(event);
     }
     for (const fact of this.reader.read(event)) {
@@ -98,6 +102,7 @@ class Section {
       this.open.hasNews ||= fact.weight !== 'routine';
       this.open.hasEssential ||= fact.weight === 'essential';
     }
+    applyEvent(this.picture, event, () => false);
     this.last = event;
   }
 
@@ -105,9 +110,10 @@ class Section {
     const { run, last } = this;
     if (last === undefined) return false;
     if (event.at > last.at && (last.at === 0 || this.open.hasEssential)) return true;
-    const endsCommands = last.kind === 'command' && event.kind !== 'command';
+    // An action of the user is a delivery of its own.
+    const [command, other] = [last, event].filter(({ kind }) => kind === 'command');
     const isAction =
-      endsCommands && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === last.at);
+      command && !other && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === command.at);
     return isAction || alarmAt(run, last.index) !== null;
   }
 }

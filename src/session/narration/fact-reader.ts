@@ -164,7 +164,9 @@ export class FactReader {
       told.set(message.digest, [...new Set([...(told.get(message.digest) ?? []), ...others])]);
       this.versions.set(key, told);
       const [values, groups] = [[...told.keys()], [...told.values()]];
-      if (new Set(groups.map(String)).size > 1)
+      // Whoever relays the claims of several others sends several values to each receiver, and need not lie.
+      const honest = groups.flat().filter((end) => !this.isLiar(end, event.index));
+      if (groups.length > 1 && new Set(honest).size === honest.length)
         found.set(key, { kind: 'equivocation', ...head, message, values, groups });
     }
     if (found.size > 0) return [...found.values()];

@@ -87,13 +87,18 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   const first = (...kinds: readonly string[]): Fact | undefined =>
     news.find(({ kind }) => kinds.includes(kind));
   const isStalled = top.weight === 'routine' || (top.weight === 'minor' && top.kind === 'received');
-  const isAlike = ({ kind, code, message, weight }: Fact): boolean =>
-    kind === top.kind && code === top.code && message?.type === top.message?.type && weight !== 'routine';
+  const isAlike = ({ kind, code, message, weight, who }: Fact): boolean =>
+    (kind === 'command' || `${who}` !== `${top.who}`) &&
+    kind === top.kind &&
+    code === top.code &&
+    message?.type === top.message?.type &&
+    weight !== 'routine';
   const isLoss = ({ kind, code }: Fact): boolean => kind === 'lost' && code !== 'crashed';
   const isAbsentLeader = ({ kind, who }: Fact): boolean =>
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
+    top.kind === 'refusal' && factCause(top, telling),
     first('equivocation', 'lie', 'refusal'),
     top.kind === 'leader' && !first('timeout') && first('quorum'),
     lieOutcome(top, telling),

@@ -63,6 +63,7 @@ export function messageKey({ type, view, slot, digest, answer }: MessageSummary)
 
 /** Leaves out resends, idle traffic, and what only forwards the messages of others. */
 export function listSendings(manifest: Manifest, envelopes: readonly Envelope[]): readonly Sending[] {
+  if (envelopes.length === 0) return [];
   const fresh = envelopes.filter(
     ({ resend, duplicate, held, message }) =>
       !resend && !duplicate && !held && !manifest.idleTypes.includes(message.type),
@@ -115,8 +116,14 @@ function stateFacts(manifest: Manifest, event: ReplicaEvent): readonly Found[] {
 
 function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Found {
   const { input } = event;
-  if (styleOf(manifest, sending.message)?.hue === 'proposal') return { kind: 'proposal', ...sending };
-  if (manifest.narration !== undefined) return { kind: 'sent', ...sending };
+  const { message, others } = sending;
+  const hue = styleOf(manifest, message)?.hue;
+  // A replica that has fallen behind gets old proposals in answer to its idle messages.
+  const isAnswer = input.kind === 'message' && manifest.idleTypes.includes(input.envelope.message.type);
+  if (hue === 'proposal' && !(isAnswer && others.length === 1)) return { kind: 'proposal', ...sending };
+  const isMinor = hue === 'neutral' && message.type !== 'REQUEST';
+  if (manifest.narration !== undefined)
+    return { kind: 'sent', ...sending, ...(isMinor && { weight: 'minor' }) };
   const rule = ruleOf(citesOf(event).at(-1));
   return input.kind === 'timer'
     ? { kind: 'timeout', timer: input.timer, ...sending, ...rule }
@@ -129,7 +136,7 @@ function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): reado
   const refusal = findRefusal(effects);
   return listSendings(manifest, [input.envelope]).flatMap(({ message }): Found | readonly Found[] => {
     const isRequest = message.type === 'REQUEST';
-    if (refusal?.why === 'duplicate-request') return [];
+    if (refusal?.why.startsWith('duplicate')) return [];
     if (refusal) return { kind: 'refusal', message, others, code: refusal.why, because: refusal.because };
     const isNews = isRequest || isOrdering(manifest, message);
     return isNews ? { kind: 'received', message, others, weight: 'minor' } : [];

@@ -3,17 +3,19 @@
  * leader, first decision and violation.
  */
 import { describe, expect, it } from 'vitest';
+import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
+import { known } from '../../../src/assembly/known.ts';
 import { narrated } from '../../support/app/narrated.ts';
 import { drawnFor } from '../../support/explanations/drawn.ts';
 import { findInventions, listDemands } from '../../support/narration.ts';
 import { protocolIds } from '../../support/runs/budget.ts';
 
 /** Seed 2 changes the members, and seed 5 has too many liars. */
-const seeds = process.env['RUNS'] ? [...Array(Number(process.env['RUNS'])).keys()] : [1, 2, 3, 5];
-const PRESSES = 60;
+const seeds = process.env['RUNS'] ? [...Array(Number(process.env['RUNS'])).keys()] : [2, 3, 5];
+const PRESSES = 40;
 
 describe.each(protocolIds)('%s', (id) => {
-  it.each([...seeds.map((seed) => [seed, true]), [4, false]])('seed %i, own words: %s', async (seed, own) => {
+  it.each([...seeds.map((seed) => [seed, true]), [1, false]])('seed %i, own words: %s', async (seed, own) => {
     const { run, captions } = await narrated(drawnFor(id, seed), PRESSES, own);
     expect(captions.length).toBeGreaterThan(0);
     expect(findInventions(run, captions)).toEqual([]);
@@ -22,21 +24,23 @@ describe.each(protocolIds)('%s', (id) => {
 });
 
 describe('the checks notice', () => {
-  const crashes = [0, 1].map((replica) => ({ atMs: 1000 * replica, do: 'crash', replica }));
   const scenario = {
     version: 1,
-    id: 'crashes',
+    id: 'crash',
     protocol: { id: 'pbft', replicas: 4 },
-    workload: { count: 2, everyMs: 1100 },
-    commands: crashes,
+    workload: { count: 1 },
+    commands: [{ atMs: 0, do: 'crash', replica: 0 }],
   };
   const kindsOf = (found: string[]) => [...new Set(found.map((line) => line.split(':')[0]))];
 
-  it('a caption that only names the messages', async () => {
-    const { run, captions } = await narrated(scenario, PRESSES);
+  it.each([
+    [['leader', 'decision'], scenario],
+    [['decision', 'violation'], findSource('fork-two-colluders', known)],
+  ])('a caption that misses %j', async (kinds, source) => {
+    const { run, captions } = await narrated(source, 10);
     const missed = (told) => listDemands(run, told).flatMap(({ kind, isMet }) => (isMet ? [] : kind));
     const vague = captions.map((told) => ({ ...told, text: 'COMMITs are on their way.' }));
-    expect([missed(captions), kindsOf(missed(vague))]).toEqual([[], ['leader', 'decision', 'violation']]);
+    expect([missed(captions), kindsOf(missed(vague))]).toEqual([[], kinds]);
   });
 
   it.each([

@@ -54,9 +54,9 @@ function generalAt(frame: Frame, info: RunInfo, stopped: StopReason | null): Cap
   const isResting = isStill(frame, info, stopped);
   const rest = isResting ? whyAtRest(frame) : null;
   if (rest !== null) return { kind: 'rests', rest, act };
-  if (act !== null) return { kind: 'act', sentence: act };
+  const isEssential = at > 0 && narration?.facts.some(({ weight }) => weight === 'essential');
+  if (act !== null && !isEssential) return { kind: 'act', sentence: act };
   if (at === 0) return { kind: 'start' };
-  const isEssential = narration?.facts.some(({ weight }) => weight === 'essential');
   const isTelling = isEssential || (hasNews(frame) && narration?.facts[0]?.kind !== 'answer');
   return { kind: isAllDone(frame, info) && (isResting || !isTelling) ? 'done' : 'narrated' };
 }

@@ -7,6 +7,7 @@ import { pause } from './move-shown.ts';
 /** At speed 1: the time to look up from the picture, and the time for one word, in ms. */
 const GLANCE_MS = 1000;
 const WORD_MS = 220;
+const HOLD_MS = 400;
 
 /** In the sandbox, playing also waits for a headline of the narrator that tells one of these. */
 const TURNING_POINTS: readonly (FactKind | undefined)[] = [
@@ -29,7 +30,14 @@ export function timeToRead(text: string): number {
   return GLANCE_MS + text.split(' ').length * WORD_MS;
 }
 
+/** How long playing rests at the playhead, in ms. A row of seats that has just filled is held too. */
+export function restingTime(state: UiState): number {
+  const { frame, speed, captioned } = state;
+  const isHeld = captioned && frame?.replicas.some(({ trigger }) => trigger?.at === frame.at);
+  return readingTime(state) || (isHeld ? HOLD_MS / speed : 0);
+}
+
 /** Ends early when the visitor pauses, speeds up or leaves. */
 export function waitForReading(loop: Loop, store: UiStore): Promise<void> {
-  return pause(loop, () => (selectPlaying(store.getState()) ? readingTime(store.getState()) : 0));
+  return pause(loop, () => (selectPlaying(store.getState()) ? restingTime(store.getState()) : 0));
 }

@@ -15,7 +15,7 @@ import { modeAfter, type PlayerEvent } from '../state/player.ts';
 import { type ControlId, selectCursor, selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { isLabOverlay } from '../state/tools.ts';
 import type { BesideBranch } from './beside.ts';
-import { readingTime, waitForReading } from './caption-pause.ts';
+import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
 import { moveInParts, nextSize } from './long-move.ts';
 import { framesBetween, maxDuration, pause, roundPause } from './move-shown.ts';
@@ -214,7 +214,7 @@ export class PlaybackController {
     const stride = createStride(engine);
     // A visitor who presses Play has read the caption, but not one who has just opened the run.
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
-      if (!isRead && readingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
+      if (!isRead && restingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
       const { speed, info } = this.store.getState();
       const cursor = selectCursor(this.store.getState());

@@ -3,17 +3,17 @@ import { type Endpoint, endpointIndex } from '../../../core/kernel/ids.ts';
 import { endpointName, endpointNames, plural } from '../../../core/text/names.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 
-/** A longer list is shortened. */
-const NAMED = 4;
+/** A longer list is shortened: to a range if it has no gap, or else to its first names. */
+const NAMED = { inRow: 4, apart: 6 };
 
 /** "R1 and R2", "R1 to R15", "R0, R2 and 9 others" */
 export function groupName(ends: readonly Endpoint[]): string {
   const sorted = ends.toSorted((a, b) => endpointIndex(a) - endpointIndex(b));
-  if (sorted.length <= NAMED) return endpointNames(sorted);
   const [first = 0, last = 0] = [sorted[0], sorted.at(-1)];
-  return endpointIndex(last) - endpointIndex(first) === sorted.length - 1
-    ? `${endpointName(first)} to ${endpointName(last)}`
-    : endpointNames([...sorted.slice(0, 2), `${sorted.length - 2} others`]);
+  const isRow = endpointIndex(last) - endpointIndex(first) === sorted.length - 1;
+  if (isRow && sorted.length > NAMED.inRow) return `${endpointName(first)} to ${endpointName(last)}`;
+  if (sorted.length <= NAMED.apart) return endpointNames(sorted);
+  return endpointNames([...sorted.slice(0, 2), `${sorted.length - 2} others`]);
 }
 
 /** Fills `{who}`, and chooses from each `{singular|plural}`. */

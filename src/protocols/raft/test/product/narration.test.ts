@@ -1,0 +1,20 @@
+/** What the sandbox tells when too few replicas are left for an election. */
+import { expect, it } from 'vitest';
+import { sandbox } from '../../../../../test/support/app/sandbox.ts';
+
+it('with three of five down, the terms keep rising and the headline says that nobody can win', async () => {
+  const page = await sandbox('raft-first');
+  await page.press(page.engine.restart({ replicas: 5 }));
+  await page.play();
+  const leader = page.now().frame.replicas[0].glyph.leaders[0];
+  await page.act([0, 1, 2].map((step) => ({ do: 'crash', replica: (leader + step) % 5 })));
+  const terms = [];
+  for (let presses = 0; presses < 10; presses++) {
+    expect(await page.play(1)).toBe(1);
+    const [fact] = page.now().frame.narration.facts;
+    if (fact?.kind !== 'timeout') continue;
+    terms.push(fact.because.term);
+    expect(page.caption().words).toMatch(/^Nobody can win/);
+  }
+  expect(terms.slice(0, 3)).toEqual([2, 3, 4]);
+});
