@@ -28,6 +28,8 @@ export class FactReader {
   private readonly seen = new Set<string>();
   private view: FirstView;
   private decidedSlot = 0;
+  /** The time of the last timeout that was news. */
+  private timedOutAt = Number.NEGATIVE_INFINITY;
 
   /** @param start the index of the first event that it will read */
   constructor(run: PageRun, start: number) {
@@ -86,6 +88,15 @@ export class FactReader {
       case 'answer':
         this.seen.clear();
         return weight;
+      case 'timeout': {
+        // Timers that were set by one broadcast run out one soon after another. Only the first is news.
+        const at = this.run.recording.log.index.timeOf(event);
+        const { min, max } = this.run.assembly.plan.network.delay;
+        const spread = Math.min(max - min, this.run.assembly.plan.options.requestTimeout / 4);
+        if (at > this.timedOutAt && at - this.timedOutAt <= spread) return 'routine';
+        this.timedOutAt = at;
+        return weight;
+      }
       case 'request':
         return ifNew(kind);
       case 'lost':

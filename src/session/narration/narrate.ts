@@ -20,7 +20,7 @@ import {
 } from './sentences/causes.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import { alarmWords, violationWords } from './sentences/violations.ts';
-import { differingHashes, isAbsent } from './text/replicas.ts';
+import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
 
@@ -64,7 +64,7 @@ function tell(top: Fact, telling: Telling): Narration {
     if (isFact) facts.push(said);
     if (!sentences.includes(sentence)) sentences.push(sentence);
   };
-  const isHopeless = top.kind === 'timeout' && frame.replicas.every(({ glyph }) => !glyph?.leaders.length);
+  const isHopeless = top.kind === 'timeout' && needsElection(frame);
   if (isHopeless || top.weight === 'routine') add(quorumTrouble(telling));
   add(top, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.

@@ -31,7 +31,6 @@ describe.each(firstScenarios)('%s', (id) => {
       way.push(page.now().frame);
       await page.play(1);
     } while (crashed !== undefined && leaderOf(page) === undefined && way.length < 9);
-    process.stdout.write(`COUNT ${id} ${crashed} ${way.length}\n`);
     expect(way.length).toBeLessThanOrEqual(5);
     if (crashed !== undefined) expect(page.caption().words).toMatch(RegExp(`^R${leaderOf(page)} .*lead`));
     for (const { cursor, narration } of way.reverse()) {

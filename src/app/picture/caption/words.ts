@@ -16,7 +16,7 @@ import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
-import { faultWords } from '../../../session/narration/text/replicas.ts';
+import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { type CaptionContent, tellsViolation } from './content.ts';
@@ -134,8 +134,7 @@ function restWords({ rest, act }: SaidOfKind<'rests'>, frame: Frame): readonly s
   const [outcome = ''] = doneWords(frame);
   const happened = act === null ? [outcome, ...faultWords(frame)] : split(act);
   const reason = reasonWords(rest, frame);
-  const isLeaderless = frame.replicas.every(({ glyph }) => !glyph?.leaders.length);
-  if (rest.kind === 'no-quorum' && isLeaderless && act === null)
+  if (rest.kind === 'no-quorum' && needsElection(frame) && act === null)
     return ['Nobody can win an election.', ...faultWords(frame), reason, verdictWords(frame)];
   return [...happened, reason, verdictWords(frame)];
 }

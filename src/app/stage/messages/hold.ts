@@ -4,10 +4,9 @@
  */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { HOLD_MS } from '../../store/playback/pacing.ts';
 import { runningTimer, shareLeft } from '../glyphs/timers.ts';
 import type { DisplayTime } from './message-path.ts';
-
-export const HOLD_MS = 400;
 
 export interface Held {
   /** The ids of the messages that are not drawn yet. */

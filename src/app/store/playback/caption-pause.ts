@@ -3,11 +3,11 @@ import type { FactKind } from '../../../session/frames/narration.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
 import { selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { pause } from './move-shown.ts';
+import { HOLD_MS } from './pacing.ts';
 
 /** At speed 1: the time to look up from the picture, and the time for one word, in ms. */
 const GLANCE_MS = 1000;
 const WORD_MS = 220;
-const HOLD_MS = 400;
 
 /** In the sandbox, playing also waits for a headline of the narrator that tells one of these. */
 const TURNING_POINTS: readonly (FactKind | undefined)[] = [

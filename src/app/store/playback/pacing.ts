@@ -13,6 +13,9 @@ export interface PacingOptions {
   readonly atMost: number;
 }
 
+/** How long a full row of seats is seen before the replica acts, ms. */
+export const HOLD_MS = 400;
+
 /** One network delay at speed 1, ms. */
 const DELAY_MS = 900;
 const INSTANT_MS = 250;

@@ -10,7 +10,7 @@ import type { Fact } from '../../frames/narration.ts';
 import { reasonWords, resultWords } from '../../frames/text/explain.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import { narrationOf, styleOf } from '../replica-facts.ts';
-import { about, groupName, isAbsent } from '../text/replicas.ts';
+import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
 import { fillFact, type Telling, valueNames, versionWords } from './facts.ts';
 
 /** The cause that the fact's own event records. */
@@ -115,8 +115,7 @@ export function quorumTrouble({ run, frame }: Telling): string {
       members,
       group.filter((id) => up.includes(id)),
     ) < members.quorum;
-  const isLed = replicas.some(({ glyph }) => glyph?.leaders.length);
-  const outcome = isLed ? 'No new quorum can form' : 'Nobody can win an election';
+  const outcome = needsElection(frame) ? 'Nobody can win an election' : 'No new quorum can form';
   if (up.length === 0) return 'No replica is running.';
   if (lacksQuorum(up))
     return about(up, `${outcome}: it takes ${members.quorum} votes, and only {who} {is|are} running.`);

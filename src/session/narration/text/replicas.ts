@@ -28,6 +28,15 @@ export function isAbsent({ status, away, behaviour }: ReplicaFrame): boolean {
   return status !== 'up' || away === true || behaviour === 'silent';
 }
 
+/** True if no running replica leads, and one of them knows of no leader. */
+export function needsElection({ replicas }: Frame): boolean {
+  const up = replicas.filter(({ status }) => status === 'up');
+  return (
+    up.some(({ glyph }) => glyph?.leaders.length === 0) &&
+    !up.some(({ id, glyph }) => glyph?.leaders.includes(id))
+  );
+}
+
 function aboutThose({ replicas }: Frame, test: (replica: ReplicaFrame) => unknown, sentence: string): string {
   const who = replicas.filter(test).map(({ id }) => id);
   return who.length === 0 ? '' : about(who, sentence);
