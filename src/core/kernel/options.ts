@@ -59,6 +59,8 @@ export interface TimeOption {
   readonly shared?: true;
   /** The protocol reads it with `randomTime`, so a scenario can give it any range. */
   readonly random?: true;
+  /** A replica waits this multiple of the time, as with a timeout of 3 Δ. Default: 1. */
+  readonly multiple?: number;
   readonly default: number;
   readonly least: number;
   readonly most: number;

@@ -33,6 +33,7 @@ export const ownOptions = {
   deltaMs: {
     ...waitingTime(100, 'Δ, the longest delay that the protocol allows for. A height has 3 Δ.'),
     label: 'Assumed delay (⅓ of the timeout)',
+    multiple: 3,
   },
   batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
 } satisfies OwnOptions;

@@ -27,8 +27,8 @@ export function nextPayment(run: PageRun, cursor: number): OperationRow | null {
   return candidates.find(createTrial(run, cursor, planned)) ?? candidates[0] ?? null;
 }
 
-/** A payment that can be sent at once, ahead of the rest of the workload. */
-export function immediatePayment(run: PageRun, cursor: number): OperationReading | null {
+/** A payment that can be sent at once, ahead of the rest of the workload. `payer` is tried first. */
+export function immediatePayment(run: PageRun, cursor: number, payer?: number): OperationReading | null {
   const { application, plan } = run.assembly;
   const { clients } = run.frame(cursor);
   const sent = plan.clients.flatMap(({ operations }, client) =>
@@ -41,7 +41,10 @@ export function immediatePayment(run: PageRun, cursor: number): OperationReading
     .slice(0, limits.paymentsTried)
     .map((operation) => application.readOperation(operation))
     .flatMap((next) => (next?.row.kind === 'transfer' ? { ...withNonce(next), amount: '0.10' } : []));
-  const row = [...listCandidates(run), ...upcoming].find(tryPayment);
+  const candidates = listCandidates(run);
+  const row = [...candidates.filter(({ account }) => account === payer), ...candidates, ...upcoming].find(
+    tryPayment,
+  );
   return row === undefined ? null : tryPayment(row);
 }
 
@@ -65,10 +68,14 @@ export function freeClients({ assembly: { plan } }: PageRun, { clients }: Frame)
   return [one, other];
 }
 
-/** The command by which a free client sends a payment to this replica alone. */
+/**
+ * The command by which a free client sends a payment to this replica alone. It may never be answered, so it
+ * avoids the first client and the first account, which later payments use.
+ */
 export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Intervention {
-  const [client] = freeClients(run, run.frame(cursor));
-  const payment = immediatePayment(run, cursor);
+  const [first, second] = freeClients(run, run.frame(cursor));
+  const client = first > 0 ? first : second;
+  const payment = immediatePayment(run, cursor, listAccounts(run)[client]);
   const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
   const isNew = client >= run.session.scenario.workload.clients;
   return { do: 'submit', row, client, to, ...(isNew && { newClient: true }) };

@@ -193,7 +193,8 @@ export interface OwnSwitch extends Readonly<Record<'name' | 'label' | 'says', st
 export type TimingModel = 'synchronous' | 'asynchronous' | 'timeouts' | 'shared-clock';
 
 /** A timeout that the page can set, in milliseconds. */
-export interface TimeoutSetting extends Pick<TimeOption, 'least' | 'most' | 'shared' | 'random'> {
+export interface TimeoutSetting
+  extends Pick<TimeOption, 'least' | 'most' | 'shared' | 'random' | 'multiple'> {
   readonly name: string;
   readonly label: string;
   readonly says: string;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sendRequest, timeOutNow } from '../../../src/app/controls/faults/replica-actions.tsx';
 import { fieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from '../../../src/app/controls/settings/gst.ts';
-import { openTimeouts, readTimeouts, timeoutRows } from '../../../src/app/controls/settings/timeouts.ts';
+import { openTimeouts, readTimeouts } from '../../../src/app/controls/settings/timeouts.ts';
 import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { runWritten } from '../../support/runs/written.ts';
@@ -14,7 +14,7 @@ describe.each(firstScenarios)('%s', (id) => {
     const { info } = page.now();
     if (whyNoGst(info) !== null) return expect(['synchronous', 'asynchronous']).toContain(info.timing);
     const open = fieldTexts(info);
-    const unstable = withGst(open, timeoutRows(info.timeouts[0], openTimeouts(info.timeouts), 1));
+    const unstable = withGst(open, info, openTimeouts(info.timeouts));
     expect([whyNoEffect(unstable), withoutGst(unstable, open)]).toEqual([null, open]);
     expect(whyNoEffect({ ...unstable, maxDelay: unstable.delta })).not.toBeNull();
     await page.press(page.engine.restart(readFields(unstable, open, {}).changes, 0));
@@ -81,7 +81,18 @@ describe.each(firstScenarios)('%s', (id) => {
     await page.act([command]);
     const client = page.now().info.session.session.commands.at(-1).client;
     expect(page.now().frame.inFlight.filter(({ from }) => from === `c${client}`)).toMatchObject([{ to: 1 }]);
-    await page.play(40);
+    expect(client).toBeGreaterThan(0);
+    await page.play(12);
     expect(page.now().frame.broken).toBeUndefined();
   });
+});
+
+it('a request that is never answered does not block the next payment', async () => {
+  const page = await sandbox('first-light');
+  await page.play();
+  await page.act([{ do: 'submit', to: 1 }]);
+  await page.act([{ do: 'crash', replica: 1 }]);
+  await page.act([{ do: 'submit' }]);
+  await page.play(8);
+  expect(page.now().frame.clients).toMatchObject([{ accepted: 2, rejected: 0 }, { accepted: 0 }]);
 });

@@ -7,12 +7,12 @@ import { clearText } from '../../../core/kernel/amount.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { bounds, readDelay } from '../../widgets/fields/bounds.ts';
 import type { FieldTexts } from './fields.ts';
-import type { RangeTexts } from './timeouts.ts';
+import { type TimeoutForm, timeoutRows } from './timeouts.ts';
 
 /** These are multiples of the timeout. Larger ones would fill the picture with resent messages. */
 const SHORTEST_DELAY = 1;
-const LONGEST_DELAY = 2;
-const GST = 4.5;
+const LONGEST_DELAY = 1.5;
+const GST = 4;
 
 /** Why the switch does not apply to this run, or null if it does. */
 export function whyNoGst({ timing, regions, protocol: { title } }: RunInfo): string | null {
@@ -23,9 +23,16 @@ export function whyNoGst({ timing, regions, protocol: { title } }: RunInfo): str
   return regions === undefined ? null : 'In this scenario, the regions determine the delays.';
 }
 
-/** Switches GST on. The current longest delay becomes Δ. `timeouts` are the rows of the main timeout. */
-export function withGst(texts: FieldTexts, timeouts: readonly RangeTexts[]): FieldTexts {
-  const timeout = Math.max(1, delayIn(texts.maxDelay), ...timeouts.map(({ min }) => delayIn(min)));
+/** Switches GST on. The current longest delay becomes Δ. */
+export function withGst(
+  texts: FieldTexts,
+  { timeouts: [main] = [], replicas }: RunInfo,
+  form: TimeoutForm,
+): FieldTexts {
+  const waits = main
+    ? timeoutRows(main, form, replicas).map(({ min }) => delayIn(min) * (main.multiple ?? 1))
+    : [];
+  const timeout = Math.max(1, delayIn(texts.maxDelay), ...waits);
   const times = (factor: number): string =>
     clearText(Math.min(Math.ceil(factor * timeout), bounds.maxDelayMs));
   return {
@@ -52,7 +59,7 @@ export function whyNoEffect({ gst, maxDelay, delta }: FieldTexts): string | null
     : null;
 }
 
-/** A text that is no delay counts as 0 here. The form refuses it at the restart. */
+/** A text that is not a delay counts as 0 here. The form refuses it at the restart. */
 function delayIn(text: string): number {
   const delay = readDelay(text);
   return typeof delay === 'number' ? delay : 0;

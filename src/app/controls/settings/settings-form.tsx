@@ -15,7 +15,7 @@ import { type FieldName, type FieldTexts, fieldTexts, readCounts, readFields } f
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from './gst.ts';
 import { type SettingInput, SettingRow } from './setting-row.tsx';
 import { TimeoutFields } from './timeout-fields.tsx';
-import { openTimeouts, type RangeTexts, readTimeouts, timeoutRows } from './timeouts.ts';
+import { openTimeouts, readTimeouts, type TimeoutForm } from './timeouts.ts';
 import './settings.css';
 
 interface SettingsFormProps {
@@ -46,7 +46,6 @@ export function SettingsForm({ info, onRestarted }: SettingsFormProps): ReactEle
   const [problems, setProblems] = useState<Readonly<Record<string, string>>>({});
   const typedReplicas = readTyped(texts.replicas, { min: 1, max: bounds.maxReplicas, decimals: 0 });
   const replicas = typeof typedReplicas === 'number' ? typedReplicas : info.replicas;
-  const mainTimeout = timeouts[0] ? timeoutRows(timeouts[0], timeoutForm, replicas) : [];
   const onSubmit = useSubmit(async () => {
     const read = readFields(texts, fieldTexts(info), info.cluster);
     const counts = readCounts(ownFields.counts, info.counts);
@@ -62,7 +61,7 @@ export function SettingsForm({ info, onRestarted }: SettingsFormProps): ReactEle
     <form className="settings" aria-label="Settings of the run" onSubmit={onSubmit}>
       <div className="settings-groups">
         <div>
-          <NetworkFields {...{ info, problems, mainTimeout }} values={texts} onChange={setTexts} />
+          <NetworkFields {...{ info, problems, timeoutForm }} values={texts} onChange={setTexts} />
           <RunFields info={info} values={texts} problems={problems} onChange={setTexts} />
         </div>
         <div>
@@ -89,16 +88,14 @@ function inputFor({ values, problems, onChange }: GroupProps<FieldTexts>, field:
   };
 }
 
-function NetworkFields(
-  group: GroupProps<FieldTexts> & { readonly mainTimeout: readonly RangeTexts[] },
-): ReactElement {
-  const { info, values, onChange, mainTimeout } = group;
+function NetworkFields(group: GroupProps<FieldTexts> & { readonly timeoutForm: TimeoutForm }): ReactElement {
+  const { info, values, onChange, timeoutForm } = group;
   const [isUnstable, setUnstable] = useState(info.gst !== undefined);
   const reason = info.gst === undefined ? whyNoGst(info) : null;
   const label = isUnstable ? 'Delay before GST' : 'Message delay';
   const toggle = (): void => {
     setUnstable(!isUnstable);
-    onChange(isUnstable ? withoutGst(values, fieldTexts(info)) : withGst(values, mainTimeout));
+    onChange(isUnstable ? withoutGst(values, fieldTexts(info)) : withGst(values, info, timeoutForm));
   };
   return (
     <fieldset>

@@ -29,7 +29,7 @@ do: time out R3
 until: R3 sends ACCEPT
 say: ${[0, 1, 2, 3].map((id) => `{value of slot 1 at R${id}}`).join(', ')}.`);
 
-it.each(['R1 proposes B', 'pay 2 USD from account 1 to account 2 by c1 via R1\ndo: time out R1'])(
+it.each(['R1 proposes B', 'pay 2 USD from account 1 to account 2 by c0 via R1\ndo: time out R1'])(
   '%s',
   async (second) => {
     expect(JSON.stringify(await play(second))).toContain('A, B, C, A.');

@@ -56,7 +56,7 @@ function sendingCause(fact: Fact, telling: Telling): string {
   const { kind, code = '', message } = fact;
   if (message?.type === 'REQUEST')
     return ranked.some((other) => other.kind === 'retry')
-      ? 'The client got no answer, so it has asked every replica.'
+      ? 'The client got no answer, so it has sent its request again.'
       : '';
   const payment = kind === 'proposal' && message?.digest && frame.payments[message.digest];
   if (payment && !message.hollow && !frame.task && frame.letters?.[message.digest])
