@@ -32,6 +32,9 @@ const TOO_MANY: readonly Beyond['kind'][] = [
   'damage',
 ];
 
+/** Like a protocol's own properties, these are steps of its proof. They can fail before any decision does. */
+const SHARED_LEMMAS: readonly string[] = ['certificates', 'no-equivocation', 'monotone'];
+
 const prefix = 'Liveness: ';
 
 export const OBSTACLES: Readonly<Record<Obstacle, GuaranteeStatus>> = {
@@ -108,7 +111,9 @@ export function safetyStatus({ frame, info, verdicts }: JudgedMoment): Guarantee
     return { state: 'holds', text: info.cluster.byWork ? 'Safe so far' : 'Safety holds' };
   const areLemmas =
     frame.broken === undefined &&
-    violated.every(({ property }) => property.startsWith(`${info.protocol.id}/`));
+    violated.every(
+      ({ property }) => SHARED_LEMMAS.includes(property) || property.startsWith(`${info.protocol.id}/`),
+    );
   return areLemmas
     ? { state: 'warning', text: 'Invariant violated' }
     : { state: 'violated', text: 'Safety violated' };

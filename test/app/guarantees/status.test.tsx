@@ -86,3 +86,9 @@ it('a fork comes first with its cause, and what follows from it is folded', asyn
   expect(textOf(unfolded)).toMatch(/^Safety.*2 liars.*Agreement/);
   expect(unfolded).not.toMatch(/Prefix|Certificates/);
 });
+
+it('one step before a fork, only invariants are violated', async () => {
+  const { at, store, actions } = await open({ kind: 'catalogue', id: 'fork-two-colluders' });
+  await actions.move({ kind: 'event', target: (await at(500)).frame.broken.event });
+  expect(safetyStatus(store.getState()).state).toBe('warning');
+});
