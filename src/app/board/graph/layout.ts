@@ -35,7 +35,7 @@ export interface PlacedTag extends LeaderTag {
 /** Heights, in font sizes. */
 export const TAGS = 1.9;
 export const HEADS = 2.7;
-export const LOG = 3.7;
+export const LOG = 3.4;
 /** A board of fewer font sizes is as narrow as a phone. */
 export const WIDE = 36;
 /** A leader that its anchor decides needs six columns. */

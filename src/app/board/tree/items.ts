@@ -24,7 +24,7 @@ export interface TreeItem {
 const WIDE = 60;
 const MIN_WIDTH = 4;
 /** The words of a fold stand above and below the arrows, so they may reach into the gaps. */
-const FOLD_WIDTH = 3.2;
+const FOLD_WIDTH = 3;
 const GAP = { least: 1.3, most: 2.4 } as const;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
