@@ -113,7 +113,11 @@ function Drawn({ isAlone, hasCard = false, ...scene }: StageScene & StageProps) 
   };
   return (
     <>
-      {info.replicas < MATRIX_FROM ? <RingStage {...scene} telling={telling} /> : <MatrixStage {...scene} />}
+      {info.replicas < MATRIX_FROM ? (
+        <RingStage {...scene} telling={telling} />
+      ) : (
+        <MatrixStage {...scene} telling={telling} />
+      )}
       {editable && info.replicas >= MATRIX_FROM && <FaultOverlay {...scene} />}
       <svg
         className="stage-svg stage-figures"

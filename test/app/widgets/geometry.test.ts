@@ -79,6 +79,10 @@ describe('layout', () => {
     }
   });
 
+  it('uses the width of a very low box', () => {
+    expect(stageLayout(4, 1, 366, 126).radii.x).toBeGreaterThan(70);
+  });
+
   it('grows with its box, and so do its words', () => {
     expect(stageLayout(4, 1, 366, 260).zoom).toBe(1);
     expect(12 * stageLayout(4, 1, 925, 750).zoom).toBeGreaterThan(20);

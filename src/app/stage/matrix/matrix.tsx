@@ -2,6 +2,7 @@
  * The stage for 32 replicas or more, where a ring would be unreadable: a table of links, senders in rows and
  * receivers in columns, with the newest message of each link. The keyboard uses the stage's tables instead.
  */
+
 import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { formatText } from '../../../core/text/fill.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
@@ -18,14 +19,21 @@ import { delayWords } from '../../widgets/geometry/link-words.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { useGestures, useReplicaClick } from '../gestures/gestures.ts';
 import { describeRole } from '../glyphs/roles.ts';
+import type { VoteContext } from '../glyphs/votes.ts';
 import { cellAt, drawMatrix, linkNumber, MARGIN, type NewestByLink, newestByLink } from './draw-matrix.ts';
+import { BARS_WIDTH, VoteBars } from './vote-bars.tsx';
 
 interface MatrixProps {
   readonly frame: Frame;
   readonly info: RunInfo;
 }
 
-export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly layout: Layout }) {
+interface MatrixStageProps extends MatrixProps {
+  readonly layout: Layout;
+  readonly telling: VoteContext;
+}
+
+export function MatrixStage({ frame, info, layout, telling }: MatrixStageProps) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
@@ -71,6 +79,9 @@ export function MatrixStage({ frame, info, layout }: MatrixProps & { readonly la
           openFaultMenu(cell.from, event.currentTarget);
         }}
       />
+      {side > MARGIN && (size?.width ?? 0) >= (side + BARS_WIDTH) * zoom && (
+        <VoteBars {...{ telling, side, zoom }} />
+      )}
       <p className="matrix-tip" aria-hidden="true">
         {tip === '' ? `row sends to column${unusual(frame)}` : tip}
       </p>

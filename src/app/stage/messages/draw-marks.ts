@@ -261,6 +261,11 @@ function letter(pen: Pen, mark: MessageMark, palette: Palette): void {
   pen.font = `600 12px ${SANS}`;
   pen.textAlign = 'center';
   pen.fillStyle = palette[mark.hollow ? 'ink' : textOn(mark.colour)];
+  // A letter stays readable on a mark that is out of focus.
+  const opacity = pen.globalAlpha;
+  if (opacity < 1) pen.fillStyle = palette.muted;
+  pen.globalAlpha = 1;
   pen.fillText(text, mark.x, y + 4.3);
+  pen.globalAlpha = opacity;
   pen.textAlign = 'start';
 }

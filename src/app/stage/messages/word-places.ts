@@ -65,7 +65,7 @@ export class WordPlaces {
   }
 
   /**
-   * Draws words beside a point. Tries the wanted direction, then both sides, then below and above. Without a
+   * Draws words beside a point. Tries the wanted direction, then the four sides, nearest first. Without a
    * free place, the words are left out.
    * @returns whether the words were drawn
    */
@@ -81,12 +81,11 @@ export class WordPlaces {
     const place = (x: number, y: number): Place => ({ x, y, box: textBox(x, y, width) });
     const beside = (to: 1 | -1, down = 0) =>
       place(to === 1 ? at.x + room : at.x - room - width, at.y + 4 + down);
+    const sideways = [beside(side), beside(side === 1 ? -1 : 1)];
+    const upright = [roomY + ASCENT, -roomY - 4].map((down) => place(at.x - width / 2, at.y + down));
     const places = [
       ...(inward === null ? [] : [0, HIGH].map((far) => place(...towards(at, inward, room + far, width)))),
-      place(at.x - width / 2, at.y + roomY + ASCENT),
-      beside(side),
-      beside(side === 1 ? -1 : 1),
-      place(at.x - width / 2, at.y - roomY - 4),
+      ...(roomY > room ? [...sideways, ...upright] : [...upright, ...sideways]),
       // Words at a corner may seem to belong to another mark, so only necessary words go there.
       ...(need === 'may' ? [] : [HIGH, -HIGH]).flatMap((down) => [
         beside(side, down),

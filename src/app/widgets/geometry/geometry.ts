@@ -48,16 +48,18 @@ const EDGE = 2;
 export const TEXT = 12;
 const CLIENT_RADIUS = 12;
 /** How much wider than high the ring may be, and how much higher than wide. */
-const STRETCH = { wide: [1.7, 1.55, 1.4, 1.25, 1.12, 1], high: 1.1 } as const;
+const STRETCH = { wide: [2, 1.85, 1.7, 1.55, 1.4, 1.25, 1.12, 1], high: 1.1 } as const;
+/** A ring with a smaller radius may be flatter than that, because its messages need the room. */
+const LOW_RING = 60;
 /** The sizes of a replica's label. `worth` compares them with a smaller ring: 0.9 is one tenth smaller. */
 const LABELS = [
   { width: 152, height: SEATS_HEIGHT + 2 * LEADING, worth: 1 },
   { width: 132, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.95 },
-  { width: 112, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.9 },
-  { width: 84, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.7 },
-  { width: 112, height: SEATS_HEIGHT + LEADING, worth: 0.76 },
-  { width: 84, height: SEATS_HEIGHT + LEADING, worth: 0.62 },
-  { width: 68, height: SEATS_HEIGHT + LEADING, worth: 0.55 },
+  { width: 112, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.85 },
+  { width: 84, height: SEATS_HEIGHT + 2 * LEADING, worth: 0.66 },
+  { width: 112, height: SEATS_HEIGHT + LEADING, worth: 0.74 },
+  { width: 84, height: SEATS_HEIGHT + LEADING, worth: 0.6 },
+  { width: 68, height: SEATS_HEIGHT + LEADING, worth: 0.52 },
   { width: 68, height: SEATS_HEIGHT, worth: 0.4 },
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
@@ -129,6 +131,7 @@ function candidateRings(stage: Pick<Seating, 'room' | 'reach' | 'taken'>, count:
   const full = Math.min(maxX, maxY);
   const sizes = SHRINK.flatMap((share) => {
     const widths = STRETCH.wide.map((by) => Math.min(maxX, by * share * full));
+    if (full < LOW_RING) widths.push(...[0.5, 0.7].map((by) => by * share * maxX));
     const high = { x: share * full, y: Math.min(maxY, STRETCH.high * share * full) };
     return [high, ...widths.map((x) => ({ x, y: share * full }))];
   });
@@ -219,7 +222,7 @@ function labelBoxes(seating: Seating, width: number, height: number): Box[] | nu
   const crowns = replicas.map(({ x, y }) => boxAround({ x, y: y - reach }, CROWN_ROOM - 1));
   for (const place of replicas) {
     const isFree = (box: Box) =>
-      replicas.every((at) => gapTo(box, at) >= reach - 0.5) &&
+      replicas.every((at) => gapTo(box, at) >= (at === place ? reach - 0.5 : gapTo(box, place) + APART)) &&
       !taken.concat(boxes).some((other) => intersects(padBox(box), other)) &&
       !crowns.some((crown) => intersects(box, crown)) &&
       replicas.every((to) => isClear(box, place, to));
