@@ -59,7 +59,7 @@ function slotGlyph(state: State, slot: Slot, config: DescribeContext): SlotGlyph
   const log = executed ? state.lastLog : logOf(state);
   const digest = leadingValue(log);
   const counted = { threshold: quorumOf(state, slot), ...weighed(validatorsOf(state, slot)) };
-  const ownVote = (type: Vote['type']): Digest | undefined => voteOf(log[type], config.self)?.digest;
+  const ownVote = (type: Vote['type']): Digest | undefined => voteOf<Vote>(log[type], config.self)?.digest;
   const ring = (label: Vote['type'], hue: Ring['hue']): Ring => {
     const tally = log[label];
     // Of values with equally many votes, the replica's own comes first.

@@ -1,7 +1,9 @@
 /** The board of every protocol with a graph, against the trace, and in the rooms in which it is drawn. */
+
 import { expect, it } from 'vitest';
 import { layoutGraph } from '../../../src/app/board/graph/layout.ts';
 import { layoutLogPlaces } from '../../../src/app/board/graph/logs.tsx';
+import { backedLetter } from '../../../src/app/board/graph/marks.tsx';
 import type { GraphBoard } from '../../../src/session/frames/board.ts';
 import type { PageRun } from '../../../src/session/run/page-run.ts';
 import { graphAt, graphScenarios } from '../../support/runs/graphs.ts';
@@ -76,4 +78,11 @@ it('a log that is too long keeps its end, and the block that a lesson names', ()
   ]);
   expect([usual.includes(2), usual.at(-1)]).toEqual([false, 40]);
   expect([named[0], named.at(-1)]).toEqual([2, 40]);
+});
+
+it('each vote for a leader with two blocks has the letter of the block that it references', () => {
+  const board = { blocks: [{ letter: 'A' }, { letter: 'B' }, {}, { letter: 'C' }, {}] };
+  const layout = { focus: { blocks: [0, 1], votes: [[2], [3]] } };
+  const letters = board.blocks.map((_, index) => backedLetter(board, layout, index));
+  expect(letters).toEqual(['A', 'B', 'A', 'B', undefined]);
 });

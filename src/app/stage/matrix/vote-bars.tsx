@@ -1,5 +1,5 @@
 /**
- * The votes that each replica holds, as a bar at the end of its row of the matrix. A line marks the quorum.
+ * Each replica's votes, as a bar at the end of its row of the matrix. A line marks the quorum.
  */
 import type { ReactNode } from 'react';
 import { TEXT } from '../../widgets/geometry/geometry.ts';
