@@ -91,3 +91,9 @@ describe('a run with more liars than f', () => {
     expect([text.includes(`${count} faulty`), text.includes('No replica')]).toEqual([isNamed, isNobodyLeft]);
   });
 });
+
+it.each([1, 2])('says if a liar had no second request to offer, with %i signed', async (count) => {
+  const commands = [{ atMs: 0, do: 'behave', replica: 0, as: 'equivocate' }];
+  const { report } = await runSource({ ...source, workload: { ...source.workload, count }, commands });
+  expect(reportAsText(report, 1).includes('R0 had no second')).toBe(count === 1);
+});
