@@ -100,7 +100,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   return [
     top.kind === 'refusal' && factCause(top, telling),
     first('equivocation', 'lie', 'refusal'),
-    top.kind === 'leader' && !first('timeout') && first('quorum'),
+    (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),
     lieOutcome(top, telling),
     (top.kind === 'timeout' || isStalled) && quorumTrouble(telling),
     ['timeout', 'retry'].includes(top.kind) && leaderTrouble(telling),

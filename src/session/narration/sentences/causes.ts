@@ -13,6 +13,9 @@ import { narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
 import { fillFact, type Telling, valueNames, versionWords } from './facts.ts';
 
+/** A rule's own sentence serves as a cause only up to this many characters. */
+const LONGEST_CAUSE = 140;
+
 /** The cause that the fact's own event records. */
 export function factCause(fact: Fact, telling: Telling): string {
   const { run } = telling;
@@ -62,7 +65,17 @@ function sendingCause(fact: Fact, telling: Telling): string {
   if (payment && !message.hollow && !frame.task && frame.letters?.[message.digest])
     return `${valueNames([message.digest], telling)} stands for “${payment}”.`;
   const { asks = '', why = '' } = styleOf(manifest, message) ?? {};
-  return fillFact(manifest.rules[code]?.sentence ?? (why && `${asks} ${why}`.trim()), fact, telling);
+  const words = manifest.rules[code]?.sentence ?? (why && `${asks} ${why}`.trim());
+  return (words.length <= LONGEST_CAUSE && fillFact(words, fact, telling)) || triggerWords(fact, telling);
+}
+
+/** The message that caused the fact's event. */
+function triggerWords({ event: index }: Fact, { run }: Telling): string {
+  const event = run.recording.glance(index);
+  if (event?.kind !== 'replica' || event.input.kind !== 'message') return '';
+  const { from, message } = event.input.envelope;
+  const { type } = run.assembly.manifest.summary(message);
+  return `R${event.replica} does so when the ${type} from ${groupName([from])} arrives.`;
 }
 
 function clientWords(fact: Fact, { run }: Telling): string {

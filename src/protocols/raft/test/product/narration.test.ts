@@ -16,5 +16,5 @@ it('with three of five down, the terms keep rising and the headline says that no
     terms.push(fact.because.term);
     expect(page.caption().words).toMatch(/^Nobody can win/);
   }
-  expect(terms.slice(0, 3)).toEqual([2, 3, 4]);
+  expect([...new Set(terms)].slice(0, 3)).toEqual([2, 3, 4]);
 });
