@@ -37,6 +37,8 @@ const CORNER = 24;
 const TITLE = 1.6;
 /** The most height that a tree or a graph takes, in font sizes. */
 const TREE = 26;
+/** The least height at which the rows of a graph stay apart. A lower board scrolls. */
+const LOW_GRAPH = 13;
 
 export function Board() {
   const board = useShownBoard();
@@ -86,7 +88,7 @@ function Drawing({ board, size }: DrawingProps) {
 
 function Graph({ board, size }: DrawingProps<GraphBoard>) {
   const room = innerRoom(size, size.height < 260 ? 1 : 2);
-  const height = Math.min(room.height, TREE * room.font);
+  const height = Math.max(LOW_GRAPH * room.font, Math.min(room.height, TREE * room.font));
   return (
     <Sheet title={board.title} foot={board} size={size} room={room} height={height}>
       <GraphView board={board} room={{ ...room, height }} />

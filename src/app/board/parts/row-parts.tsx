@@ -28,7 +28,10 @@ export const HALF_LINE = 0.58;
 export function nameWidth(rows: readonly BoardRow[], font: number, { isTall }: RowShape = {}): number {
   const name = widestText(rows.map(rowName), font, true);
   const role = widestText(['leader', ...rows.map(rowRole)], smallFont(font));
-  return isTall ? Math.max(name, role) : name + font / 3 + role;
+  if (isTall) return Math.max(name, role);
+  // Only a single replica can become the leader.
+  const named = rows.filter((row) => row.replicas.length === 1 || rowRole(row) !== '');
+  return Math.max(name, widestText(named.map(rowName), font, true) + font / 3 + role);
 }
 
 export function RowName({ row, x, y, font, isTall }: RowProps) {
