@@ -69,7 +69,10 @@ function tell(top: Fact, telling: Telling): Narration {
   add(top, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
-  for (const fact of ranked) if (fact.weight === 'essential') add(fact, true);
+  const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
+  const isTold = ({ kind, who }: Fact): boolean =>
+    kind === 'decision' && who.every((id) => forked && forked.who.includes(id));
+  for (const fact of ranked) if (fact.weight === 'essential' && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
   const essential = sentences.length;
@@ -85,7 +88,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
   const others = telling.ranked.filter((fact) => fact !== top);
   const news = others.filter(({ weight }) => weight === undefined);
   const first = (...kinds: readonly string[]): Fact | undefined =>
-    news.find(({ kind }) => kinds.includes(kind));
+    news.find(({ kind }) => kinds.includes(kind) && kind !== top.kind);
   const isStalled = top.weight === 'routine' || (top.weight === 'minor' && top.kind === 'received');
   const isAlike = ({ kind, code, message, weight, who }: Fact): boolean =>
     (kind === 'command' || `${who}` !== `${top.who}`) &&

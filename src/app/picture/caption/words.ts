@@ -152,14 +152,14 @@ function reasonWords(rest: IdleReason, { task }: Frame): string {
     case 'needs-payments':
       return 'A fork also needs payments that the two halves order differently.';
     case 'no-quorum':
-      return 'No request waits, and too few replicas are left to decide one.';
+      return 'No request is waiting, and too few replicas are left to decide one.';
     case 'leader-not-missed':
-      return 'Nobody misses the leader until a request waits.';
+      return 'Nobody suspects the leader until a client sends a request.';
     case 'no-request':
-      return 'Nothing more happens until a request waits.';
+      return 'Nothing more happens until a client sends a request.';
     case 'led': {
       const { id, glyph } = rest.leader;
-      return `R${id} leads ${glyph ? viewName(glyph) : 'on'}, and no request waits.`;
+      return `R${id} leads ${glyph ? viewName(glyph) : 'on'}, and no request is waiting.`;
     }
   }
 }

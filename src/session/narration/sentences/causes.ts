@@ -109,7 +109,10 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   const members = membersAtCursor(run, frame.cursor).now;
   const votes = weightOf(members, [...new Set([...misled, ...frame.faulty.now])]);
   const isProposal = styleOf(run.assembly.manifest, lie.message)?.hue === 'proposal';
-  const countsVotes = earlier.some(({ kind, event }) => kind === 'quorum' && event > lie.event);
+  // Where votes weigh a chain, a block can win without a quorum of its own.
+  const weighsChains = frame.board?.kind === 'tree' && frame.board.axis === 'slot';
+  const countsVotes =
+    !weighsChains && earlier.some(({ kind, event }) => kind === 'quorum' && event > lie.event);
   if (frame.faulty.beyond || votes >= members.quorum || !isProposal || !countsVotes) return told;
   const only = `${groupName(lie.who)} sent ${valueNames([values[loser] ?? null], telling)} only to`;
   const why = `${only} ${groupName(misled)}, which is not enough for a quorum.`;

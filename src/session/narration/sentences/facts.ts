@@ -167,10 +167,10 @@ export function versionWords(
 }
 
 /** "A for slot 1", with the receivers unless all others get it. */
-function proposalWords({ message, others = [] }: Fact, telling: Telling): string {
+function proposalWords({ message, others = [] }: Fact, telling: Telling, knownSlot?: number): string {
   const { task, replicas, board } = telling.frame;
   const hasSlots = !task && !(board && 'blocks' in board);
-  const slot = hasSlots && message?.slot ? ` for slot ${message.slot}` : '';
+  const slot = hasSlots && message?.slot && message.slot !== knownSlot ? ` for slot ${message.slot}` : '';
   const to = others.length < replicas.length - 1 ? ` to ${groupName(others)}` : '';
   return `${valueNames(message?.digest ? [message.digest] : [], telling)}${slot}${to}`;
 }
@@ -184,7 +184,7 @@ function leaderWords({ who, view, slot, isPending, weight }: Fact, telling: Tell
   const now = weight === 'essential' ? 'now' : 'also';
   const leads = isPending ? '{who} {is|are} next in line to lead' : `{who} ${now} {leads|lead} ${place}`;
   const proposal = own.find(({ kind, message }) => kind === 'proposal' && message);
-  if (proposal) return `${leads} and {proposes|propose} ${proposalWords(proposal, telling)}.`;
+  if (proposal) return `${leads} and {proposes|propose} ${proposalWords(proposal, telling, slot)}.`;
   const isDown = who.every((id) => frame.replicas[Number(id)]?.status === 'crashed');
   return isDown ? `${leads}, but {it is|they are} down.` : `${leads}.`;
 }
