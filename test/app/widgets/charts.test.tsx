@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { fitCharts } from '../../../src/app/inspector/inside/fit.ts';
 import { ChartView } from '../../../src/app/widgets/statechart/chart-view.tsx';
 import { layoutChart } from '../../../src/app/widgets/statechart/layout.ts';
-import { isWithin, listRegions, movesTaken } from '../../../src/session/frames/charts.ts';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import type { ChartGraph, ChartMove } from '../../../src/core/kernel/present.ts';
 import { pbft } from '../../../src/protocols/pbft/index.ts';
+import { isWithin, listRegions, movesTaken } from '../../../src/session/frames/charts.ts';
 import { markup } from '../../support/app/render.ts';
 
 const [slot, view, state] = listRegions(pbft.charts);
@@ -31,14 +31,21 @@ const anyChart = fc.integer({ min: 1, max: 8 }).chain((count): fc.Arbitrary<Char
   return fc.array(move, { maxLength: 16 }).map((moves) => ({ of: 'replica', states, moves }));
 });
 
-const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-const contains = (a, b) => a.x < b.x && a.y < b.y && b.x + b.width < a.x + a.width && b.y + b.height < a.y + a.height;
+const overlap = (a, b) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const contains = (a, b) =>
+  a.x < b.x && a.y < b.y && b.x + b.width < a.x + a.width && b.y + b.height < a.y + a.height;
 const pairs = (list) => list.flatMap((a, index) => list.slice(index + 1).map((b) => [a, b]));
 
 function segmentsOf({ points }) {
   return points.slice(1).map(([x, y], index) => {
     const [a, b] = points[index];
-    return { x: Math.min(x, a), y: Math.min(y, b), width: Math.abs(x - a) || 0.1, height: Math.abs(y - b) || 0.1 };
+    return {
+      x: Math.min(x, a),
+      y: Math.min(y, b),
+      width: Math.abs(x - a) || 0.1,
+      height: Math.abs(y - b) || 0.1,
+    };
   });
 }
 
@@ -47,13 +54,20 @@ function expectNoOverlaps(graph: ChartGraph) {
   for (const form of ['labelled', 'row', 'column']) {
     const layout = layoutChart(graph, form);
     const { boxes, wires } = layout;
-    const texts = [...boxes.filter(({ leaf }) => leaf), ...wires.flatMap(({ lines, label }) => (lines.length > 0 ? label : []))];
+    const texts = [
+      ...boxes.filter(({ leaf }) => leaf),
+      ...wires.flatMap(({ lines, label }) => (lines.length > 0 ? label : [])),
+    ];
     const lines = wires.flatMap(segmentsOf);
     expect(pairs(texts).filter(([a, b]) => overlap(a, b))).toEqual([]);
     expect(lines.filter((line) => texts.some((text) => overlap(line, text)))).toEqual([]);
     expect(pairs(lines).filter(([a, b]) => a.width < 1 === b.width < 1 && overlap(a, b))).toEqual([]);
     expect([...boxes, ...texts, ...lines].filter((part) => !contains(layout, part))).toEqual([]);
-    expect(pairs(boxes).filter(([a, b]) => (isWithin(b.state.path, a.state.path) ? !contains(a, b) : overlap(a, b)))).toEqual([]);
+    expect(
+      pairs(boxes).filter(([a, b]) =>
+        isWithin(b.state.path, a.state.path) ? !contains(a, b) : overlap(a, b),
+      ),
+    ).toEqual([]);
     expect(boxes).toHaveLength(graph.states.length);
     if (form === 'labelled') expect(wires.flatMap(({ moves }) => moves)).toHaveLength(graph.moves.length);
   }
@@ -72,7 +86,11 @@ describe.each(Object.values(protocols))('the charts of $id', ({ charts = [] }) =
   });
 
   it('fit the card at full size, and all together when it is enlarged', () => {
-    for (const [width, height] of [[486, 187], [716, 332], [326, 312]]) {
+    for (const [width, height] of [
+      [486, 187],
+      [716, 332],
+      [326, 312],
+    ]) {
       const fit = fitCharts(regions, { width, height });
       expect(fit.width).toBeLessThan(width + 0.1);
       expect(fit.height).toBeLessThan(height - 68);
@@ -99,11 +117,22 @@ it.each([
   expect(movesTaken(region, from, to, timer).map(({ on }) => on)).toEqual(signals);
 });
 
+it('puts the last step beside the chart in a low and wide card', () => {
+  expect(fitCharts([view], { width: 616, height: 140 }).kind).toBe('beside');
+});
+
 it('lights the active state with those around it, and names it for screen readers', async () => {
   const [from, to] = ['view.normal.idle', 'view.normal.waiting'];
   const entered = { from, moves: movesTaken(view, from, to, null) };
-  const html = await markup(<ChartView layout={layoutChart(view, 'labelled')} name="View of R2" active={to} entered={entered} />);
-  const marked = (mark) => [...html.matchAll(new RegExp(`${mark}".*?<text.*?>(.*?)<`, 'g'))].map(([, text]) => text);
-  expect(['is-lit', 'is-left', 'is-taken'].map(marked)).toEqual([['normal', 'waiting'], ['idle'], ['requested']]);
+  const html = await markup(
+    <ChartView layout={layoutChart(view, 'labelled')} name="View of R2" active={to} entered={entered} />,
+  );
+  const marked = (mark) =>
+    [...html.matchAll(new RegExp(`${mark}".*?<text.*?>(.*?)<`, 'g'))].map(([, text]) => text);
+  expect(['is-lit', 'is-left', 'is-taken'].map(marked)).toEqual([
+    ['normal', 'waiting'],
+    ['idle'],
+    ['requested'],
+  ]);
   expect(html).toMatch(/role="img" aria-label="View of R2[^"]*normal: waiting, after normal: idle/);
 });

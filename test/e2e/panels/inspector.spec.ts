@@ -11,7 +11,9 @@ test(
     'the statechart and the last step follow the selected replica': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=219&select=R1&open=inspector&tab=inside');
       const inside = page.locator('.inside');
-      await expect(inside.getByRole('img', { name: /^View of R1.*is changing: collecting/ })).toBeInViewport({ ratio: 0.99 });
+      await expect(inside.getByRole('img', { name: /^View of R1.*is changing: collecting/ })).toBeInViewport({
+        ratio: 0.99,
+      });
       await expect(inside.locator('.is-taken')).toHaveCount(1);
       await expect(inside.locator('.inside-needs')).toContainText('VIEW-CHANGE');
       const steps = page.getByRole('region', { name: 'Steps of R1' });
@@ -60,6 +62,7 @@ test(
       await page.keyboard.press('f');
       await button(page, 'More').click();
       await page
+        .getByRole('dialog')
         .getByRole('button', { name: /^Corrupt/ })
         .first()
         .click();
@@ -124,6 +127,7 @@ test(
       await page.keyboard.press('f');
       await button(page, 'More').click();
       await page
+        .getByRole('dialog')
         .getByRole('button', { name: /^Corrupt/ })
         .first()
         .click();

@@ -1,6 +1,6 @@
 /**
- * Chooses how a replica's charts fill the card: all together, one at a time, or as a column beside the last
- * step. The choice depends only on the protocol and the room, so nothing jumps during a run.
+ * Chooses how a replica's charts fill the card: all together, one at a time, or as a row or column beside the
+ * last step. The choice depends only on the protocol and the room, so nothing jumps during a run.
  */
 import type { ChartGraph } from '../../../core/kernel/present.ts';
 import { type ChartLayout, layoutChart } from '../../widgets/statechart/layout.ts';
@@ -8,7 +8,7 @@ import type { Size } from '../../widgets/use-size.ts';
 
 /** Its size is the room for the charts. */
 export interface ChartFit extends Size {
-  readonly kind: 'all' | 'one' | 'column';
+  readonly kind: 'all' | 'one' | 'beside' | 'column';
   readonly charts: readonly { readonly layout: ChartLayout; readonly scale: number }[];
   /** The text below the charts grows with them. */
   readonly textScale: number;
@@ -20,6 +20,8 @@ const ROOMY_TEXT = 160;
 /** The height of a chart's title and the space between two charts, as in inside.css. */
 const TITLE = 18;
 const GAP = 16;
+/** The least width of the last step beside a row. */
+const STEP_WIDTH = 240;
 const SCALES = Array.from({ length: 21 }, (_, step) => 2 - step / 20);
 
 export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size): ChartFit {
@@ -38,9 +40,10 @@ export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size
     const layout = full && scaleOf(full) >= 1 ? full : layoutChart(graph, 'row');
     return { layout, scale: Math.max(1, Math.min(height / 200, scaleOf(layout))) };
   });
-  const kind = rows.every(({ layout }) => layout.width <= width) ? 'one' : 'column';
+  const spare = width - Math.max(0, ...rows.map(({ layout }) => layout.width));
+  const kind = spare < 0 ? 'column' : height < ROOMY_TEXT && spare >= STEP_WIDTH ? 'beside' : 'one';
   const charts =
-    kind === 'one' ? rows : graphs.map((graph) => ({ layout: layoutChart(graph, 'column'), scale: 1 }));
+    kind === 'column' ? graphs.map((graph) => ({ layout: layoutChart(graph, 'column'), scale: 1 })) : rows;
   const largest = (side: keyof Size): number =>
     Math.max(0, ...charts.map(({ layout, scale }) => layout[side] * scale));
   return { kind, charts, width: largest('width'), height: largest('height'), textScale: 1 };

@@ -43,7 +43,7 @@ export function InsideView({ inside, regions, fit }: InsideViewProps): ReactNode
   const titles = regions.map(({ name }) => (name === 'slot' ? `Slot ${inside.slot}` : sentenceCase(name)));
   // React's type for styles has no custom properties.
   const style = { '--scale': fit.textScale } as CSSProperties;
-  const room = fit.kind === 'column' ? { width: fit.width } : { minHeight: fit.height };
+  const room = { minWidth: Math.floor(fit.width), minHeight: fit.height };
   return (
     <div className={`inside-view is-${fit.kind}`} style={style}>
       <div className="inside-charts" style={room}>

@@ -71,6 +71,10 @@ export function needsSentence(
   const parts = Object.keys(waiting.subject).length;
   const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
   const subject = named || (parts === 0 ? `R${id}` : subjectWords(waiting.subject));
+  if ('part' in waiting && parts > 0) {
+    const by = waiting.by === undefined ? '' : ` by R${waiting.by}`;
+    return toSentence(`R${id} is waiting for the ${waiting.part} of ${subject}${by}.`);
+  }
   // The votes of a round may be for any value, or for none.
   const value = parts === 1 ? nameOf(glyph?.slots.find((held) => held.slot === slot)?.digest) : null;
   return toSentence(wholeSentence(`${subject} ${missingWords(waiting, value)}`));
