@@ -6,7 +6,7 @@
 import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring, SlotGlyph } from '../../core/kernel/present.ts';
 import { brokenHere } from './broken-here.ts';
-import type { Frame } from './frame.ts';
+import type { Frame, ReplicaFrame, TimerFrame } from './frame.ts';
 
 /** @param pinned the slot that the visitor pinned; null for none */
 export function focusSlot(frame: Frame, pinned: Slot | null): Slot {
@@ -100,4 +100,10 @@ export function nearestToThreshold(frame: Frame, pinned: Slot | null): ReplicaId
     [found, fewest] = [id, lacks];
   }
   return found;
+}
+
+/** The timeout that matters at a replica: of those that the protocol shows, the one that ends first. */
+export function focusTimer({ glyph, timers }: ReplicaFrame): TimerFrame | undefined {
+  // A name with a slash belongs to a lie, not to the protocol.
+  return timers.find(({ name, idle }) => glyph?.armed?.includes(name) ?? !(idle || name.includes('/')));
 }

@@ -48,7 +48,7 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
   if (first === undefined || first.refused !== null || first.command.do === 'drop-all') return null;
   const { command } = first;
   if (command.do === 'submit' && command.to !== undefined && events.length === 1)
-    return `Client ${command.client} has a request for R${command.to} alone. It will not ask any other replica.`;
+    return `Client ${command.client} has a request for R${command.to} alone. It will ask no other replica.`;
   const lie = lieSentences(
     events.map((event) => event.command),
     frame,

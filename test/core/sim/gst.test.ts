@@ -142,7 +142,7 @@ describe('the assumption', () => {
 });
 
 it.each([
-  [{ gst: { atMs: 3000 } }, '/network/gst'],
+  [{ gst: { deltaMs: 25 } }, '/network/gst'],
   [{ gst: { ...gst, deltaMs: 0 } }, '/network/gst/deltaMs'],
   [{ gst: { ...gst, atMs: -1 } }, '/network/gst/atMs'],
   [{ gst: 3000 }, '/network/gst'],

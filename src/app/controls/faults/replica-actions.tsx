@@ -2,9 +2,9 @@
 import type { ReactElement } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
+import { focusTimer } from '../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { runningTimer } from '../../stage/glyphs/timers.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
 
 interface ReplicaActionsProps {
@@ -54,8 +54,8 @@ export function timeOutNow(
     return 'All replicas follow one clock, so none can time out early.';
   if (viewer !== undefined && viewer !== id) return `R${viewer} cannot see the timers of R${id}.`;
   if (status !== 'up') return `It is ${status === 'paused' ? 'paused' : 'down'}.`;
-  const timer = runningTimer(replica);
-  if (timer !== null) return { do: 'expire', replica: id, timer: timer.name };
+  const timer = focusTimer(replica);
+  if (timer !== undefined) return { do: 'expire', replica: id, timer: timer.name };
   return glyph?.leaders.includes(id)
     ? 'It is the leader, and has no timeout running.'
     : 'It has no timeout running at the moment.';

@@ -4,20 +4,16 @@
  */
 
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { focusTimer } from '../../../session/frames/focus.ts';
 import type { Frame, ReplicaFrame, TimerFrame } from '../../../session/frames/frame.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 
 /** The timer that is drawn: of those that the protocol shows, the one that ends first. */
-export function runningTimer({
-  glyph,
-  timers,
-}: ReplicaFrame): (TimerFrame & { readonly word: string }) | null {
-  // A name with a slash belongs to a lie, not to the protocol.
-  const timer = timers.find(
-    ({ name, idle }) => glyph?.armed?.includes(name) ?? !(idle || name.includes('/')),
-  );
+export function runningTimer(replica: ReplicaFrame): (TimerFrame & { readonly word: string }) | null {
+  const { glyph } = replica;
+  const timer = focusTimer(replica);
   if (timer === undefined) return null;
   return { ...timer, word: glyph?.timerWord ?? timer.name.replace(/^timeout(?=.)/, '').toLowerCase() };
 }
