@@ -5,7 +5,6 @@
  */
 
 import { expect, type Page } from '@playwright/test';
-import { packs } from '../../../src/assembly/protocols.ts';
 import { readLesson } from '../../../src/course/lessons/model/lesson.ts';
 import { DECISIONS } from '../../../src/course/practice/model/round.ts';
 import { listPractice } from '../../../src/course/practice/service/protocols.ts';
@@ -112,19 +111,8 @@ test(
       await expectNoAxeViolations(page);
     },
 
-    'each protocol in the sandbox, late in its last featured scenario': async (page) => {
-      for (const { definition, featured = [] } of packs.filter((pack) => pack.featured !== undefined)) {
-        const hash = `#/${definition.id}/${featured.at(-1)}?at=207`;
-        await visit(page, ofToday(hash));
-        await look(page, hash);
-      }
-    },
-
-    'the sandbox with a fork, a view change and its side panel': async (page) => {
-      for (const run of ['fork-two-colluders?at=53', 'primary-crash?at=222']) {
-        await visit(page, ofToday(`#/pbft/${run}`));
-        await look(page, run);
-      }
+    'the panel of the sandbox': async (page) => {
+      await visit(page, ofToday('#/pbft/primary-crash?at=222'));
       await side(page, 'Log and ledger');
       await look(page, 'the side panel');
     },

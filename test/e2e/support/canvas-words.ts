@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 export interface Written {
   readonly text: string;
   readonly box: DOMRect;
+  readonly fontSize: number;
 }
 
 export type WatchedCanvas = HTMLCanvasElement & { written?: readonly Written[] };
@@ -27,7 +28,10 @@ function noteWords(): void {
     const size = this.measureText(text);
     const [left, up] = [size.actualBoundingBoxLeft, size.actualBoundingBoxAscent];
     const [width, height] = [left + size.actualBoundingBoxRight, up + size.actualBoundingBoxDescent];
-    canvas.written = [...(canvas.written ?? []), { text, box: boxOn(this, x - left, y - up, width, height) }];
+    const { a, b } = this.getTransform();
+    const fontSize = Number(/([\d.]+)px/.exec(this.font)?.[1]) * Math.hypot(a, b);
+    const box = boxOn(this, x - left, y - up, width, height);
+    canvas.written = [...(canvas.written ?? []), { text, box, fontSize }];
     fillText.call(this, text, x, y, ...rest);
   };
   pens.clearRect = function (...area) {
