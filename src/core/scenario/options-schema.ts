@@ -19,7 +19,7 @@ const BY_REPLICA = 'One timeout for each replica. A short list repeats.';
 
 const time = orQuoted(v.number('a number of milliseconds'));
 const range = object({ min: time, max: time }, 'The shortest and the longest time of a random timeout.');
-const requestTimeout = milliseconds(0.001, limits.delayMs, 'First timeout of a waiting request.');
+const requestTimeout = milliseconds(0.001, limits.delayMs, 'A timeout.');
 
 const ownOptions = record(
   matching(/^[a-z][A-Za-z0-9]{0,31}$/, 'the name of an option'),
@@ -49,7 +49,10 @@ export const optionsSchema = object(
       ),
     ),
     requestTimeoutMs: v.optional(
-      plainOr(requestTimeout, list(requestTimeout, limits.maxReplicas, BY_REPLICA)),
+      withDescription(
+        plainOr(requestTimeout, list(requestTimeout, limits.maxReplicas, BY_REPLICA)),
+        'First timeout of a waiting request, or a list with one for each replica.',
+      ),
       400,
     ),
     clientRetryMs: v.optional(

@@ -1,7 +1,7 @@
 /**
  * Selects the focus slot of the stage: the lowest open slot that most correct replicas have not executed, so
  * that a replica that is behind does not hold the stage back. If no slot is open, this is the last executed
- * one; during a lie, it is the slot that the lie is about.
+ * one; during a lie, it is the slot that the lie is about. It also selects a replica's timer.
  */
 import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring, SlotGlyph } from '../../core/kernel/present.ts';

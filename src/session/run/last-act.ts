@@ -32,7 +32,7 @@ export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
   // The requests that an action asks for belong to it.
   const hasEnded = isEarly
     ? frame.cursor === startCursor(run)
-    : frame.cursor - last.index <= parts.length &&
+    : frame.cursor - last.index <= parts.length + (last.command.do === 'submit' ? 1 : 0) &&
       run.recording
         .slice(last.index + 1, frame.cursor)
         .every(({ kind, sent }) => kind === 'client' && sent.length > 0);

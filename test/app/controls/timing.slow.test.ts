@@ -69,8 +69,9 @@ describe.each(firstScenarios)('%s', (id) => {
     if (command === undefined) return;
     await page.act([command]);
     const { cursor, at } = page.now().frame;
-    const { frame } = await page.engine.move(cursor, { kind: 'step' });
-    expect(frame.line).toMatchObject({ at, where: command.replica, message: null });
+    await page.press(page.engine.move(cursor, { kind: 'step' }));
+    expect(page.caption().words).toContain(`R${command.replica}`);
+    expect(page.now().frame.line).toMatchObject({ at, where: command.replica, message: null });
   });
 
   it('sends a request to one replica at once', async () => {
@@ -81,6 +82,7 @@ describe.each(firstScenarios)('%s', (id) => {
     await page.act([command]);
     const client = page.now().info.session.session.commands.at(-1).client;
     expect(page.now().frame.inFlight.filter(({ from }) => from === `c${client}`)).toMatchObject([{ to: 1 }]);
+    expect(page.caption().words).toContain('R1');
     expect(client).toBeGreaterThan(0);
     await page.play(12);
     expect(page.now().frame.broken).toBeUndefined();

@@ -56,7 +56,7 @@ function generalAt(frame: Frame, info: RunInfo, stopped: StopReason | null): Cap
   if (rest !== null) return { kind: 'rests', rest, act };
   const isEssential = at > 0 && narration?.facts.some(({ weight }) => weight === 'essential');
   if (act !== null && !isEssential) return { kind: 'act', sentence: act };
-  if (at === 0) return { kind: 'start' };
+  if (at === 0 && !narration?.facts.some(({ kind }) => kind === 'timeout')) return { kind: 'start' };
   const isTelling = isEssential || (hasNews(frame) && narration?.facts[0]?.kind !== 'answer');
   return { kind: isAllDone(frame, info) && (isResting || !isTelling) ? 'done' : 'narrated' };
 }
