@@ -22,9 +22,9 @@ export interface TreeItem {
 
 /** In units of the font. From this width on, a block always has the word for its number. */
 const WIDE = 60;
-const MIN_WIDTH = 4;
+const MIN_WIDTH = 4.1;
 /** The words of a fold stand above and below the arrows, so they may reach into the gaps. */
-const FOLD_WIDTH = 3;
+const FOLD_WIDTH = 2.8;
 const GAP = { least: 1.3, most: 2.4 } as const;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
