@@ -68,9 +68,8 @@ export interface MessageSummary {
 }
 
 /**
- * How one replica's vote appears in a ring. `none`: not received. `heard`: received. `own`: this replica's
- * vote. `certified`: known only from a certificate. `other`: a vote for another value than the proposal held
- * here. `double`: two values from one sender.
+ * A vote in a ring. `none`: not received. `heard`: received. `own`: this replica's. `certified`: known only
+ * from a certificate. `other`: for another value than is counted. `double`: two values from one sender.
  */
 export type RingSegment = 'none' | 'heard' | 'own' | 'certified' | 'other' | 'double';
 

@@ -42,6 +42,13 @@ it('a seat names its voter, and weights or more than seven seats make a bar', ()
   expect(cases.map((changes) => drawn(changes).includes('quorum-bar'))).toEqual([false, false, true, true]);
 });
 
+it('a crowd shows its full bars too', async () => {
+  const { engine } = await openScenario('first-light');
+  good(await engine.restart({ replicas: 19 }));
+  const { frame } = good(await engine.move(0, { kind: 'time', target: 65_000 }));
+  expect(shownVotes(frame.replicas[1], tellingOf(frame)).ring).toMatchObject({ label: 'PREPARE', count: 19 });
+});
+
 async function aroundTrigger(scenario: string, kind: string, events: number) {
   const { engine } = await openScenario(scenario);
   const frames = await framesOf(engine, events);

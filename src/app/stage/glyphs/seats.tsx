@@ -6,9 +6,8 @@ import type { ReactNode } from 'react';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { SEATS_HEIGHT } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
-import { type ShownVotes, seatedVoters } from './votes.ts';
+import { MAX_SEATS, type ShownVotes, seatedVoters } from './votes.ts';
 
-const MAX_SEATS = 7;
 /** The usual and the smallest distance from one seat to the next. */
 const PITCH = { usual: 21, min: 16 } as const;
 const BAR = { width: 84, height: 6 } as const;

@@ -70,7 +70,7 @@ export function drawTimers(
     // A gap remains in a full arc, so that it does not look like an outline.
     pen.arc(place.x, place.y, radius, TOP, TOP + 1.85 * Math.PI * share);
   }
-  pen.lineWidth = layout.level.crowd ? 2 : 3.5;
-  pen.strokeStyle = palette.line;
+  pen.lineWidth = layout.level.crowd ? 2 : 3;
+  pen.strokeStyle = palette.muted;
   pen.stroke();
 }

@@ -15,6 +15,9 @@ import type { ValueColour } from '../../theme/tokens.ts';
 import type { LabelLine } from './lines.ts';
 import { isLiar } from './roles.ts';
 
+/** A larger quorum is drawn as a bar. */
+export const MAX_SEATS = 7;
+
 export interface VoteContext {
   readonly frame: Frame;
   /** The slot whose votes are shown. */
@@ -71,7 +74,9 @@ function openVotes(
   telling: VoteContext,
 ): { readonly slot: Slot | null; readonly ring: Ring | undefined } {
   if (glyph.change !== null) return { slot: null, ring: glyph.change.ring };
-  const hasBegun = ({ count }: Ring): boolean => count > 0;
+  // A full bar stays until the next round has more than the replica's own vote.
+  const hasBegun = ({ count, threshold }: Ring, round: number): boolean =>
+    count > (round > 0 && threshold > MAX_SEATS ? 1 : 0);
   const entry = glyph.slots.findLast(
     ({ slot, rings }) => slot >= telling.slot && showsSlot(slot, glyph, telling) && rings.some(hasBegun),
   );

@@ -145,9 +145,9 @@ function drawCell(pen: Brush, { shape, colour, x, y, size }: Cell, palette: Pale
 function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, cell: number): void {
   pen.font = `12px ${SANS}`;
   pen.textBaseline = 'middle';
-  // Leaves out numbers that would overlap: each needs one line of height and up to three digits of width.
-  const [down, across] = [Math.ceil(24 / cell), Math.ceil(30 / cell)];
-  const isNumbered = (id: number, every: number) =>
+  // Leaves out numbers that would overlap: each needs room for up to three digits.
+  const every = Math.ceil(30 / cell);
+  const isNumbered = (id: number) =>
     id === chosen || (id % every === 0 && !(typeof chosen === 'number' && Math.abs(id - chosen) < every));
   for (const { id, status, glyph } of frame.replicas) {
     const start = MARGIN + id * cell;
@@ -166,10 +166,10 @@ function drawSeats(pen: Pen, { frame, chosen, palette, side }: MatrixDrawing, ce
     }
     pen.fillStyle = id === chosen ? palette.ink : palette.muted;
     pen.textAlign = 'right';
-    if (isNumbered(id, down)) pen.fillText(String(id), MARGIN - 6, start + cell / 2);
+    if (isNumbered(id)) pen.fillText(String(id), MARGIN - 6, Math.min(start + cell / 2, side - 7));
     pen.textAlign = 'center';
     const x = Math.min(start + cell / 2, side - 4 * String(id).length);
-    if (isNumbered(id, across)) pen.fillText(String(id), x, MARGIN / 2);
+    if (isNumbered(id)) pen.fillText(String(id), x, MARGIN / 2);
   }
 }
 

@@ -60,7 +60,8 @@ const LABELS = [
   { width: 112, height: SEATS_HEIGHT + LEADING, worth: 0.74 },
   { width: 84, height: SEATS_HEIGHT + LEADING, worth: 0.6 },
   { width: 68, height: SEATS_HEIGHT + LEADING, worth: 0.52 },
-  { width: 68, height: SEATS_HEIGHT, worth: 0.4 },
+  { width: 64, height: 2 * LEADING, worth: 0.46 },
+  { width: 64, height: SEATS_HEIGHT, worth: 0.36 },
 ] as const;
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
