@@ -12,6 +12,7 @@ import { timeMap } from '../../../src/app/timeline/scene/time-map.ts';
 import { scrubberView } from '../../../src/app/timeline/scene/view.ts';
 import { ScrubberLayer } from '../../../src/app/timeline/scrubber/layer.ts';
 import { axisUnit, emptyData, extendDiagramData } from '../../../src/app/timeline/use-diagram-data.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 async function runUntil(id, ms) {
@@ -41,6 +42,27 @@ async function paintRun(engine, { info, frame }) {
   const paint = (time) => layer.paint(elements, input, time, []);
   return { ...paint(frame.at), paint, layer, style: elements.playhead.style };
 }
+
+const catalogue = await createEngine().catalogue();
+
+it.each([...new Set(catalogue.map(({ protocol }) => protocol))])('names the phases of %s', async (id) => {
+  const { engine, at } = await openScenario(catalogue.find(({ protocol }) => protocol === id).id);
+  const moved = await engine.move(at.frame.cursor, { kind: 'round' });
+  const { content } = await paintRun(engine, moved);
+  const sent = [...at.frame.inFlight, ...moved.frame.inFlight]
+    .filter(({ summary, resend }) => !resend && !at.info.protocol.idleTypes.includes(summary.type))
+    .map(({ summary }) => summary.type.toLowerCase());
+  expect(sent.length).toBeGreaterThan(0);
+  expect(content.phases.map(({ name }) => name)).toEqual(expect.arrayContaining(sent));
+});
+
+it('names a proposal rather than the votes that a liar sends with it', async () => {
+  const { engine, at } = await runUntil('equivocating-primary', 20);
+  const { phases } = (await paintRun(engine, at)).content;
+  const proposal = phases.find(({ name }) => name === 'pre-prepare');
+  expect(phases.filter(({ from }) => from === proposal.from).length).toBeGreaterThan(1);
+  expect(currentPhase(phases, proposal.from)).toBe(proposal);
+});
 
 it('moves only the playhead until the next phase begins', async () => {
   const { engine, at } = await runUntil('first-light', 100);

@@ -3,6 +3,7 @@
  * messages of one type that leave at about the same time.
  */
 import { greatest } from 'd3';
+import type { Hue } from '../../../core/kernel/present.ts';
 import { sentenceCase } from '../../../core/text/names.ts';
 import type { ArrowStore } from '../scene/arrow-store.ts';
 import type { Scene, VisibleRows } from '../scene/scene.ts';
@@ -14,7 +15,12 @@ export interface PhaseLabel {
   readonly from: number;
   to: number;
   messages: number;
+  /** Of simultaneous phases, the one with the highest rank is named. */
+  readonly rank: number;
 }
+
+/** A proposal says more about a moment than the votes, requests and forwarded messages beside it. */
+const RANKS: readonly Hue[] = ['neutral', 'vote3', 'vote2', 'vote1', 'proposal', 'change'];
 
 /** A message belongs to a phase if it leaves less than this many units after the phase began. */
 const TOGETHER = 0.6;
@@ -29,6 +35,7 @@ export function computePhases(
   sight: VisibleRows,
 ): readonly PhaseLabel[] {
   const { axis, styles } = scene;
+  const ranks = styles.map(({ hue, small }) => (small ? 0 : RANKS.indexOf(hue)));
   const message =
     (store: ArrowStore) =>
     (row: number): PhaseLabel => ({
@@ -36,6 +43,7 @@ export function computePhases(
       from: axis.sent(store, row),
       to: axis.end(store, row),
       messages: 1,
+      rank: ranks[store.columns.type.at(row) ?? -1] ?? 0,
     });
   const messages = [...sight.rows.map(message(scene.arrows)), ...sight.live.map(message(scene.live))];
   const phases: PhaseLabel[] = [];
@@ -55,23 +63,27 @@ export function computePhases(
   return phases;
 }
 
-/** Of the phases that are under way, the one that began last. Of simultaneous ones, the largest. */
+/** Of the phases that are under way, the one that began last. */
 export function currentPhase(phases: readonly PhaseLabel[], playhead: number): PhaseLabel | undefined {
   const running = phases.filter(({ from, to }) => from <= playhead && playhead <= to);
-  return greatest(running, (a, b) => a.from - b.from || a.messages - b.messages);
+  return greatest(running, (a, b) => a.from - b.from || byImportance(a, b));
 }
 
-/** Shades the current phase. Where two names would touch, it keeps its name, or else the larger phase. */
+function byImportance(a: PhaseLabel, b: PhaseLabel): number {
+  return a.rank - b.rank || a.messages - b.messages;
+}
+
+/** Shades the current phase. Where two names would touch, only the more important one is written. */
 export function drawPhases(ink: Ink, scene: Scene, phases: readonly PhaseLabel[], baseline = BASELINE): void {
   const { geometry, view, palette, figure } = scene;
   const { pen } = ink;
   const { turned, head, along, top, across, foot } = geometry;
   const taken: (readonly [number, number])[] = [];
   const current = currentPhase(phases, scene.playhead);
-  const weight = (phase: PhaseLabel): number => (phase === current ? Number.MAX_VALUE : phase.messages);
+  const others = phases.filter((phase) => phase !== current).sort((a, b) => byImportance(b, a));
   pen.strokeStyle = palette.hair;
   pen.lineWidth = 1;
-  for (const phase of phases.toSorted((a, b) => weight(b) - weight(a))) {
+  for (const phase of current ? [current, ...others] : others) {
     const [from, to] = [view.applyX(phase.from), view.applyX(phase.to)];
     if (phase === current) shade(ink, scene, from, to, turned ? 0 : baseline - LINE);
     pen.font = FONT;

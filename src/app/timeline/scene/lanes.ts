@@ -105,5 +105,5 @@ export function laneMiddle({ top, pitch, scroll }: Geometry, lane: number): numb
 
 /** Of lanes that are closer than a line of text, only some have their names written. */
 export function isNamed({ pitch }: Geometry, lane: number): boolean {
-  return lane % Math.ceil(12 / pitch) === 0;
+  return pitch >= 12 || lane % Math.ceil(16 / pitch) === 0;
 }

@@ -28,7 +28,13 @@ export function computeContent(scene: Scene): ScrubberContent {
   });
   const waits = axis.folds
     .filter(({ at }) => view.applyX(at + 1) > geometry.head && view.applyX(at) < geometry.along)
-    .map(({ from, to, at }) => ({ name: `wait ${duration(to - from)}`, from: at, to: at + 1, messages: 0 }));
+    .map(({ from, to, at }) => ({
+      name: `wait ${duration(to - from)}`,
+      from: at,
+      to: at + 1,
+      messages: 0,
+      rank: 0,
+    }));
   const [rows, live] = [sample(scene, arrows, sight.rows), sample(scene, scene.live, sight.live)];
   return {
     phases: joinRepeats([...named, ...waits].sort((a, b) => a.from - b.from)),

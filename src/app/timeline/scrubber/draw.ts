@@ -47,7 +47,7 @@ function drawRows(ink: Ink, scene: Scene, store: ArrowStore, rows: readonly numb
   pen.lineCap = 'round';
   pen.lineWidth = pitch === 0 ? 4 : Math.min(1.4, Math.max(0.6, pitch / 14));
   for (const [colour, batch] of [...batches].sort(([a], [b]) => a - b)) {
-    pen.strokeStyle = scene.palette[COLOURS[colour] ?? 'hair'];
+    pen.strokeStyle = scene.palette[colour === 0 ? 'line' : (COLOURS[colour] ?? 'hair')];
     pen.fillStyle = pen.strokeStyle;
     for (const row of batch) {
       const { a0, c0, a1, c1 } = arrowSpan(scene, store, row);
@@ -90,10 +90,22 @@ export function drawLabels(ink: Ink, scene: Scene, content: ScrubberContent, fla
   pen.fill();
   pen.clearRect(0, 0, head, across);
   drawFaults(ink, scene, visibleMarks(scene, scene.marks.faults));
-  for (const mark of storyInSight(scene))
-    if (mark.kind === 'violation') drawViolation(ink, scene, view.applyX(axis.moment(arrows.momentOf(mark))));
+  drawViolations(ink, scene);
   if (pitch > 0) drawLaneNames(ink, scene);
   if (hasOverview(scene)) drawOverview(ink, scene, flagged);
+}
+
+/** Violations that would touch share a mark. Those ahead of the playhead are pale. */
+function drawViolations(ink: Ink, scene: Scene): void {
+  let free = scene.geometry.head;
+  for (const mark of storyInSight(scene).filter(({ kind }) => kind === 'violation')) {
+    const at = scene.view.applyX(scene.axis.moment(scene.arrows.momentOf(mark)));
+    if (at < free) continue;
+    free = at + 18;
+    ink.pen.globalAlpha = mark.cursor <= scene.cursor ? 1 : 0.4;
+    drawViolation(ink, scene, at);
+  }
+  ink.pen.globalAlpha = 1;
 }
 
 function drawLaneNames(ink: Ink, { lanes, geometry, palette }: Scene): void {

@@ -28,8 +28,6 @@ export interface Painting {
 const OVERVIEW_REACH = 12;
 /** The playhead snaps to the edge of a phase from this distance, CSS px. */
 const SNAP = 8;
-/** The narrowest unit of the axis, which has room for the name of a phase, CSS px. */
-const MIN_SCALE = 88;
 
 export class ScrubberLayer {
   painting: Painting | null = null;
@@ -53,7 +51,7 @@ export class ScrubberLayer {
     const view =
       this.drag?.isOverview === false
         ? this.drag.painting.scene.view
-        : scrubberView(before?.scene.view ?? null, length, playhead, geometry, MIN_SCALE);
+        : scrubberView(before?.scene.view ?? null, length, playhead, geometry, minScale(input));
     const x = Math.min(geometry.along - 6, Math.max(geometry.head, view.applyX(playhead)));
     elements.playhead.style.transform = `translateX(${x.toFixed(1)}px)`;
     if (before?.input === input && before.scene.view === view) {
@@ -95,6 +93,12 @@ export class ScrubberLayer {
     if (wait === undefined) return axis.target(position).target;
     return Math.round(wait.from + (position - wait.at) * (wait.to - wait.from));
   }
+}
+
+/** The narrowest unit of the axis in CSS px. It has room for the name of a wait or of a proposal. */
+function minScale({ styles }: SceneInput): number {
+  const letters = styles.map(({ type, hue }) => (hue === 'proposal' ? type.length : 0));
+  return Math.min(120, 7.5 * Math.max(12, ...letters));
 }
 
 function paintCanvas(canvas: HTMLCanvasElement, { geometry }: Scene, draw: (ink: Ink) => void): void {
