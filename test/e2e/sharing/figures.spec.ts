@@ -28,7 +28,10 @@ test(
       await expect(page.getByRole('img', { name: /^Slot \d+ of R1/ })).toBeVisible();
       for (const [figure, expected] of FIGURES) {
         if (figure === FIGURES.at(-1)[0])
-          await page.getByRole('group', { name: 'Statechart' }).getByRole('button', { name: 'View' }).click();
+          await page
+            .getByRole('group', { name: 'Statechart' })
+            .getByRole('button', { name: 'View' })
+            .press('Enter');
         if (figure === 'Timeline') {
           await page.getByRole('button', { name: 'Enlarge the diagram' }).click();
           await expect(page.locator('.timeline-strip')).toBeVisible();

@@ -56,7 +56,7 @@ export function labelGap({ start, end }: Arrow): number {
 /** An estimate for the widest of these lines in bold type of 12 px. */
 export function textWidth(lines: readonly string[]): number {
   const widthOf = (letter: string): number => {
-    if (/[ijl ,.]/.test(letter)) return 3.5;
+    if (/[ijl\s,.]/.test(letter)) return 3.5;
     if (/[frt-]/.test(letter)) return 5;
     return /[^mw]/.test(letter) && /[a-z\d]/.test(letter) ? 7.3 : 10.5;
   };

@@ -58,18 +58,18 @@ export function ChartView({
 function chartInWords({ boxes }: ChartLayout, { active, entered }: Activity): string {
   const nameOf = (path: string): string =>
     boxes.flatMap(({ state }) => (isWithin(path, state.path) ? stateName(state.path) : [])).join(': ');
-  const states = `The states are ${joinWithAnd(boxes.flatMap(({ leaf, state }) => (leaf ? nameOf(state.path) : [])))}.`;
-  if (!active) return states;
-  return `The active state is ${nameOf(active)}${entered ? `, after ${nameOf(entered.from)}` : ''}. ${states}`;
+  const leaves = boxes.filter(({ leaf }) => leaf).map(({ state }) => nameOf(state.path));
+  const states = `The states are ${joinWithAnd(leaves)}.`;
+  const before = entered ? `, after ${nameOf(entered.from)}` : '';
+  return active ? `The active state is ${nameOf(active)}${before}. ${states}` : states;
 }
 
 function State({ box, active, entered }: Activity & { readonly box: ChartBox }): ReactNode {
   const { x, y, width, height, leaf, state } = box;
   const past = entered?.from === state.path ? ' is-left' : '';
+  const mark = active && isWithin(active, state.path) ? ' is-lit' : past;
   return (
-    <g
-      className={`${leaf ? 'chart-state' : 'chart-group'}${active && isWithin(active, state.path) ? ' is-lit' : past}`}
-    >
+    <g className={`${leaf ? 'chart-state' : 'chart-group'}${mark}`}>
       <title>{state.says}</title>
       <rect x={x} y={y} width={width} height={height} rx={leaf ? height / 2 : 12} />
       <text x={leaf ? x + width / 2 : x + 10} y={leaf ? y + height / 2 + 4 : y + 13}>
