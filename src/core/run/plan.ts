@@ -166,6 +166,7 @@ function compileCommand(command: SingleCommand, signer: RowSigner): SimCommand {
         do: 'submit',
         client,
         operation: signer.sign(body.row),
+        ...(body.newClient && { newClient: body.newClient }),
         ...(body.to !== undefined && { to: body.to }),
       };
     }

@@ -2,7 +2,7 @@
  * The fault tools and their targets. The page lights the targets by these rules, and the engine refuses all
  * others by the same rules.
  */
-import { patternId } from '../../core/kernel/commands/standing-rules.ts';
+import type { StandingRule } from '../../core/kernel/commands/standing-rules.ts';
 import type { ClientId, ReplicaId } from '../../core/kernel/ids.ts';
 import { splitInHalves, weightOf } from '../../core/kernel/members.ts';
 import type { FaultCommand, Frame } from './frame.ts';
@@ -54,9 +54,16 @@ function whyNotReplica(tool: FaultTool, id: ReplicaId, { replicas, rules = [] }:
   if (replica.status === 'crashed') return `R${id} is down. Choose a replica that is running.`;
   if (tool === 'lie' && replica.behaviour !== 'honest')
     return `R${id} already lies. Choose an honest replica.`;
-  const rule = rules.find(({ pattern }) => patternId(pattern) === patternId({ from: [id] }));
+  const rule = rules.find((other) => ruleSender(other) === id);
   if (rule === undefined || tool !== (rule.by === undefined ? 'drop' : 'delay')) return null;
   return `R${id}’s messages are already ${tool === 'drop' ? 'dropped' : 'delayed'}. Choose another replica.`;
+}
+
+/** The replica, if the rule is about all that it sends, as the rules of Delay and Drop are. */
+export function ruleSender({ pattern: { from = [], to, type, view } }: StandingRule): ReplicaId | null {
+  return from.length === 1 && typeof from[0] === 'number' && (to ?? type ?? view) === undefined
+    ? from[0]
+    : null;
 }
 
 /** The replicas that lie and have not crashed. */

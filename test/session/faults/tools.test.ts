@@ -30,9 +30,11 @@ describe.each(firstScenarios)('%s', (id) => {
       await page.use(tool, 1);
       const { frame } = page.now();
       if (tool === 'corrupt') expect(frame.replicas[1].root).not.toBe(before.replicas[1].root);
-      expect(listCures(frame).length + (frame.rules?.length ?? 0)).toBe(listCures(before).length + 1);
-      const lifts = (frame.rules ?? []).map(({ pattern }) => ({ do: 'lift', ...pattern }));
-      await apply(page, [...lifts, ...listCures(frame).flatMap(({ commands }) => commands)]);
+      expect(listCures(frame)).toHaveLength(listCures(before).length + 1);
+      await apply(
+        page,
+        listCures(frame).flatMap(({ commands }) => commands),
+      );
       const cured = page.now().frame;
       expect([listCures(cured), cured.rules], tool).toEqual([[], undefined]);
       if (tool === 'corrupt')
@@ -128,6 +130,15 @@ it('an added client leaves the past as it was, also with random delays', async (
   await page.use('lie', 0);
   expect(page.now().info.clients).toBeGreaterThan(clients.length);
   expect(await page.engine.traceHash(cursor)).toBe(hash);
+});
+
+it('an added client knows the new leader, so both of its proposals leave at once', async () => {
+  const page = await sandbox('first-light');
+  await page.use('crash', 0);
+  await page.play();
+  await page.use('lie', 1);
+  await page.play(1);
+  expect(hasRivals(valuesFrom(page, 1))).toBe(true);
 });
 
 it('an equivocation without a second payment says so', async () => {

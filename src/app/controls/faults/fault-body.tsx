@@ -1,5 +1,5 @@
 /**
- * The content of the fault menu: the replica's condition and the faults that take one click. More shows
+ * The content of the fault menu: the faults that take one click. More shows
  * all others that are possible now, with their forms.
  */
 
@@ -63,8 +63,8 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
     : [];
   return (
     <>
-      <FaultHead frame={frame} replica={replica} />
-      {frame.replicas[replica]?.behaviour !== 'honest' && (
+      <FaultHead frame={frame} replica={replica} more={more} />
+      {more && frame.replicas[replica]?.behaviour !== 'honest' && (
         <label className="check ctl-condition">
           <input type="checkbox" checked={also} onChange={() => setAlso(!also)} />
           Combine with the next lie
@@ -115,8 +115,8 @@ function Budget({ text }: { readonly text: string }) {
   );
 }
 
-/** The replica's name and its condition. */
-function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica: ReplicaId }) {
+/** The replica's name, and with More its condition. */
+function FaultHead({ frame, replica, more }: Readonly<{ frame: Frame; replica: ReplicaId; more: boolean }>) {
   const info = useUi((state) => state.info);
   const seat = frame.replicas[replica];
   if (seat === undefined) return null;
@@ -129,11 +129,12 @@ function FaultHead({ frame, replica }: { readonly frame: Frame; readonly replica
           <X size={16} />
         </Popover.Close>
       </div>
-      {listConditions(frame, seat, info).map(({ kind, text }) => (
-        <p key={kind} className="ctl-condition">
-          {text}
-        </p>
-      ))}
+      {more &&
+        listConditions(frame, seat, info).map(({ kind, text }) => (
+          <p key={kind} className="ctl-condition">
+            {text}
+          </p>
+        ))}
     </>
   );
 }

@@ -6,6 +6,7 @@ import { patternId } from '../../../core/kernel/commands/standing-rules.ts';
 import type { MessagePattern } from '../../../core/kernel/commands/types.ts';
 import { sentenceCase } from '../../../core/text/names.ts';
 import { patternWords, ruleClause } from '../../../core/text/standing-rules.ts';
+import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import './rules.css';
@@ -22,9 +23,12 @@ export function RuleList({ editable }: { readonly editable?: boolean | undefined
       ?.focus();
     void intervene({ do: 'lift', ...pattern });
   };
+  // The stage shows the other rules beside their replica.
+  const listed = rules?.filter((rule) => !editable || ruleSender(rule) === null) ?? [];
+  if (listed.length === 0) return null;
   return (
     <ul className="network-rules" aria-label="Standing rules">
-      {rules?.map((rule) => (
+      {listed.map((rule) => (
         <li key={patternId(rule.pattern)}>
           {rule.by === undefined ? <MailX /> : <Hourglass />}
           {sentenceCase(ruleClause(rule, viewWord))}.

@@ -1,6 +1,9 @@
-/** The standing faults of a frame, each with the commands that end it. The list of rules has its own Lift. */
+/** The standing faults of a frame, each with the commands that end it. */
+
+import type { StandingRule } from '../../../core/kernel/commands/standing-rules.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import type { FaultCommand, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 
 export interface Cure {
@@ -13,15 +16,21 @@ export interface Cure {
 /** If more replicas than this have the same fault, one button cures them all. */
 const SINGLE_CURES = 3;
 
-export function listCures({ replicas, cuts }: Frame): readonly Cure[] {
-  const cures = [...groupBy(replicas.flatMap(curesOf), ({ label }) => label)].flatMap(
-    ([label, same]): readonly Cure[] => {
-      if (same.length <= SINGLE_CURES) return same;
-      const commands = same.flatMap((cure) => cure.commands);
-      return [{ label, replicas: same.flatMap((cure) => cure.replicas), commands }];
-    },
-  );
+export function listCures({ replicas, cuts, rules = [] }: Frame): readonly Cure[] {
+  const single = [...replicas.flatMap(curesOf), ...rules.flatMap(liftsOf)];
+  const cures = [...groupBy(single, ({ label }) => label)].flatMap(([label, same]): readonly Cure[] => {
+    if (same.length <= SINGLE_CURES) return same;
+    const commands = same.flatMap((cure) => cure.commands);
+    return [{ label, replicas: same.flatMap((cure) => cure.replicas), commands }];
+  });
   return cuts.length === 0 ? cures : [...cures, { label: 'Heal', replicas: [], commands: [{ do: 'heal' }] }];
+}
+
+/** Any other rule has its Lift in the list of rules. */
+function liftsOf(rule: StandingRule): readonly Cure[] {
+  const sender = ruleSender(rule);
+  const label = rule.by === undefined ? 'Stop dropping' : 'Stop delaying';
+  return sender === null ? [] : [{ label, replicas: [sender], commands: [{ do: 'lift', ...rule.pattern }] }];
 }
 
 function curesOf({ id: replica, status, behaviour, repairs = [] }: ReplicaFrame): readonly Cure[] {

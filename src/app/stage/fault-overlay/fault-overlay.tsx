@@ -25,7 +25,8 @@ interface FaultOverlayProps extends StageScene {
 
 /** The room for a button, in px: its height, and the width of a character. */
 const BUTTON = 28;
-const CHARACTER = 6.5;
+const CHARACTER = 5.8;
+const NARROW = 480;
 
 export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode {
   const active = useUi((state) => state.activeTool);
@@ -53,9 +54,10 @@ function StageButtons({
   const { applyFault, openFaultMenu } = useActions();
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
   const cures = listCures(frame);
-  // In a crowd, the place of a button does not tell whose it is.
+  // In a crowd or on a narrow stage, the place of a button does not tell whose it is.
+  const isTight = layout.level.crowd || layout.width * layout.zoom < NARROW;
   const textOf = (cure: Cure): string =>
-    layout.level.crowd || cure.replicas.length > 1 ? fullName(cure) : cure.label;
+    cure.replicas.length > (isTight ? 0 : 1) ? fullName(cure) : cure.label;
   const height = BUTTON / layout.zoom;
   const wanted = [
     ...cures.map((cure) => ({
@@ -98,7 +100,12 @@ function StageButtons({
         title={`Actions for R${selected}`}
         aria-haspopup="dialog"
         style={places.at(-1)}
-        onClick={({ currentTarget }) => openFaultMenu(selected, currentTarget)}
+        onClick={({ currentTarget }) =>
+          openFaultMenu(
+            selected,
+            currentTarget.closest('.stage')?.querySelector(`[data-replica="${selected}"]`) ?? currentTarget,
+          )
+        }
       />
     </>
   );

@@ -14,10 +14,10 @@ export interface WantedPlace {
 
 /** The search covers a grid with this pitch, up to this distance. */
 const PITCH = 6;
-const REACH = 180;
-const CROWN = 12;
+const REACH = 240;
+const CROWN = 10;
 /** Messages travel between the replicas, so a place there counts as this much further away. */
-const INSIDE_COST = 40;
+const INSIDE_COST = 300;
 
 /** Earlier buttons choose first. */
 export function placeButtons(
@@ -52,7 +52,10 @@ function nearestBox(
       const box = boxWithin(room, { x: near.x + dx, y: near.y + dy }, width, height);
       const distance = gapTo(box, near) + (Math.abs(dx) + Math.abs(dy)) / 8;
       if (distance >= best.cost || !isFree(box)) continue;
-      const cost = distance + (reachesInside(box, layout) ? INSIDE_COST : 0) + labelCost(box, layout);
+      const cost =
+        distance +
+        (!layout.level.crowd && reachesInside(box, layout) ? INSIDE_COST : 0) +
+        labelCost(box, layout);
       if (cost < best.cost) best = { box, cost };
     }
   }

@@ -1,4 +1,5 @@
 /** Picking a fault tool, and then its target. */
+import { partitionOff, whyNotTarget } from '../../../session/frames/fault-tools.ts';
 import { selectPlaying, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 
@@ -13,10 +14,8 @@ export function createFaultToolActions({
       set({ activeTool: tool && { tool, side: [] }, faultMenu: null });
     },
     async pickTarget(target) {
-      if (get().activeTool === null) return get().actions.select(target);
-      const { partitionOff, whyNotTarget } = await import('../../../session/frames/fault-tools.ts');
       const { activeTool, frame, actions } = get();
-      if (activeTool === null || frame === null) return;
+      if (activeTool === null || frame === null) return actions.select(target);
       const { tool, side: before } = activeTool;
       const refusal = whyNotTarget(tool, target, frame);
       if (refusal !== null) return set({ activeTool: { ...activeTool, refusal } });
