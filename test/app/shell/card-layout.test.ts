@@ -1,6 +1,6 @@
 /** Which cards the sandbox shows after the visitor has enlarged one or opened a view. */
 import { expect, it } from 'vitest';
-import { selectLayout } from '../../../src/app/screens/sandbox/cards/layout.ts';
+import { selectIsCrowded, selectLayout } from '../../../src/app/screens/sandbox/cards/layout.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 it.each([
@@ -27,4 +27,11 @@ it('the large diagram and the story of a view change take the whole width', () =
     open(actions);
     expect(selectLayout(store.getState())).toBe('stage-only');
   }
+});
+
+it('a long board takes the room of the panel until a replica is selected', () => {
+  const isCrowded = (n, kind, selection = null) =>
+    selectIsCrowded({ frame: { replicas: Array(n), board: { kind } }, selection });
+  expect([isCrowded(4, 'logs'), isCrowded(7, 'logs'), isCrowded(4, 'graph')]).toEqual([false, true, true]);
+  expect(isCrowded(7, 'logs', { kind: 'replica', replica: 1 })).toBe(false);
 });

@@ -30,7 +30,9 @@ export function CreateDraftMenu() {
   };
   const face = (
     <>
-      <GraduationCap className="hdr-alone" size={16} />
+      <GraduationCap className="hdr-alone" size={16}>
+        <title>Teach with it</title>
+      </GraduationCap>
       <span className="hdr-wide">Teach with it</span>
     </>
   );

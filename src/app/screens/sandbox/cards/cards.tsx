@@ -19,13 +19,13 @@ import { Button } from '../../../widgets/button.tsx';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
 import { useMedia } from '../../../widgets/use-media.ts';
 import { CardSwitch, EnlargeButton } from './card-buttons.tsx';
-import { selectLayout, selectShowsRing } from './layout.ts';
+import { selectIsCrowded, selectLayout, selectShowsRing } from './layout.ts';
 import './cards.css';
 
 const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
 
 const FaultToolbar = lazyPart(() => import('../../../controls/fault-tools/toolbar.tsx'), 'FaultToolbar');
-const PayAgainButton = lazyPart(() => import('../pay-again.tsx'), 'PayAgainButton');
+const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./side-panel.tsx'), 'SidePanel', <div className="side surface" />);
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
@@ -36,7 +36,7 @@ const labPanels = new Map(labOverlays.map(({ id, panel }) => [id, lazyPart(panel
 export function SandboxCards(): ReactNode {
   const layout = useUi(selectLayout);
   const boardKind = useUi(({ frame }) => frame?.board?.kind);
-  const isCrowded = useUi(({ info }) => (info?.replicas ?? 0) > 5);
+  const isCrowded = useUi(selectIsCrowded);
   const isSmall = useMedia(SMALL_WINDOW);
   const only = useUi((state) => (isSmall ? selectOnlyCard(state) : null));
   const hasBoard = !isSmall && (layout === 'all' || layout === 'tall-panel' || layout === 'large-board');

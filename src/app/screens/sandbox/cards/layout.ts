@@ -28,3 +28,14 @@ export function selectLayout(state: StageState & Pick<UiState, 'side' | 'enlarge
   if (side === null) return enlarged === 'board' ? 'large-board' : 'all';
   return tabForView(side) === side ? 'all' : 'tall-panel';
 }
+
+/** The most replicas whose rows fit above the panel on a laptop. */
+const MAX_ROWS = 5;
+
+/** True if the board needs the panel's room, and no replica is selected whose inside the panel should show. */
+export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
+  if (frame === null || selection?.kind === 'replica') return false;
+  const { board, replicas } = frame;
+  const isTall = board?.kind === 'graph' || (board?.kind === 'tree' && board.epochs !== undefined);
+  return isTall || replicas.length > MAX_ROWS;
+}

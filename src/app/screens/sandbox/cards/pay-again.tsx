@@ -1,9 +1,9 @@
 /** This button continues a run that is idle after a fault. It submits one more payment. */
 
-import { splitAndPay } from '../../controls/faults/collusion.ts';
-import type { IdleReason } from '../../picture/caption/idle-reason.ts';
-import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { Button } from '../../widgets/button.tsx';
+import { splitAndPay } from '../../../controls/faults/collusion.ts';
+import type { IdleReason } from '../../../picture/caption/idle-reason.ts';
+import { useActions, useUi } from '../../../store/hooks/use-store.ts';
+import { Button } from '../../../widgets/button.tsx';
 
 export function PayAgainButton({ rest }: { readonly rest: IdleReason }) {
   const { interveneAll, play } = useActions();
