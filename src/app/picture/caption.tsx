@@ -35,17 +35,9 @@ export function Caption({ Offer }: CaptionProps) {
   const said = frame && info && captionForFrame(frame, info, stopped);
   // The stage's live region announces actions and violations.
   const isSilent = isHurried || level === 'off' || said?.kind === 'act' || said?.kind === 'broken';
-  const isViolation =
-    said?.kind === 'broken' ||
-    (said?.kind === 'narrated' && frame?.narration?.facts[0]?.kind === 'violation');
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div
-        className="caption-words"
-        aria-live={isSilent ? 'off' : 'polite'}
-        aria-atomic="true"
-        data-violation={isViolation || undefined}
-      >
+      <div className="caption-words" aria-live={isSilent ? 'off' : 'polite'} aria-atomic="true">
         {said && <Words {...markedWords(said, frame, info)} />}
       </div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}

@@ -31,11 +31,11 @@ export const narration: ProtocolNarration = {
   chosen: {
     kind: 'decision',
     says: '{who} {learns|learn} that a quorum has chosen {value}.',
-    why: '{voters} accepted the proposal for slot {slot}.',
+    why: '{voters} accepted the proposal.',
   },
   learn: {
     kind: 'decision',
     says: '{who} {executes|execute} {value}.',
-    why: 'R{from} has reported what was chosen for slot {slot}.',
+    why: 'R{from} has reported what was chosen.',
   },
 };

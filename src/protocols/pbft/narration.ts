@@ -15,7 +15,7 @@ export const narration: ProtocolNarration = {
   committed: {
     kind: 'decision',
     says: '{who} {commits and executes|commit and execute} {value}.',
-    why: '{It holds|Each holds} a quorum of COMMITs for slot {slot}.',
+    why: '{It holds|Each holds} a quorum of COMMITs.',
   },
   certified: {
     kind: 'decision',

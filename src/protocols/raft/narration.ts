@@ -40,11 +40,11 @@ export const narration: ProtocolNarration = {
   committed: {
     kind: 'decision',
     says: '{who} {commits|commit} {value}.',
-    why: 'The log up to slot {slot} is now stored by {needed:replica}, which is enough.',
+    why: 'That part of the log is now stored by {needed:replica}, which is enough.',
   },
   'follow-commit': {
     kind: 'decision',
     says: '{who} {executes|execute} {value}.',
-    why: 'The leader has reported that the log is committed up to slot {slot}.',
+    why: 'The leader has reported that this part of the log is committed.',
   },
 };

@@ -30,7 +30,7 @@ export const narration: ProtocolNarration = {
   decide: {
     kind: 'decision',
     says: '{who} {decides|decide} {value}.',
-    why: '{It holds|Each holds} a quorum of PRECOMMITs for slot {slot}.',
+    why: '{It holds|Each holds} a quorum of PRECOMMITs.',
   },
   skip: {
     kind: 'step',

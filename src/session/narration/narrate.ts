@@ -114,7 +114,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     top.kind !== 'answer' && others.find(isAlike),
     top.kind === 'lost' && others.find(({ kind }) => kind === 'received'),
     factCause(top, telling),
-    news.find(({ who }) => `${who}` !== `${top.who}`),
+    news.find(({ who }) => top.kind === 'quorum' || `${who}` !== `${top.who}`),
     isStalled && waitingWords(telling, top.who),
   ];
 }

@@ -34,8 +34,8 @@ function sameKey(fact: Fact, manifest: Manifest): string {
   const says = narrationOf(manifest, code)?.says;
   if (says === undefined || kind === 'decision')
     return [kind, code, message && messageKey(message), values, slot, timer].join(' ');
-  const blanks = Object.entries({ value: values, sends: message?.type, ...because }).filter(([name]) =>
-    says.includes(`{${name}`),
+  const blanks = Object.entries({ value: [values, slot], sends: message?.type, ...because }).filter(
+    ([name]) => says.includes(`{${name}`),
   );
   return `${code} ${blanks}`;
 }

@@ -96,7 +96,14 @@ function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly S
     );
     const vote = kind === 'timeout' && sendings[0]?.message;
     const sent = vote && styleOf(manifest, vote)?.hue !== 'proposal' && { message: vote };
-    return { kind, ...ruleOf(cite), ...sent, ...(about && { values: [about.digest] }) };
+    const { slot } = cite.because;
+    return {
+      kind,
+      ...ruleOf(cite),
+      ...sent,
+      ...(typeof slot === 'number' && { slot }),
+      ...(about && { values: [about.digest] }),
+    };
   });
 }
 

@@ -93,7 +93,12 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   if (isAlone && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate')
     return about(top.who, '{who} wants to equivocate, but it sends no second value for this proposal.');
   const backed: readonly unknown[] = top.because?.digest ? [top.because.digest] : (top.values ?? []);
-  const lies = earlier.filter(({ kind, weight }) => kind === 'equivocation' && weight === undefined);
+  const lies = earlier.filter(
+    ({ kind, weight, message }) =>
+      kind === 'equivocation' &&
+      weight === undefined &&
+      (!message?.slot || message.slot === (top.slot ?? message.slot)),
+  );
   const lie = lies.findLast(({ values }) => values?.some((value) => backed.includes(value))) ?? lies.at(-1);
   if (lie === undefined || lie.event >= top.event) return '';
   const { values = [], groups = [] } = lie;

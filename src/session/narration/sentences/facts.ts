@@ -45,7 +45,18 @@ export function factWords(fact: Fact, telling: Telling): string {
   // One sentence tells who leads and what it proposes.
   const leader = fact.kind === 'proposal' && own === undefined && telling.ranked.find(isLeader);
   if (leader) return factWords(leader, telling);
-  return fillFact(own ?? generalWords(fact, telling), fact, telling);
+  const sentence = own ?? generalWords(fact, telling);
+  return fillFact(sentence.replace('{value}', `{value}${inSlot(fact, telling.frame)}`), fact, telling);
+}
+
+function hasSlots({ task, board }: Frame): boolean {
+  return !task && !(board && 'blocks' in board);
+}
+
+/** From the second slot on, a letter alone could be mistaken for the value of another slot. */
+function inSlot({ kind, slot = 0, values = [] }: Fact, frame: Frame): string {
+  if ((kind !== 'decision' && kind !== 'quorum') || slot < 2 || !hasSlots(frame)) return '';
+  return values.length > 1 ? `, up to slot ${slot}` : ` in slot ${slot}`;
 }
 
 export function fillFact(sentence: string, fact: Fact, telling: Telling): string {
@@ -168,9 +179,9 @@ export function versionWords(
 
 /** "A for slot 1", with the receivers unless all others get it. */
 function proposalWords({ message, others = [] }: Fact, telling: Telling, knownSlot?: number): string {
-  const { task, replicas, board } = telling.frame;
-  const hasSlots = !task && !(board && 'blocks' in board);
-  const slot = hasSlots && message?.slot && message.slot !== knownSlot ? ` for slot ${message.slot}` : '';
+  const { replicas } = telling.frame;
+  const slot =
+    hasSlots(telling.frame) && message?.slot && message.slot !== knownSlot ? ` for slot ${message.slot}` : '';
   const to = others.length < replicas.length - 1 ? ` to ${groupName(others)}` : '';
   return `${valueNames(message?.digest ? [message.digest] : [], telling)}${slot}${to}`;
 }

@@ -34,7 +34,8 @@ export function violationWords(violations: readonly Fact[], telling: Telling): r
     .verdicts(() => null)
     .filter(({ property }) => property === main.code)
     .map((verdict) => evidenceWords(verdict, verdict.slot ?? null, telling));
-  return [`The guarantee ${titleOf(main)} is violated.`, ...evidence, ...more];
+  // Before the first alarm, only steps of the proof can have failed.
+  return [`The ${broken ? 'guarantee' : 'invariant'} ${titleOf(main)} is violated.`, ...evidence, ...more];
 }
 
 /** Values are named by their letters alone, if these tell them apart. */
