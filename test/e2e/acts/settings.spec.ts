@@ -21,7 +21,7 @@ test(
       await round(page);
       await replica(page, 2).press('Enter');
       await button(page, 'Time out now').click();
-      await expect(foot(page)).toContainText('VIEW-CHANGE');
+      await expect(foot(page)).toContainText('view change');
     },
     'the stepper restarts with one more replica': async (page) => {
       await button(page, 'Add a replica and restart').click();
