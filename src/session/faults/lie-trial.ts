@@ -30,7 +30,9 @@ export async function chooseLie(
     const after = trial.frame(trial.length);
     const liars = listLiars(after);
     if (liars.length > 1 && after.broken?.kind === 'always' && after.broken.event >= cursor) return index;
-    times.push(firstEquivocation(trial, from, liars));
+    // Only the first plan makes liars work together. Another one could merely stall the run.
+    const isUseless = liars.length > 1 && Number.isFinite(times[0]);
+    times.push(isUseless ? Number.POSITIVE_INFINITY : firstEquivocation(trial, from, liars));
   }
   const soonest = Math.min(...times);
   return Number.isFinite(soonest) ? times.indexOf(soonest) : null;

@@ -23,8 +23,7 @@ import { planFault } from './plan.ts';
 import { lieSentences } from './text/sentences.ts';
 
 const NO_SECOND_VALUE =
-  'For now it has no second value to send, so you will not see two colours leave it. Try a replica that is ' +
-  'about to propose.';
+  'There is no second value to send for now. To see two, choose a replica that is about to propose.';
 
 export const faultService = (session: OpenSession) => ({
   applyFault: defineCall({

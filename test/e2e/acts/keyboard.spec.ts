@@ -34,10 +34,10 @@ test(
         await expect(opener).toBeFocused();
       }
     },
-    'Enter on a replica offers six faults and opens no panel; Inspect does': async (page) => {
+    'Enter on a replica offers seven actions and opens no panel; Inspect does': async (page) => {
       await replica(page, 1).press('Enter');
       const menu = page.getByRole('dialog', { name: 'Faults of R1' });
-      await expect(menu.getByRole('toolbar').getByRole('button')).toHaveCount(6);
+      await expect(menu.getByRole('toolbar').getByRole('button')).toHaveCount(7);
       await expect(areas(page, 'side')).toHaveCount(0);
       await expectNoAxeViolations(menu);
       await menu.getByRole('button', { name: 'Inspect' }).press('Enter');

@@ -7,7 +7,8 @@ import { type CSSProperties, type MouseEvent, type ReactNode, type RefObject, us
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
-import type { Point } from '../../widgets/geometry/curve.ts';
+import { boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
 import { computeFences, computeSides } from '../links/sides.ts';
@@ -59,16 +60,19 @@ function StageButtons({
   const textOf = (cure: Cure): string =>
     cure.replicas.length > (isTight ? 0 : 1) ? fullName(cure) : cure.label;
   const height = BUTTON / layout.zoom;
+  const [fence] = computeFences(computeSides(frame, layout), layout);
+  const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), height / 2)];
+  // The menu's button comes first, because only its place tells whose it is.
   const wanted = [
+    { near: endpointPosition(layout, selected), width: height, height },
     ...cures.map((cure) => ({
-      near: faultPosition(cure, frame, layout),
+      near: faultPosition(cure, frame, layout, fence),
       width: height + (textOf(cure).length * CHARACTER) / layout.zoom,
       height,
     })),
-    { near: endpointPosition(layout, selected), width: height, height },
   ];
   // Every frame is a new object. The text keeps the places while the faults are the same.
-  const key = JSON.stringify([isPlaced ? wanted : [], nameBoxes(info.operators, layout)]);
+  const key = JSON.stringify([isPlaced ? wanted : [], [...nameBoxes(info.operators, layout), ...scissors]]);
   const places = useMemo((): readonly CSSProperties[] => {
     const [buttons, reserved] = JSON.parse(key);
     return placeButtons(buttons, layout, reserved).map(({ left, top, right, bottom }) => ({
@@ -87,7 +91,7 @@ function StageButtons({
         <Button
           key={fullName(cure)}
           look="cure"
-          style={places[at]}
+          style={places[at + 1]}
           aria-label={fullName(cure)}
           onClick={(click) => onCure(cure, click)}
         >
@@ -99,7 +103,7 @@ function StageButtons({
         label={`Actions for R${selected}`}
         title={`Actions for R${selected}`}
         aria-haspopup="dialog"
-        style={places.at(-1)}
+        style={places[0]}
         onClick={({ currentTarget }) =>
           openFaultMenu(
             selected,
@@ -118,9 +122,8 @@ function fullName({ label, replicas }: Cure): string {
 }
 
 /** The replica, the end of a partition's line, or the middle of a cut link. */
-function faultPosition({ replicas: [replica] }: Cure, frame: Frame, layout: Layout): Point {
+function faultPosition({ replicas: [replica] }: Cure, frame: Frame, layout: Layout, fence?: Curve): Point {
   if (replica !== undefined) return endpointPosition(layout, replica);
-  const [fence] = computeFences(computeSides(frame, layout), layout);
   const [a = layout.centre, b = a] = (frame.cuts[0] ?? []).map((end) => endpointPosition(layout, end));
   return fence?.from ?? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }

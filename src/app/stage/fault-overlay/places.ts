@@ -17,7 +17,7 @@ const PITCH = 6;
 const REACH = 240;
 const CROWN = 10;
 /** Messages travel between the replicas, so a place there counts as this much further away. */
-const INSIDE_COST = 300;
+const INSIDE_COST = { usual: 300, crowd: 60 } as const;
 
 /** Earlier buttons choose first. */
 export function placeButtons(
@@ -46,16 +46,14 @@ function nearestBox(
   isFree: (box: Box) => boolean,
 ): Box {
   const room = { ...layout.foot, top: 0, bottom: layout.foot.top };
+  const insideCost = layout.level.crowd ? INSIDE_COST.crowd : INSIDE_COST.usual;
   let best = { box: boxWithin(room, layout.centre, width, height), cost: Number.POSITIVE_INFINITY };
   for (let dx = -REACH; dx <= REACH; dx += PITCH) {
     for (let dy = -REACH; dy <= REACH; dy += PITCH) {
       const box = boxWithin(room, { x: near.x + dx, y: near.y + dy }, width, height);
       const distance = gapTo(box, near) + (Math.abs(dx) + Math.abs(dy)) / 8;
       if (distance >= best.cost || !isFree(box)) continue;
-      const cost =
-        distance +
-        (!layout.level.crowd && reachesInside(box, layout) ? INSIDE_COST : 0) +
-        labelCost(box, layout);
+      const cost = distance + (reachesInside(box, layout) ? insideCost : 0) + labelCost(box, layout);
       if (cost < best.cost) best = { box, cost };
     }
   }
