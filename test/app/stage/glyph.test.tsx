@@ -114,6 +114,17 @@ describe('votes', () => {
   });
 });
 
+it('has two lines at most, and its fault and decision come before the count of votes', async () => {
+  const frame = {
+    ...changeReplica(1, { status: 'paused', decided: 'A' }),
+    task: { did: 'decided', values: ['A'] },
+  };
+  const lines = [...(await drawn(frame, 1)).matchAll(/<text class="is-[^>]*>([^<]*)/g)].map(
+    ([, text]) => text,
+  );
+  expect(lines).toEqual(['paused', 'decided A']);
+});
+
 it('a lock is a padlock with its value and its view', async () => {
   const frame = { ...changeReplica(1, {}, { lock: { digest: 'ab', view: 2 } }), letters: { ab: 'B' } };
   expect(await drawn(frame, 1)).toMatch(/sign-lock.*B, view 2</);

@@ -124,8 +124,8 @@ test(
       const inFlight = await page.getByRole('img', { name: /In flight/ }).getAttribute('aria-label');
       expect(inFlight).toContain('3 PRE-PREPAREs');
       const svg = await textOf(await save(page, 'Stage', 'SVG'));
-      // Marks of one kind are one path in the colour of their value: three squares.
-      const marks = /<path d="([^"]+)" fill="#2150CE"\/>/.exec(svg)?.[1] ?? '';
+      // Marks of one kind are one path in the colour of their value: three squares, after their arrowheads.
+      const marks = [...svg.matchAll(/<path d="([^"]+)" fill="#2150CE"\/>/g)][1]?.[1] ?? '';
       expect(marks.match(/Z/g)).toHaveLength(3);
       expect(svg).not.toContain('<image');
     },

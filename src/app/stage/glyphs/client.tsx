@@ -90,8 +90,12 @@ export function describeClient(client: ClientFrame): string {
   return `Client ${client.id}: ${request.text}, ${outcome}`;
 }
 
-/** A single client also says what it asks for, and whom it cannot reach. */
-export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>): LabelLine[] {
+/** A single client also says whom it cannot reach, and what it asks for until the board names payments. */
+export function clientLines({
+  clients,
+  cuts,
+  board,
+}: Pick<Frame, 'clients' | 'cuts' | 'board'>): LabelLine[] {
   const [first, second] = clients;
   if (first === undefined) return [];
   if (second !== undefined) {
@@ -105,7 +109,7 @@ export function clientLines({ clients, cuts }: Pick<Frame, 'clients' | 'cuts'>):
   }
   const lines = [stateLine(first, ['client'])];
   const { request } = first;
-  if (request !== null)
+  if (request !== null && !board?.key.length)
     lines.push({ forms: lineBreakOptions(request.operation?.text ?? request.text), tone: 'muted' });
   const lost = new Set(cuts.filter((link) => link.includes(first.id)).flat());
   lost.delete(first.id);

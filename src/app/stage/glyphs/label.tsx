@@ -34,11 +34,12 @@ const MAX_LINES = 2;
 export function ReplicaLabel(props: LabelProps & { readonly votes: ShownVotes | null }): ReactNode {
   const { lines, box, near } = props;
   const [width, height] = [box.right - box.left, Math.round(box.bottom - box.top)];
-  const isUrgent = lines[0]?.tone === 'strong';
-  const votes = isUrgent && height < SEATS_HEIGHT + LEADING ? null : props.votes;
+  // Faults and decisions come before the count, which the seats show anyway.
+  const urgent = lines.filter(({ tone }) => tone === 'strong').length;
+  const votes = urgent > 0 && height < SEATS_HEIGHT + LEADING ? null : props.votes;
   const above = votes === null ? 0 : SEATS_HEIGHT;
   const count = Math.min(MAX_LINES, Math.floor((height - above) / LEADING));
-  const isCounted = votes !== null && (count > 1 || !isUrgent);
+  const isCounted = votes !== null && urgent < count;
   const rows = fitLines(isCounted ? [votesLine(votes), ...lines] : lines, width, count);
   const blockOf = (wide: number): Box => boxWithin(box, near, wide, above + rows.length * LEADING);
   const seats = blockOf(votes === null ? 0 : quorumWidth(votes, width));

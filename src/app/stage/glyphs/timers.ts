@@ -71,6 +71,6 @@ export function drawTimers(
     pen.arc(place.x, place.y, radius, TOP, TOP + 1.85 * Math.PI * share);
   }
   pen.lineWidth = layout.level.crowd ? 2 : 3;
-  pen.strokeStyle = palette.muted;
+  pen.strokeStyle = stepFocus ? palette.ink : palette.muted;
   pen.stroke();
 }

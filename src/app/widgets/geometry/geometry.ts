@@ -47,6 +47,8 @@ const EDGE = 2;
 /** The size of the words on the stage. */
 export const TEXT = 12;
 const CLIENT_RADIUS = 12;
+/** The room on the left of the clients, if the stage is wide enough. */
+const CLIENT_MARGIN = 16;
 /** How much wider than high the ring may be, and how much higher than wide. */
 const STRETCH = { wide: [2, 1.85, 1.7, 1.55, 1.4, 1.25, 1.12, 1], high: 1.1 } as const;
 /** A ring with a smaller radius may be flatter than that, because its messages need the room. */
@@ -66,7 +68,7 @@ const LABELS = [
 /** The ring gives way to words down to these shares of its full size. */
 const SHRINK = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76] as const;
 /** The least and the most width of the clients' words. */
-const CLIENT_WORDS = [76, 260] as const;
+const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
 const CLIENT_ROWS_FROM = [270, 300] as const;
 
@@ -89,16 +91,17 @@ export function stageLayout(
     Math.max(2, clients),
     1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length,
   );
-  const asked = { ...room, right: EDGE + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING, SEATS_HEIGHT };
+  const left = w < wide - 1 ? EDGE : CLIENT_MARGIN;
+  const asked = { ...room, left, right: left + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING, SEATS_HEIGHT };
   const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
-    x: EDGE + CLIENT_RADIUS + 4,
+    x: left + CLIENT_RADIUS + 4,
     y: asked.bottom + 4 + CLIENT_RADIUS + index * (2 * CLIENT_RADIUS + 6),
   }));
   const taken = clients === 0 ? [] : [asked, ...seats.map((at) => boxAround(at, CLIENT_RADIUS + 2))];
   const stage = { room, reach: level.glyph / 2 + HALO, taken };
   const centred = candidateRings(stage, replicas);
   // On a small stage the ring moves aside for the clients.
-  const aside = { ...stage, room: { ...room, left: 2 * (EDGE + CLIENT_RADIUS) + 4 } };
+  const aside = { ...stage, room: { ...room, left: left + EDGE + 2 * CLIENT_RADIUS + 4 } };
   const rings = centred.some(isFree)
     ? centred
     : candidateRings(aside, replicas).map((ring) => ({ ...ring, room }));
@@ -240,7 +243,7 @@ function labelBoxes(seating: Seating, width: number, height: number): Box[] | nu
 function middlesAround({ x, y }: Point, { centre, reach }: Seating, width: number, height: number): Point[] {
   const [out, down] = [x < centre.x - 1 ? -1 : 1, y < centre.y - 1 ? -1 : 1];
   const beside = (side: number) =>
-    [0, 0.12, 0.25, 0.5, -0.25].map((shift) => ({
+    [0, 0.12, 0.25, 0.5, -0.25, -0.5].map((shift) => ({
       x: x + side * (reach + APART + width / 2),
       y: y + down * shift * height,
     }));
