@@ -170,9 +170,9 @@ function layoutNotes(
       const sign = note.look === 'tip' || note.look === 'lock' ? SIGN * font : 0;
       return wrapNote(note, to - from - sign, font).map((text, row) => {
         const size = textWidth(text, font, isBold(note)) + (row === 0 ? sign : 0);
-        const middle = within((item.left + item.right) / 2, from + size / 2, to - size / 2);
-        // A word that is wider than its share still stays on the board.
-        const x = Math.min(middle, width - size / 2);
+        // A word that is wider than its share stays below its own block, and on the board.
+        const [min, max] = size <= to - from ? [from, to] : [0, width];
+        const x = within((item.left + item.right) / 2, min + size / 2, max - size / 2);
         return { ...note, text, x, width: size, hasSign: sign > 0 && row === 0 };
       });
     });
