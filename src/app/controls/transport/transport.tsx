@@ -33,6 +33,7 @@ const MoreMoves = lazyPart(() => import('./more-moves.tsx'), 'MoreMoves');
 const Scrubber = lazyPart(() => import('../../timeline/scrubber/scrubber.tsx'), 'Scrubber');
 
 export function Transport() {
+  const hasRun = useUi(({ info }) => info !== null);
   const hasActed = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
   const isSmall = useMedia('(max-height: 719px), (max-width: 760px)');
   const isFolded = useUi(({ swapped, panels }) => swapped || (isSmall && !panels.timeline));
@@ -67,7 +68,7 @@ export function Transport() {
         <NoticeFor control="act" />
         <LongMove />
         <div className="transport-diagram">
-          <Scrubber />
+          {hasRun && <Scrubber />}
           <PlayheadSlider />
         </div>
       </div>

@@ -74,6 +74,7 @@ export function drawViewNames(ink: Ink, scene: Scene, baseline = 11): void {
     const from = Math.max(geometry.head, era.cursor === 0 ? geometry.head : along(era));
     if (end < geometry.head || from > geometry.along || from < free) continue;
     const room = geometry.turned ? 14 : measureWidth(ink.pen, era.name) + 8;
+    if (from + room > geometry.along) continue;
     // The short rest of a view at the edge must not displace the next name.
     if (end - from < room && (next !== undefined || scene.figure !== undefined)) continue;
     ink.pen.strokeStyle = palette.surface;

@@ -21,6 +21,8 @@ import type { ScrubberContent } from './content.ts';
 const [BASELINE, GAP] = [14, 4];
 /** The most ticks of one kind on the bar of the whole run. */
 const MAX_TICKS = 100;
+/** The room for the note that says that only a sample is drawn, CSS px. */
+const NOTE_WIDTH = 290;
 const RESEND = -1;
 
 export function drawMessages(ink: Ink, scene: Scene, { rows, live }: ScrubberContent): void {
@@ -76,7 +78,8 @@ export function drawLabels(ink: Ink, scene: Scene, content: ScrubberContent, fla
   }
   if (pitch > 0) {
     drawLanes(ink, scene);
-    if (scene.eras.length > 1) drawViewNames(ink, scene, across - 7);
+    const free = { ...geometry, along: along - (content.isSample ? NOTE_WIDTH : 0) };
+    if (scene.eras.length > 1) drawViewNames(ink, { ...scene, geometry: free }, across - 7);
   } else {
     pen.globalAlpha = 0.4;
     ink.stroke(head, top, along, top);
