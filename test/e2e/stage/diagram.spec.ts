@@ -167,7 +167,8 @@ test(
     },
     'on a phone time runs downward and lanes are wide enough to touch': async (page) => {
       await page.setViewportSize({ width: 390, height: 844 });
-      await openDiagram(page);
+      await expect(button(page, 'Board')).toBeVisible();
+      await button(page, 'Enlarge the diagram').click();
       await expect.poll(async () => (await strip(page)).width).toBeLessThanOrEqual(390);
       const before = await picture(page);
       await page.getByRole('button', { name: 'Wider' }).click();
