@@ -91,9 +91,10 @@ it('names the replica whose state hash differs', async () => {
 it('names the slot where one value has two', async () => {
   const page = await sandbox('first-light');
   await page.press(page.engine.open({ kind: 'catalogue', id: 'fork-two-colluders', seed: 7 }, 'inline'));
-  await page.play(4);
-  expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'decision', who: [3], slot: 2 });
-  expect(page.caption().words).toContain('A in slot 2');
+  await page.play();
+  await page.play(1);
+  expect(page.now().frame.narration.facts[0]).toMatchObject({ kind: 'decision', who: [2], slot: 2 });
+  expect(page.caption().words).toContain('B in slot 2');
 });
 
 it('tells the same after a reload, and elsewhere Deliver skips nothing', async () => {
