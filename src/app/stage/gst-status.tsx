@@ -18,11 +18,15 @@ export function GstStatus({ frame, info: { gst, stableBeforeGst } }: GstStatusPr
   const isBefore = frame.at < at;
   const Icon = isBefore && !stableBeforeGst ? WifiOff : Wifi;
   const before = stableBeforeGst
-    ? `Before GST, but the usual delay is already within ${delta}`
-    : `Before GST: the network is unstable until ${inMs(at)}`;
+    ? `, but the usual delay is already within ${delta}`
+    : `: the network is unstable until ${inMs(at)}`;
   return (
     <span className="chip is-over" aria-live="polite">
-      <Icon size={14} /> {isBefore ? before : `After GST: messages arrive within ${delta}`}
+      <Icon size={14} />
+      <span>
+        {isBefore ? 'Before' : 'After'} GST
+        <span className="gst-detail">{isBefore ? before : `: messages arrive within ${delta}`}</span>
+      </span>
     </span>
   );
 }

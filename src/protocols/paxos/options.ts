@@ -22,7 +22,7 @@ export const ownOptions = {
   },
   backoffMs: {
     ...waitingTime(400, 'B: a proposer that is outbid waits for B to 2 B.'),
-    label: 'Wait when outbid',
+    label: 'Backoff time',
     random: true,
   },
   heartbeatMs: {

@@ -32,7 +32,7 @@ import { type Counted, genesisDigest, type Height, maxPayload, type Propose } fr
 export const ownOptions = {
   deltaMs: {
     ...waitingTime(100, 'Δ, the longest delay that the protocol allows for. A height has 3 Δ.'),
-    label: 'Assumed delay (⅓ of the timeout)',
+    label: 'Assumed delay bound',
     multiple: 3,
   },
   batch: { kind: 'count', default: 16, least: 1, most: maxPayload, says: 'Most requests in one block.' },
