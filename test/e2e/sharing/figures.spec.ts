@@ -78,7 +78,7 @@ test(
         .getByRole('combobox', { name: /^What is on the page/ });
       await expect(list.getByRole('option').filter({ hasText: 'Timeline' })).toBeAttached();
       const names = await list.getByRole('option').allTextContents();
-      expect(names.length).toBeGreaterThan(3);
+      expect(names).toEqual(expect.arrayContaining(['Timeline', 'Stage', 'Statechart: View of R1']));
       const before = await traceOf(page);
       for (const name of names) for (const format of ['SVG', 'PNG'] as const) await save(page, name, format);
       expect(await traceOf(page)).toEqual(before);

@@ -89,6 +89,14 @@ it('follows the slot of the stage, and counts the missing votes for its value', 
   expect(words(shown.needs)).toMatch(/1 more PREPARE .*\[B\]/);
 });
 
+it('prefers the last action to a spare vote, unless that vote has just arrived', async () => {
+  const { inside } = await open('first-light', 34);
+  const { steps, mainStep } = await inside(1);
+  expect(mainStep).toBe(1);
+  expect(words(steps[1].effect)).toContain('REPLY');
+  expect((await inside(1, steps[0].event + 1)).mainStep).toBe(0);
+});
+
 it('shows what a liar really sent', async () => {
   const { steps } = await (await open('equivocating-primary', 19)).inside(0);
   const effects = steps.map(({ effect }) => words(effect)).join();

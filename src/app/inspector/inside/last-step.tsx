@@ -11,17 +11,18 @@ import { IconButton, LinkButton } from '../../widgets/button.tsx';
 import { withKeys } from '../../widgets/keyed.ts';
 
 export function LastStep({ inside }: { readonly inside: Inside }): ReactNode {
-  const { replica, steps } = inside;
+  const { replica, steps, mainStep } = inside;
   const [chosen, setChosen] = useState<ReplicaStep>();
-  // A new answer has new steps, so the card returns to the last one.
-  const back = chosen === undefined ? 0 : Math.max(0, steps.indexOf(chosen));
+  // A new answer has new steps, so the card returns to the main one.
+  const back = chosen !== undefined && steps.includes(chosen) ? steps.indexOf(chosen) : mainStep;
+  const title = back === mainStep ? 'Last action' : `${formatCount(back, 'step')} earlier`;
   const [later, step, earlier] = [steps[back - 1], steps[back], steps[back + 1]];
   if (step === undefined) return <p className="inside-step hint">R{replica} has no recent step to show.</p>;
   return (
     <section className="inside-step" aria-label={`Steps of R${replica}`}>
       <div className="inside-input flex-line">
         <strong>
-          {back === 0 ? 'Last step' : `${formatCount(back, 'step')} earlier`}: <Words text={step.input} />
+          {back === 0 ? 'Last step' : title}: <Words text={step.input} />
         </strong>
         <IconButton
           look="quiet"
@@ -35,7 +36,7 @@ export function LastStep({ inside }: { readonly inside: Inside }): ReactNode {
           icon={ChevronRight}
           label="Show the later step"
           aria-disabled={!later}
-          onClick={() => setChosen(later)}
+          onClick={() => setChosen(later ?? step)}
         />
       </div>
       <RulesAndEffect step={step} />

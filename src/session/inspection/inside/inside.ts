@@ -15,6 +15,8 @@ export interface Inside {
   readonly needs: Sentence | null;
   /** Newest first, without housekeeping. */
   readonly steps: readonly ReplicaStep[];
+  /** The index of the step to show first. */
+  readonly mainStep: number;
 }
 
 export interface LiveChart {
@@ -31,6 +33,8 @@ export interface LiveChart {
 export interface ReplicaStep {
   /** The index of its event. */
   readonly event: number;
+  /** It has changed the state of a chart, decided something or sent a message. */
+  readonly hasActed: boolean;
   readonly input: Sentence;
   readonly rules: readonly StepRule[];
   /** The index of the rule to show if there is room for only one. */

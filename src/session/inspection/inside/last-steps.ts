@@ -34,6 +34,10 @@ export function lastSteps(
       own.behaviour !== 'honest' && recording.pictureAt(index).replicas[own.id]?.behaviour !== 'honest';
     steps.push({
       event: index,
+      hasActed:
+        hasMoved ||
+        event.effects.some(({ kind }) => LASTING.has(kind)) ||
+        (!view?.hidesLiar && event.sent.length > 0),
       input: inputWords(event, wording),
       rules,
       mainRule: decisive < 0 ? rules.length - 1 : decisive,
@@ -41,6 +45,15 @@ export function lastSteps(
     });
   }
   return steps;
+}
+
+/** The step that an honest replica has taken just now, or else the last one in which it acted. */
+export function mainStep({ frame, own }: ReplicaMoment, steps: readonly ReplicaStep[]): number {
+  if (own.behaviour === 'honest' && steps[0]?.event === frame.cursor - 1) return 0;
+  return Math.max(
+    0,
+    steps.findIndex(({ hasActed }) => hasActed),
+  );
 }
 
 const LASTING: ReadonlySet<Effect['kind']> = new Set(['commit', 'execute', 'rollback', 'restore', 'stable']);

@@ -11,7 +11,7 @@ import type { OpenSession } from '../../open/open-session.ts';
 import type { ValueName } from '../text/inside.ts';
 import { listTransitions } from '../transitions.ts';
 import type { Inside } from './inside.ts';
-import { lastSteps } from './last-steps.ts';
+import { lastSteps, mainStep } from './last-steps.ts';
 import { liveCharts, nextNeed, slotInWork } from './live-charts.ts';
 
 type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null];
@@ -40,11 +40,13 @@ function lookInside(
   const slot = pinned ?? slotInWork(frame, own);
   const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
   const context = { run, frame, own, nameOf, transitions };
+  const steps = lastSteps(context, view);
   return {
     replica,
     slot,
     ...liveCharts(context, slot),
     needs: nextNeed(context, slot),
-    steps: lastSteps(context, view),
+    steps,
+    mainStep: mainStep(context, steps),
   };
 }
