@@ -62,17 +62,15 @@ function StageButtons({
   const height = BUTTON / layout.zoom;
   const [fence] = computeFences(computeSides(frame, layout), layout);
   const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), height / 2)];
-  // The menu's button comes first, because only its place tells whose it is.
-  const wanted = [
-    { near: endpointPosition(layout, selected), width: height, height },
-    ...cures.map((cure) => ({
-      near: faultPosition(cure, frame, layout, fence),
-      width: height + (textOf(cure).length * CHARACTER) / layout.zoom,
-      height,
-    })),
-  ];
+  const badge = badgePosition(selected, layout);
+  const wanted = cures.map((cure) => ({
+    near: faultPosition(cure, frame, layout, fence),
+    width: height + (textOf(cure).length * CHARACTER) / layout.zoom,
+    height,
+  }));
+  const taken = [...nameBoxes(info.operators, layout), ...scissors, boxAround(badge, height / 2)];
   // Every frame is a new object. The text keeps the places while the faults are the same.
-  const key = JSON.stringify([isPlaced ? wanted : [], [...nameBoxes(info.operators, layout), ...scissors]]);
+  const key = JSON.stringify([isPlaced ? wanted : [], taken]);
   const places = useMemo((): readonly CSSProperties[] => {
     const [buttons, reserved] = JSON.parse(key);
     return placeButtons(buttons, layout, reserved).map(({ left, top, right, bottom }) => ({
@@ -91,7 +89,7 @@ function StageButtons({
         <Button
           key={fullName(cure)}
           look="cure"
-          style={places[at + 1]}
+          style={places[at]}
           aria-label={fullName(cure)}
           onClick={(click) => onCure(cure, click)}
         >
@@ -103,7 +101,7 @@ function StageButtons({
         label={`Actions for R${selected}`}
         title={`Actions for R${selected}`}
         aria-haspopup="dialog"
-        style={places[0]}
+        style={{ left: badge.x * layout.zoom, top: badge.y * layout.zoom }}
         onClick={({ currentTarget }) =>
           openFaultMenu(
             selected,
@@ -113,6 +111,13 @@ function StageButtons({
       />
     </>
   );
+}
+
+/** On the replica's rim, at the corner that faces away from the messages. */
+function badgePosition(replica: number, layout: Layout): Point {
+  const { x, y } = endpointPosition(layout, replica);
+  const by = Math.SQRT1_2 * (layout.level.glyph / 2 + BUTTON / 3 / layout.zoom);
+  return { x: x > layout.centre.x + 1 ? x + by : x - by, y: y > layout.centre.y + 1 ? y + by : y - by };
 }
 
 function fullName({ label, replicas }: Cure): string {

@@ -19,14 +19,12 @@ interface RingTargetsProps extends TargetsProps {
   readonly layer: RefObject<MessageLayer | null>;
 }
 
-/** The distance between a target and the corners around it. */
-const GAP = 4;
+/** The distance between a target and the middle of its halo. */
+const GAP = 5;
 
-/** Four corners of a square, as in a viewfinder. A circle would look like a timer or a selection. */
-function corners({ x, y }: Point, size: number): string {
-  const half = size / 2 + GAP;
-  const corner = (dx: number, dy: number): string => `M${x + dx} ${y + dy / 2}V${y + dy}H${x + dx / 2}`;
-  return [-half, half].map((dx) => corner(dx, -half) + corner(dx, half)).join('');
+function halo({ x, y }: Point, size: number): string {
+  const r = size / 2 + GAP;
+  return `M${x - r} ${y}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0z`;
 }
 
 /** These marks take no clicks, because the ring below them does. */
@@ -38,7 +36,7 @@ export function RingTargets({ active: { tool, side }, frame, layout, layer }: Ri
     const flights = takesMessages(tool) ? frame.inFlight : [];
     const draw = (): void => {
       const places = flights.flatMap(({ id }) => layer.current?.find(id) ?? []);
-      messages.current?.setAttribute('d', places.map((at) => corners(at, mark)).join(''));
+      messages.current?.setAttribute('d', places.map((at) => halo(at, mark)).join(''));
     };
     draw();
     return loop.paint(draw);
@@ -52,16 +50,12 @@ export function RingTargets({ active: { tool, side }, frame, layout, layer }: Ri
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       aria-hidden="true"
     >
-      {targets.map(({ id }) => {
-        const at = endpointPosition(layout, id);
-        const size = glyph + 2 * GAP;
-        return (
-          <g key={id} className={side.includes(id) ? 'is-chosen' : undefined}>
-            <rect x={at.x - size / 2} y={at.y - size / 2} width={size} height={size} />
-            <path d={corners(at, glyph)} />
-          </g>
-        );
-      })}
+      {targets.map(({ id }) => (
+        <g key={id} className={side.includes(id) ? 'is-chosen' : undefined}>
+          <path d={halo(endpointPosition(layout, id), glyph)} />
+          <path className="halo-edge" d={halo(endpointPosition(layout, id), glyph + 2 * GAP)} />
+        </g>
+      ))}
       <path ref={messages} />
     </svg>
   );
