@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { type LabColor, lab, rgb } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { PRINT_COLOURS } from '../../../src/app/parts/export/print-palette.ts';
 import {
   cssName,
   HUES,
@@ -108,6 +109,11 @@ describe.each(THEMES)('%s palette', (theme) => {
       ),
     );
   });
+});
+
+it('an exported figure has every colour of the light theme, on white', () => {
+  for (const [name, colour] of Object.entries({ ...stylesheet('light'), '--paper': '#ffffff' }))
+    expect(PRINT_COLOURS[name]?.toLowerCase(), name).toBe(colour);
 });
 
 it('measures contrast as WCAG does', () => {

@@ -38,9 +38,9 @@ export const [HEAD, BRACKETS, MAX_ROW] = [1.4, 1.5, 3.3];
 const [LOW_ROW, TALL_ROW] = [1.42, 2.85];
 const GAP = 0.55;
 /** The widths of a box: wished for, least, least for a letter and its view in one line, and most. */
-const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.2, 4.6, 5.4, 11];
+const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.8, 4.6, 5.4, 11];
 /** The least widths of a box that has its phase below its letter, and of one without words. */
-const [TALL_BOX, LETTER_BOX] = [6.8, 3.3];
+const [TALL_BOX, LETTER_BOX] = [7.1, 3.3];
 /** The least width of a box in an overview. */
 const SLIM_BOX = 1.5;
 const NARROW_BELOW = 33;

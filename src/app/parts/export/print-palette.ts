@@ -3,10 +3,15 @@ import { cssName, PALETTES, type Palette, type TokenName } from '../../theme/tok
 
 export const PRINT: Palette = { ...PALETTES.light, paper: '#FFFFFF' };
 
-/** The same as properties of CSS. */
-export const PRINT_COLOURS: Readonly<Record<string, string>> = Object.fromEntries(
-  (Object.keys(PRINT) as TokenName[]).map((token) => [cssName(token), PRINT[token]]),
-);
+/** The same as properties of CSS, with the light colours that only the style sheets use. */
+export const PRINT_COLOURS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries((Object.keys(PRINT) as TokenName[]).map((token) => [cssName(token), PRINT[token]])),
+  '--accent': PRINT.valueA,
+  '--holds': '#11704A',
+  '--holds-tint': '#E0F4EA',
+  '--contra-tint': '#FDE8EA',
+  '--pointed': '#FFE680',
+};
 
 /** Runs `look` while the page has its print styles. The browser never paints them. */
 export function withPrintStyles<T>(look: () => T): T {
