@@ -76,12 +76,23 @@ test(
       const list = page
         .getByRole('dialog', { name: 'Share' })
         .getByRole('combobox', { name: /^What is on the page/ });
-      await expect(list.getByRole('option').filter({ hasText: 'Timeline' })).toBeAttached();
-      const names = await list.getByRole('option').allTextContents();
-      expect(names).toEqual(expect.arrayContaining(['Timeline', 'Stage', 'Statechart: View of R1']));
-      const before = await traceOf(page);
-      for (const name of names) for (const format of ['SVG', 'PNG'] as const) await save(page, name, format);
-      expect(await traceOf(page)).toEqual(before);
+      const saved = new Set<string>();
+      // The enlarged diagram takes the board's place.
+      for (const [press, figure] of [
+        ['Shrink', 'Ring and board'],
+        ['Enlarge', 'Timeline'],
+      ]) {
+        await page.getByRole('button', { name: `${press} the diagram` }).click();
+        await expect(page.locator(`[data-figure="${figure}" i]`)).toBeAttached();
+        await save(page, figure, 'SVG');
+        const before = await traceOf(page);
+        for (const name of await list.getByRole('option').allTextContents()) {
+          for (const format of ['SVG', 'PNG'] as const) await save(page, name, format);
+          saved.add(name);
+        }
+        expect(await traceOf(page)).toEqual(before);
+      }
+      expect(saved.size).toBeGreaterThan(3);
     },
     'for one column of a paper the diagram stands alone, in words of 7 pt or more': async (page) => {
       await save(page, 'Stage', 'SVG');
