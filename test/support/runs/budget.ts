@@ -42,7 +42,7 @@ export const protocolIds: readonly string[] = Object.keys(protocols);
 /** Those that take requests and keep a log. */
 export const logIds = protocolIds.filter((id) => !protocols[id]?.spec?.values);
 
-/** The others have inputs. test/simulation/tasks.test.ts asks of them what only a log is asked elsewhere. */
+/** The others have inputs, and test/simulation/tasks.slow.test.ts checks them. */
 export const taskIds = protocolIds.filter((id) => !logIds.includes(id));
 
 /** The runs of a suite as protocol and seed. Every protocol has as many, and at least one. */
