@@ -19,7 +19,7 @@ import {
   withoutColumns,
   withRowsFor,
 } from './grid/fit.ts';
-import { GridView } from './grid/grid-view.tsx';
+import { GridView, showsChange, useBoardBefore } from './grid/grid-view.tsx';
 import { LEGEND_LINE_HEIGHT, Legend, type LegendContent, layOutLegend } from './parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth } from './parts/measure.ts';
 import './board.css';
@@ -98,6 +98,7 @@ function Graph({ board, size }: DrawingProps<GraphBoard>) {
 
 function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
   const pinned = useUi((state) => state.pinnedSlot);
+  const before = useBoardBefore(whole);
   const footLines = size.height < 260 ? 1 : size.height < 340 ? 2 : 3;
   const room = innerRoom(size, footLines);
   const stepFocus = useUi((state) => state.focus);
@@ -119,12 +120,12 @@ function Grid({ board: whole, size }: DrawingProps<GridBoard>) {
     <Sheet
       title={board.title}
       aside={fit.leftOut}
-      foot={footerText(board, fit)}
+      foot={footerText(board, fit, before && showsChange(before, board, fit))}
       size={size}
       room={room}
       height={height}
     >
-      <GridView board={hasBrackets ? shown : { ...shown, brackets: [] }} fit={fit} room={room} />
+      <GridView board={hasBrackets ? shown : { ...shown, brackets: [] }} {...{ fit, room, before }} />
     </Sheet>
   );
 }

@@ -66,9 +66,11 @@ function variableBrackets(
       const side = parts.every(({ length }) => length === replicas.length) ? 'each' : `R${replicas[0]}’s`;
       return { column, replicas, text: `${side} side has ${replicas.length} of ${needed.needed} ${words}` };
     }
-    // The ring counts up to the quorum. A second "of" with another number would contradict it.
-    const count = needed && lines.length === glyphs.length ? inside.length : `${inside.length} ${of}`;
-    return replicas.length === 0 ? [] : { column, replicas, text: `${words}: ${count}`, ...needed };
+    if (replicas.length === 0) return [];
+    if (!needed) return { column, replicas, text: `${words}: ${inside.length} ${of}` };
+    const count = inside.length > needed.needed ? inside.length : `${inside.length} of ${needed.needed}`;
+    const note = lines.length < glyphs.length ? ', without liars' : '';
+    return { column, replicas, text: `${count} ${words}${note}`, ...needed };
   });
 }
 

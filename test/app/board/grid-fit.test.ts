@@ -2,8 +2,9 @@
 import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { boardTable } from '../../../src/app/board/board-table.tsx';
+import { cellFit } from '../../../src/app/board/grid/cell-text.tsx';
 import { fitGrid, footerText, withEndsFor, withRowsFor } from '../../../src/app/board/grid/fit.ts';
-import { hasChanged } from '../../../src/app/board/grid/grid-view.tsx';
+import { hasChanged, showsChange } from '../../../src/app/board/grid/grid-view.tsx';
 import { layOutLegend } from '../../../src/app/board/parts/legend.tsx';
 import { textWidth } from '../../../src/app/board/parts/measure.ts';
 import { endWidth, RowEndView } from '../../../src/app/board/parts/row-parts.tsx';
@@ -39,6 +40,19 @@ it.each(gridPacks.flatMap(({ scenarios }) => scenarios.slice(0, 5)))(
   },
 );
 
+it.each(gridPacks)('every cell of $definition.id keeps its words on a laptop', async ({ scenarios }) => {
+  const run = await catalogueRun(scenarios[0].id, 60);
+  for (const board of cursorsOf(run, 12).map((cursor) => gridAt(run, cursor))) {
+    const fit = fitGrid(board, { width: 503, height: 176, font: 14 });
+    const silent = fit.columns.flatMap((box) =>
+      column(board, box.name).filter(
+        (cell) => cell.letter && cell.text && cellFit({ ...fit, cell, box }).words.join('') === '',
+      ),
+    );
+    expect(silent).toEqual([]);
+  }
+});
+
 const first = await catalogueRun(gridPacks[0].scenarios[0].id, 40);
 
 it('equal rows become one where they are too many for the room', () => {
@@ -55,6 +69,7 @@ it('a move marks the cells that it changed, in both directions', () => {
       .map(({ name }) => name);
   expect(changedColumns(start, end).length).toBeGreaterThan(0);
   expect([changedColumns(end, start), changedColumns(end, end)]).toEqual([changedColumns(start, end), []]);
+  expect([start, end].map((before) => showsChange(before, end, fitGrid(end, PHONE)))).toEqual([true, false]);
 });
 
 it('the text twin has every row, with its cells, its balance and its whole hash', () => {

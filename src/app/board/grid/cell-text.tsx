@@ -14,16 +14,27 @@ interface CellTextProps {
 /** The widths of the padlock and of the padding before the chip, in font sizes. */
 const [LOCK, PADDING] = [1.05, 0.42];
 
+function headWidth({ letter, isLock }: BoardCell, font: number): number {
+  return chipWidth(letter, font) + (isLock ? LOCK * font : 0);
+}
+
+/** The width of the narrowest box that has room for words beside its chip. */
+export function widthWithWords(cell: BoardCell, font: number): number {
+  const [words = ''] = textCandidates(cell, false).at(-1) ?? [];
+  return PADDING * font + headWidth(cell, font) + textWidth(words, smallFont(0.88 * font), true) + 3;
+}
+
 /** The words beside the chip and below it, their size, and the width of chip and padlock. */
 export function cellFit({ cell, box, font, isTall }: CellTextProps) {
   const room = box.width - PADDING * font - 1;
-  const head = chipWidth(cell.letter, font) + (cell.isLock ? LOCK * font : 0);
+  const head = headWidth(cell, font);
   const sizes = [Math.max(MIN_FONT, 0.93 * font), smallFont(font), smallFont(0.88 * font)];
   const [words, size] = textCandidates(cell, isTall)
     .flatMap((choice) => sizes.map((size) => [choice, size] as const))
     .find(
       ([[first, second], size]) =>
-        (first === '' || head + textWidth(first, size, true) <= room) && textWidth(second, size) <= room,
+        (first === '' || head + textWidth(first, size, true) <= room) &&
+        textWidth(second, size) <= box.width - 4,
     ) ?? [['', ''], font];
   return { words, size, head };
 }
@@ -47,18 +58,22 @@ export function CellText(props: CellTextProps) {
   const { words, size, head } = cellFit(props);
   const [beside, below] = words;
   const shift = below !== '' && head > 0 ? HALF_LINE * font : 0;
-  const left = box.x + Math.min(PADDING * font, Math.max(0, box.width - head));
+  const left =
+    box.x + Math.min(PADDING * font, Math.max(0, box.width - head), (box.width - textWidth(below, size)) / 2);
+  // Both lines stand beside the chip if the second one fits there.
+  const isIndented = beside !== '' && left + head + textWidth(below, size, true) < box.x + box.width;
+  const chipY = isIndented ? y : y - shift;
   return (
     <>
-      {letter && <LetterChip letter={letter} x={left} y={y - shift} font={font} />}{' '}
-      {isLock && <Padlock x={left + head - 0.7 * font} y={y - shift} size={0.9 * font} />}
+      {letter && <LetterChip letter={letter} x={left} y={chipY} font={font} />}{' '}
+      {isLock && <Padlock x={left + head - 0.7 * font} y={chipY} size={0.9 * font} />}
       {beside && (
         <text x={left + head} y={y - shift} fontSize={size}>
           {beside}
         </text>
       )}{' '}
       {below && (
-        <text x={left} y={y + 1.1 * shift} fontSize={size}>
+        <text x={isIndented ? left + head : left} y={y + 1.1 * shift} fontSize={size}>
           {below}
         </text>
       )}

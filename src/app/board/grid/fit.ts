@@ -8,6 +8,7 @@ import type { LegendContent } from '../parts/legend.tsx';
 import { MIN_FONT, type Room, smallFont, textWidth, widestText } from '../parts/measure.ts';
 import { endHeads, endWidth, nameWidth, type RowShape } from '../parts/row-parts.tsx';
 import { columnHeading } from '../parts/words.ts';
+import { widthWithWords } from './cell-text.tsx';
 
 interface Column extends BoardColumn {
   /** Its place among the board's columns and in each row's cells. */
@@ -35,7 +36,7 @@ export interface Fit extends GridStyle {
 /** Sizes in font sizes: the heads of the columns, the line of the brackets, and the highest row. */
 export const [HEAD, BRACKETS, MAX_ROW] = [1.4, 1.5, 3.3];
 /** The lowest rows with one and with two lines. */
-const [LOW_ROW, TALL_ROW] = [1.42, 2.85];
+const [LOW_ROW, TALL_ROW] = [1.42, 2.8];
 const GAP = 0.55;
 /** The widths of a box: wished for, least, least for a letter and its view in one line, and most. */
 const [BOX, NARROW_BOX, LOW_BOX, WIDE_BOX] = [8.8, 4.6, 5.4, 11];
@@ -135,14 +136,44 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
   };
 }
 
-/** The boxes share the spare width. */
+/**
+ * The width that each column of boxes gains. They share the spare width equally, except that a column whose
+ * words would not fit gets what it needs, as long as there is enough. Several slots stay equally wide.
+ */
+function extraWidths(
+  board: GridBoard,
+  shown: readonly Column[],
+  look: GridStyle,
+  spare: number,
+): ReadonlyMap<Column, number> {
+  const boxed = shown.filter(({ index }) => isBoxed(board, index));
+  const hasSeveralSlots = boxed.filter(({ slot }) => slot !== undefined).length > 1;
+  const needs = new Map<Column, number>();
+  let unclaimed = spare;
+  for (const column of hasSeveralSlots ? [] : boxed) {
+    const widths = columnCells(board, column.index).map((cell) => widthWithWords(cell, look.font));
+    const need = Math.max(...widths) - columnWidth(board, column, look);
+    if (need <= 0 || need > unclaimed) continue;
+    needs.set(column, need);
+    unclaimed -= need;
+  }
+  const extras = new Map<Column, number>();
+  let left = spare;
+  for (const column of boxed.toSorted((a, b) => (needs.get(b) ?? 0) - (needs.get(a) ?? 0))) {
+    const share = Math.min((WIDE_BOX - NARROW_BOX) * look.font, left / (boxed.length - extras.size));
+    const extra = Math.max(share, needs.get(column) ?? share);
+    extras.set(column, extra);
+    left -= extra;
+  }
+  return extras;
+}
+
 function placeColumns(board: GridBoard, shown: readonly Column[], look: GridStyle, spare: number) {
   const { font } = look;
-  const boxes = shown.filter(({ index }) => isBoxed(board, index)).length;
-  const extra = Math.min((WIDE_BOX - NARROW_BOX) * font, spare / Math.max(1, boxes));
+  const extras = extraWidths(board, shown, look, spare);
   let x = nameWidth(board.rows, font, look) + GAP * font;
   const columns = shown.map((column) => {
-    const width = columnWidth(board, column, look) + (isBoxed(board, column.index) ? extra : 0);
+    const width = columnWidth(board, column, look) + (extras.get(column) ?? 0);
     x += width + GAP * font;
     return { ...column, x: x - width - GAP * font, width };
   });
@@ -220,7 +251,7 @@ function describeOmitted(
 }
 
 /** The key and the note for the columns that are shown. */
-export function footerText(board: GridBoard, { columns, isTall }: Fit): LegendContent {
+export function footerText(board: GridBoard, { columns, isTall }: Fit, hasDots = false): LegendContent {
   const cells = columns.flatMap(({ index }) => columnCells(board, index));
   const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
   const notes = [
@@ -232,7 +263,7 @@ export function footerText(board: GridBoard, { columns, isTall }: Fit): LegendCo
       board.kind === 'logs' &&
       cells.some(({ form, view }) => form === 'final' && view !== undefined) &&
       `A filled box is ${board.finalWord ?? 'committed'}.`,
-    board.account === '' && 'A dot marks the last change.',
+    hasDots && board.account === '' && 'A dot marks the last change.',
   ];
   return {
     ...(board.outlook && { outlook: board.outlook }),

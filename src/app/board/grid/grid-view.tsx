@@ -4,7 +4,7 @@
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
 import { useId, useState } from 'react';
-import type { Board, BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
+import type { BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
 import { useMarks } from '../../store/hooks/use-focus.ts';
@@ -22,11 +22,11 @@ interface GridViewProps {
   readonly board: GridBoard;
   readonly fit: Fit;
   readonly room: Room;
+  readonly before: GridBoard | undefined;
 }
 
-export function GridView({ board, fit, room }: GridViewProps) {
+export function GridView({ board, fit, room, before }: GridViewProps) {
   const id = useId();
-  const before = useBoardBefore();
   const focus = useCellFocus(
     board.rows.map(({ replicas }) => replicas),
     fit.columns.map(({ name }) => name),
@@ -48,12 +48,11 @@ export function GridView({ board, fit, room }: GridViewProps) {
         {board.rows.map((row, index) => (
           <Row
             key={row.replicas[0]}
-            {...{ row, fit, height }}
+            {...{ row, fit, height, before }}
             id={`${id}${index}`}
             y={top + index * height}
             width={room.width}
             hasEnd={board.account !== ''}
-            before={before?.kind === board.kind ? before : undefined}
             active={index === focus.row ? focus.column : null}
             onClick={(cell) => focus.toggle(index, cell)}
           />
@@ -67,7 +66,7 @@ export function GridView({ board, fit, room }: GridViewProps) {
   );
 }
 
-function Heads({ board, fit, y }: Omit<GridViewProps, 'room'> & { readonly y: number }) {
+function Heads({ board, fit, y }: Pick<GridViewProps, 'board' | 'fit'> & { readonly y: number }) {
   const head = { y, fontSize: smallFont(fit.font), className: 'board-muted' };
   return (
     <g>
@@ -160,14 +159,22 @@ function changeMark(box: CellRect, { form, text }: BoardCell, font: number) {
 }
 
 /** The board on which the running move began, or the last move if none runs. */
-function useBoardBefore(): Board | undefined {
+export function useBoardBefore({ kind }: GridBoard): GridBoard | undefined {
   const landed = useUi((state) => state.landed);
   const isMoving = useUi((state) => state.frame !== state.landed);
   const run = useUi(({ info }) => `${info?.scenario.id} ${info?.seed} ${info?.replicas} ${info?.viewer}`);
   const [known, setKnown] = useState({ run, landed, before: landed });
   if (known.landed !== landed || known.run !== run)
     setKnown({ run, landed, before: known.run === run ? known.landed : landed });
-  return (isMoving ? landed : known.before)?.board;
+  const before = (isMoving ? landed : known.before)?.board;
+  return before?.kind === kind ? before : undefined;
+}
+
+/** Whether any of the cells that are shown has changed. */
+export function showsChange(before: GridBoard, { rows }: GridBoard, { columns }: Fit): boolean {
+  return rows.some(({ replicas: [replica = 0], cells }) =>
+    columns.some(({ name, index }) => cells[index] && hasChanged(before, replica, name, cells[index])),
+  );
 }
 
 /** False for a column that was not on the board before. */
@@ -195,10 +202,11 @@ function Brackets({ board: { brackets, rows }, fit, top, rowHeight, width }: Bra
   const column = fit.columns.find(({ name }) => name === brackets[0]?.column);
   if (column === undefined) return null;
   const font = smallFont(fit.font);
-  const needed = brackets[0]?.needed;
+  // The text of an election names its quorum already.
+  const needed = column.slot && brackets[0]?.needed;
   const texts = [
     ...brackets.map(({ text, outlook }) => outlook ?? text),
-    ...(needed ? [`${needed} needed`] : []),
+    ...(needed ? [`a quorum is ${needed}`] : []),
   ];
   const joinTexts = (): string => [...new Set(texts)].join(' · ');
   while (texts.length > 1 && textWidth(joinTexts(), font, true) > width) texts.pop();

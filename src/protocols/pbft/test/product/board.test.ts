@@ -6,6 +6,7 @@ it('a view change shows who asks for it, and what each carries over', async () =
   const run = await catalogueRun('primary-crash', 245);
   const board = gridAt(run, 222);
   expect(board.brackets).toMatchObject([{ column: 'view', replicas: [1, 2], needed: 3 }]);
+  expect(board.brackets[0].text).toMatch(/^2 of 3 /);
   expect(column(board, 'carries over').map(({ letter }) => letter)).toEqual([undefined, 'E', 'E', undefined]);
   expect(column(board, 'slot 4').map(({ form }) => form)).toEqual(Array(4).fill('saved'));
   expect(column(gridAt(run, 245), 'carries over')).toEqual([]);
