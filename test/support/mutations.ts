@@ -109,6 +109,13 @@ const commands = [
   { do: 'read', account: 1, client: 0 },
   { do: 'corrupt', replica: 0, delta: 1, disk: true, account: 1, asset: 'USD' },
   { do: 'submit', client: 0, row: { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: 1 } },
+  {
+    do: 'submit',
+    client: 1,
+    newClient: true,
+    to: 0,
+    row: { kind: 'transfer', account: 1, to: 2, asset: 'USD', amount: 1 },
+  },
   ...(weighted ? [{ do: 'members', set: [{ replica: 0, weight: 2 }], client: 0 }] : []),
   { do: 'operator', name: 'acme', each: { do: 'crash' } },
   { do: 'operator', name: 'acme', each: { do: 'behave', as: 'silent' } },

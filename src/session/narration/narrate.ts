@@ -71,7 +71,7 @@ function tell(top: Fact, telling: Telling): Narration {
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
   const isTold = ({ kind, who }: Fact): boolean =>
-    kind === 'decision' && who.every((id) => forked && forked.who.includes(id));
+    kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id));
   for (const fact of ranked) if (fact.weight === 'essential' && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');

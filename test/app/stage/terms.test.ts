@@ -3,7 +3,7 @@ import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { GLOSSARY } from '../../../src/app/format/glossary.ts';
 import { cutAtTerms } from '../../../src/app/format/terms.ts';
-import { StageFoot } from '../../../src/app/stage/stage-foot.tsx';
+import { TopicEvidence } from '../../../src/app/guarantees/evidence.tsx';
 import { labs } from '../../../src/labs/labs.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup, runInfo } from '../../support/app/render.ts';
@@ -62,11 +62,9 @@ it('with the numbers of the run', () => {
   expect(told(null)).toEqual([]);
 });
 
-it('below the stage, where f stands beside the faulty replicas', async () => {
-  const html = await markup(createElement(StageFoot), {
-    frame: scriptedFrame(5, [3]),
-    info: await runInfo(),
-  });
+it('in the evidence about faults, where f stands beside the faulty replicas', async () => {
+  const moment = { frame: scriptedFrame(5, [3]), info: await runInfo(), verdicts: [] };
+  const html = await markup(createElement(TopicEvidence, { topic: 'faults', moment }), moment);
   const terms = [...html.matchAll(/class="term"[^>]*>([^<]+)</g)].map(([, word]) => word);
   expect(terms).toEqual(['f']);
 });

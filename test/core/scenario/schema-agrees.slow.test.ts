@@ -33,6 +33,7 @@ const across: Readonly<Record<string, RegExp>> = {
   repetitions: /^expected (each|an end other|two ends|a replica, because|a receiver other)/,
   order: /^expected (at least (min|checkpointInterval)|fewer faults|at most the \d+ rows|no rows here)/,
   weights: /^expected (one weight|no f,|.* sum)/,
+  timeouts: /^expected from 1 to \d+ timeouts/,
   amounts: /^expected (a decimal number with at most|less than 2\^96)/,
   captions: /^expected (something that can happen|"start" only|a slot only)/,
   cities: /at \/network\/regions\/\d+\/city$/,

@@ -32,7 +32,7 @@ export function selectLayout(state: StageState & Pick<UiState, 'side' | 'enlarge
 /** The most replicas whose rows fit above the panel on a laptop. */
 const MAX_ROWS = 5;
 
-/** True if the board needs the panel's room, and no replica is selected whose inside the panel should show. */
+/** True if the board needs the panel's room, and no replica is selected whose inside the panel shows. */
 export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
   if (frame === null || selection?.kind === 'replica') return false;
   const { board, replicas } = frame;
