@@ -4,7 +4,7 @@ import type { BoardEntry, BoardVariable } from '../../core/kernel/board.ts';
 import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { endpointNames } from '../../core/text/names.ts';
 import type { BoardColumn, BoardValue, GridBoard, GridRow } from '../frames/board.ts';
-import { equalRowsJoined } from '../frames/equal-rows.ts';
+import { equalRowsJoined, GROUPED_FROM } from '../frames/equal-rows.ts';
 import { buildBrackets } from './brackets.ts';
 import { buildLine, entryAt, isHeld, type ReplicaCells, slotCell, valueName, variableCell } from './cells.ts';
 import { type ChosenSummary, compareChoices } from './chosen.ts';
@@ -35,8 +35,6 @@ const DISPUTED = 5;
 const WINDOW = 8;
 /** The window reaches so far past the slot that matters. */
 const AHEAD = 3;
-/** From this number of replicas on, equal rows become one. */
-const GROUPED_FROM = 16;
 
 export function buildGridBoard(source: BoardSource, kind: GridBoard['kind']): GridBoard {
   const { board, spec, viewWord = 'view' } = source.run.assembly.manifest;

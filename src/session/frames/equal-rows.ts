@@ -1,6 +1,9 @@
 /** Joins the rows of a board that are equal but for their replicas. */
 import type { BoardRow } from './board.ts';
 
+/** From this number of replicas on, equal rows become one. */
+export const GROUPED_FROM = 16;
+
 export function equalRowsJoined<Row extends Pick<BoardRow, 'replicas'>>(
   rows: readonly Row[],
 ): readonly Row[] {

@@ -105,6 +105,8 @@ it('a run without workers is named as one, and the sentence stays', async () => 
   await actions.open({ kind: 'catalogue', id: 'first-light' }, 9);
   await actions.move({ kind: 'round' });
   expect(store.getState().notices.page?.text).toBe(SENTENCES.oneThread);
+  actions.setInfo({ ...store.getState().info, host: 'workers' });
+  expect(store.getState().notices.page).toBeUndefined();
 });
 
 describe('hints', () => {

@@ -64,12 +64,13 @@ test(
 function tooSmall(page: Page): Promise<string[]> {
   return page.evaluate((finger) => {
     const controls = document.querySelectorAll<HTMLElement>(
-      'main :is(button:not(.term, .picture *), a.button, select, summary, input)',
+      'main :is(button:not(.term, .last-step .link, .picture *), a.button, select, summary, input)',
     );
     return [...controls].flatMap((control) => {
       const pressed =
         (control.matches('[type=checkbox],[type=radio]') && control.closest('label')) || control;
-      const { width, height } = pressed.getBoundingClientRect();
+      const { width, height: own } = pressed.getBoundingClientRect();
+      const height = Math.max(own, Number.parseFloat(getComputedStyle(pressed, '::after').height) || 0);
       const hidden = width <= 2 || control.closest('.visually-hidden') !== null;
       const name = control.getAttribute('aria-label') ?? control.textContent ?? '';
       const fits = Math.round(width) >= finger && Math.round(height) >= finger;

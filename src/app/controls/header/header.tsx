@@ -24,6 +24,9 @@ import '../../widgets/shared.css';
 import '../../widgets/controls.css';
 import './header.css';
 
+/** A title with more characters is set smaller, because it may need two lines. */
+const LONG_TITLE = 32;
+
 const ProtocolMenu = lazyPart(
   () => import('./protocol-menu.tsx'),
   'ProtocolMenu',
@@ -232,7 +235,7 @@ function ScenarioPicker() {
   return (
     <DropDown
       button={{ label: `Scenario: ${title}`, face }}
-      look="hdr-picker"
+      look={title.length > LONG_TITLE ? 'hdr-picker is-long' : 'hdr-picker'}
       label="Scenarios"
       className="scenarios"
       align="start"

@@ -24,9 +24,12 @@ export function notifyOnce(store: UiStore, sentence: string): void {
   actions.notify('page', { tone: 'info', text });
 }
 
-/** Shows the sentence as soon as a run has no workers, whatever the reason. */
+/** Shows the sentence as soon as a run has no workers, whatever the reason, until a run has them again. */
 export function notifyOfSingleThread(store: UiStore): void {
-  store.subscribe(({ info }) => info?.host === 'inline' && notifyOnce(store, SENTENCES.oneThread));
+  store.subscribe(({ info, notices, actions }) => {
+    if (info?.host === 'inline') notifyOnce(store, SENTENCES.oneThread);
+    else if (notices.page?.text === SENTENCES.oneThread) actions.notify('page', null);
+  });
 }
 
 const told = new WeakMap<UiStore, Set<string>>();

@@ -1,4 +1,5 @@
 /** Decides which of the sandbox's cards are shown, and which of them gets the most room. */
+import { GROUPED_FROM } from '../../../../session/frames/equal-rows.ts';
 import { tabForView } from '../../../store/state/side.ts';
 import type { UiState } from '../../../store/state/state.ts';
 
@@ -36,6 +37,7 @@ const MAX_ROWS = 5;
 export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
   if (frame === null || selection?.kind === 'replica') return false;
   const { board, replicas } = frame;
-  const isTall = board?.kind === 'graph' || (board?.kind === 'tree' && board.epochs !== undefined);
-  return isTall || replicas.length > MAX_ROWS;
+  if (board?.kind === 'graph') return true;
+  if (board?.kind === 'tree') return board.epochs !== undefined;
+  return replicas.length > MAX_ROWS && replicas.length < GROUPED_FROM;
 }
