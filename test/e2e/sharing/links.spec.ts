@@ -152,7 +152,7 @@ test(
         await expectCursor(other, await cursor(page));
         expect(await traceHash(other)).toBe(await traceHash(page));
         await expect(other.getByRole('region', { name: 'Timeline' })).toBeVisible();
-        await expect(other.getByRole('heading', { name: 'Variables' })).toBeVisible();
+        await expect(other.locator('.side.is-open').getByRole('img', { name: / of R2/ })).toBeVisible();
         await expect(replica(other, 2)).toHaveAttribute('aria-pressed', 'true');
         await moveByKey(other, 'ArrowRight');
       });

@@ -178,7 +178,7 @@ export const values: readonly ValuePhrase[] = [
   {
     form: '<word> of <table> <id> at <replica>',
     example: '"nonce" of account 1 at R1',
-    means: 'any column of any table of its ledger, as the Inspector shows them',
+    means: 'any column of any table of its ledger, as the sandbox shows them',
     read: inLedger,
   },
   {
