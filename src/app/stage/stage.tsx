@@ -11,6 +11,7 @@ import { createLetterLookup } from '../format/values.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import { onArrows } from '../widgets/arrows.ts';
+import type { Box } from '../widgets/geometry/boxes.ts';
 import { type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { linkWords } from '../widgets/geometry/link-words.ts';
@@ -138,7 +139,8 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
   const canvas = useRef<HTMLCanvasElement>(null);
   const tip = useRef<HTMLOutputElement>(null);
   const onHover = useCallback((target: Target | null) => showTip(tip.current, target, layout), [layout]);
-  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover);
+  const [buttons, setButtons] = useState<readonly Box[]>([]);
+  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, buttons);
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
   const onMenu = (id: string, opener: HTMLElement) =>
@@ -185,7 +187,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
   return (
     <>
       {ring}
-      {editable && <FaultOverlay {...{ frame, info, layout, layer }} />}
+      {editable && <FaultOverlay {...{ frame, info, layout, layer }} onPlaced={setButtons} />}
       {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </>
   );

@@ -93,8 +93,10 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       if (target !== null && selectPlaying(store.getState())) actions.pause();
       const figure = findFigure(event.target);
       const isEmpty = target === null && figure === null;
-      // Only the first finger draws.
-      if (isEmpty && event.isPrimary && event.button === 0) stroke.begin(pointOf(event), event);
+      const tool = store.getState().activeTool?.tool ?? 'partition';
+      // Only the first finger draws, and no other tool cuts links.
+      if (tool === 'partition' && isEmpty && event.isPrimary && event.button === 0)
+        stroke.begin(pointOf(event), event);
       if (isEmpty || event.pointerType !== 'touch') return;
       const { clientX, clientY } = event;
       held.current = false;

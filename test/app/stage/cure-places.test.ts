@@ -1,4 +1,4 @@
-/** The cures on the ring cover no replica, no label and no other cure. */
+/** The cures on the ring stand outside it, and cover no replica, no label and no other cure. */
 import { expect, it } from 'vitest';
 import { placeButtons } from '../../../src/app/stage/fault-overlay/places.ts';
 import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
@@ -13,16 +13,30 @@ const SIZES = [
 
 it.each([4, 7, 16].flatMap((n) => SIZES.map((size) => [n, ...size])))('%i replicas in %i x %i', (n, w, h) => {
   const layout = stageLayout(n, 2, w, h);
-  // A phone has free room for fewer.
-  const count = w < 400 ? 2 : 3;
-  const wanted = layout.replicas
-    .slice(0, count)
-    .map((near) => ({ near, width: 90 / layout.zoom, height: 28 / layout.zoom }));
+  const wanted = layout.replicas.slice(0, 3).map((near) => ({ near, width: 82, isOwned: true }));
   const boxes = placeButtons(wanted, layout, []);
-  expect(boxes).toHaveLength(count);
-  for (const box of boxes) {
-    const all = [...layout.labels, layout.clientLabel, ...boxes];
-    expect(all.filter((other) => intersects(box, other))).toEqual([box]);
-    expect(Math.min(...layout.replicas.map((at) => gapTo(box, at)))).toBeGreaterThan(layout.level.glyph / 2);
+  expect(boxes).toHaveLength(3);
+  const { centre, radii, replicas, level } = layout;
+  for (const [id, box] of boxes.entries()) {
+    expect(boxes.filter((other) => intersects(inset(box, 4), other))).toEqual([box]);
+    const texts = [...layout.labels, layout.clientLabel];
+    expect(texts.filter((text) => intersects(inset(box, 7), text))).toEqual([]);
+    const gaps = replicas.map((at) => gapTo(box, at));
+    expect(gaps[id]).toBe(Math.min(...gaps));
+    expect(gapTo(inset(box, 4), replicas[id])).toBeGreaterThan(level.glyph / 2);
+    const [x, y] = [(box.left + box.right) / 2 - centre.x, (box.top + box.bottom) / 2 - centre.y];
+    expect(Math.hypot(x / radii.x, y / radii.y)).toBeGreaterThan(Math.cos(Math.PI / n));
   }
 });
+
+it('keeps the text on a laptop, and shrinks to an icon where there is no room', () => {
+  const hasText = (layout) =>
+    layout.replicas.map((near) => placeButtons([{ near, width: 82, isOwned: true }], layout, [])[0].hasText);
+  expect(hasText(stageLayout(4, 2, 700, 300))).toEqual([true, true, true, true]);
+  expect(hasText(stageLayout(16, 2, 372, 255))).toContain(false);
+});
+
+/** The corners of a button are round, and a label's box has a margin. */
+function inset({ left, top, right, bottom }, by) {
+  return { left: left + by, top: top + by, right: right - by, bottom: bottom - by };
+}

@@ -69,7 +69,7 @@ test(
       await comparisonRegion(page).getByRole('button', { name: 'One branch alone' }).click();
       await expect(other(page)).toHaveCount(0);
 
-      await button(page, 'Undo: R3 crashes').click();
+      await button(page, 'Undo the crash: R3 crashes').click();
       await expect(replica(page, 3)).not.toHaveAccessibleName(/^R\d+, down/);
       await expect(branches.getByRole('listitem').first()).toContainText('open');
       await moreMoves(page);

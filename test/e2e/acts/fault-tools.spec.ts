@@ -1,7 +1,7 @@
 /** The fault tools: pick a tool, pick a target, and cure the fault again. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
-import { clickOn } from '../support/geometry.ts';
+import { clickOn, middleOf } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { button, replica, round, useTool } from '../support/page.ts';
@@ -26,6 +26,17 @@ test(
       await expect(hint(page)).toBeHidden();
       await button(page, 'Recover R3').click();
       await expect(replica(page, 3)).not.toHaveAccessibleName(/down/);
+    },
+    'a stroke with another tool than Partition cuts nothing, and Undo puts the tool away': async (page) => {
+      await useTool(page, 'Drop');
+      const [r0, r1] = [await middleOf(page, 0), await middleOf(page, 1)];
+      await page.mouse.move(r1.x, r0.y);
+      await page.mouse.down();
+      await page.mouse.move(r0.x, r1.y, { steps: 4 });
+      await page.mouse.up();
+      await expect(hint(page)).toBeVisible();
+      await page.getByRole('button', { name: /^Undo the repair/ }).click();
+      await expect(button(page, 'Recover R3')).toBeVisible();
     },
     'keys alone make the leader lie, and drop one of its proposals': async (page) => {
       await openPage(page);

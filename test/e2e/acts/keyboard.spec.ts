@@ -38,7 +38,7 @@ test(
       await replica(page, 1).press('Enter');
       const menu = page.getByRole('dialog', { name: 'Faults of R1' });
       await expect(menu.getByRole('toolbar').getByRole('button')).toHaveCount(7);
-      await expect(areas(page, 'side')).toHaveCount(0);
+      await expect(button(page, 'Close the panel')).toHaveCount(0);
       await expectNoAxeViolations(menu);
       await menu.getByRole('button', { name: 'Inspect' }).press('Enter');
       await expect(areas(page, 'side').getByRole('heading', { name: 'R1' })).toBeVisible();

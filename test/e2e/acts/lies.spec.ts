@@ -26,7 +26,7 @@ test(
       await panel(page).getByRole('combobox', { name: 'digest of the lie' }).selectOption('request 1 of c0');
       await expectNoAxeViolations(panel(page));
       await tell.click();
-      await expect(panel(page)).toBeHidden();
+      await expect(tell).toBeHidden();
       await expectViewChangeWithB(page);
     },
     'a fork by hand: two liars, eight acts on the picture, and one undo': async (page) => {
@@ -40,7 +40,7 @@ test(
       await expectNoAxeViolations(panel(page));
       const tell = panel(page).getByRole('button', { name: 'Let R0 and R1 tell it' });
       await tell.click();
-      await expect(panel(page)).toBeHidden();
+      await expect(tell).toBeHidden();
       await expect(replica(page, 0)).toBeFocused();
       for (const id of [0, 1]) await expect(replica(page, id)).toHaveAccessibleName(/liar/);
       await untilAgreementBreaks(page);

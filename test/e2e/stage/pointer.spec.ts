@@ -92,7 +92,7 @@ test(
       await expect(message).toBeFocused();
       await page.keyboard.press('f');
       await menu.getByRole('button', { name: 'Drop' }).press('Enter');
-      await expect(page.getByText('2 PRE-PREPAREs', { exact: true })).toBeVisible();
+      await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
     },
     'Delete drops the message that is open; a late one says that it is held back': async (page) => {
       await openPage(page);
@@ -104,7 +104,7 @@ test(
       await page.keyboard.press('Enter');
       await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
       await page.keyboard.press('Delete');
-      await expect(page.getByText('2 PRE-PREPAREs', { exact: true })).toBeVisible();
+      await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
       await replica(page, 0).focus();
       await page.keyboard.press('ArrowUp');
       await page.keyboard.press('f');

@@ -8,6 +8,7 @@ import {
   whyUnavailable,
 } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import type { ActiveTool } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -35,6 +36,12 @@ function hintFor({ tool, refusal }: ActiveTool, frame: Frame): Hint {
   return [title, tool === 'partition' && isMatrix ? 'They will only reach each other.' : detail];
 }
 
+/** A button that had the focus may have gone away with the tool. */
+function restoreFocus(): void {
+  if (document.activeElement === document.body)
+    document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
+}
+
 export function ToolHint(): ReactNode {
   const active = useUi((state) => state.activeTool);
   const frame = useUi((state) => state.frame);
@@ -44,6 +51,7 @@ export function ToolHint(): ReactNode {
   const chosen = side.length > 2 ? formatCount(side.length, 'replica') : endpointNames(side);
   const spoken = `${title} ${detail}${side.length > 0 ? ` You have chosen ${chosen}.` : ''}`;
   useEffect(() => announce(spoken), [announce, spoken]);
+  useEffect(() => restoreFocus, []);
   if (active === null || frame === null) return null;
   const half = [...frame.replicas.keys()].slice(Math.ceil(frame.replicas.length / 2));
   const commands = [partitionOff(side.length > 0 ? side : half, frame)];

@@ -46,7 +46,8 @@ export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
   const act = useUi((state) => state.info?.[`${of}es`] ?? null);
   const kind = useUi((state) => (of === 'undo' ? state.info?.undoKind : undefined));
   const { word, keys, Icon } = WAYS[of];
-  const name = act === null ? `Nothing to ${of}` : `${word}: ${act}`;
+  const text = kind === undefined ? word : `${word} the ${kind}`;
+  const name = act === null ? `Nothing to ${of}` : `${text}: ${act}`;
   return (
     <Button
       look={of === 'undo' ? 'quiet transport-undo' : ''}
@@ -55,7 +56,7 @@ export function UndoButton({ of }: { readonly of: keyof typeof WAYS }) {
       aria-disabled={act === null}
       onClick={() => act !== null && void actions[of]()}
     >
-      <Icon size={14} /> <span>{kind === undefined ? word : `${word} the ${kind}`}</span>
+      <Icon size={14} /> <span>{text}</span>
     </Button>
   );
 }

@@ -7,7 +7,7 @@ import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import type { FaultCommand, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 
 export interface Cure {
-  readonly label: string;
+  readonly label: 'Recover' | 'Resume' | 'Repair' | 'Heal' | `Stop ${'lying' | 'delaying' | 'dropping'}`;
   /** Whom it cures. Empty for the network. */
   readonly replicas: readonly ReplicaId[];
   readonly commands: readonly FaultCommand[];
@@ -34,7 +34,7 @@ function liftsOf(rule: StandingRule): readonly Cure[] {
 }
 
 function curesOf({ id: replica, status, behaviour, repairs = [] }: ReplicaFrame): readonly Cure[] {
-  const cure = (label: string, ...commands: FaultCommand[]): Cure => ({
+  const cure = (label: Cure['label'], ...commands: FaultCommand[]): Cure => ({
     label,
     replicas: [replica],
     commands,

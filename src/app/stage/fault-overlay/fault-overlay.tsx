@@ -2,12 +2,19 @@
  * Lies over the sandbox's stage. While a tool is active, it shows the targets. Otherwise it shows the cure of
  * each standing fault, and the button for the selected replica's menu.
  */
-import { Ellipsis } from 'lucide-react';
-import { type CSSProperties, type MouseEvent, type ReactNode, type RefObject, useMemo } from 'react';
+import { Ellipsis, Gauge, Link, type LucideIcon, MailCheck, Play, Power, Smile, Wrench } from 'lucide-react';
+import {
+  type CSSProperties,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useMemo,
+} from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
-import { boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
@@ -15,19 +22,29 @@ import { computeFences, computeSides } from '../links/sides.ts';
 import type { MessageLayer } from '../messages/message-layer.ts';
 import type { StageScene } from '../messages/use-message-layer.ts';
 import { type Cure, listCures } from './cures.ts';
-import { placeButtons } from './places.ts';
+import { BUTTON, type ButtonPlace, placeButtons, type WantedPlace } from './places.ts';
 import { MatrixTargets, RingTargets } from './targets.tsx';
 import './fault-overlay.css';
 
 interface FaultOverlayProps extends StageScene {
-  /** Absent over the matrix. */
+  /** Absent over the matrix, as is `onPlaced`. */
   readonly layer?: RefObject<MessageLayer | null>;
+  /** Reports the room that the buttons take, so that messages and their names avoid it. */
+  readonly onPlaced?: (boxes: readonly Box[]) => void;
 }
 
-/** The room for a button, in px: its height, and the width of a character. */
-const BUTTON = 28;
+/** The room for a character, in px. */
 const CHARACTER = 5.8;
-const NARROW = 480;
+
+const ICONS: Readonly<Record<Cure['label'], LucideIcon>> = {
+  Recover: Power,
+  Resume: Play,
+  Repair: Wrench,
+  Heal: Link,
+  'Stop lying': Smile,
+  'Stop delaying': Gauge,
+  'Stop dropping': MailCheck,
+};
 
 export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode {
   const active = useUi((state) => state.activeTool);
@@ -41,67 +58,52 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
     ));
   return (
     <div className={layer ? 'fault-overlay' : 'fault-overlay is-list'} data-not-in-figure>
-      {targets ?? <StageButtons {...scene} isPlaced={layer !== undefined} />}
+      {targets ?? <StageButtons {...scene} />}
     </div>
   );
 }
 
-function StageButtons({
-  frame,
-  info,
-  layout,
-  isPlaced,
-}: StageScene & { readonly isPlaced: boolean }): ReactNode {
+function StageButtons(scene: FaultOverlayProps): ReactNode {
   const { applyFault, openFaultMenu } = useActions();
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
-  const cures = listCures(frame);
-  // In a crowd or on a narrow stage, the place of a button does not tell whose it is.
-  const isTight = layout.level.crowd || layout.width * layout.zoom < NARROW;
-  const textOf = (cure: Cure): string =>
-    cure.replicas.length > (isTight ? 0 : 1) ? fullName(cure) : cure.label;
-  const height = BUTTON / layout.zoom;
-  const [fence] = computeFences(computeSides(frame, layout), layout);
-  const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), height / 2)];
-  const badge = badgePosition(selected, layout);
-  const wanted = cures.map((cure) => ({
-    near: faultPosition(cure, frame, layout, fence),
-    width: height + (textOf(cure).length * CHARACTER) / layout.zoom,
-    height,
-  }));
-  const taken = [...nameBoxes(info.operators, layout), ...scissors, boxAround(badge, height / 2)];
-  // Every frame is a new object. The text keeps the places while the faults are the same.
-  const key = JSON.stringify([isPlaced ? wanted : [], taken]);
-  const places = useMemo((): readonly CSSProperties[] => {
-    const [buttons, reserved] = JSON.parse(key);
-    return placeButtons(buttons, layout, reserved).map(({ left, top, right, bottom }) => ({
-      left: ((left + right) / 2) * layout.zoom,
-      top: ((top + bottom) / 2) * layout.zoom,
-    }));
-  }, [key, layout]);
+  const cures = listCures(scene.frame);
+  const places = usePlaces(scene, cures, selected);
+  const { zoom } = scene.layout;
+  const styleOf = (box?: Box): CSSProperties | undefined =>
+    box && {
+      left: Math.round(box.left * zoom),
+      top: Math.round(box.top * zoom),
+      minWidth: Math.round((box.right - box.left) * zoom),
+    };
   const onCure = ({ commands }: Cure, { currentTarget }: MouseEvent): void => {
     // The button goes away with its fault.
-    currentTarget.parentElement?.querySelector<HTMLElement>('.icon')?.focus();
+    currentTarget.parentElement?.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
     void applyFault({ commands });
   };
   return (
     <>
-      {cures.map((cure, at) => (
-        <Button
-          key={fullName(cure)}
-          look="cure"
-          style={places[at]}
-          aria-label={fullName(cure)}
-          onClick={(click) => onCure(cure, click)}
-        >
-          {textOf(cure)}
-        </Button>
-      ))}
+      {cures.map((cure, at) => {
+        const [place, name, Icon] = [places[at], fullName(cure), ICONS[cure.label]];
+        const text = place === undefined ? name : place.hasText && shortName(cure);
+        return (
+          <Button
+            key={name}
+            look={text ? 'cure' : 'cure icon'}
+            style={styleOf(place)}
+            aria-label={name}
+            title={name}
+            onClick={(click) => onCure(cure, click)}
+          >
+            {text || <Icon size={14} />}
+          </Button>
+        );
+      })}
       <IconButton
         icon={Ellipsis}
         label={`Actions for R${selected}`}
         title={`Actions for R${selected}`}
         aria-haspopup="dialog"
-        style={{ left: badge.x * layout.zoom, top: badge.y * layout.zoom }}
+        style={styleOf(places.at(-1))}
         onClick={({ currentTarget }) =>
           openFaultMenu(
             selected,
@@ -113,11 +115,32 @@ function StageButtons({
   );
 }
 
-/** On the replica's rim, at the corner that faces away from the messages. */
-function badgePosition(replica: number, layout: Layout): Point {
-  const { x, y } = endpointPosition(layout, replica);
-  const by = Math.SQRT1_2 * (layout.level.glyph / 2 + BUTTON / 3 / layout.zoom);
-  return { x: x > layout.centre.x + 1 ? x + by : x - by, y: y > layout.centre.y + 1 ? y + by : y - by };
+/** The places of the cures, and then that of the menu's button. Empty over the matrix. */
+function usePlaces(
+  { frame, info, layout, onPlaced }: FaultOverlayProps,
+  cures: readonly Cure[],
+  selected: number,
+): readonly ButtonPlace[] {
+  const [fence] = onPlaced ? computeFences(computeSides(frame, layout), layout) : [];
+  const scissors = fence === undefined ? [] : [boxAround(pointAt(fence, 0.3), BUTTON / 2)];
+  const wanted: WantedPlace[] = cures.map((cure) => ({
+    near: faultPosition(cure, frame, layout, fence),
+    width: BUTTON + shortName(cure).length * CHARACTER,
+    isOwned: cure.replicas.length === 1,
+  }));
+  wanted.push({ near: endpointPosition(layout, selected), isOwned: true });
+  // Every frame is a new object. The text keeps the places while the faults are the same.
+  const key = JSON.stringify([wanted, [...nameBoxes(info.operators, layout), ...scissors]]);
+  const places = useMemo((): readonly ButtonPlace[] => {
+    const [buttons, reserved] = JSON.parse(key);
+    return onPlaced ? placeButtons(buttons, layout, reserved) : [];
+  }, [key, layout, onPlaced]);
+  useEffect(() => onPlaced?.(places), [onPlaced, places]);
+  return places;
+}
+
+function shortName(cure: Cure): string {
+  return cure.replicas.length > 1 ? fullName(cure) : cure.label;
 }
 
 function fullName({ label, replicas }: Cure): string {

@@ -1,81 +1,141 @@
 /**
- * Finds room for buttons on the ring. It avoids the layout's boxes, so a button stays put while a run plays.
+ * Finds room for buttons outside the ring. It avoids the layout's boxes, so a button stays put while a run
+ * plays. A button that has no room for its text shrinks to an icon on its replica's rim.
  */
-import { type Box, boxAround, boxWithin, gapTo, intersects } from '../../widgets/geometry/boxes.ts';
-import type { Point } from '../../widgets/geometry/curve.ts';
+import { type Box, boxAround, boxWithin, gapTo } from '../../widgets/geometry/boxes.ts';
+import { type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { curveForLink } from '../../widgets/geometry/link-curves.ts';
 
-/** In drawing units. */
 export interface WantedPlace {
   readonly near: Point;
-  readonly width: number;
-  readonly height: number;
+  /** The width with its text, in px. Absent for a button that is always an icon. */
+  readonly width?: number;
+  /** True if only its place tells which replica it belongs to. */
+  readonly isOwned: boolean;
 }
 
-/** The search covers a grid with this pitch, up to this distance. */
-const PITCH = 6;
-const REACH = 240;
-const CROWN = 10;
-/** Messages travel between the replicas, so a place there counts as this much further away. */
-const INSIDE_COST = { usual: 300, crowd: 60 } as const;
+/** In drawing units. */
+export interface ButtonPlace extends Box {
+  readonly hasText: boolean;
+}
+
+/** Everything within `radius` of a box. This describes circles, boxes and buttons with round ends. */
+interface Shape extends Box {
+  readonly radius: number;
+}
+
+/** The height of a button, in px. */
+export const BUTTON = 24;
+/** The pitch of the grid that is searched. */
+const PITCH = 3;
+/** How far a button may be from its replica's rim, or from the place of any other fault. */
+const REACH = { icon: 24, text: 64, unowned: 160 } as const;
+/** On a full stage, an icon may reach this far into the room of its neighbours, which seldom fill it. */
+const OVERLAPS = [0, 3, 6, 9, 12, 18, 24];
+const LANE_SAMPLES = Array.from({ length: 17 }, (_, index) => index / 16);
 
 /** Earlier buttons choose first. */
 export function placeButtons(
   wanted: readonly WantedPlace[],
   layout: Layout,
   reserved: readonly Box[],
-): Box[] {
-  const radius = layout.level.glyph / 2 + HALO;
-  const taken = [
-    ...reserved,
-    ...layout.replicas.map(({ x, y }) => boxAround({ x, y: y - radius }, CROWN)),
-    ...layout.clients.flatMap((at) => [boxAround(at, layout.clientRadius + HALO), layout.clientLabel]),
-  ];
-  const isFree = (box: Box): boolean =>
-    layout.replicas.every((at) => gapTo(box, at) >= radius) && !taken.some((other) => intersects(box, other));
+): ButtonPlace[] {
+  const radius = BUTTON / 2 / layout.zoom;
+  const rim = layout.level.glyph / 2;
+  const solid = layout.replicas.map((at) => circle(at, rim));
+  const used = [...textRoom(layout, reserved), ...messageRoom(layout)];
+  const fits = (box: Box, overlap: number): boolean => {
+    const shape = rounded(box, radius);
+    return (
+      solid.every((other) => gapBetween(shape, other) >= 0) &&
+      used.every((other) => gapBetween(shape, other) >= -overlap)
+    );
+  };
+  const asIcon = (button: WantedPlace): Box => {
+    const boxes = candidates(button, BUTTON, REACH.icon, layout);
+    for (const overlap of OVERLAPS) {
+      const found = boxes.find((box) => fits(box, overlap));
+      if (found !== undefined) return found;
+    }
+    return button.isOwned ? asIcon({ ...button, isOwned: false }) : boxAround(button.near, radius);
+  };
   return wanted.map((button) => {
-    const box = nearestBox(button, layout, isFree);
-    taken.push(box);
-    return box;
+    const wide = button.width === undefined ? [] : candidates(button, button.width, REACH.text, layout);
+    const withText = wide.find((box) => gapTo(box, button.near) >= rim + HALO && fits(box, 0));
+    const box = withText ?? asIcon(button);
+    solid.push({ ...box, radius: 1 });
+    return { ...box, hasText: withText !== undefined };
   });
 }
 
-function nearestBox(
-  { near, width, height }: WantedPlace,
-  layout: Layout,
-  isFree: (box: Box) => boolean,
-): Box {
-  const room = { ...layout.foot, top: 0, bottom: layout.foot.top };
-  const insideCost = layout.level.crowd ? INSIDE_COST.crowd : INSIDE_COST.usual;
-  let best = { box: boxWithin(room, layout.centre, width, height), cost: Number.POSITIVE_INFINITY };
-  for (let dx = -REACH; dx <= REACH; dx += PITCH) {
-    for (let dy = -REACH; dy <= REACH; dy += PITCH) {
-      const box = boxWithin(room, { x: near.x + dx, y: near.y + dy }, width, height);
-      const distance = gapTo(box, near) + (Math.abs(dx) + Math.abs(dy)) / 8;
-      if (distance >= best.cost || !isFree(box)) continue;
-      const cost = distance + (reachesInside(box, layout) ? insideCost : 0) + labelCost(box, layout);
-      if (cost < best.cost) best = { box, cost };
+/** The places outside the ring, the nearest first. Those that face away from the ring count as nearer. */
+function candidates({ near, isOwned }: WantedPlace, width: number, reach: number, layout: Layout): Box[] {
+  const { zoom, centre, foot, replicas, level } = layout;
+  const room = { ...foot, top: 0, bottom: foot.top };
+  const limit = isOwned ? level.glyph / 2 + reach : REACH.unowned;
+  const steps = Math.ceil((limit + width / 2 / zoom) / PITCH);
+  const found: { readonly box: Box; readonly distance: number }[] = [];
+  for (let column = -steps; column <= steps; column += 1) {
+    for (let row = -steps; row <= steps; row += 1) {
+      const middle = { x: near.x + column * PITCH, y: near.y + row * PITCH };
+      const box = boxWithin(room, middle, width / zoom, BUTTON / zoom);
+      const gap = gapTo(box, near);
+      if (gap > limit || isInside(middle, layout)) continue;
+      if (isOwned && replicas.some((other) => gapTo(box, other) < gap)) continue;
+      found.push({ box, distance: gap + Math.hypot(column, row) - gapTo(box, centre) / 3 });
     }
   }
-  return best.box;
+  return found.sort((a, b) => a.distance - b.distance).map(({ box }) => box);
 }
 
-/** On a full stage, a button takes as little of the labels' room as it can. Their text seldom fills it. */
-function labelCost(box: Box, { labels }: Layout): number {
-  const overlap = ({ left, top, right, bottom }: Box): number =>
-    (Math.min(right, box.right) - Math.max(left, box.left)) *
-    (Math.min(bottom, box.bottom) - Math.max(top, box.top));
-  return labels.reduce((sum, label) => (intersects(box, label) ? sum + 2 * REACH + overlap(label) : sum), 0);
-}
-
-/** False if the whole box is outside a link between two neighbours, and clear of the messages on it. */
-function reachesInside({ left, top, right, bottom }: Box, { replicas, level }: Layout): boolean {
-  return !replicas.some((to, id) => {
+function isInside({ x, y }: Point, { replicas }: Layout): boolean {
+  return replicas.every((to, id) => {
     const from = replicas.at(id - 1) ?? to;
-    const [dx, dy] = [to.x - from.x, to.y - from.y];
-    const margin = level.mark * Math.hypot(dx, dy);
-    return [left, right].every((x) =>
-      [top, bottom].every((y) => dy * (x - from.x) - dx * (y - from.y) > margin),
-    );
+    return (to.y - from.y) * (x - from.x) < (to.x - from.x) * (y - from.y);
   });
+}
+
+/** The labels and the clients, and each replica's crown with its bar of votes or its sign of a violation. */
+function textRoom(layout: Layout, reserved: readonly Box[]): Shape[] {
+  const { replicas, labels, clients, clientLabel, clientRadius, level } = layout;
+  const rim = level.glyph / 2;
+  const texts = [...reserved, ...labels, ...(clients.length > 0 ? [clientLabel] : [])];
+  return [
+    // A line of text is lower than its box.
+    ...texts.map((box) => ({ ...box, radius: -3 })),
+    ...clients.map((at) => circle(at, clientRadius + HALO)),
+    ...replicas.flatMap(({ x, y }) =>
+      level.crowd
+        ? [
+            circle({ x, y: y - rim - 7 }, 8),
+            { ...circle({ x, y: y + rim + 7 }, 4), left: x - rim, right: x + rim },
+          ]
+        : [circle({ x, y: y - rim - 13 }, 12), circle({ x: x - 0.8 * rim, y: y - 0.8 * rim }, 7)],
+    ),
+  ];
+}
+
+/** The outer lanes between neighbours. The few messages of clients move aside for a button. */
+function messageRoom(layout: Layout): Shape[] {
+  const { replicas, level } = layout;
+  return replicas.flatMap((_, id) => {
+    const lane = curveForLink(layout, (id + 1) % replicas.length, id);
+    return LANE_SAMPLES.map((share) => circle(pointAt(lane, share), level.mark / 2 + 3));
+  });
+}
+
+function circle(at: Point, radius: number): Shape {
+  return { ...boxAround(at, 0), radius };
+}
+
+function rounded({ left, top, right, bottom }: Box, radius: number): Shape {
+  return { left: left + radius, top: top + radius, right: right - radius, bottom: bottom - radius, radius };
+}
+
+/** Negative if the shapes overlap. */
+function gapBetween(a: Shape, b: Shape): number {
+  const x = Math.max(a.left - b.right, b.left - a.right);
+  const y = Math.max(a.top - b.bottom, b.top - a.bottom);
+  return (x > 0 && y > 0 ? Math.sqrt(x * x + y * y) : Math.max(x, y)) - a.radius - b.radius;
 }

@@ -41,7 +41,7 @@ export interface MessageLayer {
 export interface LayerView extends Omit<MessageScene, 'split'>, FocusScene {
   readonly palette: Palette;
   readonly linkWords: readonly LinkWords[];
-  /** The room of the operators' names. */
+  /** The room of the operators' names and of the buttons on the ring. */
   readonly reserved: readonly Box[];
 }
 

@@ -12,6 +12,7 @@ import { useFocus } from '../../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette, useReducedMotion } from '../../store/hooks/use-theme.ts';
 import type { UiState } from '../../store/state/state.ts';
+import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
 import { useGestures } from '../gestures/gestures.ts';
@@ -30,6 +31,7 @@ export function useMessageLayer(
   canvas: RefObject<HTMLCanvasElement | null>,
   { frame, info, layout }: StageScene,
   onHover: (target: Target | null) => void,
+  buttons: readonly Box[],
 ): RefObject<MessageLayer | null> {
   const { clock, loop, store } = usePage();
   const stepFocus = useFocus();
@@ -45,7 +47,10 @@ export function useMessageLayer(
     () => wordsOnLinks(frame, layout, chosen, info.delayMs),
     [frame, layout, chosen, info.delayMs],
   );
-  const reserved = useMemo(() => nameBoxes(info.operators, layout), [info.operators, layout]);
+  const reserved = useMemo(
+    () => [...nameBoxes(info.operators, layout), ...buttons],
+    [info.operators, layout, buttons],
+  );
   const letters = useMemo(() => createLetterLookup(frame), [frame]);
   const styles = useMemo(
     () => new Map(info.protocol.messages.map((style) => [style.type, style])),

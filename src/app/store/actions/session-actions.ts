@@ -94,6 +94,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const again = async (words: string, of: 'undo' | 'redo'): Promise<boolean> => {
     const what = () => get().info?.[`${of}es`] ?? null;
     const told = what();
+    store.setState({ activeTool: null });
     const done = await controller.jump(
       'undo',
       () => engine[of](),
@@ -124,10 +125,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
     intervene: (intervention, control = 'faults') =>
       act(dependencies, store, controller, [intervention], control),
     interveneAll: (parts, control = 'faults') => act(dependencies, store, controller, parts, control),
-    applyFault: (fault, control = 'faults') => {
-      store.setState({ activeTool: null });
-      return act(dependencies, store, controller, [fault], control);
-    },
+    applyFault: (fault, control = 'faults') => act(dependencies, store, controller, [fault], control),
     undo: () => again('Undone', 'undo'),
     redo: () => again('Done again', 'redo'),
     switchBranch: (id) =>
@@ -204,11 +202,12 @@ function withoutLastRun({ side, cover, goal }: UiState, info: Moved['info']): Pa
 /** Carries out an act of one or several parts. Each is a call to the engine; one announcement covers all. */
 async function act(
   { engine }: Dependencies,
-  { getState: get }: UiStore,
+  { getState: get, setState: set }: UiStore,
   controller: PlaybackController,
   parts: readonly (Intervention | Fault)[],
   control: ControlId,
 ): Promise<boolean> {
+  set({ activeTool: null });
   const { frame: before, info } = get();
   const known = new Set(info?.branches.map(({ id }) => id));
   const told: string[] = [];
