@@ -14,7 +14,7 @@ import {
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
-import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
@@ -149,9 +149,11 @@ function fullName({ label, replicas }: Cure): string {
   return label.includes(' ') ? `${label} (${who})` : `${label} ${who}`;
 }
 
-/** The replica, the end of a partition's line, or the middle of a cut link. */
+/** The replica, the freer end of a partition's line, or the middle of a cut link. */
 function faultPosition({ replicas: [replica] }: Cure, frame: Frame, layout: Layout, fence?: Curve): Point {
   if (replica !== undefined) return endpointPosition(layout, replica);
   const [a = layout.centre, b = a] = (frame.cuts[0] ?? []).map((end) => endpointPosition(layout, end));
-  return fence?.from ?? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+  if (fence === undefined) return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+  const roomAt = (end: Point): number => Math.min(...layout.labels.map((label) => gapTo(label, end)));
+  return roomAt(fence.to) > roomAt(fence.from) ? fence.to : fence.from;
 }

@@ -33,6 +33,8 @@ const PITCH = 3;
 const REACH = { icon: 24, text: 64, unowned: 160 } as const;
 /** On a full stage, an icon may reach this far into the room of its neighbours, which seldom fill it. */
 const OVERLAPS = [0, 3, 6, 9, 12, 18, 24];
+/** From this overlap on, the inner side of the rim will do too. */
+const INSIDE_FROM = 12;
 const LANE_SAMPLES = Array.from({ length: 17 }, (_, index) => index / 16);
 
 /** Earlier buttons choose first. */
@@ -48,6 +50,7 @@ export function placeButtons(
   const fits = (box: Box, overlap: number): boolean => {
     const shape = rounded(box, radius);
     return (
+      (overlap >= INSIDE_FROM || !isInside(box, layout)) &&
       solid.every((other) => gapBetween(shape, other) >= 0) &&
       used.every((other) => gapBetween(shape, other) >= -overlap)
     );
@@ -69,7 +72,7 @@ export function placeButtons(
   });
 }
 
-/** The places outside the ring, the nearest first. Those that face away from the ring count as nearer. */
+/** The places to try, the nearest first. Those that face away from the ring count as nearer. */
 function candidates({ near, isOwned }: WantedPlace, width: number, reach: number, layout: Layout): Box[] {
   const { zoom, centre, foot, replicas, level } = layout;
   const room = { ...foot, top: 0, bottom: foot.top };
@@ -81,7 +84,7 @@ function candidates({ near, isOwned }: WantedPlace, width: number, reach: number
       const middle = { x: near.x + column * PITCH, y: near.y + row * PITCH };
       const box = boxWithin(room, middle, width / zoom, BUTTON / zoom);
       const gap = gapTo(box, near);
-      if (gap > limit || isInside(middle, layout)) continue;
+      if (gap > limit) continue;
       if (isOwned && replicas.some((other) => gapTo(box, other) < gap)) continue;
       found.push({ box, distance: gap + Math.hypot(column, row) - gapTo(box, centre) / 3 });
     }
@@ -89,7 +92,8 @@ function candidates({ near, isOwned }: WantedPlace, width: number, reach: number
   return found.sort((a, b) => a.distance - b.distance).map(({ box }) => box);
 }
 
-function isInside({ x, y }: Point, { replicas }: Layout): boolean {
+function isInside({ left, top, right, bottom }: Box, { replicas }: Layout): boolean {
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
   return replicas.every((to, id) => {
     const from = replicas.at(id - 1) ?? to;
     return (to.y - from.y) * (x - from.x) < (to.x - from.x) * (y - from.y);
@@ -100,10 +104,11 @@ function isInside({ x, y }: Point, { replicas }: Layout): boolean {
 function textRoom(layout: Layout, reserved: readonly Box[]): Shape[] {
   const { replicas, labels, clients, clientLabel, clientRadius, level } = layout;
   const rim = level.glyph / 2;
-  const texts = [...reserved, ...labels, ...(clients.length > 0 ? [clientLabel] : [])];
+  const texts = [...reserved, ...(clients.length > 0 ? [clientLabel] : [])];
   return [
-    // A line of text is lower than its box.
-    ...texts.map((box) => ({ ...box, radius: -3 })),
+    ...texts.map((box) => ({ ...box, radius: 1 })),
+    // A label's box has a margin.
+    ...labels.map((box) => ({ ...box, radius: -3 })),
     ...clients.map((at) => circle(at, clientRadius + HALO)),
     ...replicas.flatMap(({ x, y }) =>
       level.crowd
