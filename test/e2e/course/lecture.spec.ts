@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { openCourse } from '../support/course.ts';
-import { resize, smallestText } from '../support/geometry.ts';
+import { clickOn, resize, smallestText } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import { button, crash, expectCursor, replica } from '../support/page.ts';
@@ -95,6 +95,16 @@ test(
       await expectNoAxeViolations(page);
       await chosen.click();
       await expect(button(page, 'slot 2')).toBeVisible();
+    },
+    'a click on a replica opens its faults, and the cure stands beside it': async (page) => {
+      await clickOn(page, 2);
+      await page
+        .getByRole('dialog', { name: 'Faults of R2' })
+        .getByRole('button', { name: /^Crash/ })
+        .click();
+      await expect(replica(page, 2)).toHaveAccessibleName(/^R2, down/);
+      await button(page, 'Recover R2').click();
+      await expect(replica(page, 2)).not.toHaveAccessibleName(/^R2, down/);
     },
     'on a projector the picture’s text is 20 px high, in a lecture and in a presented lesson': async (
       page,

@@ -44,7 +44,7 @@ export function Home() {
             <a href={SANDBOX}>Open the sandbox</a>
           </p>
         </div>
-        <figure className="hero-run flex-column" aria-busy={!isOpen && problem === undefined}>
+        <figure className="hero-run surface flex-column" aria-busy={!isOpen && problem === undefined}>
           {isOpen ? <LiveRun /> : problem && <p role="alert">{problem}</p>}
         </figure>
       </section>

@@ -30,8 +30,10 @@ export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMe
   return (replica, anchor, opensMenu) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
     // While a lie is composed, the click chooses the version that this replica receives.
-    const { activeTool, composing, actions } = store.getState();
+    const { activeTool, composing, lecture, actions } = store.getState();
     void actions.pickTarget({ kind: 'replica', replica });
-    if (opensMenu && editable && !activeTool && !composing) actions.openFaultMenu(replica, anchor);
+    // A lecture has no toolbar, so a click opens the menu there.
+    if ((opensMenu || lecture) && editable && !activeTool && !composing)
+      actions.openFaultMenu(replica, anchor);
   };
 }

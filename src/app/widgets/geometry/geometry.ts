@@ -92,7 +92,7 @@ export function stageLayout(
     1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length,
   );
   const left = w < wide - 1 ? EDGE : CLIENT_MARGIN;
-  const asked = { ...room, left, right: left + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING, SEATS_HEIGHT };
+  const asked = { ...room, left, right: left + CLIENT_WORDS[0], bottom: EDGE + rows * LEADING };
   const seats = Array.from({ length: Math.min(clients, CLIENTS_SHOWN) }, (_, index) => ({
     x: left + CLIENT_RADIUS + 4,
     y: asked.bottom + 4 + CLIENT_RADIUS + index * (2 * CLIENT_RADIUS + 6),
