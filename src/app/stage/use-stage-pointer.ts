@@ -111,6 +111,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       const figure = findFigure(event.target);
       // Where replicas are answers, moves or targets, a message beside one must not take its click.
       const target = (editable && !store.getState().activeTool) || figure === null ? under(event) : null;
+      // The tooltip would cover what the tool does.
+      if (store.getState().activeTool) layer.current?.point(null);
       if (target !== null) void actions.pickTarget({ kind: 'message', id: target.id });
       else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
       else if (figure !== null) void actions.pickTarget(figure.selection);

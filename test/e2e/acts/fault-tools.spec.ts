@@ -60,6 +60,20 @@ test(
       await button(page, 'Heal the network').click();
       await pollFrame(page, 'cuts').toEqual([]);
     },
+    'Lie says that it is at work, and takes no second target meanwhile': async (page) => {
+      await openPage(page);
+      await useTool(page, 'Lie');
+      const during = await page.evaluate(async () => {
+        const { getState } = quorumscope.store;
+        const picks = [0, 1].map((id) => getState().actions.pickTarget({ kind: 'replica', replica: id }));
+        const { activeTool } = getState();
+        await Promise.all(picks);
+        return activeTool;
+      });
+      expect(during.isBusy).toBe(true);
+      await expect(hint(page)).toBeHidden();
+      await expect(page.locator('.cure')).toHaveAccessibleName('Stop lying (R0)');
+    },
     'beside the matrix, the replicas are buttons': async (page) => {
       await page.evaluate(() => quorumscope.store.getState().actions.restart({ replicas: 64 }));
       await useTool(page, 'Crash', 40);

@@ -68,8 +68,8 @@ export const JOURNEY: Readonly<Record<string, Step>> = {
         quorumscope.store.getState().frame?.replicas.map(({ glyph }) => glyph?.executedSlot ?? 0),
       );
     await expect.poll(executedSlots).toEqual([1, 1, 1, 0]);
-    await visitor.see('.board tspan');
-    expect(await visitor.evaluate(baselineOfKey)).toBe('central');
+    await visitor.see('.board text');
+    expect(await visitor.evaluate(baselineOfSpan)).toBe('central');
     await visitor.press('.side-head button', 'Verdicts');
     await visitor.see('.side-body section, .side-body li');
     await visitor.settle();
@@ -153,7 +153,9 @@ function watchPictures(min: string): void {
   look();
 }
 
-/** Runs in the page. In WebKit the letter of a key does not inherit its baseline (WebKit bug 297455). */
-function baselineOfKey(): string {
-  return getComputedStyle(document.querySelector('.board tspan') ?? document.body).dominantBaseline;
+/** Runs in the page. In WebKit a span of text does not inherit its baseline (WebKit bug 297455). */
+function baselineOfSpan(): string {
+  const span = document.createElementNS('http://www.w3.org/2000/svg', 'tspan');
+  document.querySelector('.board text')?.append(span);
+  return getComputedStyle(span).dominantBaseline;
 }

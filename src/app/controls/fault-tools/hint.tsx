@@ -25,7 +25,8 @@ const HINTS: Readonly<Record<FaultTool, Hint>> = {
   drop: ['Choose a message to drop.', 'Choose a replica instead to drop everything that it sends.'],
 };
 
-function hintFor({ tool, refusal }: ActiveTool, frame: Frame): Hint {
+function hintFor({ tool, refusal, isBusy }: ActiveTool, frame: Frame): Hint {
+  if (isBusy) return ['Preparing the lie …', 'The simulator is looking for a lie that suits this moment.'];
   const [title, detail] = HINTS[tool];
   const reason = whyUnavailable(tool, frame);
   if (reason !== null) return ['This tool does not apply here.', reason];

@@ -59,12 +59,13 @@ interface ToolButtonProps {
 /** A tool that does not apply can still be picked, so that its hint can say why. */
 function ToolButton({ tool, isActive }: ToolButtonProps): ReactNode {
   const reason = useUi(({ frame }) => tool && frame && whyUnavailable(tool, frame));
+  const putsAway = useUi(({ activeTool }) => isActive && !activeTool?.isBusy);
   const { pickTool } = useActions();
   const Icon = tool === null ? MousePointer2 : ICONS[tool];
   const onClick = ({ detail }: MouseEvent): void => {
-    pickTool(isActive ? null : tool);
+    pickTool(putsAway ? null : tool);
     // A key made this click, so the keyboard goes on to the targets.
-    if (detail === 0 && tool !== null && !isActive && reason === null)
+    if (detail === 0 && tool !== null && !putsAway && reason === null)
       requestAnimationFrame(() => document.querySelector<HTMLElement>('.stage [data-replica]')?.focus());
   };
   return (

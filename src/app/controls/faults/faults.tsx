@@ -29,7 +29,7 @@ export function FaultMenu({ replica, anchor }: OpenFaultMenu) {
       onCloseAutoFocus={(close) => {
         close.preventDefault();
         // The side panel, if this menu opened it, has the focus already and returns it itself.
-        if (document.activeElement?.closest('#side')) return;
+        if (document.activeElement?.closest('.side')) return;
         if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
       }}
     >

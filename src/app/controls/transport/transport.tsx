@@ -35,7 +35,8 @@ const Scrubber = lazyPart(() => import('../../timeline/scrubber/scrubber.tsx'), 
 export function Transport() {
   const hasRun = useUi(({ info }) => info !== null);
   const hasActed = useUi(({ info }) => info !== null && (info.canUndo || info.canRedo));
-  const isSmall = useMedia('(max-height: 719px), (max-width: 760px)');
+  const hasTwoStages = useUi(({ beside }) => beside !== null);
+  const isSmall = useMedia(`(max-height: ${hasTwoStages ? 899 : 719}px), (max-width: 760px)`);
   const isFolded = useUi(({ swapped, panels }) => swapped || (isSmall && !panels.timeline));
   return (
     <section className={`transport surface${isFolded ? ' is-folded' : ''}`} aria-label="Transport">

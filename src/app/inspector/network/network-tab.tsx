@@ -13,6 +13,7 @@ import { LinkForm } from '../../controls/faults/link-form.tsx';
 import { LinkMatrix, type ReplicaLink } from '../../controls/faults/link-matrix.tsx';
 import { PartitionEditor } from '../../controls/faults/partition-editor.tsx';
 import { RuleForm } from '../../controls/rules/rule-form.tsx';
+import { whyNoGst } from '../../controls/settings/gst.ts';
 import { endpointName, formatCount } from '../../format/names.ts';
 import { CsvButton, type DataTable } from '../../parts/export/csv-button.tsx';
 import { NoticeFor } from '../../parts/notice-for.tsx';
@@ -59,6 +60,9 @@ export function NetworkTab() {
           {sharesWords(info)} unless its link was set otherwise;{' '}
           {frame.cuts.length === 0 ? 'no link is cut.' : `${formatCount(frame.cuts.length, 'link')} cut.`}
         </p>
+        {info.gst === undefined && whyNoGst(info) === null && (
+          <p className="hint">Settings can make the network unstable until GST.</p>
+        )}
         {info.gst !== undefined && (
           <p>
             The network becomes stable at {info.gst.atMs} ms: the global stabilisation time, GST. From then

@@ -47,7 +47,7 @@ const ICONS: Readonly<Record<Cure['label'], LucideIcon>> = {
 };
 
 export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode {
-  const active = useUi((state) => state.activeTool);
+  const active = useUi(({ activeTool }) => (activeTool?.isBusy ? null : activeTool));
   const { frame, layout } = scene;
   const targets =
     active &&
@@ -140,7 +140,7 @@ function usePlaces(
 }
 
 function shortName(cure: Cure): string {
-  return cure.replicas.length > 1 ? fullName(cure) : cure.label;
+  return cure.replicas.length === 1 ? cure.label : fullName(cure);
 }
 
 function fullName({ label, replicas }: Cure): string {

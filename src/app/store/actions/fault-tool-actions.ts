@@ -16,11 +16,15 @@ export function createFaultToolActions({
     async pickTarget(target) {
       const { activeTool, frame, actions } = get();
       if (activeTool === null || frame === null) return actions.select(target);
+      if (activeTool.isBusy) return;
       const { tool, side: before } = activeTool;
       const refusal = whyNotTarget(tool, target, frame);
       if (refusal !== null) return set({ activeTool: { ...activeTool, refusal } });
       if (tool !== 'partition' || target.kind !== 'replica') {
-        await actions.applyFault({ tool, target });
+        const applied = actions.applyFault({ tool, target });
+        if (tool === 'lie') set({ activeTool: { tool, side: [], isBusy: true } });
+        await applied;
+        if (get().activeTool?.isBusy) set({ activeTool: null });
         return;
       }
       const { replica } = target;

@@ -71,6 +71,8 @@ export interface ActiveTool {
   readonly side: readonly ReplicaId[];
   /** Why the last target was refused. */
   readonly refusal?: string;
+  /** Set while the engine tries out lies for the chosen replica, which can take a second. */
+  readonly isBusy?: true;
 }
 
 export interface ToolState {
