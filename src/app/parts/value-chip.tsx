@@ -1,4 +1,6 @@
 /** A value's letter on its colour, for text and cards, and the colours of the frame on display. */
+import { Fragment, type ReactNode } from 'react';
+import { splitAtValues } from '../../session/narration/text/values.ts';
 import { valueColour } from '../format/value-colours.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { ValueColour } from '../theme/tokens.ts';
@@ -11,6 +13,17 @@ export function ValueChip({ name }: { readonly name: string }) {
       {name}
     </span>
   );
+}
+
+/**
+ * Draws the marked values of a sentence as chips.
+ * @param plain draws the text between them
+ */
+export function withChips(sentence: string, plain: (text: string) => ReactNode = String): ReactNode {
+  return splitAtValues(sentence).map((part, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never change places.
+    <Fragment key={at}>{at % 2 === 0 ? plain(part) : <ValueChip name={part} />}</Fragment>
+  ));
 }
 
 /** For a drawing with many values: the colours of the frame on display. */

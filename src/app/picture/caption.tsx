@@ -3,10 +3,9 @@
  * While a caption is on the screen, moves stop at the scenario's turning points.
  */
 
-import { type ComponentType, Fragment, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
-import { splitAtValues } from '../../session/narration/text/values.ts';
+import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
 import { Told } from '../parts/term.tsx';
-import { ValueChip } from '../parts/value-chip.tsx';
+import { withChips } from '../parts/value-chip.tsx';
 import { useAnnouncementLevel } from '../stage/announcement-level.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
@@ -62,19 +61,12 @@ function Words({ headline, rest }: CaptionWords) {
   }, [headline, rest]);
   return (
     <p ref={ref}>
-      <strong>{withChips(headline, (text) => text)}</strong>{' '}
+      <strong>{withChips(headline)}</strong>{' '}
       {withChips(rest, (text) => (
         <Told text={text} />
       ))}
     </p>
   );
-}
-
-function withChips(sentence: string, plain: (text: string) => ReactNode): ReactNode {
-  return splitAtValues(sentence).map((part, at) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never change places.
-    <Fragment key={at}>{at % 2 === 0 ? plain(part) : <ValueChip name={part} />}</Fragment>
-  ));
 }
 
 function useCaptioned(): void {

@@ -38,6 +38,8 @@ it('a client that waits is named beside one that has its answer', async () => {
   const { engine } = await openScenario('bug-classic-quorum');
   const { frame } = good(await engine.move(0, { kind: 'time', target: 100_000 }));
   expect(longest(clientLines(frame)).map((line) => line.match(/c\d/)?.[0])).toEqual(['c0', 'c1']);
+  const clients = frame.clients.map(({ id }) => ({ ...frame.clients[0], id }));
+  expect(clientLines({ ...frame, clients })).toHaveLength(1);
 });
 
 it('a band joins the neighbours of one operator, also across the top of the ring', () => {

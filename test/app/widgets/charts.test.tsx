@@ -85,7 +85,7 @@ describe.each(Object.values(protocols))('the charts of $id', ({ charts = [] }) =
     regions.forEach(expectNoOverlaps);
   });
 
-  it('fit the card at full size, and all together when it is enlarged', () => {
+  it('fit the card at full size, and are labelled in large type when it is enlarged', () => {
     for (const [width, height] of [
       [486, 187],
       [716, 332],
@@ -96,7 +96,11 @@ describe.each(Object.values(protocols))('the charts of $id', ({ charts = [] }) =
       expect(fit.height).toBeLessThan(height - 68);
       expect(fit.charts.filter(({ scale }) => scale < 1)).toEqual([]);
     }
-    expect(fitCharts(regions, { width: 830, height: 422 }).kind).toBe('all');
+    const large = fitCharts(regions, { width: 830, height: 422 }).charts;
+    expect(large.map(({ layout }) => layout)).toEqual(
+      regions.map((region) => layoutChart(region, 'labelled')),
+    );
+    expect(large.filter(({ scale }) => scale < 1.2)).toEqual([]);
   });
 });
 

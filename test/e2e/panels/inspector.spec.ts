@@ -27,13 +27,15 @@ test(
       await expect(inside).toContainText('R0 has crashed');
       await expect(inside.locator('.is-lit')).toHaveCount(0);
     },
-    'the enlarged card shows all charts with their labels': async (page) => {
+    'the enlarged card shows each chart with its labels': async (page) => {
       const before = page.viewportSize();
       await page.setViewportSize({ width: 1366, height: 768 });
       await button(page, 'Enlarge the panel').click();
       const charts = page.locator('.inside .chart');
-      await expect(charts).toHaveCount(3);
-      for (const chart of await charts.all()) await expect(chart).toBeInViewport({ ratio: 0.99 });
+      for (const name of [/^Slot/, /^State/, /^View/]) {
+        await page.locator('.inside-switch').getByRole('button', { name }).click();
+        await expect(page.locator('.inside').getByRole('img', { name })).toBeInViewport({ ratio: 0.99 });
+      }
       await expect(charts.locator('text', { hasText: 'request timer' })).toBeVisible();
       await button(page, 'Shrink the panel').click();
       await page.setViewportSize(before);

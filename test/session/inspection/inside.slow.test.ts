@@ -4,12 +4,14 @@ import { createElement } from 'react';
 import { expect, it, onTestFinished } from 'vitest';
 import { fitCharts } from '../../../src/app/inspector/inside/fit.ts';
 import { InsideView } from '../../../src/app/inspector/inside/inside.tsx';
+import { selectInsideReplica } from '../../../src/app/store/state/state.ts';
 import { loaded } from '../../../src/assembly/loaded.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { endpointName } from '../../../src/core/text/names.ts';
 import { collectCalls, createSession, firstServices } from '../../../src/engine/first-calls.ts';
 import { sessionServices } from '../../../src/engine/session-calls.ts';
 import { listRegions } from '../../../src/session/frames/charts.ts';
+import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 import { markup } from '../../support/app/render.ts';
 import { loadFiles, template, unload, withChart } from '../../support/cli/custom-protocols.ts';
 import { good } from '../../support/pages.ts';
@@ -23,7 +25,10 @@ async function open(id: string, target: number) {
   return { engine, run: session.run, inside, end: frame.cursor };
 }
 
-const words = (sentence) => sentence.map((part) => (part.value ? `[${part.value}]` : part)).join('');
+const words = (sentence) =>
+  splitAtValues(sentence)
+    .map((part, at) => (at % 2 ? `[${part}]` : part))
+    .join('');
 
 function expectStepOf(event, step, manifest) {
   const { input, effects, sent } = event;
@@ -56,7 +61,8 @@ it.each(packs)('agrees with the trace of $definition.id', async ({ scenarios }) 
       const statesAt = (at) => manifest.describe(...stateAt(at)).chart.split(' + ');
       const cursor = event.index + 1;
       const shown = await inside(event.replica, cursor);
-      expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object|\{\w+[:}]|u0000/);
+      expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\[object|\{\w+[:}]|⟨/);
+      for (const { text } of shown.steps[0].rules) expect(text).not.toMatch(/block [\da-f]{4}\b|the the /i);
       const charts = (of) => shown.charts.filter((_, index) => regions[index].of === of);
       expect(charts('replica').map(({ active }) => active)).toEqual(statesAt(cursor));
       const held = manifest.glyph(...stateAt(cursor)).slots.find(({ slot }) => slot === shown.slot);
@@ -114,6 +120,8 @@ it('turns to the view change, skips housekeeping, and lights nothing in a crashe
   expect(since.map(({ input }) => input.envelope?.message.type)).toContain('STATUS');
   expect(steps.map(({ input }) => words(input)).join()).not.toMatch(/status/i);
   expect((await inside(0)).charts.map(({ active }) => active)).toEqual([null, null, null]);
+  expect((await inside(0)).charts[0].crashedIn).toBe('pre-prepared');
+  expect(selectInsideReplica({ frame: run.frame(219), selection: null })).toBe(1);
   expect((await inside(1, 0)).steps).toEqual([]);
 });
 
@@ -122,8 +130,8 @@ it('keeps to what the viewer knows', async () => {
   expect(await engine.inside(19, 9, null)).toHaveProperty('problem');
   await engine.setLocalView(3, 19);
   expect(await engine.inside(19, 1, null)).toHaveProperty('problem');
-  expect(JSON.stringify(await inside(3))).toMatch(/"value":"[a-z]"/);
-  expect(JSON.stringify(await inside(3))).not.toMatch(/"value":"[A-Z]"/);
+  expect(words(JSON.stringify(await inside(3)))).toMatch(/\[[a-z]\]/);
+  expect(words(JSON.stringify(await inside(3)))).not.toMatch(/"value":"[A-Z]"|\[[A-Z]\]/);
 });
 
 it('hides what every replica sends while a liar is hidden', async () => {

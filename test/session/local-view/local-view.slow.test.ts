@@ -172,7 +172,7 @@ describe('questions from a seat', () => {
     const acted = expectMoved(await engine.intervene(cursor, { do: 'crash', replica: 3 }));
     await engine.setLocalView(2, acted.frame.cursor);
     const seen = expectMoved(await engine.move(acted.frame.cursor, { kind: 'step' }));
-    expect([seen.info.viewer, seen.info.marks, seen.info.undoes]).toEqual([2, [], 'the last act']);
+    expect([seen.info.viewer, seen.info.marks, seen.info.undoes]).toEqual([2, [], 'the last action']);
     expect(seen.info.interventions.map(({ text }) => text)).toEqual([
       expect.stringMatching(/^[0-9a-f]{64}$/),
     ]);

@@ -101,7 +101,7 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
 
 const isPossible = ({ refused }: FaultItem): boolean => refused === null;
 
-/** The number of faults left before f. It heads what More shows, and leads eye and keyboard there. */
+/** The number of faults left before f. It takes the focus when More opens. */
 function Budget({ text }: { readonly text: string }) {
   const line = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
@@ -152,7 +152,7 @@ function ItsLinks({ frame, replica }: { readonly frame: Frame; readonly replica:
   return (
     <div className="ctl-links">
       <LinkMatrix frame={frame} of={replica} onPress={toggle} />
-      <p className="hint">A press cuts or mends a link.</p>
+      <p className="hint">Click a link to cut or heal it.</p>
     </div>
   );
 }

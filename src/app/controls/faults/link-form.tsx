@@ -96,7 +96,7 @@ function Fields({ frame, link, texts: given, both }: FieldsProps) {
         <button type="submit" className="button">
           Set the link
         </button>
-        <Button onClick={() => void act({ do: cut ? 'mend' : 'cut' })}>{cut ? 'Mend it' : 'Cut it'}</Button>
+        <Button onClick={() => void act({ do: cut ? 'mend' : 'cut' })}>{cut ? 'Heal it' : 'Cut it'}</Button>
       </span>
       {frame.replicas.length <= MAX_FOR_ALL && (
         <Button onClick={() => void set(actOnAll)}>Set all links</Button>

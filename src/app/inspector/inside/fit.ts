@@ -22,15 +22,22 @@ const TITLE = 18;
 const GAP = 16;
 /** The least width of the last step beside a row. */
 const STEP_WIDTH = 240;
+/**
+ * A card of this size is meant for a lecture hall. It shows one large chart rather than several small ones.
+ */
+const HALL = { width: 700, height: 380, scale: 1.4 } as const;
 const SCALES = Array.from({ length: 21 }, (_, step) => 2 - step / 20);
 
 export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size): ChartFit {
   const labelled = graphs.map((graph) => layoutChart(graph, 'labelled'));
-  for (const scale of SCALES) {
+  const textScaleBelow = (charts: number): number =>
+    Math.max(1, Math.min(HALL.scale, width / 640, (height - charts) / ROOMY_TEXT));
+  const leastScale = width >= HALL.width && height >= HALL.height ? HALL.scale : 1;
+  for (const scale of SCALES.filter((candidate) => candidate >= leastScale)) {
     const needed = wrappedHeight(labelled, scale, width);
     const charts = labelled.map((layout) => ({ layout, scale }));
     if (needed + TEXT * scale > height) continue;
-    const textScale = Math.max(1, Math.min(1.4, width / 640, (height - needed) / ROOMY_TEXT));
+    const textScale = textScaleBelow(needed);
     const room = Math.max(needed, height - ROOMY_TEXT * textScale);
     return { kind: 'all', charts, width, height: graphs.length === 0 ? 0 : room, textScale };
   }
@@ -46,7 +53,13 @@ export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size
     kind === 'column' ? graphs.map((graph) => ({ layout: layoutChart(graph, 'column'), scale: 1 })) : rows;
   const largest = (side: keyof Size): number =>
     Math.max(0, ...charts.map(({ layout, scale }) => layout[side] * scale));
-  return { kind, charts, width: largest('width'), height: largest('height'), textScale: 1 };
+  return {
+    kind,
+    charts,
+    width: largest('width'),
+    height: largest('height'),
+    textScale: textScaleBelow(largest('height')),
+  };
 }
 
 /** The height of charts that wrap like words. It is infinite if one of them is too wide. */

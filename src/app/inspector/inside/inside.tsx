@@ -4,13 +4,13 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { sentenceCase, timerName } from '../../../core/text/names.ts';
 import { type ChartRegion, listRegions } from '../../../session/frames/charts.ts';
 import type { Inside, LiveChart } from '../../../session/inspection/inside/inside.ts';
-import { useValueColour } from '../../parts/value-chip.tsx';
+import { useValueColour, withChips } from '../../parts/value-chip.tsx';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { ChartView } from '../../widgets/statechart/chart-view.tsx';
 import { useSize } from '../../widgets/use-size.ts';
 import { type ChartFit, fitCharts } from './fit.ts';
-import { LastStep, Words } from './last-step.tsx';
+import { LastStep } from './last-step.tsx';
 import { useInside } from './use-inside.ts';
 import './inside.css';
 
@@ -83,8 +83,8 @@ export function InsideView({ inside, regions, fit }: InsideViewProps): ReactNode
 
 type ChartProps = ChartFit['charts'][number] & { readonly name: string; readonly live: LiveChart };
 
-function Chart({ live: { active, entered, value }, ...drawing }: ChartProps): ReactNode {
-  return <ChartView {...drawing} active={active} entered={entered} colour={useValueColour(value)} />;
+function Chart({ live: { active, entered, crashedIn, value }, ...drawing }: ChartProps): ReactNode {
+  return <ChartView {...drawing} {...{ active, entered, crashedIn }} colour={useValueColour(value)} />;
 }
 
 interface NeedsProps {
@@ -100,13 +100,7 @@ function Needs({ inside, shown, region }: NeedsProps): ReactNode {
   const meaning = region?.states.find(({ path }) => path === active)?.says;
   return (
     <p className="inside-needs">
-      {needs === null ? (
-        meaning
-      ) : (
-        <strong>
-          <Words text={needs} />
-        </strong>
-      )}
+      {needs === null ? meaning : <strong>{withChips(needs)}</strong>}
       {timer && ` The ${timerName(timer.name)} expires in ${inMs(1000 * Math.ceil(timer.left / 1000))}.`}
     </p>
   );

@@ -5,24 +5,23 @@ import { Check, ChevronLeft, ChevronRight, CornerDownRight, X } from 'lucide-rea
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../../../core/text/names.ts';
 import type { Inside, ReplicaStep } from '../../../session/inspection/inside/inside.ts';
-import type { Sentence } from '../../../session/inspection/text/inside.ts';
-import { ValueChip } from '../../parts/value-chip.tsx';
+import { withChips } from '../../parts/value-chip.tsx';
 import { IconButton, LinkButton } from '../../widgets/button.tsx';
 import { withKeys } from '../../widgets/keyed.ts';
 
 export function LastStep({ inside }: { readonly inside: Inside }): ReactNode {
-  const { replica, steps, mainStep } = inside;
+  const { replica, steps, mainStep, isCrashed } = inside;
   const [chosen, setChosen] = useState<ReplicaStep>();
   // A new answer has new steps, so the card returns to the main one.
   const back = chosen !== undefined && steps.includes(chosen) ? steps.indexOf(chosen) : mainStep;
-  const title = back === mainStep ? 'Last action' : `${formatCount(back, 'step')} earlier`;
+  const title = back > 0 ? `${formatCount(back, 'step')} earlier` : 'Last step';
   const [later, step, earlier] = [steps[back - 1], steps[back], steps[back + 1]];
   if (step === undefined) return <p className="inside-step hint">R{replica} has no recent step to show.</p>;
   return (
     <section className="inside-step" aria-label={`Steps of R${replica}`}>
       <div className="inside-input flex-line">
         <strong>
-          {back === 0 ? 'Last step' : title}: <Words text={step.input} />
+          {isCrashed && back === mainStep ? 'Before the crash' : title}: {withChips(step.input)}
         </strong>
         <IconButton
           look="quiet"
@@ -53,14 +52,14 @@ function RulesAndEffect({ step: { rules, mainRule, effect } }: { readonly step: 
         <li key={key}>
           {isRefusal ? <X /> : <Check />}
           <span>
-            <Words text={text} /> {source !== '' && <cite>{source}</cite>}
+            {withChips(text)} {source !== '' && <cite>{source}</cite>}
           </span>
         </li>
       ))}
       <li>
         <CornerDownRight />
         <span>
-          <Words text={effect ?? ['What it sends is hidden, because that could reveal the liar.']} />{' '}
+          {withChips(effect ?? 'What it sends is hidden, because that could reveal the liar.')}{' '}
           {rules.length > 1 && (
             <LinkButton aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
               {showsAll ? 'Fewer rules' : formatCount(rules.length - 1, 'more rule')}
@@ -69,11 +68,5 @@ function RulesAndEffect({ step: { rules, mainRule, effect } }: { readonly step: 
         </span>
       </li>
     </ul>
-  );
-}
-
-export function Words({ text }: { readonly text: Sentence }): ReactNode {
-  return withKeys(text, (part) => typeof part).map(({ key, item }) =>
-    typeof item === 'string' ? item : <ValueChip key={key} name={item.value} />,
   );
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { Inside } from '../../../session/inspection/inside/inside.ts';
 import { useEngine, usePage } from '../../store/hooks/use-store.ts';
 import { runKey } from '../../store/state/run-key.ts';
-import { selectPlaying } from '../../store/state/state.ts';
+import { selectInsideReplica, selectPlaying } from '../../store/state/state.ts';
 
 /** The pause between two questions while the run moves on by itself, so that they do not slow it down. */
 const PAUSE_MS = 300;
@@ -27,7 +27,7 @@ export function useInside(isVisible: boolean): Inside | null {
       const { frame, info, selection, pinnedSlot, mode, progress } = store.getState();
       if (phase === 'asking' || !isMounted || frame === null || info === null) return;
       if (phase === 'pausing' && (selectPlaying({ mode }) || progress !== null)) return;
-      const replica = frame.viewer ?? (selection?.kind === 'replica' ? selection.replica : 0);
+      const replica = selectInsideReplica({ frame, selection });
       const key = `${replica} ${frame.cursor} ${pinnedSlot} ${info.generation} ${runKey(info)}`;
       if (key === asked) return;
       clearTimeout(pause);

@@ -37,7 +37,6 @@ export function NetworkTab() {
       <section className="insp-section">
         <h3 className="visually-hidden">Links</h3>
         <div className="insp-links flex-wrap">
-          {' '}
           {frame.replicas.length <= maxMatrixSize ? (
             <div>
               <LinkMatrix frame={frame} open={link} onPress={setLink} />

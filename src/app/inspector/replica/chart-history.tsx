@@ -2,7 +2,7 @@
  * The past transitions of a replica's statecharts, newest first, each with its signal and a link to its
  * moment. They are fetched only while the list is open.
  */
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Transition } from '../../../session/inspection/transitions.ts';
 import { inMs } from '../../format/names.ts';
 import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
@@ -10,7 +10,7 @@ import { useActions, useCursor } from '../../store/hooks/use-store.ts';
 import { LinkButton } from '../../widgets/button.tsx';
 import { withKeys } from '../../widgets/keyed.ts';
 
-export function ChartHistory({ replica }: { readonly replica: number }) {
+export function ChartHistory({ replica }: { readonly replica: number }): ReactNode {
   const [open, setOpen] = useState(false);
   return (
     <section className="insp-section">
@@ -22,7 +22,7 @@ export function ChartHistory({ replica }: { readonly replica: number }) {
   );
 }
 
-function Moves({ replica }: { readonly replica: number }) {
+function Moves({ replica }: { readonly replica: number }): ReactNode {
   const cursor = useCursor();
   const run = useRunKey();
   const { move } = useActions();

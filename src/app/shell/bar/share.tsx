@@ -44,7 +44,7 @@ function ShareLink() {
       <h2 className="pop-title">Share this {isSession ? 'moment' : 'page'}</h2>
       <label className="hint" htmlFor={id}>
         {isSession
-          ? 'The link holds the run with all your acts, the playhead, and what is open.'
+          ? 'The link holds the run with all your actions, the playhead, and what is open.'
           : 'The link opens this screen.'}
       </label>
       <div className="ctl-row">

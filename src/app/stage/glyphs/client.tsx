@@ -103,7 +103,13 @@ export function clientLines({
     if (answered.length === 0) return [nameLine(clients)];
     // Once one client has a reply, it matters who still waits.
     const waiting = clients.filter(({ request }) => request?.equal.length === 0);
-    return [...answered, ...waiting]
+    const shown = [...answered, ...waiting];
+    const [common, ...others] = shown.map((client) =>
+      stateLine(client, [formatCount(shown.length, 'client')]),
+    );
+    if (common && others.length > 0 && others.every(({ forms }) => forms[0] === common.forms[0]))
+      return [common];
+    return shown
       .slice(0, CLIENTS_SHOWN)
       .map((client) => stateLine(client, [`client ${client.id}`, client.id]));
   }

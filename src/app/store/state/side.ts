@@ -23,7 +23,7 @@ export const MORE_VIEWS = [
 /** The views that an address names with `tool=`. It names all others with `tab=`. */
 export const TOOL_VIEWS = ['why', 'search', 'branches', 'mailbox', 'members', 'compose'] as const;
 
-export type PanelTab = (typeof PANEL_TABS)[number];
+type PanelTab = (typeof PANEL_TABS)[number];
 /** `compose` is not listed. It opens from the menu of the replica that is to lie. */
 export type SideView = PanelTab | (typeof MORE_VIEWS)[number] | 'compose';
 export type Tool = (typeof TOOL_VIEWS)[number];

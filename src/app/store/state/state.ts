@@ -187,6 +187,13 @@ export interface ViewActions {
 export type UiStore = StoreApi<UiState & { readonly actions: UiActions }>;
 
 /** The number of events done at the playhead. */
+/** The replica of the tab Inside. Until the user selects one, it is the first that has not crashed. */
+export function selectInsideReplica({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): number {
+  if (frame?.viewer !== undefined) return frame.viewer;
+  if (selection?.kind === 'replica') return selection.replica;
+  return frame?.replicas.find(({ status }) => status !== 'crashed')?.id ?? 0;
+}
+
 export function selectCursor({ frame }: Pick<UiState, 'frame'>): number {
   return frame?.cursor ?? 0;
 }

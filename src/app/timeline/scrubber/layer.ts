@@ -12,10 +12,12 @@ import { scrubberView } from '../scene/view.ts';
 import { computeContent, type ScrubberContent } from './content.ts';
 import { drawLabels, drawMessages, hasOverview } from './draw.ts';
 
-export interface ScrubberElements {
+interface ScrubberElements {
   readonly messages: HTMLCanvasElement;
   readonly playhead: HTMLElement;
   readonly labels: HTMLCanvasElement;
+  /** CSS px for each unit of the drawing. */
+  readonly zoom: number;
 }
 
 export interface Painting {
@@ -53,7 +55,7 @@ export class ScrubberLayer {
         ? this.drag.painting.scene.view
         : scrubberView(before?.scene.view ?? null, length, playhead, geometry, minScale(input));
     const x = Math.min(geometry.along - 6, Math.max(geometry.head, view.applyX(playhead)));
-    elements.playhead.style.transform = `translateX(${x.toFixed(1)}px)`;
+    elements.playhead.style.transform = `translateX(${(x * elements.zoom).toFixed(1)}px)`;
     if (before?.input === input && before.scene.view === view) {
       const { phases } = before.content;
       if (currentPhase(phases, playhead) === currentPhase(phases, before.scene.playhead)) return null;

@@ -1,5 +1,13 @@
 /** The space-time diagram as the scrubber: a click or a drag anywhere on it moves the playhead. */
-import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import {
+  type PointerEvent,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { laneMarkWords } from '../../../session/history/text/marks.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -57,9 +65,11 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
   const playhead = useRef<HTMLDivElement>(null);
   const labels = useRef<HTMLCanvasElement>(null);
   const [layer] = useState(() => new ScrubberLayer());
+  const size = useSize(box);
+  const zoom = useMemo(() => (size === null ? 1 : textZoom(box.current)), [size]);
   const input = useSceneInput(
     { info, frame, axis: 'time', turned: false, isScrubber: true },
-    useSize(box),
+    size && { width: size.width / zoom, height: size.height / zoom },
     0,
   );
   const fork = info.branches.find(({ current }) => current)?.forkedCursor ?? 0;
@@ -67,7 +77,7 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
   const flags = [fork, ...notes, ...(input.current?.found ?? [])].filter((at) => at > 0 && at <= info.length);
   const paint = useEffectEvent(() => {
     if (!input.current || !messages.current || !playhead.current || !labels.current) return;
-    const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current };
+    const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current, zoom };
     const painting = layer.paint(elements, input.current, clock.time(), flags);
     if (painting === null) return;
     // These are written directly, because another render would ask for another painting.
@@ -80,9 +90,9 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
   useEffect(() => loop.paint(() => paint()), [loop]);
   useEffect(() => clock.subscribe(loop.invalidate), [loop, clock]);
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
-    const time = layer.dragTime(offsetX);
+    const time = layer.dragTime(offsetX / zoom);
     if (time !== null) scrubTo(time, 'time');
-    else currentTarget.title = tipAt(layer, offsetX, offsetY);
+    else currentTarget.title = tipAt(layer, offsetX / zoom, offsetY / zoom);
   };
   return (
     <div
@@ -93,7 +103,7 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        layer.startDrag(event.nativeEvent.offsetY);
+        layer.startDrag(event.nativeEvent.offsetY / zoom);
         follow(event);
       }}
       onPointerMove={follow}
@@ -102,12 +112,17 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
         loop.invalidate();
       }}
     >
-      <canvas ref={messages} />
+      <canvas ref={messages} data-zoom={zoom} />
       <div ref={playhead} className="scrubber-playhead" />
-      <canvas ref={labels} />
+      <canvas ref={labels} data-zoom={zoom} />
       <span className="scrubber-note small-text">Only a sample of the messages is drawn.</span>
     </div>
   );
+}
+
+/** The diagram is laid out for text of 12 px. It grows as a whole with the page's small text. */
+function textZoom(box: Element | null): number {
+  return box === null ? 1 : Number.parseFloat(getComputedStyle(box).fontSize) / 12;
 }
 
 function faultsInSight(scene: Scene): readonly PlacedFault[] {

@@ -237,7 +237,7 @@ export function OutcomeList({ runs }: OutcomeListProps) {
             <strong>{name}</strong>
             <span>{answered}</span>
             {broken === null ? (
-              <span>no promise broken</span>
+              <span>no guarantee violated</span>
             ) : (
               <strong className="pair-broken">{broken}</strong>
             )}

@@ -171,7 +171,7 @@ export function reorderCommands(
 /** The reason for refusing a change of order; null if it is allowed. */
 export function tooManyWords(delays: number): string | null {
   if (delays <= maxDelays) return null;
-  return `Nothing was moved: ${delays} messages would have to wait, one act delays ${maxDelays} at most.`;
+  return `Nothing was moved: ${delays} messages would have to wait, but the limit is ${maxDelays}.`;
 }
 
 /** At equal times the lower sender comes first. To follow it, a message needs one more microsecond. */

@@ -14,6 +14,7 @@ import './chart-view.css';
 interface Activity {
   /** The path of the active state. */
   readonly active?: string | null;
+  readonly crashedIn?: string | null | undefined;
   readonly entered?: { readonly from: string; readonly moves: readonly ChartMove[] } | null;
 }
 
@@ -55,18 +56,19 @@ export function ChartView({
   );
 }
 
-function chartInWords({ boxes }: ChartLayout, { active, entered }: Activity): string {
+function chartInWords({ boxes }: ChartLayout, { active, entered, crashedIn }: Activity): string {
   const nameOf = (path: string): string =>
     boxes.flatMap(({ state }) => (isWithin(path, state.path) ? stateName(state.path) : [])).join(': ');
   const leaves = boxes.filter(({ leaf }) => leaf).map(({ state }) => nameOf(state.path));
   const states = `The states are ${joinWithAnd(leaves)}.`;
+  if (crashedIn) return `The last state before the crash was ${nameOf(crashedIn)}. ${states}`;
   const before = entered ? `, after ${nameOf(entered.from)}` : '';
   return active ? `The active state is ${nameOf(active)}${before}. ${states}` : states;
 }
 
-function State({ box, active, entered }: Activity & { readonly box: ChartBox }): ReactNode {
+function State({ box, active, entered, crashedIn }: Activity & { readonly box: ChartBox }): ReactNode {
   const { x, y, width, height, leaf, state } = box;
-  const past = entered?.from === state.path ? ' is-left' : '';
+  const past = (crashedIn ?? entered?.from) === state.path ? ' is-left' : '';
   const mark = active && isWithin(active, state.path) ? ' is-lit' : past;
   return (
     <g className={`${leaf ? 'chart-state' : 'chart-group'}${mark}`}>

@@ -7,9 +7,9 @@ import { listLeaves, stateName } from '../../../session/frames/charts.ts';
 import { type Arrow, labelGap, listArrows, textWidth } from './arrows.ts';
 
 /** Only `labelled` names the arrows, and draws those that stay in a state or come from any state. */
-export type ChartForm = 'labelled' | 'row' | 'column';
+type ChartForm = 'labelled' | 'row' | 'column';
 
-export interface Rectangle {
+interface Rectangle {
   readonly x: number;
   readonly y: number;
   readonly width: number;

@@ -30,8 +30,8 @@ export function unplayedWords(
 ): readonly string[] {
   const acts = formatCount(
     messages,
-    'act on a single message or timer is',
-    'acts on single messages or timers are',
+    'action on a single message or timer is',
+    'actions on single messages or timers are',
   );
   return [
     ...lies.map((lie) => replacedWords(lie, protocol)),

@@ -1,10 +1,11 @@
 /** What the tab "Inside" shows of one replica at one moment. Plain data. */
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
-import type { Sentence, StepRule } from '../text/inside.ts';
+import type { StepRule } from '../text/inside.ts';
 import type { Transition } from '../transitions.ts';
 
 export interface Inside {
   readonly replica: ReplicaId;
+  readonly isCrashed: boolean;
   /** The slot that a chart of slots shows. */
   readonly slot: Slot;
   /** In the order of `listRegions()`. */
@@ -12,7 +13,7 @@ export interface Inside {
   /** The index of the chart that matters now. */
   readonly main: number;
   /** What the replica needs to go on. Null if it waits for nothing. */
-  readonly needs: Sentence | null;
+  readonly needs: string | null;
   /** Newest first, without housekeeping. */
   readonly steps: readonly ReplicaStep[];
   /** The index of the step to show first. */
@@ -22,6 +23,8 @@ export interface Inside {
 export interface LiveChart {
   /** The path of the active state. Null while the replica is down. */
   readonly active: string | null;
+  /** The state in which the replica crashed, if it did so recently. */
+  readonly crashedIn?: string | null;
   /** The name of the value that the state is about. */
   readonly value: string | null;
   /** How the replica entered the state, if it did so recently. */
@@ -35,10 +38,10 @@ export interface ReplicaStep {
   readonly event: number;
   /** It has changed the state of a chart, decided something or sent a message. */
   readonly hasActed: boolean;
-  readonly input: Sentence;
+  readonly input: string;
   readonly rules: readonly StepRule[];
   /** The index of the rule to show if there is room for only one. */
   readonly mainRule: number;
   /** Null if it could reveal a hidden liar. */
-  readonly effect: Sentence | null;
+  readonly effect: string | null;
 }

@@ -1,11 +1,13 @@
 /** Finds the active state of each of a replica's charts, and the chart that matters now. */
-import type { Slot } from '../../../core/kernel/ids.ts';
+
+import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import { type ChartRegion, initialLeaf, isWithin, listLeaves, listRegions } from '../../frames/charts.ts';
 import { focusSlot, slotGlyph } from '../../frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
+import { limits } from '../../limits.ts';
 import type { PageRun } from '../../run/page-run.ts';
-import { needsSentence, type Sentence, slotNeedsSentence, type ValueName } from '../text/inside.ts';
+import { needsSentence, slotNeedsSentence, type ValueName } from '../text/inside.ts';
 import { activeState, phasesAt, type Transition } from '../transitions.ts';
 import type { Inside, LiveChart } from './inside.ts';
 
@@ -15,6 +17,7 @@ export interface ReplicaMoment {
   readonly frame: Frame;
   readonly own: ReplicaFrame;
   readonly nameOf: ValueName;
+  readonly placeOf: (block: Digest) => string | undefined;
   readonly transitions: readonly Transition[];
 }
 
@@ -28,7 +31,7 @@ export function slotInWork(frame: Frame, { waiting, glyph }: ReplicaFrame): Slot
 }
 
 /** What the replica waits for. If that is about another slot, the votes that this slot lacks come first. */
-export function nextNeed({ own, nameOf }: ReplicaMoment, slot: Slot): Sentence | null {
+export function nextNeed({ own, nameOf }: ReplicaMoment, slot: Slot): string | null {
   const isElsewhere = own.status === 'up' && (own.waiting?.subject.slot ?? slot) !== slot;
   const votes = isElsewhere ? openVotes(own.glyph, slot) : undefined;
   return votes
@@ -69,6 +72,24 @@ export function liveCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'cha
     };
   });
   return { charts, main };
+}
+
+/** The charts of a crashed replica have no active state. They mark the states after its last step. */
+export function crashedCharts(moment: ReplicaMoment, slot: Slot): Pick<Inside, 'charts' | 'main'> {
+  const { run, frame, own } = moment;
+  const end = Math.max(0, frame.cursor - limits.transitionsWithin);
+  for (let index = frame.cursor - 1; index >= end; index--) {
+    if (!run.recording.log.index.isAt(index, own.id) || run.recording.glance(index)?.kind !== 'replica')
+      continue;
+    const before = run.frame(index + 1);
+    const { charts, main } = liveCharts(
+      { ...moment, frame: before, own: before.replicas[own.id] ?? own },
+      slot,
+    );
+    const inactive = { active: null, value: null, entered: null, timer: null };
+    return { main, charts: charts.map(({ active }) => ({ ...inactive, crashedIn: active })) };
+  }
+  return liveCharts(moment, slot);
 }
 
 /** A replica holds no record of a slot that has not begun, or that it executed long ago. */

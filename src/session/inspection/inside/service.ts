@@ -1,6 +1,6 @@
 /** The call behind the tab "Inside". That tab is open by default, so it loads without the other services. */
 import { invariant } from '../../../core/kernel/assert.ts';
-import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import { buildBoard } from '../../board/board-of.ts';
 import { letterOf } from '../../board/key.ts';
 import { createBoardSource } from '../../board/source.ts';
@@ -12,7 +12,7 @@ import type { ValueName } from '../text/inside.ts';
 import { listTransitions } from '../transitions.ts';
 import type { Inside } from './inside.ts';
 import { lastSteps, mainStep } from './last-steps.ts';
-import { liveCharts, nextNeed, slotInWork } from './live-charts.ts';
+import { crashedCharts, liveCharts, nextNeed, slotInWork } from './live-charts.ts';
 
 type Question = [cursor: number, replica: ReplicaId, pinned: Slot | null];
 
@@ -32,19 +32,28 @@ function lookInside(
 ): Inside {
   const frame = view === null ? run.frame(cursor) : visibleFrame(view, run.frame(cursor));
   const source = createBoardSource(run, frame);
-  // Drawing the board hands out the small letters of a local view.
-  if (view !== null) buildBoard(source);
-  const nameOf: ValueName = (digest) => (digest ? letterOf(source, digest) : null);
+  // The board comes first, because it hands out the small letters of a local view.
+  const board = buildBoard(source);
+  const tree = board.kind === 'tree' ? board : undefined;
+  const blocks = new Map(tree?.blocks.map((block) => [block.id, block]));
+  const nameOf: ValueName = (digest) =>
+    digest ? (blocks.get(digest)?.letter ?? letterOf(source, digest)) : null;
+  const placeOf = (digest: Digest): string | undefined => {
+    const block = blocks.get(digest);
+    return tree && block && `${tree.axis} ${block.place}`;
+  };
   const own = frame.replicas[replica];
   invariant(own !== undefined, `expected a replica of the run, found ${replica}`);
   const slot = pinned ?? slotInWork(frame, own);
   const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
-  const context = { run, frame, own, nameOf, transitions };
+  const context = { run, frame, own, nameOf, placeOf, transitions };
   const steps = lastSteps(context, view);
+  const isCrashed = own.status === 'crashed';
   return {
     replica,
+    isCrashed,
     slot,
-    ...liveCharts(context, slot),
+    ...(isCrashed ? crashedCharts : liveCharts)(context, slot),
     needs: nextNeed(context, slot),
     steps,
     mainStep: mainStep(context, steps),

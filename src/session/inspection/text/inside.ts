@@ -1,4 +1,8 @@
-/** The sentences of the tab "Inside": what a replica needs, and the input, rules and effect of a step. */
+/**
+ * The sentences of the tab "Inside": what a replica needs, and the input, rules and effect of a step. The
+ * names of values in them are marked, so that the page can draw them as chips.
+ */
+
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
@@ -23,16 +27,14 @@ import type { ReplicaFrame } from '../../frames/frame.ts';
 import { hasValue } from '../../frames/letters.ts';
 import { taskOf } from '../../frames/task.ts';
 import { reasonWords } from '../../frames/text/explain.ts';
+import { markValue } from '../../narration/text/values.ts';
 import { effectWords } from './inspected.ts';
-
-/** Text with the names of values in it, which the page draws as chips. */
-export type Sentence = readonly (string | { readonly value: string })[];
 
 /** A rule that fired, or the reason for a refusal. */
 export interface StepRule {
   readonly id: string;
   readonly isRefusal: boolean;
-  readonly text: Sentence;
+  readonly text: string;
   /** The paper and its section. Empty if the protocol names none. */
   readonly source: string;
 }
@@ -44,28 +46,24 @@ interface StepWording {
   readonly manifest: Manifest;
   readonly nameOf: ValueName;
   readonly replicas: number;
+  /** Where a block stands on the board: "epoch 4". */
+  readonly placeOf: (block: Digest) => string | undefined;
 }
 
-/** It encloses the name of a value while a sentence is put together. */
-const MARK = '\u0000';
 /** Longer lists are only counted. */
 const MAX_LISTED = 4;
 
 function chip(name: string | null, before = ''): string {
-  return name === null ? '' : `${before}${MARK}${name}${MARK}`;
-}
-
-function toSentence(text: string): Sentence {
-  return text.split(MARK).map((part, index) => (index % 2 === 0 ? part : { value: part }));
+  return name === null ? '' : `${before}${markValue(name)}`;
 }
 
 /** "Slot 1 needs 1 more PREPARE for B." */
 export function needsSentence(
   { id, status, waiting, glyph }: ReplicaFrame,
   nameOf: ValueName,
-): Sentence | null {
-  if (status === 'crashed') return [`R${id} has crashed, so it takes no steps until it restarts.`];
-  if (status === 'paused') return [`R${id} is paused, so it takes no steps until it resumes.`];
+): string | null {
+  if (status === 'crashed') return `R${id} has crashed, so no state is active until it recovers.`;
+  if (status === 'paused') return `R${id} is paused, so it takes no steps until it resumes.`;
   if (waiting === null) return null;
   const { block, slot } = waiting.subject;
   const parts = Object.keys(waiting.subject).length;
@@ -73,11 +71,11 @@ export function needsSentence(
   const subject = named || (parts === 0 ? `R${id}` : subjectWords(waiting.subject));
   if ('part' in waiting && parts > 0) {
     const by = waiting.by === undefined ? '' : ` by R${waiting.by}`;
-    return toSentence(`R${id} is waiting for the ${waiting.part} of ${subject}${by}.`);
+    return `R${id} is waiting for the ${waiting.part} of ${subject}${by}.`;
   }
   // The votes of a round may be for any value, or for none.
   const value = parts === 1 ? nameOf(glyph?.slots.find((held) => held.slot === slot)?.digest) : null;
-  return toSentence(wholeSentence(`${subject} ${missingWords(waiting, value)}`));
+  return wholeSentence(`${subject} ${missingWords(waiting, value)}`);
 }
 
 function missingWords(waiting: Waiting, value: string | null): string {
@@ -92,8 +90,8 @@ function missingWords(waiting: Waiting, value: string | null): string {
 
 type VoteCount = Pick<Ring, 'label' | 'count' | 'threshold' | 'weights'>;
 
-export function slotNeedsSentence(slot: Slot, votes: VoteCount, value: string | null): Sentence {
-  return toSentence(`Slot ${slot} ${missingVotes(votes, value)}.`);
+export function slotNeedsSentence(slot: Slot, votes: VoteCount, value: string | null): string {
+  return `Slot ${slot} ${missingVotes(votes, value)}.`;
 }
 
 function missingVotes({ label, count, threshold, weights }: VoteCount, value: string | null): string {
@@ -105,12 +103,10 @@ function missingVotes({ label, count, threshold, weights }: VoteCount, value: st
 }
 
 /** "PREPARE A from R2" */
-export function inputWords({ input, replica }: ReplicaEvent, wording: StepWording): Sentence {
-  if (input.kind === 'timer') return [`the ${timerName(input.timer)} expires`];
-  if (input.kind !== 'message') return [`R${replica} ${input.kind === 'start' ? 'starts' : 'restarts'}`];
-  return toSentence(
-    `${messageName(input.envelope.message, wording)} from ${endpointName(input.envelope.from)}`,
-  );
+export function inputWords({ input, replica }: ReplicaEvent, wording: StepWording): string {
+  if (input.kind === 'timer') return `the ${timerName(input.timer)} expires`;
+  if (input.kind !== 'message') return `R${replica} ${input.kind === 'start' ? 'starts' : 'restarts'}`;
+  return `${messageName(input.envelope.message, wording)} from ${endpointName(input.envelope.from)}`;
 }
 
 function messageName(message: Message, { manifest, nameOf }: StepWording): string {
@@ -123,28 +119,45 @@ export function stepRule(
   reason: Extract<Effect, { kind: 'cite' | 'refuse' }>,
   wording: StepWording,
 ): StepRule {
-  const { manifest, nameOf } = wording;
-  const withChips: NameOf = (digest, noun) => chip(nameOf(digest), noun ? `${noun} ` : '') || undefined;
+  const { manifest, nameOf, placeOf } = wording;
+  const withChips: NameOf = (digest, noun) => {
+    const place = placeOf(digest);
+    return chip(nameOf(digest), noun ? `${noun} ` : '') || (place && `⟨${place}⟩`);
+  };
   if (reason.kind === 'cite') {
     const { sentence = reason.rule, source = '' } = manifest.rules[reason.rule] ?? {};
     return {
       id: reason.rule,
       isRefusal: false,
       source,
-      text: toSentence(wholeSentence(fill(sentence, reason.because, withChips))),
+      text: wholeSentence(nameBlocks(fill(sentence, reason.because, withChips))),
     };
   }
   const { why, because, kept } = reason;
   const rule = manifest.refusalRules?.[`${because.type} ${why}`] ?? manifest.refusalRules?.[why];
   const subject = kept === undefined ? 'It' : `An earlier ${messageName(kept, wording)}`;
-  const text = toSentence(
-    wholeSentence(`${subject} is refused: ${reasonWords(reason, manifest, withChips)}`),
+  const text = wholeSentence(
+    `${subject} is refused: ${nameBlocks(reasonWords(reason, manifest, withChips))}`,
   );
   return { id: why, isRefusal: true, source: manifest.rules[rule ?? '']?.source ?? '', text };
 }
 
+/**
+ * The board shows no digests, so a block without a letter is named by its place. "block ⟨epoch 4⟩" becomes
+ * "the block of epoch 4", or only "the block" if the sentence names that place anyway.
+ */
+function nameBlocks(sentence: string): string {
+  return sentence.replace(/(?:(B)lock |block )?⟨(.*?)⟩/g, (_, capital: string | undefined, place: string) => {
+    const isNamed = sentence
+      .split(` ${place}`)
+      .slice(1)
+      .some((rest) => !/^\d/.test(rest));
+    return `${capital ? 'The' : 'the'} block${isNamed ? '' : ` of ${place}`}`;
+  });
+}
+
 /** "R1 commits A in slot 1 and sends REPLY to c0." A liar's messages need not be those of the rule. */
-export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: StepWording): Sentence {
+export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: StepWording): string {
   const { manifest } = wording;
   const changes = event.effects.flatMap((effect) =>
     ['execute', 'rollback', 'restore', 'stable'].includes(effect.kind)
@@ -157,7 +170,7 @@ export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: S
     ...timerWords(event, manifest),
     `sends ${sentWords(event, wording)}`,
   ];
-  return toSentence(`R${event.replica}${isLying ? ', a liar,' : ''} ${joinWithAnd(actions)}.`);
+  return `R${event.replica}${isLying ? ', a liar,' : ''} ${joinWithAnd(actions)}.`;
 }
 
 function commitWords({ effects }: ReplicaEvent, { manifest, nameOf }: StepWording): readonly string[] {

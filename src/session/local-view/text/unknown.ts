@@ -2,8 +2,8 @@
 
 /** For acts, branches and events of which a replica knows nothing. */
 export const unknownHere = {
-  undone: 'the last act',
-  redone: 'the act taken back last',
+  undone: 'the last action',
+  redone: 'the action that was undone',
   branch: 'Not known from this seat.',
   event: 'Something happened elsewhere: not known here.',
 } as const;

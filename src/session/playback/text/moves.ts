@@ -44,11 +44,11 @@ function within(marks: readonly Mark[], from: number, to: number): readonly Mark
   return marks.filter(({ cursor }) => cursor > from && cursor <= to);
 }
 
-/** "R3 crashes"; "5 acts and faults, the last: R3 crashes" */
+/** "R3 crashes"; "5 actions and faults, the last: R3 crashes" */
 function faults(marks: readonly Mark[]): readonly string[] {
   const texts = marks.filter(({ kind }) => kind === 'fault').map(({ text }) => text);
   if (texts.length <= WHOLE) return texts;
-  return [`${formatCount(texts.length, 'act or fault', 'acts and faults')}, the last: ${texts.at(-1)}`];
+  return [`${formatCount(texts.length, 'action or fault', 'actions and faults')}, the last: ${texts.at(-1)}`];
 }
 
 /** "view 1, led by R1, began"; "3 views began, the last is view 3, led by R3" */

@@ -7,6 +7,7 @@ import { Tabs } from 'radix-ui';
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView } from '../../../store/state/side.ts';
+import { selectInsideReplica } from '../../../store/state/state.ts';
 import { CloseButton } from '../../../widgets/close-button.tsx';
 import { EnlargeButton } from './card-buttons.tsx';
 import { VIEWS } from './panel-views.tsx';
@@ -18,9 +19,7 @@ export function SidePanel(): ReactNode {
   const { store } = usePage();
   const { showSide } = useActions();
   const side = useUi((state) => state.side);
-  const replica = useUi(
-    ({ frame, selection }) => frame?.viewer ?? (selection?.kind === 'replica' ? selection.replica : 0),
-  );
+  const replica = useUi(selectInsideReplica);
   // A view may remember a replica or a certificate that another run does not have.
   const run = useUi(({ info }) => `${info?.scenario.id} ${info?.protocol.id} ${info?.replicas}`);
   const box = useFocusWhileOpen(side);
