@@ -113,7 +113,7 @@ export const rules = defineRules(
     },
     store: {
       ...rule('store', '5.3', 'stored'),
-      sentence: 'R{self} has the entry before those of R{from}. It stores {entries} more, up to slot {slot}.',
+      sentence: 'R{self}’s log matches R{from}’s so far, so it stores {entries} more, up to slot {slot}.',
       code: ['APPEND-ENTRIES', '  store entries from the first that differs on, in place of mine'],
       refusals: { 'log-gap': ['slot {slot} of term {term} is missing', '  if I lack previous: say so'] },
       bugs: { 'always-truncate': ['RM5: logs are always cut', 'An old message may delete new ones.'] },

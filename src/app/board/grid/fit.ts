@@ -117,11 +117,19 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
   const gone: Column[] = [];
   while (kept.length > 0 && spare([...kept, ...wished.slice(board.overview ? 0 : -1)], smallest) < 0)
     gone.push(...kept.splice(minNeeded(kept, named), 1));
+  const hasViews = board.rows.some(({ cells }) => cells.some(({ view }) => view !== undefined));
+  const forViews =
+    hasViews && isTall && !board.overview && used.length >= SLOTS_WISHED
+      ? SLOTS_WISHED * (LOW_BOX - NARROW_BOX)
+      : 0;
+  // In a table with rows of one line, the words in the cells need all spare room.
+  const shares = board.kind === 'table' && !isTall ? [] : SHRINKING;
   const look =
-    SHRINKING.map(lookAt).find((candidate) => spare([...kept, ...wished], candidate) >= 0) ?? smallest;
+    shares
+      .map(lookAt)
+      .find((candidate) => spare([...kept, ...wished], candidate) >= forViews * candidate.font) ?? smallest;
   const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
   const namedSlots = slots.filter(({ name }) => named.includes(name)).length;
-  const hasViews = board.rows.some(({ cells }) => cells.some(({ view }) => view !== undefined));
   const boxes = Math.max(
     fitting(BOX),
     Math.min(SLOTS_WISHED, used.length, fitting(hasViews ? LOW_BOX : isTall ? TALL_BOX : BOX)),

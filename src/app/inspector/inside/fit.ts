@@ -45,7 +45,10 @@ export function fitCharts(graphs: readonly ChartGraph[], { width, height }: Size
   const rows = graphs.map((graph, index) => {
     const full = labelled[index];
     const layout = full && scaleOf(full) >= 1 ? full : layoutChart(graph, 'row');
-    return { layout, scale: Math.max(1, Math.min(height / 200, scaleOf(layout))) };
+    return {
+      layout,
+      scale: Math.max(1, Math.min(height / 200, width / layout.width, (height - ROOMY_TEXT) / layout.height)),
+    };
   });
   const spare = width - Math.max(0, ...rows.map(({ layout }) => layout.width));
   const kind = spare < 0 ? 'column' : height < ROOMY_TEXT && spare >= STEP_WIDTH ? 'beside' : 'one';

@@ -11,12 +11,12 @@ import type { ReplicaMoment } from './live-charts.ts';
 
 /** Newest first. */
 export function lastSteps(
-  { run, frame, own, nameOf, placeOf, transitions }: ReplicaMoment,
+  { run, frame, own, nameOf, places, transitions }: ReplicaMoment,
   view: LocalView | null,
 ): readonly ReplicaStep[] {
   const { recording } = run;
   const { manifest } = run.assembly;
-  const wording = { manifest, nameOf, placeOf, replicas: frame.replicas.length };
+  const wording = { manifest, nameOf, places, replicas: frame.replicas.length };
   const steps: ReplicaStep[] = [];
   const end = Math.max(0, frame.cursor - limits.transitionsWithin);
   for (let index = frame.cursor - 1; index >= end && steps.length < limits.lastSteps; index--) {

@@ -1,6 +1,6 @@
 /** Finds the active state of each of a replica's charts, and the chart that matters now. */
 
-import type { Digest, Slot } from '../../../core/kernel/ids.ts';
+import type { Slot } from '../../../core/kernel/ids.ts';
 import type { ReplicaGlyph, Ring } from '../../../core/kernel/present.ts';
 import { type ChartRegion, initialLeaf, isWithin, listLeaves, listRegions } from '../../frames/charts.ts';
 import { focusSlot, slotGlyph } from '../../frames/focus.ts';
@@ -17,7 +17,7 @@ export interface ReplicaMoment {
   readonly frame: Frame;
   readonly own: ReplicaFrame;
   readonly nameOf: ValueName;
-  readonly placeOf: (block: Digest) => string | undefined;
+  readonly places: ReadonlyMap<string, string>;
   readonly transitions: readonly Transition[];
 }
 

@@ -1,6 +1,7 @@
 /** The call behind the tab "Inside". That tab is open by default, so it loads without the other services. */
 import { invariant } from '../../../core/kernel/assert.ts';
-import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+import { shortDigest } from '../../../core/text/names.ts';
 import { buildBoard } from '../../board/board-of.ts';
 import { letterOf } from '../../board/key.ts';
 import { createBoardSource } from '../../board/source.ts';
@@ -38,15 +39,12 @@ function lookInside(
   const blocks = new Map(tree?.blocks.map((block) => [block.id, block]));
   const nameOf: ValueName = (digest) =>
     digest ? (blocks.get(digest)?.letter ?? letterOf(source, digest)) : null;
-  const placeOf = (digest: Digest): string | undefined => {
-    const block = blocks.get(digest);
-    return tree && block && `${tree.axis} ${block.place}`;
-  };
+  const places = new Map(tree?.blocks.map(({ id, place }) => [shortDigest(id), `${tree.axis} ${place}`]));
   const own = frame.replicas[replica];
   invariant(own !== undefined, `expected a replica of the run, found ${replica}`);
   const slot = pinned ?? slotInWork(frame, own);
   const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
-  const context = { run, frame, own, nameOf, placeOf, transitions };
+  const context = { run, frame, own, nameOf, places, transitions };
   const steps = lastSteps(context, view);
   const isCrashed = own.status === 'crashed';
   return {

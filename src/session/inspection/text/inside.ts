@@ -46,8 +46,8 @@ interface StepWording {
   readonly manifest: Manifest;
   readonly nameOf: ValueName;
   readonly replicas: number;
-  /** Where a block stands on the board: "epoch 4". */
-  readonly placeOf: (block: Digest) => string | undefined;
+  /** The place of each block on the board, by its short digest: "epoch 4". */
+  readonly places: ReadonlyMap<string, string>;
 }
 
 /** Longer lists are only counted. */
@@ -65,17 +65,20 @@ export function needsSentence(
   if (status === 'crashed') return `R${id} has crashed, so no state is active until it recovers.`;
   if (status === 'paused') return `R${id} is paused, so it takes no steps until it resumes.`;
   if (waiting === null) return null;
-  const { block, slot } = waiting.subject;
+  const { value: voted, ...others } = waiting.subject;
+  const { block, slot } = others;
   const parts = Object.keys(waiting.subject).length;
   const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
-  const subject = named || (parts === 0 ? `R${id}` : subjectWords(waiting.subject));
+  const letter = typeof voted === 'string' ? nameOf(voted) : null;
+  const about = letter !== null && parts > 1 && 'needs' in waiting ? others : waiting.subject;
+  const subject = named || (parts === 0 ? `R${id}` : subjectWords(about));
   if ('part' in waiting && parts > 0) {
     const by = waiting.by === undefined ? '' : ` by R${waiting.by}`;
     return `R${id} is waiting for the ${waiting.part} of ${subject}${by}.`;
   }
   // The votes of a round may be for any value, or for none.
   const value = parts === 1 ? nameOf(glyph?.slots.find((held) => held.slot === slot)?.digest) : null;
-  return wholeSentence(`${subject} ${missingWords(waiting, value)}`);
+  return wholeSentence(`${subject} ${missingWords(waiting, letter ?? value)}`);
 }
 
 function missingWords(waiting: Waiting, value: string | null): string {
@@ -119,40 +122,39 @@ export function stepRule(
   reason: Extract<Effect, { kind: 'cite' | 'refuse' }>,
   wording: StepWording,
 ): StepRule {
-  const { manifest, nameOf, placeOf } = wording;
-  const withChips: NameOf = (digest, noun) => {
-    const place = placeOf(digest);
-    return chip(nameOf(digest), noun ? `${noun} ` : '') || (place && `⟨${place}⟩`);
-  };
+  const { manifest, nameOf } = wording;
+  const withChips: NameOf = (digest, noun) => chip(nameOf(digest), noun ? `${noun} ` : '') || undefined;
   if (reason.kind === 'cite') {
     const { sentence = reason.rule, source = '' } = manifest.rules[reason.rule] ?? {};
     return {
       id: reason.rule,
       isRefusal: false,
       source,
-      text: wholeSentence(nameBlocks(fill(sentence, reason.because, withChips))),
+      text: wholeSentence(nameBlocks(fill(sentence, reason.because, withChips), wording)),
     };
   }
   const { why, because, kept } = reason;
   const rule = manifest.refusalRules?.[`${because.type} ${why}`] ?? manifest.refusalRules?.[why];
   const subject = kept === undefined ? 'It' : `An earlier ${messageName(kept, wording)}`;
   const text = wholeSentence(
-    `${subject} is refused: ${nameBlocks(reasonWords(reason, manifest, withChips))}`,
+    `${subject} is refused: ${nameBlocks(reasonWords(reason, manifest, withChips), wording)}`,
   );
   return { id: why, isRefusal: true, source: manifest.rules[rule ?? '']?.source ?? '', text };
 }
 
 /**
- * The board shows no digests, so a block without a letter is named by its place. "block ⟨epoch 4⟩" becomes
+ * The board shows no digests, so a block without a letter is named by its place. "block 9f2c" becomes
  * "the block of epoch 4", or only "the block" if the sentence names that place anyway.
  */
-function nameBlocks(sentence: string): string {
-  return sentence.replace(/(?:(B)lock |block )?⟨(.*?)⟩/g, (_, capital: string | undefined, place: string) => {
+function nameBlocks(sentence: string, { places }: StepWording): string {
+  return sentence.replace(/block ([\da-f]{4})\b/gi, (words, digits: string) => {
+    const place = places.get(digits);
+    if (place === undefined) return words;
     const isNamed = sentence
       .split(` ${place}`)
       .slice(1)
       .some((rest) => !/^\d/.test(rest));
-    return `${capital ? 'The' : 'the'} block${isNamed ? '' : ` of ${place}`}`;
+    return `${words.startsWith('B') ? 'The' : 'the'} block${isNamed ? '' : ` of ${place}`}`;
   });
 }
 
