@@ -54,7 +54,7 @@ const machine = setup({
       },
       initial: 'open',
       states: {
-        open: { description: 'Answers candidates.' },
+        open: { description: 'It answers candidates. It becomes loyal only with the option checkQuorum.' },
         loyal: {
           description: 'Has heard its leader within T, and ignores candidates.',
           after: { lease: 'open' },

@@ -37,7 +37,7 @@ async function paintRun(engine, { info, frame }) {
     seen: info.length,
   };
   const canvas = { getContext: () => null };
-  const elements = { messages: canvas, labels: canvas, playhead: { style: {} } };
+  const elements = { messages: canvas, labels: canvas, playhead: { style: {} }, zoom: 1 };
   const layer = new ScrubberLayer();
   const paint = (time) => layer.paint(elements, input, time, []);
   return { ...paint(frame.at), paint, layer, style: elements.playhead.style };
@@ -134,4 +134,10 @@ it.each([320, 1_000, 1_600])('keeps the playhead of a growing run in sight at %i
     expect(view.applyX(playhead)).toBeLessThan(width);
     expect(scrubberView(view, playhead + 1, playhead, geometry, 88)).toBe(view);
   }
+});
+
+it('names the old view while replicas only ask for the next one', async () => {
+  const { at } = await runUntil('primary-crash', 1_225);
+  expect(at.frame.replicas[1].glyph.change.target).toBe(1);
+  expect(currentEra(at.info, at.frame)).toBe('view 0');
 });

@@ -118,24 +118,23 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
   while (kept.length > 0 && spare([...kept, ...wished.slice(board.overview ? 0 : -1)], smallest) < 0)
     gone.push(...kept.splice(minNeeded(kept, named), 1));
   const hasViews = board.rows.some(({ cells }) => cells.some(({ view }) => view !== undefined));
-  const forViews =
-    hasViews && isTall && !board.overview && used.length >= SLOTS_WISHED
-      ? SLOTS_WISHED * (LOW_BOX - NARROW_BOX)
-      : 0;
-  // In a table with rows of one line, the words in the cells need all spare room.
-  const shares = board.kind === 'table' && !isTall ? [] : SHRINKING;
-  const look =
-    shares
-      .map(lookAt)
-      .find((candidate) => spare([...kept, ...wished], candidate) >= forViews * candidate.font) ?? smallest;
-  const fitting = (box: number): number => Math.floor(spare(kept, look) / ((box + GAP) * look.font));
+  const usedBox = hasViews ? LOW_BOX : isTall ? TALL_BOX : BOX;
+  const fitting = (box: number, style: GridStyle): number =>
+    Math.floor(spare(kept, style) / ((box + GAP) * style.font));
+  const usedSlots = (style: GridStyle): number =>
+    Math.min(SLOTS_WISHED, used.length, fitting(usedBox, style));
+  // Larger text must not cost a slot that is in use, or the words in the cells of a low table.
+  const isRoomy = (style: GridStyle): boolean =>
+    spare([...kept, ...wished], style) >= 0 &&
+    (board.kind === 'table' ? isTall : usedSlots(style) >= usedSlots(smallest));
+  const look = SHRINKING.map(lookAt).find(isRoomy) ?? smallest;
   const namedSlots = slots.filter(({ name }) => named.includes(name)).length;
   const boxes = Math.max(
-    fitting(BOX),
-    Math.min(SLOTS_WISHED, used.length, fitting(hasViews ? LOW_BOX : isTall ? TALL_BOX : BOX)),
-    Math.min(namedSlots, fitting(leastBox(look))),
+    fitting(BOX, look),
+    usedSlots(look),
+    Math.min(namedSlots, fitting(leastBox(look), look)),
   );
-  const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX)) : boxes);
+  const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX, look)) : boxes);
   const shown = [...kept, ...slotsAround(board, slots, count)];
   return {
     ...look,

@@ -54,7 +54,14 @@ export function currentEra(info: RunInfo, { cursor, replicas }: Frame): string {
     const number = replicas[viewer]?.glyph?.view;
     return number === undefined ? '' : eraName({ number }, protocol.viewWord);
   }
-  const entered = marks.findLast((mark) => mark.kind === 'view' && mark.cursor <= cursor);
+  // A view that replicas are only asking for has not begun.
+  const isPending = (view: number | undefined): boolean => {
+    const inView = replicas.flatMap(({ glyph }) => (glyph && glyph.view === view ? glyph : []));
+    return inView.length > 0 && inView.every(({ change }) => change?.target === view);
+  };
+  const entered = marks.findLast(
+    (mark) => mark.kind === 'view' && mark.cursor <= cursor && !isPending(mark.number),
+  );
   return eraName(entered ?? firstView, protocol.viewWord);
 }
 

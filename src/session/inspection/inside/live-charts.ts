@@ -25,6 +25,7 @@ export interface ReplicaMoment {
 export function slotInWork(frame: Frame, { waiting, glyph }: ReplicaFrame): Slot {
   const { slot, block } = waiting?.subject ?? {};
   const shown = focusSlot(frame, null);
+  if (frame.broken !== undefined) return shown;
   const level = slotGlyph(glyph, shown)?.level ?? 0;
   if (typeof slot === 'number') return level > 0 && level < 4 ? shown : slot;
   return glyph?.slots.find(({ digest }) => digest === block)?.slot ?? shown;

@@ -69,8 +69,11 @@ export function needsSentence(
   const { block, slot } = others;
   const parts = Object.keys(waiting.subject).length;
   const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
-  const letter = typeof voted === 'string' ? nameOf(voted) : null;
-  const about = letter !== null && parts > 1 && 'needs' in waiting ? others : waiting.subject;
+  // A protocol may name the value by its first digits only.
+  const known = glyph?.slots.flatMap(({ digest, rings }) => [digest, ...rings.map((ring) => ring.value)]);
+  const letter =
+    typeof voted === 'string' ? nameOf(known?.find((digest) => digest?.startsWith(voted)) ?? voted) : null;
+  const about = letter !== null && parts > 1 ? others : waiting.subject;
   const subject = named || (parts === 0 ? `R${id}` : subjectWords(about));
   if ('part' in waiting && parts > 0) {
     const by = waiting.by === undefined ? '' : ` by R${waiting.by}`;
@@ -82,7 +85,8 @@ export function needsSentence(
 }
 
 function missingWords(waiting: Waiting, value: string | null): string {
-  if ('message' in waiting) return `needs the ${waiting.message} from R${waiting.of}`;
+  if ('message' in waiting)
+    return `needs the ${waiting.message}${'value' in waiting.subject ? chip(value, ' ') : ''} from R${waiting.of}`;
   const [, ...needed] = waitingLines(waiting);
   if (!('needs' in waiting)) return `is waiting for ${needed.join(' ')}`;
   const { needs, type, from, proposal } = waiting;
