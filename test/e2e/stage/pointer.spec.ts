@@ -83,7 +83,9 @@ test(
       await expect.poll(far).toBeLessThan(40);
       await expect(menu).toBeInViewport({ ratio: 1 });
       const lie = menu.getByRole('button', { name: 'Say it differently…' });
-      await expect(lie).toHaveCSS('text-decoration-line', 'line-through');
+      await expect(lie).toBeDisabled();
+      const drop = menu.getByRole('button', { name: 'Drop' });
+      await expect(lie).not.toHaveCSS('color', await drop.evaluate((act) => getComputedStyle(act).color));
       await expect(lie).toHaveAccessibleDescription('Say it differently R0 is honest: let it lie first.');
       await expect(menu.getByText('R0 is honest: let it lie first.')).toBeVisible();
       await expectNoAxeViolations(menu);
@@ -91,7 +93,7 @@ test(
       await expect(menu).toHaveCount(0);
       await expect(message).toBeFocused();
       await page.keyboard.press('f');
-      await menu.getByRole('button', { name: 'Drop' }).press('Enter');
+      await drop.press('Enter');
       await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
     },
     'Delete drops the message that is open; a late one says that it is held back': async (page) => {

@@ -28,8 +28,9 @@ describe('a message dropped by hand', () => {
     expect(dropped.frame.inFlight.map((flight) => flight.id)).not.toContain(id);
     const layout = stageLayout(4, 1, 800, 600);
     const [mark] = fateMarks({ frame: dropped.frame, layout }, 0);
-    const [middle] = fateMarks({ frame: { fates: [{ ...fate, share: 0.5 }] as never }, layout }, 0);
+    const [middle] = fateMarks({ frame: { ...dropped.frame, fates: [{ ...fate, share: 0.5 }] }, layout }, 0);
     expect(mark).toMatchObject({ kind: 'dropped', text: expect.stringContaining('by hand') });
+    expect(mark?.text).toContain('25 USD');
     expect(mark?.moving).not.toBeNull();
     expect([mark?.x, mark?.y]).not.toEqual([middle?.x, middle?.y]);
     expect(dropped.frame.line?.sentence).toMatch(/R3.*value A.*R0.*dropped/);

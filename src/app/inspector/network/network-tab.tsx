@@ -3,7 +3,7 @@
  * here.
  */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Region } from '../../../core/scenario/types.ts';
 import { topologyWords } from '../../../core/text/topology.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
@@ -59,15 +59,7 @@ export function NetworkTab() {
           {sharesWords(info)} unless its link was set otherwise;{' '}
           {frame.cuts.length === 0 ? 'no link is cut.' : `${formatCount(frame.cuts.length, 'link')} cut.`}
         </p>
-        {info.gst === undefined && whyNoGst(info) === null && (
-          <p className="hint">Settings can make the network unstable until GST.</p>
-        )}
-        {info.gst !== undefined && (
-          <p>
-            The network becomes stable at {info.gst.atMs} ms: the global stabilisation time, GST. From then
-            on, a message takes at most Δ = {info.gst.deltaMs} ms. No replica learns of it.
-          </p>
-        )}
+        <GstNote info={info} />
         {info.topology !== undefined && <p>{topologyWords(info.topology)}</p>}
         {info.neighbours !== undefined && (
           <p className="hint">Simplified: routes adapt at once, and liars pass messages on unchanged.</p>
@@ -168,4 +160,15 @@ export function linksTable({ replicas, cuts, links, inFlight }: Frame): DataTabl
       ];
     }),
   };
+}
+
+function GstNote({ info }: { readonly info: RunInfo }): ReactNode {
+  if (info.gst === undefined)
+    return whyNoGst(info) === null && <p>In Settings, you can make the network unstable until GST.</p>;
+  return (
+    <p>
+      The network becomes stable at {info.gst.atMs} ms: the global stabilisation time, GST. From then on, a
+      message takes at most Δ = {info.gst.deltaMs} ms. No replica learns of it.
+    </p>
+  );
 }
