@@ -64,6 +64,21 @@ it('a lecture says the acts in plain words, and ends in the same run', async () 
   expect(await eventsOf(shot.session, shot.to)).toEqual(await eventsOf(run.session, run.cursor));
 });
 
+it.each(['lie', 'corrupt', 'delay', 'drop'])(
+  'a fault of the tool %s becomes a lecture and a challenge',
+  async (tool) => {
+    const useTool = ({ actions }) => actions.applyFault({ tool, target: { kind: 'replica', replica: 0 } });
+    const run = await inSandbox('first-light', [useTool, 3]);
+    const text = await draft('lecture', run);
+    expect(text).toMatch(/^do: /m);
+    const { shot } = await engine.lessonStep(text, {}, text.match(/^## /gm).length);
+    const sentIn = async (session, cursor) =>
+      (await eventsOf(session, cursor)).flatMap(({ sent }) => sent.map(({ to, message }) => [to, message]));
+    expect(await sentIn(shot.session, shot.to)).toEqual(await sentIn(run.session, run.cursor));
+    expect(await draft('challenge', run)).toMatch(/^move: /m);
+  },
+);
+
 it('notes become captions of any length, and a lesson ends with a question', async () => {
   const long = 'word '.repeat(40).trim();
   const notes = [

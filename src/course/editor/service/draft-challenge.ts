@@ -15,7 +15,7 @@ import { parseClaim, parseMeasure } from '../../script/service/expressions.ts';
 import { type ScriptState, stretchOf } from '../../script/service/script-state.ts';
 import { solutionLines } from '../model/review.ts';
 import { ACTS, actLines, type GoalTemplate, goalLines, goalsWith, NO_GOAL } from '../model/templates.ts';
-import type { Retold } from './session-to-script.ts';
+import type { DraftStep, Retold } from './session-to-script.ts';
 
 interface Draft {
   readonly scene: readonly string[];
@@ -35,14 +35,28 @@ interface Move {
 
 export async function challengeDraft({ opening, stops }: Retold): Promise<string> {
   const first = stops.findIndex(({ phrases }) => phrases.length > 0);
-  const begin = first < 0 ? stops.length - 1 : first;
+  const begin = Math.max(
+    first < 0 ? stops.length - 1 : first,
+    stops.findLastIndex((stop) => countSetup(stop) > 0),
+  );
+  const inScene = stops
+    .slice(0, begin + 1)
+    .map((stop, index) => stop.phrases.slice(0, index < begin ? undefined : countSetup(stop)));
   const start = stops[begin]?.at ?? 0;
   const others = new Map<string, string>();
-  const moves = stops.flatMap(({ phrases, at }) =>
-    phrases.map((phrase) => ({ ...toMove(phrase, others), elapsed: at - start })),
+  const moves = stops.flatMap(({ phrases, at }, index) =>
+    phrases
+      .slice(inScene[index]?.length)
+      .map((phrase) => ({ ...toMove(phrase, others), elapsed: at - start })),
   );
   const open: Draft = {
-    scene: [...opening, ...stops.slice(0, begin + 1).flatMap(({ waits }) => waits)],
+    scene: [
+      ...opening,
+      ...inScene.flatMap((phrases, index) => [
+        ...(stops[index]?.waits ?? []),
+        ...phrases.map((phrase) => `do: ${phrase}`),
+      ]),
+    ],
     endMs: Math.max(3, Math.ceil((((stops.at(-1)?.at ?? 0) - start) * 1.5) / 1e6)) * 1000,
     acts: [...new Set([...moves.map(({ lines }) => lines), actLines('Crash', 'crash {it}')])],
     goal: NO_GOAL,
@@ -55,6 +69,12 @@ export async function challengeDraft({ opening, stops }: Retold): Promise<string
   for (const goal of moves.length === 0 ? [] : await goalsBetween(begun, played))
     if (await isFair({ ...draft, goal })) return formatDraft({ ...draft, goal });
   return formatDraft(draft);
+}
+
+/** A move can name only a client that exists at the start, so the phrases that add it belong to the scene. */
+function countSetup({ phrases }: DraftStep): number {
+  if (!phrases.some((phrase) => phrase.includes('"client": "c'))) return 0;
+  return phrases.findLastIndex((phrase) => phrase.includes('"newClient"')) + 1;
 }
 
 /** The goals that hold at the end of the played game, and not at the end of doing nothing. */

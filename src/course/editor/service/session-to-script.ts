@@ -59,7 +59,7 @@ export async function sessionToScript(session: PageSession, cursor: number): Pro
     const isEarly = here.some(({ one: command }) => cursorAfter(run, at, command.after) < scene.cursor);
     const phrases: string[] = [];
     for (
-      let left: readonly Intervention[] = here.map(({ one: command }) => withoutTime({ ...command }));
+      let left = clientsFirst(here.map(({ one: command }) => withoutTime({ ...command })));
       left.length > 0;
     ) {
       const first = firstPhrase(left, stretchOf(scene));
@@ -81,6 +81,12 @@ export async function sessionToScript(session: PageSession, cursor: number): Pro
     });
   }
   return { opening, stops };
+}
+
+/** A file checks each line by itself, so the payment that adds a client must precede a lie that names it. */
+function clientsFirst(commands: readonly Intervention[]): readonly Intervention[] {
+  if (!commands.some(({ newClient }) => newClient)) return commands;
+  return commands.toSorted((a, b) => Number(b.do === 'submit') - Number(a.do === 'submit'));
 }
 
 export function timeAt({ run, cursor }: Pick<ScriptState, 'run' | 'cursor'>): TimeUs {
