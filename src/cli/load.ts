@@ -7,19 +7,14 @@ import { workloadRows } from '../assembly/workload.ts';
 import { limits } from '../core/scenario/limits.ts';
 import { decodeLink } from '../core/scenario/links/encoding.ts';
 import { isLink, readLink } from '../core/scenario/links/link.ts';
+import { parseFile } from '../core/scenario/parse.ts';
 import { accept, type Checked, formatList, refuse, show } from '../core/scenario/problem.ts';
 import type { ColumnMapping } from '../core/scenario/rows/columns.ts';
 import { unusedColumns } from '../core/scenario/rows/rows.ts';
 import { workloadFile } from '../core/scenario/rows/workload.ts';
 import { type FindScenario, sessionScenario } from '../core/scenario/session.ts';
 import type { Known, OperationRow, Scenario, SessionFile } from '../core/scenario/types.ts';
-import {
-  isSession,
-  isSessionFile,
-  parseFile,
-  validateScenario,
-  validateSession,
-} from '../core/scenario/validate.ts';
+import { isSession, isSessionFile, validateScenario, validateSession } from '../core/scenario/validate.ts';
 import { correctedWords } from '../session/playback/text/stops.ts';
 import type { Cli } from './cli.ts';
 

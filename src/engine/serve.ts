@@ -50,6 +50,8 @@ function loadersFor(name: string): readonly LoadCalls[] {
       return [(await import('../course/practice/service/practice.ts')).practiceService];
     if (name === 'timeFigure') return [(await import('../course/figures/service/figures.ts')).figureService];
     if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
+    if (name === 'arrows' || name === 'laneMarks')
+      return [(await import('../session/timeline/service.ts')).timelineService];
     if (name === 'pace') return [(await import('../session/playback/pace-service.ts')).paceService];
     if (/challenge/i.test(name))
       return [(await import('../course/challenges/service/challenges.ts')).challengeService];

@@ -14,8 +14,8 @@ import { readRecord, recordToSource, type SessionRecord } from '../../src/app/st
 import { catalogueIds, findScenario } from '../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../src/assembly/known.ts';
 import { lastMs } from '../../src/core/scenario/last-ms.ts';
+import { parseFile } from '../../src/core/scenario/parse.ts';
 import type { OperationRow, Scenario } from '../../src/core/scenario/types.ts';
-import { parseFile } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
 import type { SessionSource } from '../../src/session/run/sources.ts';

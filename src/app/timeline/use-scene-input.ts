@@ -12,8 +12,8 @@ import type { Palette } from '../theme/tokens.ts';
 import { useMedia } from '../widgets/use-media.ts';
 import type { Size } from '../widgets/use-size.ts';
 import type { SceneInput } from './drawing/diagram-layer.ts';
-import { messageId } from './drawing/hit.ts';
 import type { ArrowStore } from './scene/arrow-store.ts';
+import { messageId } from './scene/arrow-store.ts';
 import { type AxisKind, type DiagramAxis, stepAxis, timeAxis } from './scene/axis.ts';
 import { computeEras } from './scene/eras.ts';
 import {

@@ -1,9 +1,9 @@
 /** A button of the header with a panel below it. The code of the panel loads when it is first opened. */
-import { type ReactNode, useRef, useState } from 'react';
+import { type ComponentProps, type ReactNode, useRef, useState } from 'react';
 import { Button } from './button.tsx';
 import { lazyPart } from './lazy-part.tsx';
 
-const Panel = lazyPart(() => import('./drop-down-panel.tsx'), 'DropDownPanel');
+const PlainPanel = lazyPart(() => import('./drop-down-panel.tsx'), 'DropDownPanel');
 
 interface DropDownProps {
   /** The button's accessible name and its content. */
@@ -22,10 +22,12 @@ interface DropDownProps {
   readonly onOpenChange?: (open: boolean) => void;
   /** Absent: the first element that can take the focus gets it. */
   readonly onOpenAutoFocus?: (open: Event) => void;
-  readonly children: ReactNode;
+  /** A panel that loads with its own content, in place of `children`. */
+  readonly Panel?: (props: ComponentProps<typeof PlainPanel>) => ReactNode;
+  readonly children?: ReactNode;
 }
 
-export function DropDown({ button, look = 'quiet icon', ...props }: DropDownProps) {
+export function DropDown({ button, look = 'quiet icon', Panel = PlainPanel, ...props }: DropDownProps) {
   const { label, className = '', align = 'end', disabled = false, onOpenAutoFocus, children } = props;
   const anchor = useRef<HTMLButtonElement>(null);
   const [ownOpen, setOwnOpen] = useState(false);

@@ -1,11 +1,9 @@
 /**
- * Parses and checks scenarios and sessions. Everything from outside passes through here, so all other code
+ * Checks scenarios and sessions. Everything from outside passes through here, so all other code
  * can rely on the result. Nothing here throws.
  */
 import { findCommandsError, findCrossFieldError } from './checks/cross-check.ts';
 import { check } from './fields.ts';
-import { readJson } from './formats/json.ts';
-import { limits } from './limits.ts';
 import { sortedNotes } from './notes.ts';
 import { findNonPlainDataError } from './plain.ts';
 import { accept, type Checked, formatProblem, type InputError, refuse } from './problem.ts';
@@ -13,7 +11,7 @@ import { resolveCommands, resolveScenario } from './resolve.ts';
 import { getSchemas, notesSchema } from './schema.ts';
 import type { Known, Note, Scenario, SessionFile } from './types.ts';
 
-type Validated<T> = { readonly value: T } | { readonly fault: InputError };
+export type Validated<T> = { readonly value: T } | { readonly fault: InputError };
 
 /** A scenario given as data. The problem names the place as a JSON pointer. */
 export function validateScenario(value: unknown, known: Known): Checked<Scenario> {
@@ -25,23 +23,7 @@ export function validateSession(value: unknown, known: Known): Checked<SessionFi
   return toChecked(checkPlain(value, (plain) => checkSession(plain, known)));
 }
 
-/** The text of a scenario file. The problem names line and column too. */
-export function parseScenario(text: string, known: Known): Checked<Scenario> {
-  return parseWith(text, (value) => checkScenario(value, known));
-}
-
-export function parseSession(text: string, known: Known): Checked<SessionFile> {
-  return parseWith(text, (value) => checkSession(value, known));
-}
-
-/** The text of a scenario or session file. */
-export function parseFile(text: string, known: Known): Checked<Scenario | SessionFile> {
-  return parseWith<Scenario | SessionFile>(text, (value) =>
-    isSession(value) ? checkSession(value, known) : checkScenario(value, known),
-  );
-}
-
-/** Tells which of the two {@link parseFile} returned. */
+/** Tells which of the two `parseFile()` returned. */
 export function isSessionFile(file: Scenario | SessionFile): file is SessionFile {
   return 'session' in file;
 }
@@ -85,7 +67,7 @@ export function checkNotes(notes: unknown): Checked<readonly Note[]> {
   );
 }
 
-function checkScenario(value: unknown, known: Known): Validated<Scenario> {
+export function checkScenario(value: unknown, known: Known): Validated<Scenario> {
   const checked = check(getSchemas(known.application).scenario, value);
   if ('fault' in checked) return checked;
   const scenario = resolveScenario(checked.value);
@@ -93,7 +75,7 @@ function checkScenario(value: unknown, known: Known): Validated<Scenario> {
   return fault === null ? { value: scenario } : { fault };
 }
 
-function checkSession(value: unknown, known: Known): Validated<SessionFile> {
+export function checkSession(value: unknown, known: Known): Validated<SessionFile> {
   const checked = check(getSchemas(known.application).session, value);
   if ('fault' in checked) return checked;
   const { scenario: given, seed, commands: written, notes = [], edition, branches } = checked.value.session;
@@ -113,7 +95,7 @@ function checkSession(value: unknown, known: Known): Validated<SessionFile> {
   return fault === null ? { value: { version: 1, session: { scenario: inner.value, ...rest } } } : { fault };
 }
 
-function checkPlain<T>(value: unknown, validate: (plain: unknown) => Validated<T>): Validated<T> {
+export function checkPlain<T>(value: unknown, validate: (plain: unknown) => Validated<T>): Validated<T> {
   try {
     const fault = findNonPlainDataError(value);
     return fault === null ? validate(value) : { fault };
@@ -121,15 +103,6 @@ function checkPlain<T>(value: unknown, validate: (plain: unknown) => Validated<T
     // Only a proxy or a getter can throw here, and files cannot contain them.
     return { fault: { path: [], expected: 'plain data', found: 'an object with code of its own' } };
   }
-}
-
-function parseWith<T>(text: string, validate: (value: unknown) => Validated<T>): Checked<T> {
-  const json = readJson(text, limits.scenarioCharacters);
-  if (!json.ok) return json;
-  const result = checkPlain(json.value.value, validate);
-  if ('value' in result) return accept(result.value);
-  const { line, column } = json.value.locate(result.fault.path);
-  return refuse(formatProblem(result.fault, ` (line ${line}, column ${column})`));
 }
 
 function toChecked<T>(result: Validated<T>): Checked<T> {

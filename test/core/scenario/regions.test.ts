@@ -4,7 +4,8 @@ import { known } from '../../../src/assembly/known.ts';
 import { runScenario } from '../../../src/assembly/run.ts';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import { decodeLink, encodeLink } from '../../../src/core/scenario/links/encoding.ts';
-import { parseFile, printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
+import { parseFile } from '../../../src/core/scenario/parse.ts';
+import { printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
 
 const regions = [
   {

@@ -4,16 +4,10 @@
 import { describe, expect, it } from 'vitest';
 import { crashCluster } from '../../../src/core/kernel/cluster.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
+import { parseFile, parseScenario, parseSession } from '../../../src/core/scenario/parse.ts';
 import { sessionScenario } from '../../../src/core/scenario/session.ts';
 import type { SessionFile } from '../../../src/core/scenario/types.ts';
-import {
-  checkCommands,
-  parseFile,
-  parseScenario,
-  parseSession,
-  printFile,
-  validateScenario,
-} from '../../../src/core/scenario/validate.ts';
+import { checkCommands, printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
 import { knownForTests as known, leastScenario as least } from '../../support/known.ts';
 
 describe('text', () => {

@@ -3,14 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import { byzantineCluster, crashCluster } from '../../../src/core/kernel/cluster.ts';
+import { parseFile, parseScenario } from '../../../src/core/scenario/parse.ts';
 import { EXAMPLE } from '../../../src/core/scenario/rows/table.ts';
 import type { ScenarioCommand } from '../../../src/core/scenario/types.ts';
-import {
-  parseFile,
-  parseScenario,
-  printFile,
-  validateScenario,
-} from '../../../src/core/scenario/validate.ts';
+import { printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
 import { knownForTests as known, leastScenario } from '../../support/known.ts';
 import { parseRows } from '../../support/ledger/rows.ts';

@@ -3,7 +3,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { limits } from '../../../src/core/scenario/limits.ts';
-import { parseSession, printFile, validateSession } from '../../../src/core/scenario/validate.ts';
+import { parseSession } from '../../../src/core/scenario/parse.ts';
+import { printFile, validateSession } from '../../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
 

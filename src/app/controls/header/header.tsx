@@ -14,11 +14,7 @@ import { DropDown } from '../../widgets/drop-down.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
-import { OperationForm } from '../operations/operation-form.tsx';
-import { ReadForm } from '../operations/read-form.tsx';
 import { ReplicaCount } from '../settings/replica-count.tsx';
-import { SettingsForm } from '../settings/settings-form.tsx';
-import { ScenarioList } from './scenario-list.tsx';
 import { shortTitle } from './sections.ts';
 import '../../widgets/shared.css';
 import '../../widgets/controls.css';
@@ -27,6 +23,9 @@ import './header.css';
 /** A title with more characters is set smaller, because it may need two lines. */
 const LONG_TITLE = 32;
 
+const ScenarioPanel = lazyPart(() => import('./header-panels.tsx'), 'ScenarioPanel');
+const PayPanel = lazyPart(() => import('./header-panels.tsx'), 'PayPanel');
+const SettingsPanel = lazyPart(() => import('./header-panels.tsx'), 'SettingsPanel');
 const ProtocolMenu = lazyPart(
   () => import('./protocol-menu.tsx'),
   'ProtocolMenu',
@@ -56,7 +55,6 @@ export function HeaderBar({ children }: { readonly children?: ReactNode }) {
 }
 
 function Settings() {
-  const [open, setOpen] = useState(false);
   const info = useUi((state) => state.info);
   if (info === null) return null;
   const face = (
@@ -70,11 +68,8 @@ function Settings() {
       look="quiet"
       label="Settings"
       align="start"
-      open={open}
-      onOpenChange={setOpen}
-    >
-      <SettingsForm info={info} onRestarted={() => setOpen(false)} />
-    </DropDown>
+      Panel={SettingsPanel}
+    />
   );
 }
 
@@ -98,7 +93,6 @@ function CoverButtons() {
 
 function TransferButton() {
   const ready = useUi((state) => state.info !== null);
-  const [open, setOpen] = useState(false);
   const face = (
     <>
       <Send size={16} /> <span className="hdr-word">Pay</span>
@@ -111,13 +105,8 @@ function TransferButton() {
       label="Send one more transfer"
       align="start"
       disabled={!ready}
-      open={open}
-      onOpenChange={setOpen}
-    >
-      <h2 className="pop-title">Send one more transfer</h2>
-      <OperationForm onSent={() => setOpen(false)} />
-      <ReadForm onSent={() => setOpen(false)} />
-    </DropDown>
+      Panel={PayPanel}
+    />
   );
 }
 
@@ -243,9 +232,8 @@ function ScenarioPicker() {
       busy={open && entries === null}
       onOpenChange={setOpen}
       onOpenAutoFocus={withoutKeyboard}
-    >
-      <ScenarioList catalogue={entries ?? []} onChosen={() => setOpen(false)} />
-    </DropDown>
+      Panel={ScenarioPanel}
+    />
   );
 }
 

@@ -21,8 +21,8 @@ import './sandbox.css';
 /** The service worker waits for the lock of this name (src/sw/sw.ts). */
 const PLAYING = 'quorumscope playing';
 
-const HeaderBar = lazyPart(() => import('../../controls/header/header.tsx'), 'HeaderBar');
-const CreateDraftMenu = lazyPart(() => import('../../../course/editor/ui/teach-with.tsx'), 'CreateDraftMenu');
+const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');
+const CreateDraftMenu = lazyPart(() => import('./cards/controls.ts'), 'CreateDraftMenu');
 const FaultMenu = lazyPart(() => import('../../controls/faults/faults.tsx'), 'FaultMenu');
 const LectureHall = lazyPart(() => import('../../../course/lecture/ui/lecture.tsx'), 'LectureHall');
 

@@ -123,14 +123,6 @@ export function rowWords(scene: Scene, { live, row }: RowRef): string {
   return words.join(', ');
 }
 
-/** The engine's id of a message: "r0>1#7". */
-export function messageId({ columns }: ArrowStore, row: number): string {
-  const [from, to] = [columns.sender.at(row) as number, columns.receiver.at(row) as number];
-  const sender = from >= FIRST_CLIENT ? `c${from - FIRST_CLIENT}` : `r${from}`;
-  const receiver = to >= FIRST_CLIENT ? `c${to - FIRST_CLIENT}` : `${to}`;
-  return `${sender}>${receiver}#${columns.number.at(row)}`;
-}
-
 function endpointLabel(place: number): string {
   return place >= FIRST_CLIENT ? `c${place - FIRST_CLIENT}` : `R${place}`;
 }

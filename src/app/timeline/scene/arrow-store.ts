@@ -117,3 +117,11 @@ export function sliceArrows(rows: FetchedArrows, start: number, max: number): Fe
 export function firstAtLeast(column: Pick<ArrowColumns['cursor'], 'countUpTo'>, limit: number): number {
   return column.countUpTo(Math.ceil(limit) - 1);
 }
+
+/** The engine's id of a message: "r0>1#7". */
+export function messageId({ columns }: ArrowStore, row: number): string {
+  const [from, to] = [columns.sender.at(row) as number, columns.receiver.at(row) as number];
+  const sender = from >= FIRST_CLIENT ? `c${from - FIRST_CLIENT}` : `r${from}`;
+  const receiver = to >= FIRST_CLIENT ? `c${to - FIRST_CLIENT}` : `${to}`;
+  return `${sender}>${receiver}#${columns.number.at(row)}`;
+}

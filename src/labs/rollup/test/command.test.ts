@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { sim } from '../../../../test/support/cli/fake-cli.ts';
 import { known } from '../../../assembly/known.ts';
-import { parseScenario } from '../../../core/scenario/validate.ts';
+import { parseScenario } from '../../../core/scenario/parse.ts';
 
 it('prints what each lie costs, with the batch that was asked for', async () => {
   const { code, out, err } = await sim(['rollup', '--steps', '100', '--json']);

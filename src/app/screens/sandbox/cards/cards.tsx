@@ -24,9 +24,9 @@ import './cards.css';
 
 const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500px)';
 
-const FaultToolbar = lazyPart(() => import('../../../controls/fault-tools/toolbar.tsx'), 'FaultToolbar');
+const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
-const SidePanel = lazyPart(() => import('./side-panel.tsx'), 'SidePanel', <div className="side surface" />);
+const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side surface" />);
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');

@@ -1,9 +1,10 @@
 /** The views of the panel with their titles, and the list of those that have no tab of their own. */
 import type { ComponentType, ReactNode } from 'react';
+import { InsideReplica } from '../../../inspector/inside/inside.tsx';
 import { useActions } from '../../../store/hooks/use-store.ts';
 import { MORE_VIEWS, type SideView } from '../../../store/state/side.ts';
 import { Button } from '../../../widgets/button.tsx';
-import { lazyPart } from '../../../widgets/lazy-part.tsx';
+import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
 
 interface PanelView {
   readonly title: string;
@@ -13,9 +14,16 @@ interface PanelView {
 /** One component for two views, because a cell of a replica's log opens its evidence. */
 const replica = view('Log and ledger', 'Inspector', () => import('../../../inspector/inspector.tsx'));
 
-/** A view loads when it is first shown. */
+/** Inside is shown from the start. The other views load when they are first shown. */
 export const VIEWS: Readonly<Record<SideView, PanelView>> = {
-  inside: view('Inside', 'InsideReplica', () => import('../../../inspector/inside/inside.tsx')),
+  inside: {
+    title: 'Inside',
+    Body: () => (
+      <PartBoundary>
+        <InsideReplica />
+      </PartBoundary>
+    ),
+  },
   events: view('Events', 'FeedPanel', () => import('../../../feed/feed.tsx')),
   network: view('Network', 'NetworkTab', () => import('../../../inspector/network/network-tab.tsx')),
   verdicts: view('Verdicts', 'VerdictsTab', () => import('../../../inspector/verdicts/verdicts-tab.tsx')),

@@ -3,11 +3,11 @@
  * only its tabs where room is short.
  */
 
-import { Tabs } from 'radix-ui';
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
 import { isTool, PANEL_TABS, type SideView, tabForView } from '../../../store/state/side.ts';
 import { selectInsideReplica } from '../../../store/state/state.ts';
+import { onArrows } from '../../../widgets/arrows.ts';
 import { CloseButton } from '../../../widgets/close-button.tsx';
 import { EnlargeButton } from './card-buttons.tsx';
 import { VIEWS } from './panel-views.tsx';
@@ -41,27 +41,56 @@ export function SidePanel(): ReactNode {
       data-not-in-figure
       onKeyDown={onKeyDown}
     >
-      <Tabs.Root value={tab} onValueChange={(next) => showSide(PANEL_TABS.find((id) => id === next) ?? null)}>
+      <div className="side-tabs">
         <div className="side-head flex-line">
-          <Tabs.List aria-label="Details">
+          <div role="tablist" aria-label="Details" onKeyDown={walkTabs}>
             {PANEL_TABS.map((name) => (
               // A click on the selected tab unfolds the panel, or returns to the list of views.
-              <Tabs.Trigger key={name} value={name} onClick={() => showSide(name)}>
+              <button
+                key={name}
+                type="button"
+                role="tab"
+                id={`tab-${name}`}
+                aria-controls="side-body"
+                aria-selected={name === tab}
+                tabIndex={name === tab ? 0 : -1}
+                onClick={() => showSide(name)}
+              >
                 {name === 'inside' ? `Inside R${replica}` : VIEWS[name].title}
                 {name === tab && view !== tab && <span className="visually-hidden">: {title}</span>}
-              </Tabs.Trigger>
+              </button>
             ))}
-          </Tabs.List>
+          </div>
           {side !== null && <CloseButton label="Close the panel" onClose={() => showSide(null)} />}
           <EnlargeButton card="panel" />
         </div>
         {view !== tab && <p className="side-title">{title}</p>}
-        <Tabs.Content value={tab} className={`side-body flex-fill${isTool(view) ? ' is-tools' : ''}`}>
+        <div
+          role="tabpanel"
+          id="side-body"
+          aria-labelledby={`tab-${tab}`}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
+          tabIndex={0}
+          className={`side-body flex-fill${isTool(view) ? ' is-tools' : ''}`}
+        >
           <Body key={run} />
-        </Tabs.Content>
-      </Tabs.Root>
+        </div>
+      </div>
     </section>
   );
+}
+
+/** The arrow keys of the tabs. The tabs of Radix would add 10 kB to every visit of the sandbox. */
+const walkTabs = onArrows<HTMLElement>({
+  x: (by, { currentTarget }) => openTab(currentTarget, (focused) => focused + by),
+  ends: (by, { currentTarget }) => openTab(currentTarget, () => (by < 0 ? 0 : -1)),
+});
+
+function openTab(list: HTMLElement, choose: (focused: number) => number): void {
+  const tabs = [...list.querySelectorAll('button')];
+  const next = tabs.at(choose(tabs.findIndex((tab) => tab === document.activeElement)) % tabs.length);
+  next?.focus();
+  next?.click();
 }
 
 /** Takes the focus whenever a view opens, and returns it on closing. */
