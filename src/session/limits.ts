@@ -74,6 +74,8 @@ export const limits = {
   /** How far the Lie tool tries each lie ahead, and the last cursor at which it does so, in events. */
   lieTrial: 600,
   lieTrialUntil: 20_000,
+  /** The most ordinary payments that it adds to bring about a liar's turn. */
+  paymentsBeforeLie: 2,
   /** How far the search for an event's consequences goes, in events. */
   consequencesWithin: 5_000,
   /** The most events in a chain of causes. */

@@ -14,7 +14,8 @@ export interface Told {
 }
 
 /** The replicas that a text names, ranges included. */
-function namedIn(text: string): number[] {
+function namedIn(text: string, run: PageRun): number[] {
+  if (/all replicas/i.test(text)) return [...Array(run.assembly.plan.replicas).keys()];
   const ranges = [...text.matchAll(/(?<!from )R(\d+) to R(\d+)/g)].flatMap(([, first, last]) =>
     last - first < 4 ? [] : Array.from({ length: last - first }, (_, step) => Number(first) + step),
   );
@@ -97,7 +98,7 @@ export function findInventions(run: PageRun, captions: readonly Told[]): string[
       ({ kind, who }) =>
         kind !== 'violation' &&
         who.length <= 4 &&
-        who.some((id) => typeof id === 'number' && !namedIn(told.text).includes(id)),
+        who.some((id) => typeof id === 'number' && !namedIn(told.text, run).includes(id)),
     );
     const blanks = /\{(?!R\d)|undefined|NaN|Rnull/.test(told.text) ? ['blank'] : [];
     return [...untrue, ...unnamed]
@@ -115,7 +116,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     if (text !== undefined) demands.push({ kind, text, isMet: text.split(/(?<=\.) /).some(test) });
   };
   const names = (sentence: string, id: number) =>
-    namedIn(sentence).includes(id) || /\d others/.test(sentence);
+    namedIn(sentence, run).includes(id) || /\d others/.test(sentence);
   let led = { slot: run.firstView.slot ?? 0, view: run.firstView.number, leaders: run.firstView.leaders };
   let decided = 0;
   for (const event of run.recording.slice(0, captions.at(-1)?.to ?? 0)) {

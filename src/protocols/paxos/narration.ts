@@ -4,7 +4,7 @@ import type { ProtocolNarration } from '../kit/index.ts';
 export const narration: ProtocolNarration = {
   prepare: {
     kind: 'timeout',
-    says: '{who} times out and starts ballot {ballot}.',
+    says: '{who} tries to become the leader with ballot {ballot}.',
     why: 'Before it may propose, it needs promises from a quorum.',
   },
   promise: {

@@ -40,6 +40,6 @@ export const narration: ProtocolNarration = {
   timeout: {
     kind: 'timeout',
     says: '{who} {times|time} out in round {round}{sends}.',
-    why: 'The timer {timer} has run out.',
+    why: '{Its|Their} {timer} has run out.',
   },
 };

@@ -7,10 +7,11 @@ import type { OperationReading } from '../../core/kernel/application.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { Intervention } from '../branches/intervention.ts';
-import { listLiars, sidesAgainst } from '../frames/fault-tools.ts';
+import { type Fault, listLiars, type Sides, sidesAgainst, whyNotTarget } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
+import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { conflictingPayment, freeClients, immediatePayment, withNonce } from './payments.ts';
+import { conflictingPayment, freeClients, immediatePayment, submitBy, withNonce } from './payments.ts';
 
 interface DoubleSpend {
   /** The client that sends the second payment. */
@@ -18,11 +19,29 @@ interface DoubleSpend {
   readonly commands: readonly Intervention[];
 }
 
-/** The two copies come first. The protocol's own equivocation follows, if it has one. */
+/** An equivocation from a replica's menu is the Lie tool, unless it asks for more than two sides. */
+export function asLieTool(fault: Fault, frame: Frame): Fault {
+  const [command, ...others] = 'commands' in fault ? fault.commands : [];
+  if (command?.as !== 'equivocate' || others.length > 0) return fault;
+  const { do: _do, as: _as, replica, a, b, ...rest } = command;
+  const target = { kind: 'replica', replica: Number(replica) } as const;
+  if (Object.keys(rest).length > 0 || whyNotTarget('lie', target, frame) !== null) return fault;
+  if (!Array.isArray(a) || !Array.isArray(b)) return { tool: 'lie', target };
+  if (a.length + b.length < frame.replicas.length - 1) return fault;
+  const isHonest = (id: ReplicaId): boolean => !listLiars(frame).includes(id);
+  const sides = { a: a.filter(isHonest), b: b.filter(isHonest) };
+  return { tool: 'lie', target, ...(a.some(isHonest) && b.some(isHonest) && { sides }) };
+}
+
+/**
+ * The two copies come first. The protocol's own equivocation follows, if it has one. The last plans are
+ * for a liar whose turn to propose is still some way off.
+ */
 export function planLies(
   run: PageRun,
   frame: Frame,
   added: readonly ReplicaId[],
+  sides?: Sides,
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
@@ -31,7 +50,7 @@ export function planLies(
     do: 'behave',
     replica,
     as: 'equivocate',
-    ...sidesAgainst(liars, frame),
+    ...(sides ?? sidesAgainst(liars, frame)),
   }));
   const copies = own.map((lie) => ({
     ...lie,
@@ -41,7 +60,29 @@ export function planLies(
     ...(spend && { client: `c${spend.client}` }),
   }));
   const plans = equivocate?.parameters?.b === undefined ? [copies] : spend ? [copies, own] : [own];
-  return plans.map((lies) => [...lies, ...(spend?.commands ?? [])]);
+  const [liar = 0] = liars;
+  const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
+  return [
+    ...plans.map((lies) => [...lies, ...(spend?.commands ?? [])]),
+    ...later.map((payments) => [...own, ...payments]),
+  ];
+}
+
+/**
+ * Where leaders take turns, the next one would use up both payments. These lists send them to the liar alone.
+ * Each list has one more ordinary payment, because some chains reach the liar's turn only if there is work.
+ */
+function planForNextTurn(run: PageRun, frame: Frame, to: ReplicaId): readonly (readonly Intervention[])[] {
+  const first = immediatePayment(run, frame.cursor);
+  if (first === null) return [];
+  const [one, other, third] = freeClients(run, frame);
+  const submit = (client: number, row: OperationRow, ahead: number): Intervention =>
+    submitBy(run, client, { ...row, nonce: Number(first.nonce) + ahead });
+  return Array.from({ length: limits.paymentsBeforeLie + 1 }, (_, length) => [
+    ...Array.from({ length }, (_, ahead) => submit(third, first.row, ahead)),
+    { ...submit(one, first.row, length), to },
+    { ...submit(other, conflictingPayment(run, first), length), to },
+  ]);
 }
 
 /** It uses the transfers that are on their way, and adds what is missing. Null if no account can pay. */
@@ -58,13 +99,7 @@ function planDoubleSpend(run: PageRun, frame: Frame): DoubleSpend | null {
   );
   if (rival >= 0) return { client: rival, commands: [] };
   const [one, other] = freeClients(run, frame);
-  const submit = (row: OperationRow, client: number): Intervention => ({
-    do: 'submit',
-    row,
-    client,
-    ...(client >= run.session.scenario.workload.clients && { newClient: true }),
-  });
   const second = conflictingPayment(run, first);
-  if (sent) return { client: one, commands: [submit(second, one)] };
-  return { client: other, commands: [submit(withNonce(first), one), submit(second, other)] };
+  if (sent) return { client: one, commands: [submitBy(run, one, second)] };
+  return { client: other, commands: [submitBy(run, one, withNonce(first)), submitBy(run, other, second)] };
 }

@@ -59,13 +59,17 @@ export function conflictingPayment(run: PageRun, first: OperationReading): Opera
   return to === undefined ? { ...row, amount } : { ...row, to };
 }
 
-/** Two clients that would send a request at once. A client sends one at a time, so they may be new ones. */
-export function freeClients({ assembly: { plan } }: PageRun, { clients }: Frame): readonly [number, number] {
+/** Three clients that would send a request at once. A client sends one at a time, so they may be new ones. */
+export function freeClients(
+  { assembly: { plan } }: PageRun,
+  { clients }: Frame,
+): readonly [number, number, number] {
   const idle = clients.flatMap(({ request, submitted }, number) =>
     request?.state !== 'waiting' && submitted >= (plan.clients[number]?.operations.length ?? 0) ? number : [],
   );
-  const [one = clients.length, other = Math.max(one + 1, clients.length)] = idle;
-  return [one, other];
+  const after = (client: number): number => Math.max(client + 1, clients.length);
+  const [first = clients.length, second = after(first), third = after(second)] = idle;
+  return [first, second, third];
 }
 
 /**
@@ -77,8 +81,13 @@ export function requestTo(run: PageRun, cursor: number, to: ReplicaId): Interven
   const client = first > 0 ? first : second;
   const payment = immediatePayment(run, cursor, listAccounts(run)[client]);
   const row = payment === null ? nextPayment(run, cursor) : withNonce(payment);
+  return { ...submitBy(run, client, row), to };
+}
+
+/** The command adds the client to the run if the workload has fewer. */
+export function submitBy(run: PageRun, client: number, row: OperationRow | null): Intervention {
   const isNew = client >= run.session.scenario.workload.clients;
-  return { do: 'submit', row, client, to, ...(isNew && { newClient: true }) };
+  return { do: 'submit', row, client, ...(isNew && { newClient: true }) };
 }
 
 export function withNonce({ row, nonce }: OperationReading): OperationRow {

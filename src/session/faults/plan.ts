@@ -17,7 +17,7 @@ export function planFault(
   fault: Fault,
 ): readonly (readonly Intervention[])[] | Problem {
   if ('commands' in fault) return fault.commands.length > 0 ? [fault.commands] : [];
-  const { tool, target, fellows = [] } = fault;
+  const { tool, target, fellows = [], sides } = fault;
   const frame = run.frame(cursor);
   const problem = whyNotTarget(tool, target, frame);
   if (problem !== null) return { problem };
@@ -31,7 +31,7 @@ export function planFault(
     case 'crash':
       return [[{ do: 'crash', replica }]];
     case 'lie':
-      return planLies(run, frame, [replica, ...fellows]);
+      return planLies(run, frame, [replica, ...fellows], sides);
     case 'corrupt':
       return [[{ do: 'corrupt', replica, delta: DAMAGE }]];
     case 'partition':

@@ -18,12 +18,10 @@ import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
+import { asLieTool } from './lie.ts';
 import { chooseLie } from './lie-trial.ts';
 import { planFault } from './plan.ts';
-import { lieSentences } from './text/sentences.ts';
-
-const NO_SECOND_VALUE =
-  'There is no second value to send for now. To see two, choose a replica that is about to propose.';
+import { lieSentences, noSecondValueSentence } from './text/sentences.ts';
 
 export const faultService = (session: OpenSession) => ({
   applyFault: defineCall({
@@ -37,8 +35,9 @@ function isLie(fault: Fault): boolean {
   return 'tool' in fault ? fault.tool === 'lie' : fault.commands.some((part) => hasTrait(part, 'isLie'));
 }
 
-async function applyFault(session: OpenSession, cursor: number, fault: Fault): Promise<Moved | Problem> {
+async function applyFault(session: OpenSession, cursor: number, asked: Fault): Promise<Moved | Problem> {
   const { run, branches } = session;
+  const fault = asLieTool(asked, run.frame(cursor));
   const plans = planFault(run, cursor, fault);
   if ('problem' in plans) return plans;
   const now = placeCommand(run.recording, cursor, { do: '' });
@@ -49,9 +48,11 @@ async function applyFault(session: OpenSession, cursor: number, fault: Fault): P
     if ('problem' in candidate) return candidate;
     candidates.push(candidate);
   }
-  const chosen = 'tool' in fault && isLie(fault) ? await chooseLie(run, cursor, candidates) : 0;
-  // If no lie shows, the last one is taken: it is the protocol's own, and makes the least traffic.
-  const changed = candidates.at(chosen ?? -1);
+  const liars = plans[0]?.flatMap(({ replica }) => (typeof replica === 'number' ? replica : [])) ?? [];
+  const chosen = 'tool' in fault && isLie(fault) ? await chooseLie(run, cursor, candidates, liars) : 0;
+  // If no lie shows, the protocol's own is taken, because it makes the least traffic.
+  const own = plans.findIndex(([first]) => first?.as === 'equivocate');
+  const changed = candidates[chosen ?? Math.max(0, own)];
   if (changed === undefined) return { problem: 'expected at least one command, found none' };
   const next = await forkRun(session, forkedAt(changed, cursor), cursor);
   const parts = changed.interventions.slice(kept.length);
@@ -63,7 +64,7 @@ async function applyFault(session: OpenSession, cursor: number, fault: Fault): P
   const moved = movedTo(session, await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor)));
   if (chosen !== null || moved.frame.act === undefined) return moved;
   const [headline] = lieSentences(parts, moved.frame);
-  return { ...moved, frame: { ...moved.frame, act: `${headline} ${NO_SECOND_VALUE}` } };
+  return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };
 }
 
 /** The session with the plan's commands at the cursor, and with those for the messages that they catch. */

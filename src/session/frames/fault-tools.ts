@@ -15,10 +15,17 @@ export type FaultTarget =
   | { readonly kind: 'client'; readonly client: ClientId }
   | { readonly kind: 'message'; readonly id: string };
 
+export type Sides = Readonly<Record<'a' | 'b', readonly ReplicaId[]>>;
+
 /** A tool with its target, or commands that are known already, such as those of a stroke or a cure. */
 export type Fault =
-  /** With Lie, the `fellows` begin to lie too. */
-  | { readonly tool: FaultTool; readonly target: FaultTarget; readonly fellows?: readonly ReplicaId[] }
+  /** With Lie, the `fellows` begin to lie too, and `sides` says who is told which value. */
+  | {
+      readonly tool: FaultTool;
+      readonly target: FaultTarget;
+      readonly fellows?: readonly ReplicaId[];
+      readonly sides?: Sides;
+    }
   | { readonly commands: readonly FaultCommand[] };
 
 export function takesMessages(tool: FaultTool): boolean {
@@ -81,10 +88,7 @@ export function partitionOff(side: readonly ReplicaId[], { replicas }: Frame): F
 }
 
 /** All others in two groups. With weights, the heaviest replica that is left joins the lighter group. */
-export function sidesAgainst(
-  liars: readonly ReplicaId[],
-  { replicas, faulty }: Frame,
-): Record<'a' | 'b', readonly ReplicaId[]> {
+export function sidesAgainst(liars: readonly ReplicaId[], { replicas, faulty }: Frame): Sides {
   const rest = replicas.map(({ id }) => id).filter((id) => !liars.includes(id));
   if (faulty.weights === undefined) return splitInHalves(rest);
   const [a, b]: [ReplicaId[], ReplicaId[]] = [[], []];

@@ -111,9 +111,8 @@ class Section {
     if (last === undefined) return false;
     if (event.at > last.at && (last.at === 0 || this.open.hasEssential)) return true;
     // An action of the user is a delivery of its own.
-    const [command, other] = [last, event].filter(({ kind }) => kind === 'command');
-    const isAction =
-      command && !other && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === command.at);
-    return isAction || alarmAt(run, last.index) !== null;
+    const isAction = ({ kind, at }: TraceEvent): boolean =>
+      kind === 'command' && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === at);
+    return isAction(last) !== isAction(event) || alarmAt(run, last.index) !== null;
   }
 }

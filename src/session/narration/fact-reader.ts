@@ -190,6 +190,9 @@ export class FactReader {
 function clientFacts({ action, client, index }: ClientEvent): readonly Fact[] {
   const head = { event: index, who: [client] };
   if (action.kind === 'submitted') return [{ kind: 'request', ...head }];
-  if (action.kind === 'retried') return [{ kind: 'retry', weight: 'routine', ...head }];
+  if (action.kind === 'retried')
+    return [
+      { kind: 'retry', weight: 'routine', ...head, ...(action.to !== undefined && { others: [action.to] }) },
+    ];
   return action.accepted === null ? [] : [{ kind: 'answer', ...head, others: action.accepted.voters }];
 }

@@ -11,6 +11,7 @@ import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
 import {
+  earlyTimeoutWords,
   factCause,
   leaderTrouble,
   lieOutcome,
@@ -85,7 +86,10 @@ function tell(top: Fact, telling: Telling): Narration {
 
 /** What may explain the headline, the best first. */
 function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
-  const others = telling.ranked.filter((fact) => fact !== top);
+  // Requests have no letters, so two facts about them would read alike.
+  const isRepetition = ({ kind, message }: Fact): boolean =>
+    kind === top.kind && message?.type === 'REQUEST' && top.message?.type === 'REQUEST';
+  const others = telling.ranked.filter((fact) => fact !== top && !isRepetition(fact));
   const news = others.filter(({ weight }) => weight === undefined);
   const first = (...kinds: readonly string[]): Fact | undefined =>
     news.find(({ kind }) => kinds.includes(kind) && kind !== top.kind);
@@ -101,6 +105,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     kind === 'leader' &&
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
+    earlyTimeoutWords(top, telling),
     top.kind === 'refusal' && factCause(top, telling),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),
@@ -115,6 +120,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     top.kind === 'lost' && others.find(({ kind }) => kind === 'received'),
     factCause(top, telling),
     news.find(({ who }) => top.kind === 'quorum' || `${who}` !== `${top.who}`),
+    news.find(({ kind, code }) => kind === 'step' && code !== top.code),
     isStalled && waitingWords(telling, top.who),
   ];
 }

@@ -31,6 +31,7 @@ function sameKey(fact: Fact, manifest: Manifest): string {
   const { kind, code, message, values, slot, timer, because = {}, event } = fact;
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
+  if (kind === 'retry') return `${kind} ${fact.others}`;
   const says = narrationOf(manifest, code)?.says;
   if (says === undefined || kind === 'decision')
     return [kind, code, message && messageKey(message), values, slot, timer].join(' ');

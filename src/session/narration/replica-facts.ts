@@ -96,7 +96,7 @@ function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly S
     );
     const vote = kind === 'timeout' && sendings[0]?.message;
     const sent = vote && styleOf(manifest, vote)?.hue !== 'proposal' && { message: vote };
-    const { slot } = cite.because;
+    const slot = cite.because.slot ?? about?.slot;
     return {
       kind,
       ...ruleOf(cite),

@@ -59,7 +59,7 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
     !command.disk &&
     listRepairs(run, frame.cursor, command.replica)?.length === 0
   )
-    return `R${command.replica} is repaired. It counts as faulty until the others confirm its state.`;
+    return `R${command.replica} is repaired. It still counts as faulty, because it may have acted on the wrong state.`;
   const causes = events.filter((event) => !affects(event.command, 'message'));
   const caught = caughtSentence(events.length - causes.length, command.do === 'delay-all');
   if (command.do === 'partition' && command.groups.length === 2 && causes.length === 1)

@@ -46,22 +46,20 @@ describe.each(firstScenarios)('%s', (id) => {
     }
   });
 
-  it('two values leave a lying leader; if the caption denies that, they leave the next one', async () => {
-    for (const next of [0, 1]) {
-      const page = await sandbox(id);
-      const { task, replicas } = page.now().frame;
-      const liar = (task?.sender ?? replicas[0].glyph.leaders[0] ?? 0) + next;
-      await page.use('lie', liar);
-      const denies = page.now().frame.act.includes('no second value');
-      const sent = valuesFrom(page, liar);
-      for (let left = denies ? 10 : 200; left > 0 && !hasRivals(sent); left--) {
-        await page.play(1);
-        sent.push(...valuesFrom(page, liar));
-      }
-      expect(hasRivals(sent)).toBe(!denies);
-      if (!denies) return;
+  it.each(['start', 'rest'])('two values leave a leader that begins to lie at the %s', async (moment) => {
+    const page = await sandbox(id);
+    if (moment === 'rest') await page.play();
+    const { task, replicas } = page.now().frame;
+    const liar = task?.sender ?? replicas[0].glyph.leaders[0] ?? 0;
+    await page.use('lie', liar);
+    const isTooLate = moment === 'rest' && task !== undefined;
+    expect(page.now().frame.act.includes('no second value')).toBe(isTooLate);
+    const sent = valuesFrom(page, liar);
+    for (let left = isTooLate ? 10 : 200; left > 0 && !hasRivals(sent); left--) {
+      await page.play(1);
+      sent.push(...valuesFrom(page, liar));
     }
-    expect.unreachable();
+    expect(hasRivals(sent)).toBe(!isTooLate);
   });
 
   it('a partition loses the messages that are crossing it, and no others', async () => {
@@ -141,9 +139,20 @@ it('an added client knows the new leader, so both of its proposals leave at once
   expect(hasRivals(valuesFrom(page, 1))).toBe(true);
 });
 
+it('Equivocate in the menu sends two payments to the chosen sides, and a second one forks the log', async () => {
+  const page = await sandbox('first-light');
+  await apply(page, [{ do: 'behave', replica: 0, as: 'equivocate', a: [1, 3], b: [2] }]);
+  await page.play(1);
+  const told = Object.fromEntries(valuesFrom(page, 0).map(({ to, digest }) => [to, digest]));
+  expect([told[1] === told[3], told[1] === told[2]]).toEqual([true, false]);
+  await page.choose(1, 'equivocate');
+  await page.play();
+  expect(page.now().frame.broken?.property).toBe('agreement');
+});
+
 it('an equivocation without a second payment says so', async () => {
   const page = await sandbox('first-light');
-  await page.choose(0, 'equivocate');
+  await page.act(page.menu(0, 'equivocate'));
   expect(page.now().frame.act).toContain('no second payment');
 });
 

@@ -80,6 +80,29 @@ it.each<[string, object, string[], boolean?]>([
   );
 });
 
+it.each([
+  ['seven replicas', scenario({}, 7)],
+  ['an early timeout', scenario({ commands: [{ atMs: 50, do: 'expire', replica: 2, timer: 'request' }] })],
+])('%s', async (_, source) => {
+  for (const { text } of (await narrated(source, 4)).captions) says(text);
+});
+
+it('gives no reason that a removed rule may have made false', async () => {
+  const { id, bugs, narration } = protocols.pbft;
+  const protocol = { id, replicas: 4, bugs: Object.keys(bugs).slice(0, 1) };
+  const reason = narration['pre-prepared'].why;
+  expect((await narrated(scenario({}), 2)).captions[1].text).toContain(reason);
+  expect((await narrated(scenario({ protocol }), 2)).captions[1].text).not.toContain(reason);
+});
+
+it('does not tell an action again if a command of the scenario follows it', async () => {
+  const page = await sandbox('hotstuff-first');
+  await page.play(2);
+  await page.use('delay', 0);
+  await page.play(1);
+  expect(page.now().frame.narration.facts[0].kind).toBe('quorum');
+});
+
 it('names the replica whose state hash differs', async () => {
   const page = await sandbox('first-light');
   await page.play(1);

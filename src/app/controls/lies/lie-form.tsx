@@ -33,7 +33,7 @@ interface LieFormProps {
 }
 
 export function LieForm({ replica, as, also, parameters, info, onDone }: LieFormProps) {
-  const { intervene, openMailbox } = useActions();
+  const { applyFault, openMailbox } = useActions();
   const [values, setValues] = useState<ParameterValues>(() => firstValues(parameters, replica, info));
   const sides = sideNames(parameters);
   const oneSided = sides.some(
@@ -42,7 +42,8 @@ export function LieForm({ replica, as, also, parameters, info, onDone }: LieForm
   const onSubmit = useSubmit(async () => {
     if (oneSided) return;
     const chosen = chosenValues(values, parameters, info);
-    if (!(await intervene({ do: 'behave', replica, as, ...chosen, ...(also && { also }) }, 'faults'))) return;
+    const commands = [{ do: 'behave', replica, as, ...chosen, ...(also && { also }) }];
+    if (!(await applyFault({ commands }))) return;
     onDone();
     // The visitor now decides about the puppet's messages, so the mailbox opens.
     if (as === 'puppet') openMailbox(null);

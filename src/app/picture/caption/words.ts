@@ -1,7 +1,6 @@
 /** The words of the caption: a headline, and the sentences after it. */
 
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
-import { faultyNow } from '../../../core/text/fault-budget.ts';
 import {
   formatCount,
   groupDigits,
@@ -15,7 +14,7 @@ import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
-import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
+import { excessWords, spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
@@ -56,7 +55,7 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
         ? [...narrated, `You see only what R${said.replica.id} knows.`]
         : localWords(said.replica);
     case 'act':
-      return [...split(said.sentence), frame.faulty.beyond === undefined ? '' : faultyNow(frame.faulty)];
+      return [...split(said.sentence), toleranceWords(frame)];
     case 'start':
       return startWords(frame, info);
     case 'done':
@@ -66,6 +65,13 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
     case 'narrated':
       return narrated;
   }
+}
+
+/** A protocol for crashes needs one sentence, however many other faults there are. */
+function toleranceWords({ faulty }: Frame): string {
+  return faulty.beyond?.some(({ kind }) => ['liar', 'lost-disk', 'damage'].includes(kind))
+    ? `${faulty.protocol} tolerates only crashes, so its guarantees no longer apply.`
+    : (excessWords(faulty) ?? '');
 }
 
 function split(text: string): readonly string[] {
@@ -117,7 +123,8 @@ function doneWords(frame: Frame): readonly string[] {
   const { clients, task } = frame;
   if (task) return [wholeSentence(decisionWords(frame))];
   const answers = clients.reduce((sum, { accepted }) => sum + accepted, 0);
-  if (answers > 1) return [`All ${groupDigits(answers)} requests are answered.`];
+  if (answers > 1)
+    return [`${answers === 2 ? 'Both' : `All ${groupDigits(answers)}`} requests are answered.`];
   if (frame.narration?.facts[0]?.kind === 'answer') return frame.narration.sentences;
   const outcome = clients.find(({ accepted }) => accepted > 0)?.request?.outcome ?? '';
   return ['The client has its answer.', wholeSentence(outcome)];

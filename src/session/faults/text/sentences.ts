@@ -25,11 +25,20 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
     ];
   const sides = `${groupName(first.a)} one value, and ${groupName(first.b)} another`;
   const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
+  if (commands.some(({ to }) => to !== undefined))
+    return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(payments, 'A second payment spends', 'Two new payments spend');
   return payments === 0 ? [headline, plan] : [headline, plan, `${sent} the same money.`];
 }
 
-export function partitionSentence([one, other]: readonly (readonly number[])[]): string {
+/** Follows the headline of a lie that will not show. */
+export function noSecondValueSentence({ task }: Frame): string {
+  const advice = task ? 'let a replica lie from the start' : 'choose a replica that is about to propose';
+  return `There is no second value to send for now. To see two, ${advice}.`;
+}
+
+export function partitionSentence(groups: readonly (readonly number[])[]): string {
+  const [one, other] = groups.toSorted((a, b) => a.length - b.length || Math.min(...a) - Math.min(...b));
   return `The network is split: ${groupName(one)} cannot reach ${groupName(other)}.`;
 }
 

@@ -7,9 +7,10 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
+import type { Faulty } from '../../../core/kernel/verdicts/tolerance.ts';
 import { tooManyFaulty, workWords } from '../../../core/text/faults.ts';
 import { fill } from '../../../core/text/fill.ts';
-import { endpointNames, formatCount, shortDigest } from '../../../core/text/names.ts';
+import { endpointNames, formatCount, plural, shortDigest } from '../../../core/text/names.ts';
 import type { Board } from '../board.ts';
 import type { Broken, ContestedValue, Frame } from '../frame.ts';
 import { nameOfProperty } from './properties.ts';
@@ -85,15 +86,26 @@ function valueWords({ letter, digest, asks }: ContestedValue): string {
   return asks === undefined ? `${letter}\u00a0${shortDigest(digest)}` : `${letter} (${asks})`;
 }
 
+/** "There are 2 liars (R0 and R1)" */
+function countWords(faulty: Faulty): string {
+  const { now, lied, from, weights } = faulty;
+  const count = formatCount(now.length, lied ? 'liar' : 'faulty replica');
+  const votes = weights || from ? ` with ${formatCount(weightOf(faulty, now), 'vote')}` : '';
+  const since = from ? ` from slot ${from} on` : '';
+  return `There ${plural(now.length, 'is', 'are')} ${count} (${endpointNames(now)})${votes}${since}`;
+}
+
+/** Why the protocol does not tolerate these faults; null if it does. */
+export function excessWords(faulty: Faulty): string | null {
+  const kind = faulty.beyond?.[0]?.kind;
+  if (kind === 'count') return `${countWords(faulty)}, but the protocol tolerates only f = ${faulty.limit}.`;
+  if (kind === 'size') return `${countWords(faulty)}, which is too many for a cluster of this size.`;
+  return kind === 'work' ? workWords(faulty) : tooManyFaulty(faulty);
+}
+
 function faultWords({ property, kind, faulty }: Broken, { replicas }: Frame): string | null {
-  const { now: who, limit, beyond, work, lied, from, mistaken, missing, timely } = faulty;
-  const [ending, are] = who.length === 1 ? ['', 'is'] : ['s', 'are'];
-  const weight = from ? ` with ${formatCount(weightOf(faulty, who), 'vote')} from slot ${from} on` : '';
-  const noun = lied ? 'liar' : 'faulty replica';
-  const many = `${who.length} ${noun}${ending} (${endpointNames(who)})${weight} ${are}`;
-  if (beyond?.[0]?.kind === 'count') return `${many} more than f = ${limit}.`;
-  if (beyond?.[0]?.kind === 'size') return `${many} more than this cluster tolerates.`;
-  if (beyond !== undefined) return beyond[0]?.kind === 'work' ? workWords(faulty) : tooManyFaulty(faulty);
+  const { now: who, limit, beyond, work, mistaken, missing, timely } = faulty;
+  if (beyond !== undefined) return excessWords(faulty);
   if (mistaken !== undefined) {
     const phrases = mistaken.map(({ title, replicas: who }) => {
       const names = who.length === replicas.length ? 'all replicas' : endpointNames(who);
@@ -112,5 +124,5 @@ function faultWords({ property, kind, faulty }: Broken, { replicas }: Frame): st
     missing === undefined
       ? `: the protocol ${promised}`
       : `, but a rule of the protocol is missing (${missing.join('; ')})`;
-  return `${who.length === 0 ? 'Nobody is faulty' : `${many} no more than f = ${limit}`}${why}.`;
+  return `${who.length === 0 ? 'Nobody is faulty' : `${countWords(faulty)}, which is within f = ${limit}`}${why}.`;
 }

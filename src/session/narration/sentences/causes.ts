@@ -3,7 +3,7 @@ import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
-import { pluralOf, withFullStop } from '../../../core/text/names.ts';
+import { pluralOf, sentenceCase, withFullStop } from '../../../core/text/names.ts';
 import { subjectWords } from '../../../core/text/waiting.ts';
 import type { ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
@@ -22,7 +22,9 @@ export function factCause(fact: Fact, telling: Telling): string {
   const { manifest } = run.assembly;
   const { kind, code = '', because = {}, message } = fact;
   const own = narrationOf(manifest, code);
-  if (own !== undefined) return fillFact(own.why ?? '', fact, telling);
+  // A protocol's reasons assume all of its rules.
+  if (own !== undefined)
+    return run.assembly.plan.bugs.length > 0 ? '' : fillFact(own.why ?? '', fact, telling);
   switch (kind) {
     case 'refusal': {
       const refusal = { kind: 'refuse', why: code, because } as const;
@@ -46,6 +48,8 @@ export function factCause(fact: Fact, telling: Telling): string {
       return about(fact.who, 'Nobody tells {who} about the loss.');
     case 'leader':
       return successionWords(fact, telling);
+    case 'retry':
+      return fact.others ? 'An answer is guaranteed only to a client that asks all replicas.' : '';
     case 'received':
       return '';
     default:
@@ -54,13 +58,15 @@ export function factCause(fact: Fact, telling: Telling): string {
 }
 
 function sendingCause(fact: Fact, telling: Telling): string {
-  const { run, frame, ranked } = telling;
+  const { run, frame, ranked, earlier } = telling;
   const { manifest } = run.assembly;
   const { kind, code = '', message } = fact;
   if (message?.type === 'REQUEST')
     return ranked.some((other) => other.kind === 'retry')
       ? 'The client got no answer, so it has sent its request again.'
       : '';
+  const refusal = earlier.find((other) => other.kind === 'refusal' && other.event === fact.event);
+  if (refusal && fact.who.length === 1) return factCause(refusal, telling);
   const payment = kind === 'proposal' && message?.digest && frame.payments[message.digest];
   if (payment && !message.hollow && !frame.task && frame.letters?.[message.digest])
     return `${valueNames([message.digest], telling)} stands for “${payment}”.`;
@@ -74,8 +80,23 @@ function triggerWords({ event: index }: Fact, { run }: Telling): string {
   const event = run.recording.glance(index);
   if (event?.kind !== 'replica' || event.input.kind !== 'message') return '';
   const { from, message } = event.input.envelope;
-  const { type } = run.assembly.manifest.summary(message);
-  return `R${event.replica} does so when the ${type} from ${groupName([from])} arrives.`;
+  const { manifest } = run.assembly;
+  const summary = manifest.summary(message);
+  if (styleOf(manifest, summary)?.amongLiars) return '';
+  return `R${event.replica} has just received the ${summary.type} from ${groupName([from])}.`;
+}
+
+/** A timer that a command ends has not waited for its usual time. */
+export function earlyTimeoutWords({ kind, event: index }: Fact, { run }: Telling): string {
+  const event = kind === 'timeout' ? run.recording.glance(index) : undefined;
+  if (event?.kind !== 'replica') return '';
+  const isEarly = run.recording.log.commands
+    .slice()
+    .some(
+      ({ at, command, refused }) =>
+        at === event.at && !refused && command.do === 'expire' && command.replica === event.replica,
+    );
+  return isEarly ? `R${event.replica}’s timer was made to run out early.` : '';
 }
 
 function clientWords(fact: Fact, { run }: Telling): string {
@@ -107,7 +128,8 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   const isOver = earlier.some(
     ({ kind, event }) => ['decision', 'leader'].includes(kind) && event > lie.event && event < top.event,
   );
-  if (winner < 0) return !isOver && ['timeout', 'decision'].includes(top.kind) ? told : '';
+  if (winner < 0)
+    return !isOver && (top.kind === 'timeout' || (top.kind === 'decision' && frame.task)) ? told : '';
   if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
   const loser = winner === 0 ? 1 : 0;
   const misled = (groups[loser] ?? []).map(Number);
@@ -188,7 +210,7 @@ export function waitingWords({ run, frame }: Telling, among?: readonly Endpoint[
   );
   const first = waits.find(({ id }) => among?.includes(id)) ?? waits[0];
   const who = waits.filter(({ words }) => words === first?.words).map(({ id }) => id);
-  return about(who, first?.words ?? '');
+  return sentenceCase(about(who, first?.words ?? '', frame));
 }
 
 function needWords(waiting: Waiting): string {
@@ -197,7 +219,7 @@ function needWords(waiting: Waiting): string {
     const { from, needs, type, proposal, weights } = waiting;
     const held = weightOf(waiting, from) + (proposal ? 1 : 0);
     const votes = proposal || weights?.some((weight) => weight > 1) ? 'votes' : pluralOf(type);
-    return `{who} {has|each have} ${held || 'none'} of the ${needs} ${votes} that {it needs|they need}.`;
+    return `{who} {has|have} ${held || 'none'} of the ${needs} ${votes} that {it needs|they need}.`;
   }
   if ('message' in waiting) return `${waits} the ${waiting.message} from R${waiting.of}.`;
   if ('blocks' in waiting)

@@ -1,5 +1,5 @@
 /** One sentence for each fact: in the protocol's words if it has some, and otherwise in general ones. */
-import type { Digest } from '../../../core/kernel/ids.ts';
+import { type Digest, isClient } from '../../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
@@ -46,7 +46,7 @@ export function factWords(fact: Fact, telling: Telling): string {
   const leader = fact.kind === 'proposal' && own === undefined && telling.ranked.find(isLeader);
   if (leader) return factWords(leader, telling);
   const sentence = own ?? generalWords(fact, telling);
-  return fillFact(sentence.replace('{value}', `{value}${inSlot(fact, telling.frame)}`), fact, telling);
+  return fillFact(sentence.replace('{value}', `{value}${inSlot(fact, telling)}`), fact, telling);
 }
 
 function hasSlots({ task, board }: Frame): boolean {
@@ -54,9 +54,10 @@ function hasSlots({ task, board }: Frame): boolean {
 }
 
 /** From the second slot on, a letter alone could be mistaken for the value of another slot. */
-function inSlot({ kind, slot = 0, values = [] }: Fact, frame: Frame): string {
-  if ((kind !== 'decision' && kind !== 'quorum') || slot < 2 || !hasSlots(frame)) return '';
-  return values.length > 1 ? `, up to slot ${slot}` : ` in slot ${slot}`;
+function inSlot({ kind, slot = 0, values = [] }: Fact, telling: Telling): string {
+  if ((kind !== 'decision' && kind !== 'quorum') || slot < 2 || !hasSlots(telling.frame)) return '';
+  const namesEarlier = values.slice(0, -1).some((digest) => letterOf(digest, telling) !== null);
+  return namesEarlier ? `, up to slot ${slot}` : ` in slot ${slot}`;
 }
 
 export function fillFact(sentence: string, fact: Fact, telling: Telling): string {
@@ -68,7 +69,9 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
     return [name, isInput ? markValue(blank) : blank];
   });
   const filled = { value: valueNames(values, telling), sends, ...Object.fromEntries(blanks) };
-  return sentenceCase(fill(about(who, sentence), filled, (digest) => valueNames([digest], telling)));
+  return sentenceCase(
+    fill(about(who, sentence, telling.frame), filled, (digest) => valueNames([digest], telling)),
+  );
 }
 
 /** The letter that ring and board show. A local view knows only the letters that are in its frame. */
@@ -108,7 +111,8 @@ function generalWords(fact: Fact, telling: Telling): string {
   const { message, others = [], code = '' } = fact;
   const [type, value] = [message?.type ?? '', forValue(message, telling)];
   const client = frame.clients.length === 1 ? 'the client' : '{client|clients} {who}';
-  const to = others.length < frame.replicas.length - 1 ? ` to ${groupName(others)}` : '';
+  const to =
+    others.length < frame.replicas.length - 1 || others.some(isClient) ? ` to ${groupName(others)}` : '';
   switch (fact.kind) {
     case 'violation':
     case 'command': {
@@ -152,7 +156,7 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'lost':
       return lossWords(fact, frame);
     case 'retry':
-      return `${client} still {has|have} no answer, so {it asks|they ask} again.`;
+      return `${client} still {has|have} no answer, so {it asks|they ask} ${fact.others ? `${groupName(others)} ` : ''}again.`;
   }
 }
 
@@ -211,5 +215,5 @@ function lossWords({ message, who, others = [], code = '' }: Fact, { groups }: F
       : `Some ${pluralOf(type)} from {who} are lost.`;
   if (code === 'crashed')
     return `${about(others, '{who} {is|are} down, so {it misses|they miss}')} t${what.slice(1)}.`;
-  return `${what} never reaches ${groupName(others)}, because ${why}.`;
+  return `${what} is lost on its way to ${groupName(others)}, because ${why}.`;
 }

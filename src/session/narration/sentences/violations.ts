@@ -9,7 +9,7 @@ import { nameOfProperty } from '../../frames/text/properties.ts';
 import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
 import { markValue } from '../text/values.ts';
 import { quorumTrouble, waitingWords } from './causes.ts';
-import { letterOf, type Telling } from './facts.ts';
+import { letterOf, type Telling, valueNames } from './facts.ts';
 
 export function alarmWords(broken: Broken, telling: Telling): readonly string[] {
   const { frame } = telling;
@@ -17,7 +17,11 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
   // The evidence of a stall lists every replica and link, which is too much for a caption.
   const isStall = broken.kind === 'eventually' && broken.template === undefined;
   const stall = isStall && (quorumTrouble(telling) || waitingWords(telling, broken.replicas));
-  return [`${title}.`, stall || evidenceWords(broken, broken.slot, telling), faults ?? ''].filter(Boolean);
+  return [
+    `${title}.`,
+    stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
+    faults ?? '',
+  ].filter(Boolean);
 }
 
 /** Tells the violation that raised the alarm, or else the first one, and names the others. */
@@ -36,6 +40,16 @@ export function violationWords(violations: readonly Fact[], telling: Telling): r
     .map((verdict) => evidenceWords(verdict, verdict.slot ?? null, telling));
   // Before the first alarm, only steps of the proof can have failed.
   return [`The ${broken ? 'guarantee' : 'invariant'} ${titleOf(main)} is violated.`, ...evidence, ...more];
+}
+
+/** The headline has named the slot. Empty unless two replicas executed values with different names. */
+function forkWords({ property, template }: Broken, telling: Telling): string {
+  const { first, second, value, other, slot } = template?.because ?? {};
+  if (property !== 'agreement' || slot === undefined || telling.frame.task) return '';
+  const [one, another] = [value, other].map((digest) =>
+    valueNames([isDigest(digest) ? digest : null], telling),
+  );
+  return one === another ? '' : `R${first} executed ${one}, but R${second} executed ${another}.`;
 }
 
 /** Values are named by their letters alone, if these tell them apart. */

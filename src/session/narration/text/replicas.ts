@@ -16,11 +16,12 @@ export function groupName(ends: readonly Endpoint[]): string {
   return endpointNames([...sorted.slice(0, 2), `${sorted.length - 2} others`]);
 }
 
-/** Fills `{who}`, and chooses from each `{singular|plural}`. */
-export function about(who: readonly Endpoint[], sentence: string): string {
+/** Fills `{who}`, and chooses from each `{singular|plural}`. With a frame, it can say "all replicas". */
+export function about(who: readonly Endpoint[], sentence: string, frame?: Frame): string {
+  const areAll = who.length > 2 && who.length === frame?.replicas.length && who.every(Number.isInteger);
   return sentence
     .replace(/\{([^{}|]*)\|([^{}|]*)\}/g, (_, one: string, many: string) => plural(who.length, one, many))
-    .replaceAll('{who}', groupName(who));
+    .replaceAll('{who}', areAll ? 'all replicas' : groupName(who));
 }
 
 /** True for a replica that most others do not hear. */
