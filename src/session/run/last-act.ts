@@ -59,7 +59,7 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
     !command.disk &&
     listRepairs(run, frame.cursor, command.replica)?.length === 0
   )
-    return `R${command.replica} is repaired. It still counts as faulty, because it may have acted on the wrong state.`;
+    return `R${command.replica} is repaired. It may have used the wrong state, so it still counts as faulty.`;
   const causes = events.filter((event) => !affects(event.command, 'message'));
   const caught = caughtSentence(events.length - causes.length, command.do === 'delay-all');
   if (command.do === 'partition' && command.groups.length === 2 && causes.length === 1)

@@ -139,7 +139,7 @@ it('an added client knows the new leader, so both of its proposals leave at once
   expect(hasRivals(valuesFrom(page, 1))).toBe(true);
 });
 
-it('Equivocate in the menu sends two payments to the chosen sides, and a second one forks the log', async () => {
+it('Equivocate in the menu misleads the chosen sides, and a second liar forks the log', async () => {
   const page = await sandbox('first-light');
   await apply(page, [{ do: 'behave', replica: 0, as: 'equivocate', a: [1, 3], b: [2] }]);
   await page.play(1);

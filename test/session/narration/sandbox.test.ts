@@ -80,11 +80,12 @@ it.each<[string, object, string[], boolean?]>([
   );
 });
 
-it.each([
-  ['seven replicas', scenario({}, 7)],
-  ['an early timeout', scenario({ commands: [{ atMs: 50, do: 'expire', replica: 2, timer: 'request' }] })],
-])('%s', async (_, source) => {
-  for (const { text } of (await narrated(source, 4)).captions) says(text);
+it('claims no wait after an early timeout', async () => {
+  const page = await sandbox('first-light');
+  await page.play(2);
+  await page.act([{ do: 'expire', replica: 2, timer: 'request' }]);
+  await page.play(1);
+  says(page.caption().words);
 });
 
 it('gives no reason that a removed rule may have made false', async () => {

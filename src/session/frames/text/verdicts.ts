@@ -7,7 +7,6 @@ import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
-import type { Faulty } from '../../../core/kernel/verdicts/tolerance.ts';
 import { tooManyFaulty, workWords } from '../../../core/text/faults.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { endpointNames, formatCount, plural, shortDigest } from '../../../core/text/names.ts';
@@ -87,7 +86,7 @@ function valueWords({ letter, digest, asks }: ContestedValue): string {
 }
 
 /** "There are 2 liars (R0 and R1)" */
-function countWords(faulty: Faulty): string {
+function countWords(faulty: Broken['faulty']): string {
   const { now, lied, from, weights } = faulty;
   const count = formatCount(now.length, lied ? 'liar' : 'faulty replica');
   const votes = weights || from ? ` with ${formatCount(weightOf(faulty, now), 'vote')}` : '';
@@ -96,7 +95,7 @@ function countWords(faulty: Faulty): string {
 }
 
 /** Why the protocol does not tolerate these faults; null if it does. */
-export function excessWords(faulty: Faulty): string | null {
+export function excessWords(faulty: Broken['faulty']): string | null {
   const kind = faulty.beyond?.[0]?.kind;
   if (kind === 'count') return `${countWords(faulty)}, but the protocol tolerates only f = ${faulty.limit}.`;
   if (kind === 'size') return `${countWords(faulty)}, which is too many for a cluster of this size.`;
@@ -124,5 +123,6 @@ function faultWords({ property, kind, faulty }: Broken, { replicas }: Frame): st
     missing === undefined
       ? `: the protocol ${promised}`
       : `, but a rule of the protocol is missing (${missing.join('; ')})`;
-  return `${who.length === 0 ? 'Nobody is faulty' : `${countWords(faulty)}, which is within f = ${limit}`}${why}.`;
+  if (who.length === 0) return `Nobody is faulty${why}.`;
+  return `${countWords(faulty)}, which is within f = ${limit}${why}.`;
 }

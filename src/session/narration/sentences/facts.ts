@@ -113,6 +113,7 @@ function generalWords(fact: Fact, telling: Telling): string {
   const client = frame.clients.length === 1 ? 'the client' : '{client|clients} {who}';
   const to =
     others.length < frame.replicas.length - 1 || others.some(isClient) ? ` to ${groupName(others)}` : '';
+  const asked = others.length === 1 ? `${groupName(others)} ` : '';
   switch (fact.kind) {
     case 'violation':
     case 'command': {
@@ -156,7 +157,7 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'lost':
       return lossWords(fact, frame);
     case 'retry':
-      return `${client} still {has|have} no answer, so {it asks|they ask} ${fact.others ? `${groupName(others)} ` : ''}again.`;
+      return `${client} still {has|have} no answer, so {it asks|they ask} ${asked}again.`;
   }
 }
 
