@@ -8,6 +8,9 @@ import { limits } from '../limits.ts';
 import { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
 
+/** Earlier plans give the clearer picture, so a later one must show its lie this many delays sooner. */
+const DELAYS_SOONER = 4;
+
 /**
  * The index of the first session in which several liars break a guarantee. Otherwise it is the one in which
  * a liar sends two values soonest, or null if there is none.
@@ -23,6 +26,7 @@ export async function chooseLie(
   // An action at the start may be placed before all events.
   const from = before.at === 0 ? 0 : cursor;
   const end = cursor + before.inFlight.length + limits.lieTrial;
+  const margin = DELAYS_SOONER * run.assembly.plan.network.delay.max;
   let [best, soonest]: [number | null, TimeUs] = [null, Number.POSITIVE_INFINITY];
   for (const [index, candidate] of candidates.entries()) {
     // Payments for the liar alone are the last resort.
@@ -40,7 +44,7 @@ export async function chooseLie(
     const mayStall = isDirect
       ? state.clients.some(({ outstanding }) => outstanding?.to !== undefined)
       : liars.length > 1 && best !== null;
-    if (!mayStall && liedAt() < soonest) [best, soonest] = [index, liedAt()];
+    if (!mayStall && liedAt() < soonest) [best, soonest] = [index, liedAt() - margin];
   }
   return best;
 }

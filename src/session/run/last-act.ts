@@ -5,7 +5,12 @@ import type { CommandEvent } from '../../core/kernel/trace.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import { endpointName, endpointNames, formatCount, joinWithAnd, plural } from '../../core/text/names.ts';
 import { listRepairs } from '../faults/repairs.ts';
-import { caughtSentence, lieSentences, partitionSentence } from '../faults/text/sentences.ts';
+import {
+  caughtSentence,
+  lieSentences,
+  messageSentence,
+  partitionSentence,
+} from '../faults/text/sentences.ts';
 import type { Frame } from '../frames/frame.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import type { PageRun } from './page-run.ts';
@@ -49,6 +54,10 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
   const { command } = first;
   if (command.do === 'submit' && command.to !== undefined && events.length === 1)
     return `Client ${command.client} has a request for R${command.to} alone. It will ask no other replica.`;
+  if (events.length === 1 && (command.do === 'drop' || command.do === 'delay')) {
+    const flight = run.frame(first.index).inFlight.find(({ id }) => id === command.message);
+    return flight ? messageSentence(flight, command.do === 'delay' ? command.by : null) : null;
+  }
   const lie = lieSentences(
     events.map((event) => event.command),
     frame,

@@ -162,6 +162,7 @@ it('Delay and Drop take one message, or all that a replica has in flight', async
   const due = () => page.now().frame.inFlight.map(({ to, dueAt }) => `R${to} ${dueAt / 1000}`);
   await page.use('drop', 'r0>1#1');
   await page.use('delay', 'r0>2#1');
+  expect(page.now().frame.act).toMatch(/PRE-PREPARE from R0 to R2 .* 60.ms/);
   expect(due()).toEqual(['R3 40', 'R2 100']);
   await page.use('delay', 0);
   expect(due()).toEqual(['R3 100', 'R2 160']);

@@ -68,10 +68,11 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
 }
 
 /** A protocol for crashes needs one sentence, however many other faults there are. */
-function toleranceWords({ faulty }: Frame): string {
+function toleranceWords({ faulty, replicas }: Frame): string {
+  const lied = faulty.now.every((id) => replicas[id]?.behaviour !== 'honest');
   return faulty.beyond?.some(({ kind }) => ['liar', 'lost-disk', 'damage'].includes(kind))
     ? `${faulty.protocol} tolerates only crashes, so its guarantees no longer apply.`
-    : (excessWords(faulty) ?? '');
+    : (excessWords({ ...faulty, lied }) ?? '');
 }
 
 function split(text: string): readonly string[] {

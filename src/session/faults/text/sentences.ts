@@ -1,6 +1,8 @@
-/** The sentences that announce a lie with two sides, or a partition. */
-import { endpointNames, formatCount, plural } from '../../../core/text/names.ts';
-import type { FaultCommand, Frame } from '../../frames/frame.ts';
+/** The sentences that announce what a fault tool has done. */
+import type { TimeUs } from '../../../core/kernel/ids.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { endpointName, endpointNames, formatCount, plural } from '../../../core/text/names.ts';
+import type { FaultCommand, Flight, Frame } from '../../frames/frame.ts';
 
 /** A larger group is counted instead of named. */
 const NAMED = 4;
@@ -27,8 +29,8 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
   if (commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
-  const sent = plural(payments, 'A second payment spends', 'Two new payments spend');
-  return payments === 0 ? [headline, plan] : [headline, plan, `${sent} the same money.`];
+  const sent = plural(payments, 'A second payment reuses', 'Two new payments share');
+  return payments === 0 ? [headline, plan] : [headline, plan, `${sent} a nonce, so only one can be paid.`];
 }
 
 /** Follows the headline of a lie that will not show. */
@@ -40,6 +42,12 @@ export function noSecondValueSentence({ task }: Frame): string {
 export function partitionSentence(groups: readonly (readonly number[])[]): string {
   const [one, other] = groups.toSorted((a, b) => a.length - b.length || Math.min(...a) - Math.min(...b));
   return `The network is split: ${groupName(one)} cannot reach ${groupName(other)}.`;
+}
+
+/** @param delay null if the message is dropped */
+export function messageSentence({ summary, from, to }: Flight, delay: TimeUs | null): string {
+  const fate = delay === null ? 'dropped' : `delayed by ${inMs(delay)}`;
+  return `The ${summary.type} from ${endpointName(from)} to ${endpointName(to)} is ${fate}.`;
 }
 
 /** Empty for none. */
