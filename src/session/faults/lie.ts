@@ -61,11 +61,20 @@ export function planLies(
   }));
   const plans = equivocate?.parameters?.b === undefined ? [copies] : spend ? [copies, own] : [own];
   const [liar = 0] = liars;
+  const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
+  const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
   const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
-  return [
-    ...plans.map((lies) => [...lies, ...(spend?.commands ?? [])]),
-    ...later.map((payments) => [...own, ...payments]),
-  ];
+  return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...own, ...payments])];
+}
+
+/**
+ * Clients would reach such a leader through a follower, and so through only one of its copies. They can ask
+ * it directly if they trust a single reply.
+ */
+function isUnknownLeader(run: PageRun, { replicas, clients }: Frame, id: ReplicaId): boolean {
+  if (run.assembly.manifest.cluster.model !== 'crash' || !replicas[id]?.glyph?.leaders.includes(id))
+    return false;
+  return !clients[0]?.request?.equal.includes(id);
 }
 
 /**

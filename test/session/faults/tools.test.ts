@@ -150,6 +150,14 @@ it('Equivocate in the menu misleads the chosen sides, and a second liar forks th
   expect(page.now().frame.broken?.property).toBe('agreement');
 });
 
+it('a leader that the clients do not know yet offers both payments in its own term', async () => {
+  const page = await sandbox('raft-first');
+  await page.play(4);
+  await page.use('lie', 2);
+  await page.play(1);
+  expect(hasRivals(valuesFrom(page, 2).filter(({ view }) => view === 1))).toBe(true);
+});
+
 it('an equivocation without a second payment says so', async () => {
   const page = await sandbox('first-light');
   await page.act(page.menu(0, 'equivocate'));

@@ -27,7 +27,7 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
     ];
   const sides = `${groupName(first.a)} one value, and ${groupName(first.b)} another`;
   const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
-  if (commands.some(({ to }) => to !== undefined))
+  if (first.as === 'equivocate' && commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(payments, 'A second payment reuses', 'Two new payments share');
   return payments === 0 ? [headline, plan] : [headline, plan, `${sent} a nonce, so only one can be paid.`];
