@@ -38,7 +38,7 @@ export function whyUnavailable(tool: FaultTool, frame: Frame): string | null {
     return 'This protocol keeps no ledger, so there is nothing to corrupt.';
   if (tool === 'partition') return frame.replicas.length < 2 ? 'A partition needs two replicas.' : null;
   if (tool === 'lie' && frame.replicas.length - listLiars(frame).length < 3)
-    return 'Two replicas must stay honest, so that the liars have two sides to mislead.';
+    return 'Two replicas must stay honest. Add a replica if you want another liar.';
   const isAnyUp = frame.replicas.some(({ status }) => status !== 'crashed');
   return isAnyUp || takesMessages(tool) ? null : 'All replicas are down. Recover one first.';
 }
