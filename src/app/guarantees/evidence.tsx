@@ -110,7 +110,7 @@ function describeLiveness({ frame: { viewer, task }, verdicts }: JudgedMoment): 
       `R${viewer} cannot judge liveness, because it cannot tell whether a message is lost or only late.`,
     ];
   const [obstacle] = verdicts.flatMap((verdict) => verdict.obstacle ?? []);
-  if (obstacle !== undefined) return [OBSTACLE_SENTENCES[obstacle]];
+  if (obstacle !== undefined) return ['Liveness is at risk.', OBSTACLE_SENTENCES[obstacle]];
   return [
     `Liveness means that ${task ? 'a value' : 'every request'} is eventually ${task?.did ?? 'answered'}.`,
   ];

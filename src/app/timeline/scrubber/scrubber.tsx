@@ -122,7 +122,7 @@ function Diagram({ info, frame }: { readonly info: RunInfo; readonly frame: Fram
 
 /** The diagram is laid out for text of 12 px. It grows as a whole with the page's small text. */
 function textZoom(box: Element | null): number {
-  return box === null ? 1 : Number.parseFloat(getComputedStyle(box).fontSize) / 12;
+  return box === null ? 1 : Number(getComputedStyle(box).fontSize.replace('px', '')) / 12;
 }
 
 function faultsInSight(scene: Scene): readonly PlacedFault[] {
@@ -133,7 +133,16 @@ function tipAt(layer: ScrubberLayer, x: number, y: number): string {
   if (layer.isOnOverview(y)) return 'This bar stands for the whole run.';
   const faults = layer.painting ? faultsInSight(layer.painting.scene) : [];
   const fault = faults.find(({ along, across }) => Math.hypot(along - x, across - y) < 12);
-  return fault ? laneMarkWords(fault.mark) : 'Click or drag to move through the run.';
+  if (fault) return laneMarkWords(fault.mark);
+  const scene = layer.painting?.scene;
+  const violation =
+    scene &&
+    storyInSight(scene).find(
+      (mark) =>
+        mark.kind === 'violation' &&
+        Math.abs(scene.view.applyX(scene.axis.moment(scene.arrows.momentOf(mark))) - x) < 12,
+    );
+  return violation?.text ?? 'Click or drag to move through the run.';
 }
 
 function describe({ scene, content }: Painting): string {

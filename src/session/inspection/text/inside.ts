@@ -4,6 +4,7 @@
  */
 
 import type { Effect } from '../../../core/kernel/effect.ts';
+import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
@@ -69,11 +70,8 @@ export function needsSentence(
   const { block, slot } = others;
   const parts = Object.keys(waiting.subject).length;
   const named = chip(typeof block === 'string' ? nameOf(block) : null, 'block ');
-  // A protocol may name the value by its first digits only.
-  const known = glyph?.slots.flatMap(({ digest, rings }) => [digest, ...rings.map((ring) => ring.value)]);
-  const letter =
-    typeof voted === 'string' ? nameOf(known?.find((digest) => digest?.startsWith(voted)) ?? voted) : null;
-  const about = letter !== null && parts > 1 ? others : waiting.subject;
+  const letter = isDigest(voted) ? nameOf(voted) : null;
+  const about = isDigest(voted) && parts > 1 ? others : waiting.subject;
   const subject = named || (parts === 0 ? `R${id}` : subjectWords(about));
   if ('part' in waiting && parts > 0) {
     const by = waiting.by === undefined ? '' : ` by R${waiting.by}`;
@@ -85,8 +83,8 @@ export function needsSentence(
 }
 
 function missingWords(waiting: Waiting, value: string | null): string {
-  if ('message' in waiting)
-    return `needs the ${waiting.message}${'value' in waiting.subject ? chip(value, ' ') : ''} from R${waiting.of}`;
+  const named = 'value' in waiting.subject ? chip(value, ' ') : '';
+  if ('message' in waiting) return `needs the ${waiting.message}${named} from R${waiting.of}`;
   const [, ...needed] = waitingLines(waiting);
   if (!('needs' in waiting)) return `is waiting for ${needed.join(' ')}`;
   const { needs, type, from, proposal } = waiting;
