@@ -156,7 +156,7 @@ function Marks({
   );
 }
 
-/** On the outer rim, at the corner that the button of the replica's menu leaves free. */
+/** On the outer rim, towards the replica's words, where the stage puts no button. */
 function markPlace(layout: Layout, seat: Endpoint): Point {
   const { x, y } = endpointPosition(layout, seat);
   // A client stands at the left edge, below its words.
