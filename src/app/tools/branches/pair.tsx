@@ -156,14 +156,16 @@ function Marks({
   );
 }
 
-/** On the outer rim, towards the replica's words, where the stage puts no button. */
+/** The outer rim, clear of links and of the words beside the glyph. */
 function markPlace(layout: Layout, seat: Endpoint): Point {
   const { x, y } = endpointPosition(layout, seat);
   // A client stands at the left edge, below its words.
   if (typeof seat !== 'number') return { x: x + layout.clientRadius + 10, y };
-  const by = Math.SQRT1_2 * (layout.level.glyph / 2 + 6);
-  const [right, down] = [x < layout.centre.x - 1 ? -by : by, y > layout.centre.y + 1 ? by : -by];
-  return { x: x + right, y: Math.abs(x - layout.centre.x) < 1 ? y + down : y - down };
+  const outward = (360 * seat) / layout.replicas.length;
+  const turn = outward < 20 ? -45 : outward > 160 ? 45 - Math.max(0, outward - 180) : 55;
+  const angle = ((outward + turn) * Math.PI) / 180;
+  const reach = layout.level.glyph / 2 + 6;
+  return { x: x + reach * Math.sin(angle), y: y - reach * Math.cos(angle) };
 }
 
 function useFocusedSeat() {
