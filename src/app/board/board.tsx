@@ -39,6 +39,8 @@ const TITLE = 1.6;
 const TREE = 26;
 /** The least height at which the rows of a graph stay apart. A lower board scrolls. */
 const LOW_GRAPH = 13;
+/** The same for a tree in slots with two branches, in px. */
+const LOW_SLOTS = 132;
 
 export function Board() {
   const board = useShownBoard();
@@ -74,7 +76,7 @@ function Drawing({ board, size }: DrawingProps) {
   if (board.kind !== 'tree') return <Grid board={board} size={size} />;
   // A tree says below each block what it pays, so its foot has only the note.
   const room = innerRoom(size, size.height < (board.epochs ? 180 : 260) ? 0 : 1);
-  const height = Math.min(room.height, TREE * room.font);
+  const height = Math.max(board.epochs ? LOW_SLOTS : 0, Math.min(room.height, TREE * room.font));
   return (
     <Sheet title={board.title} foot={board} size={size} room={room} height={height}>
       {board.epochs ? (
