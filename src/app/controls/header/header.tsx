@@ -216,8 +216,10 @@ function ScenarioPicker() {
   const title = info?.scenario.title ?? 'Scenario';
   const face = (
     <>
-      <strong>{shortTitle(title, info?.protocol.title)}</strong>
-      {info !== null && changed && <span className="hint hdr-wide">changed</span>}
+      <span>
+        <strong>{shortTitle(title, info?.protocol.title)}</strong>
+        {info !== null && changed && <span className="hdr-changed hdr-word"> changed</span>}
+      </span>
       <ChevronDown size={16} />
     </>
   );
