@@ -128,14 +128,16 @@ export function fitGrid(board: GridBoard, room: Room, named: readonly string[] =
     spare([...kept, ...wished], style) >= 0 &&
     (board.kind === 'table' ? isTall : usedSlots(style) >= usedSlots(smallest));
   const look = SHRINKING.map(lookAt).find(isRoomy) ?? smallest;
-  const namedSlots = slots.filter(({ name }) => named.includes(name)).length;
+  const namedSlots = slots.filter(({ name }) => named.includes(name));
   const boxes = Math.max(
     fitting(BOX, look),
     usedSlots(look),
-    Math.min(namedSlots, fitting(leastBox(look), look)),
+    Math.min(namedSlots.length, fitting(leastBox(look), look)),
   );
   const count = Math.max(1, board.overview ? Math.min(slots.length, fitting(SLIM_BOX, look)) : boxes);
-  const shown = [...kept, ...slotsAround(board, slots, count)];
+  // A lesson may name a slot whose entry has just been deleted.
+  const lastSlot = Math.max(board.lastSlot, namedSlots.at(-1)?.slot ?? 0);
+  const shown = [...kept, ...slotsAround({ ...board, lastSlot }, slots, count)];
   return {
     ...look,
     ...placeColumns(board, shown, look, spare(shown, look)),
