@@ -19,7 +19,11 @@ import { localKnowledge } from './knowledge.ts';
 import { localFrame } from './local-frame.ts';
 import { unknownHere } from './text/unknown.ts';
 
-export function frameAt({ run, view, told, narration }: OpenSession, cursor: number): Frame {
+export function frameAt(
+  { run, view, told, narration }: OpenSession,
+  cursor: number,
+  isNarrated = true,
+): Frame {
   const frame = run.frame(cursor);
   const shown =
     view === null
@@ -27,7 +31,7 @@ export function frameAt({ run, view, told, narration }: OpenSession, cursor: num
       : visibleFrame(view, frame);
   // If the viewer is the hidden liar, what it sends would reveal that.
   const isSilent = narration === null || run.session.ringOnly || view?.hidesLiar || cursor === 0;
-  return isSilent ? shown : { ...shown, narration: narration.narrate(run, shown) };
+  return isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown) };
 }
 
 /** Shows a cursor, and notes that the user has seen the open branch so far. */
@@ -36,9 +40,14 @@ export function movedTo(session: OpenSession, cursor: number, stopped: StopReaso
   return shownAt(session, cursor, stopped);
 }
 
-export function shownAt(session: OpenSession, cursor: number, stopped: StopReason | null = null): Moved {
+export function shownAt(
+  session: OpenSession,
+  cursor: number,
+  stopped: StopReason | null = null,
+  isNarrated = true,
+): Moved {
   const { run, view, branches } = session;
-  const frame = frameAt(session, cursor);
+  const frame = frameAt(session, cursor, isNarrated);
   const info = runInfo(run, branches);
   if (view === null) return { frame, info, stopped };
   // A replica cannot know that a property of the whole cluster was violated.

@@ -74,7 +74,8 @@ async function movePlayhead(session: OpenSession, from: number, move: PlayheadMo
   const { run, view } = session;
   run.takeWorkers();
   const { cursor, stopped, unfinished, routineUntil } = await moveToCaption(session, from, move);
-  if (unfinished === true) return { ...shownAt(session, cursor), unfinished };
+  // Nobody reads the caption of an unfinished move, and narrating it would make a long run keep its events.
+  if (unfinished === true) return { ...shownAt(session, cursor, null, false), unfinished };
   await session.told?.settle(cursor);
   const moved = movedTo(session, cursor, stopped);
   if (cursor <= from) return moved;

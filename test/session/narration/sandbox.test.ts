@@ -159,3 +159,11 @@ it('reads only one section of a long run', async () => {
   expect((await engine.frame(run.length)).narration.facts).not.toEqual([]);
   expect(glance.mock.calls.length).toBeLessThan(limits.eventsPerSection);
 });
+
+it('narrates only the last part of a long move', async () => {
+  const { engine } = await sandbox('first-light');
+  const part = await engine.move(0, { kind: 'commit', atMost: 8 });
+  expect([part.unfinished, part.frame.narration]).toEqual([true, undefined]);
+  const last = await engine.move(0, { kind: 'commit', atMost: 500, looked: part.frame.cursor });
+  expect(last.frame.narration.facts).not.toEqual([]);
+});
