@@ -75,7 +75,7 @@ function Drawing({ board, size }: DrawingProps) {
   if (board.kind === 'graph') return <Graph board={board} size={size} />;
   if (board.kind !== 'tree') return <Grid board={board} size={size} />;
   // A tree says below each block what it pays, so its foot has only the note.
-  const room = innerRoom(size, size.height < (board.epochs ? 205 : 260) ? 0 : 1);
+  const room = innerRoom(size, size.height < (board.epochs ? 180 : 260) ? 0 : 1);
   const height = Math.max(board.epochs ? LOW_SLOTS : 0, Math.min(room.height, TREE * room.font));
   return (
     <Sheet title={board.title} foot={board} size={size} room={room} height={height}>

@@ -53,10 +53,11 @@ interface LayoutOption {
 export function layoutSlots(board: RowsBoard, epochs: BoardEpochs, room: Room): SlotsLayout {
   const fontSize = (share: number): number =>
     Math.max(MIN_FONT, Math.min(1.25 * room.font * share, room.width / 37));
+  const isOneLine = layoutRows(board, room).lefts !== undefined;
   const ways: readonly LayoutOption[] = [
     ...[1, 0.9, 0.8, 0.7].map((share) => ({ font: fontSize(share), lanes: 3, lines: 3, hasRows: true })),
     // Without their states the rows are one line of names, which a lesson's caption points at.
-    ...(board.hidesStates ? [2, 1] : []).map((lines) => ({ font: MIN_FONT, lanes: 3, lines, hasRows: true })),
+    ...(isOneLine ? [2, 1] : []).map((lines) => ({ font: MIN_FONT, lanes: 3, lines, hasRows: true })),
     ...[0.8, 0.7, 0].map((share) => ({ font: fontSize(share), lanes: 3, lines: 3, hasRows: false })),
     { font: MIN_FONT, lanes: 2, lines: 2, hasRows: false },
   ];
