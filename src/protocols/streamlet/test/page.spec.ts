@@ -13,6 +13,11 @@ test(
     'the block tree shows a fork, says who holds what, and is walked by keys': async (page) => {
       await openPage(page, FORKED);
       await expect(replica(page, 0)).toHaveAccessibleName(/epoch \d+/);
+      await expect(page.getByRole('heading', { name: 'Variables' })).toBeVisible();
+      await expectNoAxeViolations(areas(page, 'side'));
+      // The replica's log takes the board's room.
+      await page.getByRole('button', { name: 'Close the panel' }).click();
+      await page.getByRole('button', { name: 'Enlarge the board' }).click();
       const board = page.getByRole('region', { name: 'Board' });
       await expect(board.getByRole('gridcell', { name: /epoch 6, / })).toHaveCount(2);
       await expect(board.getByText('three in a row: epoch 3 is final')).toBeVisible();
@@ -24,7 +29,7 @@ test(
       await page.keyboard.press('ArrowRight');
       await expect(page.getByRole('dialog')).toHaveAccessibleName('Epoch 4: notarised');
       await page.keyboard.press('Escape');
-      await expectNoAxeViolations(areas(page, 'side', 'stage', 'timeline'));
+      await expectNoAxeViolations(areas(page, 'stage', 'transport').or(board));
     },
     'a local view names the epoch of the others': async (page) => {
       await openPage(page, '#/streamlet/streamlet-silent-leader?at=60');
