@@ -38,9 +38,9 @@ const SHARED_LEMMAS: readonly string[] = ['certificates', 'no-equivocation', 'mo
 const prefix = 'Liveness: ';
 
 export const OBSTACLES: Readonly<Record<Obstacle, GuaranteeStatus>> = {
-  'no-quorum': { state: 'stuck', text: 'Stuck: no quorum' },
-  'leader-cut-off': { state: 'stuck', text: 'Stuck: leader cut off' },
-  rotation: { state: 'stuck', text: 'Stuck: leaders fail' },
+  'no-quorum': { state: 'stuck', prefix, text: 'stuck, no quorum' },
+  'leader-cut-off': { state: 'stuck', prefix, text: 'stuck, leader alone' },
+  rotation: { state: 'stuck', prefix, text: 'stuck, leaders fail' },
   'no-honest-quorum': { state: 'warning', prefix, text: 'no honest quorum' },
   'no-guarantee': { state: 'warning', prefix, text: 'not guaranteed' },
 };
@@ -126,7 +126,7 @@ export function livenessStatus({ frame, verdicts }: JudgedMoment): GuaranteeStat
   const pending = own.filter(({ verdict }) => verdict === 'pending');
   const [obstacle] = pending.flatMap((verdict) => verdict.obstacle ?? []);
   if (obstacle !== undefined) return OBSTACLES[obstacle];
-  if (pending.length === 0) return { state: 'neutral', prefix, text: 'nothing waiting' };
+  if (pending.length === 0) return { state: 'holds', text: 'Liveness holds' };
   return { state: 'waiting', prefix, text: countWaiting(pending, frame) };
 }
 

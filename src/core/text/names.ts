@@ -90,6 +90,7 @@ export function timerName(timer: string): string {
   const name = timer
     .replace(/^twin\//, 'second copy’s ')
     .replace('idle-', '')
+    .replace(/\btimeout([A-Z][a-z]+)$/, (_, step: string) => `${step.toLowerCase()} timeout`)
     .replace(/\bagain$/, 'resend');
   return name.includes('timeout') ? name : `${name} timer`;
 }

@@ -8,6 +8,7 @@ import { isLockStep } from '../../../src/core/kernel/spec.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { markup, textOf } from '../../support/app/render.ts';
+import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 
 async function open(source) {
   const { store, actions } = pageOnFake({ engine: createEngine() });
@@ -44,6 +45,24 @@ describe.each(Object.values(protocols))('$title', ({ id, cluster, spec }) => {
   });
 });
 
+describe.each(firstScenarios)('%s', (id) => {
+  it.each(['start', 'rest'])('keeps its liveness with a tolerated liar from the %s', async (moment) => {
+    const page = await sandbox(id);
+    if (moment === 'rest') await page.play();
+    await page.use('lie', 1);
+    // Proof of work has no time bound beside a liar.
+    const expected = page.now().info.cluster.byWork ? /warning|holds/ : /waiting|holds/;
+    for (let left = 4; left > 0 && !page.now().frame.faulty.beyond?.length; left--) {
+      const verdicts = await page.engine.verdicts(page.now().frame.cursor);
+      expect(
+        livenessStatus({ ...page.now(), verdicts }).state,
+        verdicts.filter((v) => v.obstacle)[0]?.because,
+      ).toMatch(expected);
+      await page.play(1);
+    }
+  });
+});
+
 it('a partition is stuck until it heals, also when the playhead goes back', async () => {
   const { at } = await run('pbft', [
     {
@@ -62,7 +81,7 @@ it('a partition is stuck until it heals, also when the playhead goes back', asyn
 
 it.each([
   ['a crashed leader', [crash(0)], 'waiting', 'Safety'],
-  ['two crashes', [crash(0), crash(1)], 'stuck', 'Stuck'],
+  ['two crashes', [crash(0), crash(1)], 'stuck', 'Liveness'],
   [
     'a crash and a liar',
     [crash(1), { atMs: 0, do: 'behave', replica: 2, as: 'silent' }],

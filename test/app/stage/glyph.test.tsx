@@ -74,6 +74,12 @@ describe('a role', () => {
     expect(await drawn(frame, 1)).not.toContain('crown');
   });
 
+  it('is simply the leader if a timeout has made it one', () => {
+    expect(rolesIn(changeReplica(0, { trigger: { kind: 'timeout', timer: 'timeoutPrecommit' } }))[0]).toBe(
+      'leader',
+    );
+  });
+
   it('is unknown in a local view, where nobody is called honest or down', () => {
     const unknown = { glyph: null, heard: null };
     const frame = changeReplica(3, { ...unknown, behaviour: 'convicted' }, {}, changeReplica(0, unknown));

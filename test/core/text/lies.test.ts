@@ -40,7 +40,7 @@ it.each([
   ['twin/election', 'second copy’s election timer'],
   ['twin/idle-epoch', 'second copy’s epoch timer'],
   ['again', 'resend timer'],
-  ['timeoutPropose', 'timeoutPropose'],
+  ['timeoutPropose', 'propose timeout'],
 ])('the timer %s is the %s', (timer, name) => {
   expect(timerName(timer)).toBe(name);
 });

@@ -52,7 +52,8 @@ function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | n
   const news = [
     ...(isLiar(replica) ? [isYours ? 'lying (you)' : 'lying'] : isYours ? ['you'] : []),
     ...listTroubles(isFenced ? { ...replica, away: false } : replica, frame),
-    ...(hasTimedOut(replica) ? ['timed out'] : []),
+    // On a new leader, these words would read as if it had failed.
+    ...(hasTimedOut(replica) && role !== 'leader' ? ['timed out'] : []),
   ];
   const view = viewWords(replica, role !== null, telling);
   const forms = [[role, ...news, view], [role, ...news], news, news.slice(-1)]

@@ -31,7 +31,10 @@ export interface FateMark extends Target {
 
 /** @param age ms since the fates appeared; Infinity without animation */
 export function fateMarks(
-  { frame, layout }: { readonly frame: Pick<Frame, 'fates' | 'payments'>; readonly layout: Layout },
+  {
+    frame,
+    layout,
+  }: { readonly frame: Pick<Frame, 'fates' | 'payments' | 'letters'>; readonly layout: Layout },
   age: number,
 ): FateMark[] {
   return frame.fates.flatMap((fate) => {
@@ -45,7 +48,7 @@ export function fateMarks(
     const back = pointAt(curve, 0.97 - 0.12 * Math.min(1, passed));
     const moving = passed >= 1 ? null : refused ? back : { x: at.x, y: at.y + 22 * passed * passed };
     const why = fate.why ?? fate.fate;
-    const message = withPayments(fate.summary.text, frame.payments);
+    const message = withPayments(fate.summary.text, frame.payments, frame.letters);
     const text = `${message}, ${fate.fate}${why === fate.fate ? '' : `: ${why}`}`;
     return [{ id: fate.id, kind: refused ? 'refused' : 'dropped', ...at, moving, fate, text } as const];
   });

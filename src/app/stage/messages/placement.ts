@@ -248,7 +248,7 @@ function flightLabel(flight: Flight, scene: Pick<MessageScene, 'letters' | 'fram
     flight.atSender === true ? ', not let go by its sender yet' : '',
     flight.altered === true ? ', altered' : '',
   ];
-  return `${withPayments(summary.text, scene.frame.payments)}${notes.join('')}`;
+  return `${withPayments(summary.text, scene.frame.payments, scene.frame.letters)}${notes.join('')}`;
 }
 
 function styleFlight(

@@ -6,6 +6,8 @@ import type { Transition } from '../transitions.ts';
 export interface Inside {
   readonly replica: ReplicaId;
   readonly isCrashed: boolean;
+  /** It lies by running two copies of the protocol, and its steps come from both. */
+  readonly hasCopies: boolean;
   /** The slot that a chart of slots shows. */
   readonly slot: Slot;
   /** In the order of `listRegions()`. */

@@ -47,11 +47,18 @@ function lookInside(
   const context = { run, frame, own, nameOf, places, transitions };
   const steps = lastSteps(context, view);
   const isCrashed = own.status === 'crashed';
+  const hasCopies =
+    !isCrashed &&
+    !view?.hidesLiar &&
+    (own.behaviour === 'twin' ||
+      (own.behaviour === 'collude' &&
+        run.assembly.manifest.behaviours.collude?.parameters?.client !== undefined));
   return {
     replica,
     isCrashed,
     slot,
     ...(isCrashed ? crashedCharts : liveCharts)(context, slot),
+    hasCopies,
     needs: nextNeed(context, slot),
     steps,
     mainStep: mainStep(context, steps),
