@@ -10,7 +10,8 @@ export function NoteStrip() {
   const text = useUi((state) => noteAt(state.info?.notes ?? [], selectCursor(state))?.text ?? null);
   if (text === null) return null;
   return (
-    <aside className="note-strip" aria-label="Note">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long note.
+    <aside className="note-strip" aria-label="Note" tabIndex={0}>
       <MessageCircleQuestionMark size={20} />
       <p>{text}</p>
     </aside>
