@@ -72,8 +72,7 @@ test(
     },
     'Share saves a video, and the playhead stays': async (page) => {
       await openPage(page, '#/pbft/first-light?at=6');
-      await button(page, 'Menu').click();
-      await page.getByRole('button', { name: /^Share/ }).click();
+      await button(page, 'Share').click();
       const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a video').click()]);
       const video = new Input({
         formats: ALL_FORMATS,
