@@ -89,7 +89,10 @@ async function captureExport(browser: Browser): Promise<void> {
   const { page, go } = await visit(browser, ground.address, { scheme: 'light' });
   await go('#/pbft/primary-crash?at=230&open=timeline');
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: /^Share/ }).click();
+  await page
+    .getByRole('dialog', { name: 'Menu' })
+    .getByRole('button', { name: /^Share/ })
+    .click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /SVG/ }).first().click();
   const figure = join(tmpdir(), 'quorumscope-stage.svg');
