@@ -16,7 +16,7 @@ test(
     },
     'is replaced when one more payment waits': async (page) => {
       await button(page, 'Send one more payment').click();
-      await expect(caption(page)).toContainText('All 2 requests');
+      await expect(caption(page)).toContainText('Both requests');
     },
   }),
 );
