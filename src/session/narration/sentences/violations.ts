@@ -2,7 +2,7 @@
 import { isDigest } from '../../../core/kernel/form.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { fill } from '../../../core/text/fill.ts';
-import { wholeSentence } from '../../../core/text/names.ts';
+import { joinWithAnd, plural, wholeSentence } from '../../../core/text/names.ts';
 import type { Broken } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { nameOfProperty } from '../../frames/text/properties.ts';
@@ -24,21 +24,22 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
   ].filter(Boolean);
 }
 
-/** Tells the violation that raised the alarm, or else the first one. The Verdicts tab has the others. */
+/** Tells the violation that raised the alarm, or else the first one, and names the others. */
 export function violationWords(violations: readonly Fact[], telling: Telling): readonly string[] {
   const { broken } = telling.frame;
   const main = violations.find(({ code }) => code === broken?.property) ?? violations[0];
   if (main === undefined) return [];
-  if (broken && broken.property === main.code) return alarmWords(broken, telling);
+  const titleOf = ({ code = '' }: Fact): string => `“${nameOfProperty(code).title}”`;
+  const others = violations.filter((fact) => fact !== main).map(titleOf);
+  const more =
+    others.length > 0 ? [`${joinWithAnd(others)} ${plural(others.length, 'fails', 'fail')} too.`] : [];
+  if (broken && broken.property === main.code) return [...alarmWords(broken, telling), ...more];
   const evidence = telling.run.assembly.engine.state.monitor
     .verdicts(() => null)
     .filter(({ property }) => property === main.code)
     .map((verdict) => evidenceWords(verdict, verdict.slot ?? null, telling));
   // Before the first alarm, only steps of the proof can have failed.
-  return [
-    `The ${broken ? 'guarantee' : 'invariant'} “${nameOfProperty(main.code ?? '').title}” is violated.`,
-    ...evidence,
-  ];
+  return [`The ${broken ? 'guarantee' : 'invariant'} ${titleOf(main)} is violated.`, ...evidence, ...more];
 }
 
 /** The headline has named the slot. Empty unless two replicas executed values with different names. */
