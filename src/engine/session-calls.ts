@@ -11,6 +11,7 @@ import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
 import { lieService } from '../session/lies/service.ts';
 import { localViewService } from '../session/local-view/service.ts';
+import { reasonService } from '../session/narration/reasons/service.ts';
 import { timelineService } from '../session/timeline/service.ts';
 
 export const sessionServices = [
@@ -21,6 +22,7 @@ export const sessionServices = [
   timelineService,
   inspectionService,
   insideService,
+  reasonService,
   accountabilityService,
   lieService,
   localViewService,

@@ -16,6 +16,8 @@ export interface StepContext {
   readonly options: ProtocolOptions;
   /** Planted bugs: the names of removed rules. */
   readonly bugs: ReadonlySet<string>;
+  /** True only when the page repeats a step to read its reasons. The step must not act differently. */
+  readonly explains?: boolean;
   /** The next number in [0, 1) from one of this replica's own random streams. */
   draw(stream: string): number;
   /** A number in [0, 1) that is the same for all replicas. `coin` of the kit calls it. */

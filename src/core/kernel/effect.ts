@@ -16,6 +16,7 @@ import type {
   View,
 } from './ids.ts';
 import type { Message, Reply, Request } from './message.ts';
+import type { Reason } from './shown/reason.ts';
 
 /** What a replica asks the simulator to do. `send`, `arm`, `persist` and `commit` add one to the turn. */
 export type Effect =
@@ -53,6 +54,8 @@ export type Effect =
       readonly because: Because;
       /** The message that a liar did not send. */
       readonly withheld?: Message;
+      /** The test that the replica made. It is read only in a step whose context has `explains`. */
+      readonly reason?: Reason;
     };
 
 /** The input was refused. `because` fills the blanks of the refusal's sentence. */
@@ -62,6 +65,8 @@ export interface Refuse {
   readonly because: Because;
   /** An early message that the replica had kept is refused, not the input. Not part of the trace hash. */
   readonly kept?: Message;
+  /** The test that the input failed, as in `cite`. Not part of the trace hash. */
+  readonly reason?: Reason;
 }
 
 /** Why the input of an event was refused; undefined if it was not. */

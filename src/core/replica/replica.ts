@@ -47,7 +47,8 @@ export interface ReplicaOutcome {
 export interface Replica {
   /** The state of a new process, before `start` or `recover`. */
   init(lie: Lie | null): ReplicaState;
-  step(state: ReplicaState, input: Input, now: TimeUs): ReplicaOutcome;
+  /** @param explains true if the effects should hold the reasons of the step */
+  step(state: ReplicaState, input: Input, now: TimeUs, explains?: boolean): ReplicaOutcome;
   /** One of its messages with these edits, signed again: what a liar could send in this state. */
   alter(state: ReplicaState, message: Message, edits: LieEdits, now: TimeUs): Message | LieRefusal;
 }
@@ -73,8 +74,8 @@ export function createReplica(config: ReplicaConfig): Replica {
         draws: drawn(),
       };
     },
-    step(before, input, now) {
-      begin(before.draws, now);
+    step(before, input, now, explains) {
+      begin(before.draws, now, explains);
       const lie = before.behaviour === null ? undefined : behaviourFor(before.behaviour, behaviours);
       if (lie !== undefined) return lieOutcome(before, input, lie);
       if (isTwinTimer(input)) return { state: before, root: null, ...unheard };
@@ -198,13 +199,14 @@ function plainOutcome(
 function createContext(config: ReplicaConfig) {
   const { self, replicas, faults, options, bugs, authenticator, application, seed } = config;
   let draws: Readonly<Record<string, number>> = {};
-  const ctx: StepContext & { now: TimeUs } = {
+  const ctx: StepContext & { now: TimeUs; explains: boolean } = {
     self,
     replicas,
     faults,
     options: withShortestTimes(options, self),
     bugs,
     now: 0,
+    explains: false,
     draw(stream) {
       const counter = draws[stream] ?? 0;
       draws = { ...draws, [stream]: counter + 1 };
@@ -218,8 +220,9 @@ function createContext(config: ReplicaConfig) {
     verify: authenticator.verify,
     verifySnapshot: (snapshot) => application.verify(snapshot),
   };
-  const begin = (counters: Readonly<Record<string, number>>, time: TimeUs): void => {
+  const begin = (counters: Readonly<Record<string, number>>, time: TimeUs, explains = false): void => {
     draws = counters;
+    ctx.explains = explains;
     ctx.now = time;
   };
   return { ctx, begin, drawn: () => draws };

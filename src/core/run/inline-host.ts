@@ -58,6 +58,12 @@ export class InlineHost implements Host {
     return this.at(replica).stepAgain(before, at, inputAgain(input)).state;
   }
 
+  /** The effects of a step again, now with the reasons that its rules give. Changes nothing. */
+  explainStep(before: ReplicaState, { replica, at, input }: ReplicaEvent): ReplicaOutcome['effects'] {
+    invariant(input.kind !== 'recover', 'expected a step that read no disk, found a recovery');
+    return this.at(replica).stepAgain(before, at, inputAgain(input), true).effects;
+  }
+
   /** What a replica in this state would have done in this event without its lie. Changes nothing. */
   stepHonestly(before: ReplicaState, { replica, at, input }: ReplicaEvent): ReplicaOutcome | null {
     if (input.kind === 'recover') return null;

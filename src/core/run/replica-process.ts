@@ -153,8 +153,9 @@ export class ReplicaProcess {
     before: ReplicaState,
     at: TimeUs,
     input: Exclude<HostInput, { kind: 'recover' }>,
+    explains = false,
   ): ReplicaOutcome {
-    return this.replica.step(before, input, at);
+    return this.replica.step(before, input, at, explains);
   }
 
   control(control: ProcessControl): ControlResult {

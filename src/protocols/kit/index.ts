@@ -236,6 +236,19 @@ export type {
   ChangeTeller,
 } from '../../core/kernel/shown/change-story.ts';
 export type { ProtocolNarration, RuleNarration } from '../../core/kernel/shown/narration.ts';
+export type {
+  Change,
+  Comparison,
+  Explain,
+  Operand,
+  Reason,
+  ReasonPart,
+  ReportedValue,
+  Reports,
+  ShownEntry,
+  Timeout,
+  VoteCount,
+} from '../../core/kernel/shown/reason.ts';
 export type { Subject, Waiting } from '../../core/kernel/shown/waiting.ts';
 export { cell, liarsText, listText, requestsText, variables } from './view/detail.ts';
 export { ringFrom, ringOf, segmentsOf } from './view/ring.ts';

@@ -11,6 +11,7 @@ import { decisionOf, execute, keepDecision } from './decisions.ts';
 import { addEarlyMessages, roundAhead, signersOf } from './log.ts';
 import { id, nil } from './messages.ts';
 import { firstProposal, hasPolka, hasQuorumAny, isValid, validProposal } from './predicates.ts';
+import { lockRefuses, locks } from './reasons.ts';
 import { aboutLock, cite, citedValues, isPlanted } from './rules.ts';
 import {
   initialLocks,
@@ -73,7 +74,7 @@ function uponProposal(turn: Turn): boolean {
     cite(turn, 'prevote', aboutLock(turn, v));
     prevote(turn, v); // L24, L27
   } else {
-    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v));
+    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v), () => lockRefuses(turn, v));
     else cite(turn, 'prevote-invalid', aboutLock(turn, v));
     prevote(turn, nil); // L25–L27
   }
@@ -135,7 +136,7 @@ function uponProposalAndPolka(turn: Turn): boolean {
   turn.state = { ...state, validValue: v, validRound: round }; // L42, L43
   if (step === 'prevote') {
     turn.state = { ...turn.state, lockedValue: v, lockedRound: round }; // L37–L39
-    cite(turn, 'lock', because);
+    cite(turn, 'lock', because, () => locks(state, v));
     precommit(turn, v); // L40, L41
   } else {
     // This replica has precommitted nil. Others may be locked on v, so v is what it has to propose.

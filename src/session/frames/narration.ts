@@ -2,6 +2,7 @@
 import type { Because } from '../../core/kernel/effect.ts';
 import type { Digest, Endpoint, Slot, View } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
+import type { ShownReason } from './reason.ts';
 
 /** The kinds of facts, the most important first. */
 export const FACT_KINDS = [
@@ -54,6 +55,10 @@ export interface Fact {
   readonly code?: string;
   /** What fills the blanks of the rule or the refusal. */
   readonly because?: Because;
+  /** The index of that rule or refusal among the effects of the event. */
+  readonly effect?: number;
+  /** True for an event that the protocol exists for. */
+  readonly isKey?: true;
   readonly timer?: string;
   /** For `leader`: the view change is not complete yet. */
   readonly isPending?: boolean;
@@ -66,4 +71,6 @@ export interface Narration {
   readonly sentences: readonly string[];
   /** The same for the violation that raised the latest alarm, also if that was in an earlier delivery. */
   readonly alarm?: readonly string[];
+  /** The most important reason of this delivery, which the stage draws. Absent: none was recorded. */
+  readonly reason?: ShownReason;
 }

@@ -5,10 +5,12 @@
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact, Narration } from '../frames/narration.ts';
+import type { ShownReason } from '../frames/reason.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
+import { factReason } from './reasons/fact-reason.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
 import {
   earlyTimeoutWords,
@@ -33,16 +35,37 @@ const ROOM = { sentences: 3, characters: 200 };
 
 /** @param frame the frame on display, with its board */
 export function narrate(run: PageRun, frame: Frame): Narration {
+  const telling = createTelling(run, frame);
+  const [top] = telling.ranked;
+  const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
+  const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
+  const reason = firstReason(told.facts, telling);
+  return { ...told, ...alarm, ...(reason && { reason }) };
+}
+
+/** Why this replica last acted. */
+export function replicaReason(run: PageRun, frame: Frame, replica: ReplicaId): ShownReason | null {
+  const telling = createTelling(run, frame);
+  const own = telling.earlier.filter(({ who }) => who.includes(replica));
+  return firstReason(own.toReversed(), telling) ?? null;
+}
+
+function firstReason(facts: readonly Fact[], telling: Telling): ShownReason | undefined {
+  for (const fact of facts) {
+    const reason = factReason(fact, telling);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}
+
+function createTelling(run: PageRun, frame: Frame): Telling {
   const { cursor, viewer, replicas } = frame;
   const earlier = viewer === undefined ? factsBefore(run, cursor) : localFacts(run, frame, viewer);
   const start = viewer === undefined ? deliveryStart(run, cursor) : 0;
   const absent = replicas.filter(isAbsent).map(({ id }) => id);
   const current = earlier.filter(({ event }) => event >= start);
   const ranked = rankFacts(current, run.assembly.manifest, absent);
-  const telling = { run, frame, ranked, earlier };
-  const [top] = ranked;
-  const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
-  return { ...(top === undefined ? tellWaiting(telling) : tell(top, telling)), ...alarm };
+  return { run, frame, start, ranked, earlier };
 }
 
 function tellWaiting(telling: Telling): Narration {
@@ -73,7 +96,8 @@ function tell(top: Fact, telling: Telling): Narration {
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
   const isTold = ({ kind, who }: Fact): boolean =>
     kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id));
-  for (const fact of ranked) if (fact.weight === 'essential' && !isTold(fact)) add(fact, true);
+  for (const fact of ranked)
+    if ((fact.isKey || fact.weight === 'essential') && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
   const essential = sentences.length;

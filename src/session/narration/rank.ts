@@ -21,8 +21,11 @@ export function rankFacts(
     const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending ? 'takeover' : kind;
   };
-  const rank = (fact: Fact): number =>
-    Math.max(1, WEIGHTS.indexOf(fact.weight)) * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
+  const rank = (fact: Fact): number => {
+    // Only a violation comes before a key event.
+    const tier = fact.isKey || fact.kind === 'violation' ? 0 : Math.max(1, WEIGHTS.indexOf(fact.weight));
+    return tier * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
+  };
   return joined.sort((a, b) => rank(a) - rank(b) || b.who.length - a.who.length);
 }
 
@@ -32,7 +35,7 @@ function sameKey(fact: Fact, manifest: Manifest): string {
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
   if (kind === 'retry') return `${kind} ${fact.others}`;
-  const words = narrationOf(manifest, code);
+  const words = narrationOf(manifest, code, because);
   if (words === undefined || kind === 'decision')
     return [kind, code, message && messageKey(message), values, slot, timer].join(' ');
   const { says, why = '' } = words;
@@ -43,7 +46,7 @@ function sameKey(fact: Fact, manifest: Manifest): string {
     ? []
     : blanks.filter(([name, blank]) => why.includes(`{${name}`) && !Array.isArray(blank));
   const round = because[manifest.viewWord ?? 'view'];
-  return [code, because.digest, because.slot, round, inHeadline, inCause].join(' ');
+  return [code, because.case, because.digest, because.slot, round, inHeadline, inCause].join(' ');
 }
 
 function join(same: readonly [Fact, ...Fact[]]): Fact {

@@ -2,7 +2,7 @@
  * Finds the facts in one step of a replica, from its input and its effects. The replica itself knows all of
  * them, so a local view may tell them too.
  */
-import { type Effect, findRefusal } from '../../core/kernel/effect.ts';
+import { type Because, type Effect, findRefusal } from '../../core/kernel/effect.ts';
 import type { Endpoint, ReplicaId } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import { weightOf } from '../../core/kernel/members.ts';
@@ -44,8 +44,14 @@ export function replicaFacts(run: PageRun, event: ReplicaEvent, tallies: Tallies
   return [...found, ...input].map((fact) => ({ ...fact, event: event.index, who: [event.replica] }));
 }
 
-export function narrationOf({ narration, id }: Manifest, rule = ''): RuleNarration | undefined {
-  return rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
+/** The protocol's words for a rule, or for the case of it that the blanks name. */
+export function narrationOf(
+  { narration, id }: Manifest,
+  rule = '',
+  because: Because = {},
+): RuleNarration | undefined {
+  const words = rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
+  return words?.cases?.[String(because.case)] ?? words;
 }
 
 export function styleOf(manifest: Manifest, message: MessageSummary | undefined): MessageStyle | undefined {
@@ -80,15 +86,18 @@ export function citesOf({ effects }: ReplicaEvent): readonly Cite[] {
   return effects.filter((effect) => effect.kind === 'cite');
 }
 
-function ruleOf(cite: Cite | undefined): Pick<Fact, 'code' | 'because'> {
-  return cite === undefined ? {} : { code: cite.rule, because: cite.because };
+function ruleOf(manifest: Manifest, event: ReplicaEvent, cite: Cite | undefined): Partial<Found> {
+  if (cite === undefined) return {};
+  const { rule, because } = cite;
+  const isKey = narrationOf(manifest, rule, because)?.isKey;
+  return { code: rule, because, effect: event.effects.indexOf(cite), ...(isKey && { isKey }) };
 }
 
 /** The rules for which the protocol has words. Their value is the one that the step sends, or received. */
 function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly Sending[]): readonly Found[] {
   const { input } = event;
   return citesOf(event).flatMap((cite) => {
-    const kind = narrationOf(manifest, cite.rule)?.kind;
+    const kind = narrationOf(manifest, cite.rule, cite.because)?.kind;
     if (kind === undefined || kind === 'decision') return [];
     const received = input.kind === 'message' ? [cachedSummary(input.envelope.message, manifest)] : [];
     const about = [...sendings.map(({ message }) => message), ...received].find(
@@ -99,7 +108,7 @@ function ruleFacts(manifest: Manifest, event: ReplicaEvent, sendings: readonly S
     const slot = cite.because.slot ?? about?.slot;
     return {
       kind,
-      ...ruleOf(cite),
+      ...ruleOf(manifest, event, cite),
       ...sent,
       ...(typeof slot === 'number' && { slot }),
       ...(about && { values: [about.digest] }),
@@ -129,7 +138,7 @@ function stateFacts(manifest: Manifest, event: ReplicaEvent): readonly Found[] {
   if (slot === undefined) return restored;
   const cite = citesOf(event).findLast(({ rule }) => narrationOf(manifest, rule)?.kind === 'decision');
   const values = commits.map(({ digest }) => digest);
-  return [...restored, { kind: 'decision', slot, values, ...ruleOf(cite) }];
+  return [...restored, { kind: 'decision', slot, values, ...ruleOf(manifest, event, cite) }];
 }
 
 function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Found {
@@ -142,7 +151,7 @@ function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Fo
   const isMinor = hue === 'neutral' && message.type !== 'REQUEST';
   if (manifest.narration !== undefined)
     return { kind: 'sent', ...sending, ...(isMinor && { weight: 'minor' }) };
-  const rule = ruleOf(citesOf(event).at(-1));
+  const rule = ruleOf(manifest, event, citesOf(event).at(-1));
   return input.kind === 'timer'
     ? { kind: 'timeout', timer: input.timer, ...sending, ...rule }
     : { kind: 'sent', ...sending, ...rule };
@@ -155,7 +164,10 @@ function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): reado
   return listSendings(manifest, [input.envelope]).flatMap(({ message }): Found | readonly Found[] => {
     const isRequest = message.type === 'REQUEST';
     if (refusal?.why.startsWith('duplicate')) return [];
-    if (refusal) return { kind: 'refusal', message, others, code: refusal.why, because: refusal.because };
+    if (refusal) {
+      const { why: code, because } = refusal;
+      return { kind: 'refusal', message, others, code, because, effect: effects.indexOf(refusal) };
+    }
     const isNews = isRequest || isOrdering(manifest, message);
     return isNews ? { kind: 'received', message, others, weight: 'minor' } : [];
   });

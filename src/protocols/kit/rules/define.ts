@@ -8,7 +8,8 @@ import type { Because } from '../../../core/kernel/effect.ts';
 import type { RefusalCode, RuleId } from '../../../core/kernel/ids.ts';
 import type { PseudoCode } from '../../../core/kernel/present.ts';
 import type { PlantedBug, RuleText } from '../../../core/kernel/protocol.ts';
-import type { HasEffects } from '../steps/turn.ts';
+import type { Explain } from '../../../core/kernel/shown/reason.ts';
+import { type HasEffects, pushExplained } from '../steps/turn.ts';
 import { commonListings, commonRules } from './common.ts';
 
 /** One rule. It needs only its sentence. */
@@ -58,10 +59,13 @@ export interface RuleTable<
   readonly refusalRules: Readonly<Record<RefusalCode, RuleId>>;
   readonly bugs: Readonly<Record<string, PlantedBug>>;
   pseudoCode(rule: RuleId): PseudoCode | null;
-  /** Tells readers that a rule fired. `because` fills the blanks of its sentence. */
-  cite(turn: HasEffects, rule: Rule, because?: Because): undefined;
+  /**
+   * Tells readers that a rule fired. `because` fills the blanks of its sentence, and `explain` returns the
+   * test that the replica made, which the stage draws.
+   */
+  cite(turn: HasEffects, rule: Rule, because?: Because, explain?: Explain): undefined;
   /** Tells readers why the replica drops the message that it is handling. */
-  refuse(turn: HasEffects, why: Code, because?: Because): undefined;
+  refuse(turn: HasEffects, why: Code, because?: Because, explain?: Explain): undefined;
   /** True iff the rule, or this part of it, has been removed. Only the place that applies the rule asks. */
   isPlanted(ctx: { readonly bugs: ReadonlySet<string> }, bug: Bug): boolean;
 }
@@ -107,14 +111,14 @@ export function defineRules<const R extends Rows>(
     refusalRules,
     bugs,
     pseudoCode: createPseudoCode(id, code),
-    cite(turn, name, because = {}) {
+    cite(turn, name, because = {}, explain) {
       const rule = ids.get(name);
       if (rule === undefined) expectAmong([...ids.keys()], name, 'a rule');
-      else turn.effects.push({ kind: 'cite', rule, because });
+      else pushExplained(turn, { kind: 'cite', rule, because }, explain);
     },
-    refuse(turn, why, because = {}) {
+    refuse(turn, why, because = {}, explain) {
       if (!Object.hasOwn(refusals, why)) expectAmong(Object.keys(refusals), why, 'a refusal');
-      turn.effects.push({ kind: 'refuse', why, because });
+      pushExplained(turn, { kind: 'refuse', why, because }, explain);
     },
     isPlanted: ({ bugs: removed }, bug) => removed.has(bug),
   };

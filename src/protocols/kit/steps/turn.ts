@@ -8,6 +8,7 @@ import type { Because, Effect } from '../../../core/kernel/effect.ts';
 import type { ReplicaId, Slot, TimerName, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import type { StepContext } from '../../../core/kernel/protocol.ts';
+import type { Explain } from '../../../core/kernel/shown/reason.ts';
 import type { Refusal } from '../messages/checks.ts';
 
 /** What a handler gets. `Recheck` is what the protocol's rules belong to, such as a slot or a block. */
@@ -29,7 +30,9 @@ export type Turn<State, Recheck = Slot> = TurnOf<State, Recheck>;
 export type Done = undefined;
 
 /** A turn of any protocol, for a function that only adds effects. */
-export type HasEffects = Pick<TurnOf<unknown, unknown>, 'effects'>;
+export type HasEffects = Pick<TurnOf<unknown, unknown>, 'effects'> & {
+  readonly ctx?: Pick<StepContext, 'explains'>;
+};
 
 export function beginTurn<State, Recheck>(state: State, ctx: StepContext): TurnOf<State, Recheck> {
   return { state, effects: [], agenda: [], ctx };
@@ -58,8 +61,17 @@ export function settle<T extends TurnOf<unknown, unknown>>(
   }
 }
 
-export function refuse(turn: HasEffects, why: string, because: Because): Done {
-  turn.effects.push({ kind: 'refuse', why, because });
+export function refuse(turn: HasEffects, why: string, because: Because, explain?: Explain): Done {
+  pushExplained(turn, { kind: 'refuse', why, because }, explain);
+}
+
+/** Adds a citation or a refusal. Its reason is built only if the page has asked for reasons. */
+export function pushExplained(
+  { effects, ctx }: HasEffects,
+  effect: Extract<Effect, { kind: 'cite' | 'refuse' }>,
+  explain: Explain | undefined,
+): Done {
+  effects.push(explain && ctx?.explains ? { ...effect, reason: explain() } : effect);
 }
 
 /** Drops the message that the replica is handling, with this refusal. */

@@ -22,7 +22,7 @@ export function factCause(fact: Fact, telling: Telling): string {
   const { run } = telling;
   const { manifest } = run.assembly;
   const { kind, code = '', because = {}, message } = fact;
-  const own = narrationOf(manifest, code);
+  const own = narrationOf(manifest, code, because);
   // A protocol's reasons assume all of its rules.
   if (own !== undefined)
     return run.assembly.plan.bugs.length > 0 ? '' : fillFact(own.why ?? '', fact, telling);

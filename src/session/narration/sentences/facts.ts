@@ -15,6 +15,8 @@ import { markValue } from '../text/values.ts';
 export interface Telling {
   readonly run: PageRun;
   readonly frame: Frame;
+  /** The cursor at which the current delivery began. */
+  readonly start: number;
   /** The facts of the current delivery, the most important first. */
   readonly ranked: readonly Fact[];
   /** The recent facts in their order, those of the current delivery included. */
@@ -39,7 +41,7 @@ const LOSSES: Readonly<Record<string, string>> = {
 const VALUES_NAMED = 3;
 
 export function factWords(fact: Fact, telling: Telling): string {
-  const own = narrationOf(telling.run.assembly.manifest, fact.code)?.says;
+  const own = narrationOf(telling.run.assembly.manifest, fact.code, fact.because)?.says;
   const isLeader = ({ kind, who, weight }: Fact): boolean =>
     kind === 'leader' && weight === 'essential' && `${who}` === `${fact.who}`;
   // One sentence tells who leads and what it proposes.

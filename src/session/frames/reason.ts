@@ -1,0 +1,52 @@
+/** A replica's reason as the stage draws it. The protocol's forms are joined by one more, a wait. */
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { Weighed } from '../../core/kernel/members.ts';
+import type { ReasonPart } from '../../core/kernel/shown/reason.ts';
+
+export interface ShownReason {
+  readonly replica: ReplicaId;
+  /** The other replicas that followed the same rule for the same value in this delivery. */
+  readonly alike: readonly ReplicaId[];
+  /** The index of the step. Null for a wait. */
+  readonly event: number | null;
+  /** True if the step happened before the current delivery. */
+  readonly isEarlier: boolean;
+  /** Empty if the step recorded no reason. The names of values in all texts are marked. */
+  readonly parts: readonly ShownPart[];
+  /** "R2 prevotes nil". Without parts, it is the whole sentence of the step's rule. */
+  readonly outcome: string;
+  /** By digest: the letter or name of each value in the parts. Empty for a value that has none. */
+  readonly names: Readonly<Record<Digest, string>>;
+}
+
+export type ShownPart = ReasonPart | Wait;
+
+/** What a replica has, and what it still needs. */
+export interface Wait extends Weighed {
+  readonly form: 'wait';
+  /** "COMMITs", "PRE-PREPARE" */
+  readonly label: string;
+  readonly value?: Digest;
+  readonly voters: readonly ReplicaId[];
+  readonly needed: number;
+  readonly missing: readonly MissingMessage[];
+}
+
+export interface MissingMessage {
+  readonly from: ReplicaId;
+  /** Absent in a local view, because the replica cannot know it. */
+  readonly cause?: MissingCause;
+}
+
+/** `other`: the sender has voted for something else. `unsent`: it has not sent the message yet. */
+export type MissingCause =
+  | 'dropped'
+  | 'delayed'
+  | 'lost'
+  | 'cut'
+  | 'crashed'
+  | 'paused'
+  | 'withheld'
+  | 'other'
+  | 'in-flight'
+  | 'unsent';

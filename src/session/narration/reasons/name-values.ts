@@ -1,0 +1,22 @@
+/** Gives the values in a reason the names that they have on the stage. */
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { Digest } from '../../../core/kernel/ids.ts';
+import type { ShownReason } from '../../frames/reason.ts';
+import { letterOf, type Telling, valueNames } from '../sentences/facts.ts';
+
+const DIGESTS = /\b[0-9a-f]{64}\b/g;
+
+/** The fields that hold a value. All other strings are texts. */
+const VALUE_FIELDS: readonly string[] = ['value', 'chosen'];
+
+export function nameValues(reason: Omit<ShownReason, 'names'>, telling: Telling): ShownReason {
+  const names: Record<Digest, string> = {};
+  const text = JSON.stringify(reason, (field, content: unknown) => {
+    if (typeof content !== 'string') return content;
+    if (!VALUE_FIELDS.includes(field))
+      return content.replace(DIGESTS, (found) => valueNames([found], telling));
+    if (isDigest(content)) names[content] = letterOf(content, telling) ?? '';
+    return content;
+  });
+  return { ...JSON.parse(text), names };
+}
