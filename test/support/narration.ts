@@ -65,7 +65,9 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
       );
     }
     case 'refusal':
-      return own.some((e) => isFrom(e.input.envelope) && e.effects.some(({ why }) => why === fact.code));
+      return own.some((e) =>
+        e.effects.some(({ why, kept }) => why === fact.code && (kept || isFrom(e.input.envelope))),
+      );
     case 'received':
       return own.some(({ input }) => isFrom(input.envelope));
     case 'lost':

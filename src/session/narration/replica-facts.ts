@@ -39,19 +39,30 @@ export function replicaFacts(run: PageRun, event: ReplicaEvent, tallies: Tallies
     .filter(({ kind }) =>
       kind === 'proposal' ? rules.every((rule) => rule.kind !== kind) : rules.length === 0,
     );
-  const found = [...changes, ...sent];
+  const found = [...changes, ...sent, ...refusalFacts(manifest, event)];
   const input = inputFacts(manifest, event).filter(({ kind }) => kind === 'refusal' || found.length === 0);
   return [...found, ...input].map((fact) => ({ ...fact, event: event.index, who: [event.replica] }));
 }
 
-/** The protocol's words for a rule, or for the case of it that the blanks name. */
+/** The protocol's words for a rule, for the case of it that the blanks name, or for the code of a refusal. */
 export function narrationOf(
   { narration, id }: Manifest,
   rule = '',
   because: Because = {},
 ): RuleNarration | undefined {
+  if (!rule.includes('/')) return refusalWords(narration, rule);
+
   const words = rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
   return words?.cases?.[String(because.case)] ?? words;
+}
+
+/** The protocol's words for a refusal. They stand in the row of the rule that refuses. */
+function refusalWords(narration: Manifest['narration'], code: string): RuleNarration | undefined {
+  for (const row of Object.values(narration ?? {})) {
+    const words = 'refusals' in row ? row.refusals?.[code] : undefined;
+    if (words !== undefined) return { kind: 'step', ...words };
+  }
+  return undefined;
 }
 
 export function styleOf(manifest: Manifest, message: MessageSummary | undefined): MessageStyle | undefined {
@@ -157,6 +168,23 @@ function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Fo
     : { kind: 'sent', ...sending, ...rule };
 }
 
+/** The refusals for which the protocol has words, also those of a message that came early and was kept. */
+function refusalFacts(manifest: Manifest, { input, effects }: ReplicaEvent): readonly Found[] {
+  const received = input.kind === 'message' ? input.envelope : undefined;
+  return effects.flatMap((refusal, effect): readonly Found[] => {
+    if (refusal.kind !== 'refuse') return [];
+    const { why: code, because, kept } = refusal;
+    const words = refusalWords(manifest.narration, code);
+    const refused = kept ?? received?.message;
+    if (words === undefined || refused === undefined) return [];
+    const message = cachedSummary(refused, manifest);
+    const others = kept === undefined && received ? [received.from] : [];
+    const { isKey } = words;
+    const values = [message.digest];
+    return [{ kind: 'refusal', message, values, others, code, because, effect, ...(isKey && { isKey }) }];
+  });
+}
+
 function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): readonly Found[] {
   if (input.kind !== 'message') return [];
   const others = [input.envelope.from];
@@ -164,6 +192,7 @@ function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): reado
   return listSendings(manifest, [input.envelope]).flatMap(({ message }): Found | readonly Found[] => {
     const isRequest = message.type === 'REQUEST';
     if (refusal?.why.startsWith('duplicate')) return [];
+    if (refusal && refusalWords(manifest.narration, refusal.why)) return [];
     if (refusal) {
       const { why: code, because } = refusal;
       return { kind: 'refusal', message, others, code, because, effect: effects.indexOf(refusal) };

@@ -16,6 +16,8 @@ export interface RuleNarration {
   readonly isKey?: true;
   /** Other words for a special case of the rule. The rule names the case in its blank `case`. */
   readonly cases?: Readonly<Record<string, RuleNarration>>;
+  /** Words for refusals of this rule, by their code. `{value}` is the value of the refused message. */
+  readonly refusals?: Readonly<Record<string, Pick<RuleNarration, 'says' | 'why' | 'isKey'>>>;
 }
 
 /** By the name of the rule. */
