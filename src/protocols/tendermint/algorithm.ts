@@ -9,10 +9,30 @@ import { countFor, type Done, invariant, type View, votesFor } from '../kit/inde
 import { precommit, prevote, propose, saveRound } from './broadcast.ts';
 import { decisionOf, execute, keepDecision } from './decisions.ts';
 import { addEarlyMessages, roundAhead, signersOf } from './log.ts';
-import { id, nil } from './messages.ts';
-import { firstProposal, hasPolka, hasQuorumAny, isValid, validProposal } from './predicates.ts';
-import { lockRefuses, locks } from './reasons.ts';
-import { aboutLock, cite, citedValues, isPlanted } from './rules.ts';
+import { id, nil, type Proposal } from './messages.ts';
+import {
+  firstProposal,
+  hasPolka,
+  hasQuorumAny,
+  hasQuorumForValue,
+  isValid,
+  lockCase,
+  validProposal,
+} from './predicates.ts';
+import {
+  decides,
+  lockRefuses,
+  locks,
+  precommitsNil,
+  precommitsTimeOut,
+  prevotes,
+  prevotesTimeOut,
+  proposalTimesOut,
+  remembers,
+  skips,
+  wasExecuted,
+} from './reasons.ts';
+import { aboutLock, aboutTimeout, cite, citedValues, isPlanted } from './rules.ts';
 import {
   initialLocks,
   isScheduled,
@@ -71,11 +91,11 @@ function uponProposal(turn: Turn): boolean {
   if (isPlanted(ctx, 'no-lock')) lockAllows = true;
   const accepts = isValid(state, proposal) && lockAllows; // L23
   if (accepts) {
-    cite(turn, 'prevote', aboutLock(turn, v));
+    cite(turn, 'prevote', aboutPrevote(turn, proposal), () => prevotes(turn, proposal));
     prevote(turn, v); // L24, L27
   } else {
-    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v), () => lockRefuses(turn, v));
-    else cite(turn, 'prevote-invalid', aboutLock(turn, v));
+    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v), () => lockRefuses(turn, proposal));
+    else cite(turn, 'prevote-invalid', aboutLock(turn, v), () => wasExecuted(turn, proposal));
     prevote(turn, nil); // L25–L27
   }
   return true;
@@ -100,14 +120,20 @@ function uponProposalAndEarlierPolka(turn: Turn): boolean {
   if (isPlanted(ctx, 'no-lock')) lockAllows = true;
   const accepts = isValid(state, proposal) && lockAllows; // L29
   if (accepts) {
-    cite(turn, 'prevote', aboutLock(turn, v));
+    cite(turn, 'prevote', aboutPrevote(turn, proposal), () => prevotes(turn, proposal));
     prevote(turn, v); // L30, L33
   } else {
-    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v));
-    else cite(turn, 'prevote-invalid', aboutLock(turn, v));
+    if (!lockAllows) cite(turn, 'prevote-nil', aboutLock(turn, v), () => lockRefuses(turn, proposal));
+    else cite(turn, 'prevote-invalid', aboutLock(turn, v), () => wasExecuted(turn, proposal));
     prevote(turn, nil); // L31–L33
   }
   return true;
+}
+
+/** The blanks of a PREVOTE for a proposal. The case says why the lock allows it. */
+function aboutPrevote(turn: Turn, proposal: Proposal) {
+  const { validRound } = proposal;
+  return { ...aboutLock(turn, id(proposal)), validRound, case: lockCase(turn.state, proposal) };
 }
 
 /** L34, L35. The missing PREVOTEs may still make a polka, but they may also never come. */
@@ -136,11 +162,13 @@ function uponProposalAndPolka(turn: Turn): boolean {
   turn.state = { ...state, validValue: v, validRound: round }; // L42, L43
   if (step === 'prevote') {
     turn.state = { ...turn.state, lockedValue: v, lockedRound: round }; // L37–L39
-    cite(turn, 'lock', because, () => locks(state, v));
+    const locked = state.lockedValue;
+    const blanks = locked === nil || locked === v ? because : { ...because, case: 'moved', locked };
+    cite(turn, 'lock', blanks, () => locks(state, v));
     precommit(turn, v); // L40, L41
   } else {
     // This replica has precommitted nil. Others may be locked on v, so v is what it has to propose.
-    cite(turn, 'valid', because);
+    cite(turn, 'valid', because, () => remembers(state, v));
     saveRound(turn);
   }
   return true;
@@ -150,10 +178,8 @@ function uponProposalAndPolka(turn: Turn): boolean {
 function uponPolkaNil(turn: Turn): boolean {
   const { state } = turn;
   if (stepOf(state) !== 'prevote' || !hasPolka(state, state.round, nil)) return false; // L44
-  cite(turn, 'precommit-nil', {
-    ...citedValues(turn, nil),
-    signers: signersOf(votesFor(logOf(state).PREVOTE, nil)),
-  });
+  const because = { ...citedValues(turn, nil), signers: signersOf(votesFor(logOf(state).PREVOTE, nil)) };
+  cite(turn, 'precommit-nil', because, () => precommitsNil(state));
   precommit(turn, nil); // L45, L46
   return true;
 }
@@ -183,12 +209,13 @@ function uponProposalAndPrecommits(turn: Turn): boolean {
     if (decided === undefined) continue;
     const votes = votesFor(PRECOMMIT, decided.digest);
     keepDecision(turn, { proposal: decided.votes.vote, votes }); // L51
-    cite(turn, 'decide', {
+    const because = {
       ...citedValues(turn, decided.digest),
       round: r,
       slot: state.h,
       signers: signersOf(votes),
-    });
+    };
+    cite(turn, 'decide', because, () => decides(state, r, decided.digest, needed));
     return true;
   }
   return false;
@@ -207,7 +234,7 @@ function uponLaterRound(turn: Turn): boolean {
   if (isPlanted(turn.ctx, 'no-round-skip')) return false;
   const ahead = roundAhead(turn.state); // L55
   if (ahead === undefined) return false;
-  cite(turn, 'skip', { self: turn.ctx.self, ...ahead });
+  cite(turn, 'skip', { self: turn.ctx.self, ...ahead }, () => skips(turn.state, ahead.round, ahead.signers));
   startRound(turn, ahead.round); // L56
   return true;
 }
@@ -217,16 +244,22 @@ function uponLaterRound(turn: Turn): boolean {
 
 /** L57–L60. L58 is the state `step.propose.waiting`. */
 export function onTimeoutPropose(turn: Turn): Done {
+  const lack = firstProposal(turn.state) === undefined ? 'no-proposal' : 'unbacked';
+  cite(turn, 'timeout', aboutTimeout(turn, 'timeoutPropose', lack), () => proposalTimesOut(turn));
   prevote(turn, nil); // L59, L60
 }
 
 /** L61–L64. L62 is the state `step.prevote.polkaAny`. */
 export function onTimeoutPrevote(turn: Turn): Done {
+  const lack = hasQuorumForValue(turn.state, 'PREVOTE') ? 'unseen-polka-value' : 'no-polka';
+  cite(turn, 'timeout', aboutTimeout(turn, 'timeoutPrevote', lack), () => prevotesTimeOut(turn));
   precommit(turn, nil); // L63, L64
 }
 
 /** L65–L67. L66 is the state `precommits.precommitAny`. */
 export function onTimeoutPrecommit(turn: Turn): Done {
+  const lack = hasQuorumForValue(turn.state, 'PRECOMMIT') ? 'unseen-decided-value' : 'no-decision';
+  cite(turn, 'timeout', aboutTimeout(turn, 'timeoutPrecommit', lack), () => precommitsTimeOut(turn));
   startRound(turn, turn.state.round + 1); // L67
 }
 

@@ -16,6 +16,7 @@ import {
 import { createRelay } from './gossip.ts';
 import { addMessage } from './log.ts';
 import { id, proposal, type Signed, votes } from './messages.ts';
+import { proposes } from './reasons.ts';
 import { cite, citedValues } from './rules.ts';
 import { logOf, type SavedRound, signal, type Turn } from './state.ts';
 
@@ -23,9 +24,11 @@ import { logOf, type SavedRound, signal, type Turn } from './state.ts';
 export function propose(turn: Turn, request: Request, validRound: View): Done {
   const { h, round } = turn.state;
   const message = sign(turn.ctx, proposal, { slot: h, round, validRound, request });
-  cite(turn, 'propose', { ...citedValues(turn, id(message)), slot: h, validRound });
+  const v = id(message);
+  const because = { ...citedValues(turn, v), slot: h, validRound, ...(validRound >= 0 && { case: 'again' }) };
+  cite(turn, 'propose', because, () => proposes(turn, v, validRound));
   // L28 needs the polka. The paper's gossip would deliver it, but here perhaps nobody else has seen it.
-  if (validRound >= 0) sendToOthers(turn, createRelay(turn.state, 'PREVOTE', validRound, id(message)));
+  if (validRound >= 0) sendToOthers(turn, createRelay(turn.state, 'PREVOTE', validRound, v));
   broadcast(turn, message);
 }
 

@@ -1,6 +1,6 @@
 /** The conditions of Algorithm 1. They only read a replica's state; `algorithm.ts` acts on the result. */
 import { broken, countFor, type Digest, toExecute, type View, votesFor, weightHeard } from '../kit/index.ts';
-import type { Proposal, Vote } from './messages.ts';
+import { id, nil, type Proposal, type Vote } from './messages.ts';
 import { logOf, type TendermintState } from './state.ts';
 import { quorumOf, validatorsOf } from './validators.ts';
 
@@ -27,8 +27,28 @@ export function hasQuorumAny(state: TendermintState, type: Vote['type']): boolea
   return weightHeard(logOf(state)[type], validatorsOf(state)) >= quorumOf(state);
 }
 
+/** The value with most votes in the current round, and their weight. It may be nil. */
+export function mostVoted(state: TendermintState, type: Vote['type']) {
+  return logOf(state)[type].groups.toSorted((a, b) => b.count - a.count)[0] ?? { digest: nil, count: 0 };
+}
+
+/** True if a value other than nil has a quorum of these votes in the current round. */
+export function hasQuorumForValue(state: TendermintState, type: Vote['type']): boolean {
+  const { digest, count } = mostVoted(state, type);
+  return digest !== nil && count >= quorumOf(state);
+}
+
 /** `validValue` is only id(v). This proposal holds v itself. */
 export function validProposal(state: TendermintState): Proposal {
   const [proposal] = votesFor(logOf(state, state.validRound).PROPOSAL, state.validValue);
   return proposal ?? broken('expected the proposal of the valid value in the log');
+}
+
+/** How the lock stands to a proposal that a replica accepts. Only a planted bug ignores a lock. */
+export function lockCase(state: TendermintState, proposal: Proposal) {
+  if (state.lockedRound === -1) return 'no-lock';
+  const v = id(proposal);
+  if (state.lockedValue === v) return 'same-value';
+  const vr = proposal.validRound;
+  return state.lockedRound <= vr && hasPolka(state, vr, v) ? 'overridden' : 'ignored';
 }

@@ -60,7 +60,7 @@ export const rules = defineRules(
     },
     prevote: {
       ...rule('prevote'),
-      sentence: 'R{self} prevotes {digest}, the proposal of round {round}: no lock of R{self} forbids it.',
+      sentence: 'R{self} accepts {digest}, the proposal of round {round}, and prevotes for it.',
       code: [
         'PROPOSAL',
         '28   if vr ≥ 0: wait for 2f + 1 PREVOTE(h, vr, id(v))',
@@ -185,7 +185,7 @@ export const rules = defineRules(
     },
     timeout: {
       ...rule('timeout'),
-      sentence: 'R{self} waited long enough in round {round}: {timer} is over.',
+      sentence: 'R{self} has waited long enough in round {round}, so it goes on without a value.',
       code: [
         'StartRound',
         '57 on timeoutPropose while step = propose: broadcast PREVOTE(h, round, nil)',
@@ -208,4 +208,9 @@ export function citedValues({ state, ctx }: Turn, value: Digest) {
 /** The same, with the lock that decides about a PREVOTE. */
 export function aboutLock(turn: Turn, value: Digest) {
   return { ...citedValues(turn, value), locked: turn.state.lockedValue, since: turn.state.lockedRound };
+}
+
+/** @param lack what did not come in time, as a case of `narration.ts` */
+export function aboutTimeout({ state, ctx }: Turn, timer: string, lack: string) {
+  return { self: ctx.self, round: state.round, timer, case: lack };
 }

@@ -28,7 +28,7 @@ import { onStatus, passOn, statusMessage, validateRelay } from './gossip.ts';
 import { addMessage, addRequest, validateProposal } from './log.ts';
 import { messages, type Signed, type TendermintMessage } from './messages.ts';
 import { onRecover, resume } from './recovery.ts';
-import { cite, rules } from './rules.ts';
+import { rules } from './rules.ts';
 import { fire, initialState, type TendermintState, type Turn } from './state.ts';
 import { hasVote } from './validators.ts';
 
@@ -73,7 +73,6 @@ function onSigned(turn: Turn, message: Signed): Done {
 function onTimer(turn: Turn, timer: TimerName): Done {
   const timeOut = (rule: (turn: Turn) => Done): Done => {
     if (!hasVote(turn.state, turn.ctx)) return;
-    cite(turn, 'timeout', { self: turn.ctx.self, round: turn.state.round, timer });
     rule(turn);
     recheck(turn, 'rules');
   };

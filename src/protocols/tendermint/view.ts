@@ -30,7 +30,7 @@ import {
   weighed,
 } from '../kit/index.ts';
 import { id, nil, type Proposal, type Vote, valueName } from './messages.ts';
-import { firstProposal } from './predicates.ts';
+import { firstProposal, mostVoted } from './predicates.ts';
 import { type Decision, logOf, type RoundLog, type TendermintState as State, stepOf } from './state.ts';
 import { timeoutsOf } from './timeouts.ts';
 import { hasVote, proposerOf, quorumOf, validatorsOf } from './validators.ts';
@@ -108,7 +108,7 @@ export function waitingFor(state: State, config: DescribeContext, goal?: Goal): 
 function votesNeeded(state: State, type: Vote['type']): Waiting {
   const { h: slot, round } = state;
   const tally = logOf(state)[type];
-  const { digest = nil, count = 0 } = tally.groups.toSorted((a, b) => b.count - a.count)[0] ?? {};
+  const { digest, count } = mostVoted(state, type);
   const named = { value: valueName(digest), round, slot };
   if (count < quorumOf(state))
     return {

@@ -53,7 +53,8 @@ export function narrationOf(
   if (!rule.includes('/')) return refusalWords(narration, rule);
 
   const words = rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
-  return words?.cases?.[String(because.case)] ?? words;
+  if (words === undefined) return undefined;
+  return words.cases?.[String(because.case)] ?? (words.says === undefined ? undefined : words);
 }
 
 /** The protocol's words for a refusal. They stand in the row of the rule that refuses. */
@@ -132,7 +133,7 @@ function sendsItself(manifest: Manifest, { effects }: ReplicaEvent, cite: Cite):
   const later = effects.slice(effects.indexOf(cite) + 1);
   const next = later.find((effect) =>
     effect.kind === 'cite'
-      ? narrationOf(manifest, effect.rule) !== undefined
+      ? narrationOf(manifest, effect.rule, effect.because) !== undefined
       : effect.kind === 'send' || effect.kind === 'broadcast',
   );
   return next?.kind !== 'cite';
@@ -158,7 +159,8 @@ function sentFact(manifest: Manifest, event: ReplicaEvent, sending: Sending): Fo
   const hue = styleOf(manifest, message)?.hue;
   // A replica that has fallen behind gets old proposals in answer to its idle messages.
   const isAnswer = input.kind === 'message' && manifest.idleTypes.includes(input.envelope.message.type);
-  if (hue === 'proposal' && !(isAnswer && others.length === 1)) return { kind: 'proposal', ...sending };
+  if (hue === 'proposal' && !(isAnswer && others.length === 1))
+    return { kind: 'proposal', ...sending, ...citeBefore(event, message.type) };
   const isMinor = hue === 'neutral' && message.type !== 'REQUEST';
   if (manifest.narration !== undefined)
     return { kind: 'sent', ...sending, ...(isMinor && { weight: 'minor' }) };
@@ -183,6 +185,13 @@ function refusalFacts(manifest: Manifest, { input, effects }: ReplicaEvent): rea
     const values = [message.digest];
     return [{ kind: 'refusal', message, values, others, code, because, effect, ...(isKey && { isKey }) }];
   });
+}
+
+/** The rule that made the replica send this type of message. The step may go on to others, such as a vote. */
+function citeBefore({ effects }: ReplicaEvent, type: string): Pick<Found, 'effect'> {
+  const sent = effects.findIndex((effect) => 'message' in effect && effect.message.type === type);
+  const effect = effects.findLastIndex(({ kind }, index) => kind === 'cite' && index < sent);
+  return effect < 0 ? {} : { effect };
 }
 
 function inputFacts(manifest: Manifest, { input, effects }: ReplicaEvent): readonly Found[] {

@@ -20,5 +20,11 @@ export interface RuleNarration {
   readonly refusals?: Readonly<Record<string, Pick<RuleNarration, 'says' | 'why' | 'isKey'>>>;
 }
 
+/** Words for only some cases of a rule. The narrator tells the others in its general words. */
+interface NarratedCases {
+  readonly cases: Readonly<Record<string, RuleNarration>>;
+  readonly says?: undefined;
+}
+
 /** By the name of the rule. */
-export type ProtocolNarration = Readonly<Record<string, RuleNarration>>;
+export type ProtocolNarration = Readonly<Record<string, RuleNarration | NarratedCases>>;
