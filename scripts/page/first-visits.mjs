@@ -43,7 +43,7 @@ export const SANDBOX = {
 /** @type {Starts} */
 export const LESSON = {
   page: ['src/app/screens/lesson/lesson-screen.tsx'],
-  workers: [CHECKS, 'src/course/lessons/service/lessons.ts', 'src/session/playback/pace-service.ts'],
+  workers: [CHECKS, 'src/course/lessons/service/lessons.ts'],
 };
 
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */

@@ -14,7 +14,6 @@ import { practiceService } from '../course/practice/service/practice.ts';
 import { limits, type RetentionLimits } from '../session/limits.ts';
 import type { Remote, Service } from '../session/open/call.ts';
 import type { OpenSession } from '../session/open/open-session.ts';
-import { paceService } from '../session/playback/pace-service.ts';
 import { situationService } from '../session/situation/service.ts';
 import { collectCalls, createSession, firstServices } from './first-calls.ts';
 import type { LabCaller } from './lab-calls.ts';
@@ -24,7 +23,6 @@ import { sessionServices } from './session-calls.ts';
 const services = [
   ...firstServices,
   ...sessionServices,
-  paceService,
   lessonService,
   challengeService,
   figureService,

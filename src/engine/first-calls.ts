@@ -9,10 +9,11 @@ import { limits, type RetentionLimits } from '../session/limits.ts';
 import { loadingService } from '../session/loading/service.ts';
 import { answerCall, type Service } from '../session/open/call.ts';
 import { OpenSession } from '../session/open/open-session.ts';
+import { paceService } from '../session/playback/pace-service.ts';
 import { playbackService } from '../session/playback/service.ts';
 import { verdictService } from '../session/verdicts/service.ts';
 
-export const firstServices = [loadingService, playbackService, verdictService] as const;
+export const firstServices = [loadingService, playbackService, paceService, verdictService] as const;
 
 export type Answers = Record<string, (...asked: unknown[]) => Promise<unknown>>;
 

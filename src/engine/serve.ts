@@ -53,7 +53,6 @@ function loadersFor(name: string): readonly LoadCalls[] {
     if (name === 'inside') return [(await import('../session/inspection/inside/service.ts')).insideService];
     if (name === 'arrows' || name === 'laneMarks')
       return [(await import('../session/timeline/service.ts')).timelineService];
-    if (name === 'pace') return [(await import('../session/playback/pace-service.ts')).paceService];
     if (/challenge/i.test(name))
       return [(await import('../course/challenges/service/challenges.ts')).challengeService];
     return (await import('./session-calls.ts')).sessionServices;

@@ -1,16 +1,16 @@
 /**
- * Plays a clip: a part of a run whose two ends are known, such as a step of a lesson. Its position is a time
- * on the screen. The engine's pace says which frame and which simulated time belong to it.
+ * The controls of a clip whose two ends stay on the screen, such as a step of a lesson: open, play, pause,
+ * seek and step. Its position is a time on the screen, and `playClip` shows the motion.
  */
 
-import { bisector } from 'd3';
 import { createStore } from 'zustand/vanilla';
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
-import type { Flight, Frame } from '../../session/frames/frame.ts';
+import type { Frame } from '../../session/frames/frame.ts';
 import type { Problem } from '../../session/open/call.ts';
-import type { Keyframe, Pace, PaceRequest } from '../../session/playback/pace.ts';
+import type { Pace, PaceRequest } from '../../session/playback/pace.ts';
 import type { PageServices } from '../store/hooks/use-store.ts';
+import { clipLength, momentAt, playClip, withDeliveries } from '../store/playback/play-clip.ts';
 import { sessionKey } from '../store/state/teaching.ts';
 
 export interface Clip extends PaceRequest {
@@ -32,20 +32,10 @@ export interface ClipState {
   readonly seen: number;
 }
 
-/** While acts deliver messages, the clock runs on by this time. No other message visibly moves in it. */
-const DELIVERY_US = 1;
-const byTime = bisector(({ ms }: Keyframe) => ms);
-
 /** The last position of every clip. */
 export const END = Number.POSITIVE_INFINITY;
 
 const CLOSED: ClipState = { clip: null, position: 0, length: 0, isPlaying: false, seen: 0 };
-/** With reduced motion, a picture stays this long. */
-const STILL_MS = 1000;
-/** A frame stays at least this long. The eye follows no more, and each one renders the picture anew. */
-const FRAME_MS = 60;
-/** A late animation frame advances no further, so that a busy machine or a hidden tab skips nothing. */
-const MAX_TICK_MS = 400;
 
 export class ClipPlayer {
   readonly state = createStore<ClipState>(() => CLOSED);
@@ -53,15 +43,12 @@ export class ClipPlayer {
   showsStills = false;
   private readonly page: PageServices;
   private pace: Pace = { keyframes: [], stills: [] };
-  private stopTicking = () => {};
+  private stopPlaying = () => {};
   /** Counts the changes of course. The answer to a call from before the last one is dropped. */
   private version = 0;
-  private isFetching = false;
   /** While a clip opens, the pace belongs to another run, and the controls do nothing. */
   private isOpening = false;
   private lastJump: Promise<unknown> = Promise.resolve();
-  /** The keyframe whose frame is on the screen. */
-  private shown: Keyframe | null = null;
 
   constructor(page: PageServices) {
     this.page = page;
@@ -81,7 +68,7 @@ export class ClipPlayer {
       return pace;
     }
     this.pace = pace;
-    this.state.setState({ ...CLOSED, clip, length: pace.keyframes.at(-1)?.ms ?? 0 });
+    this.state.setState({ ...CLOSED, clip, length: clipLength(pace) });
     await this.seek(position);
     return null;
   }
@@ -127,7 +114,7 @@ export class ClipPlayer {
     const { version } = this;
     const position = Math.max(0, Math.min(length, wanted));
     const moment = momentAt(this.pace, position);
-    const { jumpTo } = this.page.store.getState().actions;
+    const { jumpTo, showFrame } = this.page.store.getState().actions;
     this.state.setState({ position });
     // A slider asks faster than the engine answers, so only its newest position is shown.
     const jump = () => version === this.version && jumpTo(moment.keyframe.cursor, moment.at);
@@ -135,7 +122,11 @@ export class ClipPlayer {
     await this.lastJump;
     if (version !== this.version) return false;
     const { frame } = this.page.store.getState();
-    if (frame !== null) this.show(frame, moment);
+    if (frame !== null) {
+      showFrame(withDeliveries(frame, moment.keyframe));
+      this.page.clock.set(moment.at);
+      this.markSeen(frame);
+    }
     this.state.setState({ isPlaying: false });
     return true;
   }
@@ -149,7 +140,6 @@ export class ClipPlayer {
       await this.seek(next ? last.ms + ((next.ms - last.ms) * (time - last.at)) / (next.at - last.at) : END);
     } else if (!this.isOpening) {
       this.halt();
-      this.shown = null;
       this.state.setState({ position: 0, isPlaying: false });
       this.page.store.getState().actions.scrubTo(time, 'time');
     }
@@ -186,59 +176,28 @@ export class ClipPlayer {
 
   private halt(): void {
     this.version += 1;
-    this.stopTicking();
+    this.stopPlaying();
   }
 
   private playTo(target: number): void {
     if (this.isOpening) return;
     this.halt();
-    const { store, loop } = this.page;
+    const { clip, position } = this.state.getState();
     // The diagram draws the lines of all messages before they travel.
-    store.getState().actions.extendReach(this.state.getState().clip?.to ?? 0);
+    this.page.store.getState().actions.extendReach(clip?.to ?? 0);
     this.state.setState({ isPlaying: true });
-    let [before, fetchedAt] = [Number.NaN, Number.NEGATIVE_INFINITY];
-    this.stopTicking = loop.run((now) => {
-      const passed = Math.min(MAX_TICK_MS, now - before || 0);
-      before = now;
-      if (store.getState().isUnseen) return true;
-      if (this.showsStills && (this.isFetching || now - fetchedAt < STILL_MS)) return true;
-      const { position: last } = this.state.getState();
-      const position = this.showsStills
-        ? (this.pace.stills.find((ms) => ms > last) ?? target)
-        : last + passed;
-      if (position >= target) {
-        void this.seek(target);
-        return false;
-      }
-      this.state.setState({ position });
-      if (this.advance(momentAt(this.pace, position), now - fetchedAt >= FRAME_MS)) fetchedAt = now;
-      return true;
+    this.stopPlaying = playClip(this.page, this.pace, {
+      from: position,
+      to: target,
+      showsStills: this.showsStills,
+      onPosition: (reached) => this.state.setState({ position: reached }),
+      onFrame: (frame) => this.markSeen(frame),
+      onEnd: () => void this.seek(target),
     });
   }
 
-  /** Sets the clock, and fetches the frame if it may and must. Returns true if it does. */
-  private advance(moment: ClipMoment, mayFetch: boolean): boolean {
-    const { engine, clock } = this.page;
-    const { version } = this;
-    const isShown = moment.keyframe === this.shown;
-    if (isShown || !this.showsStills) clock.set(moment.at);
-    if (isShown || !mayFetch || this.isFetching) return isShown && this.showsStills;
-    this.isFetching = true;
-    void engine
-      .frame(moment.keyframe.cursor)
-      .then((frame) => version === this.version && this.show(frame, moment))
-      .finally(() => {
-        this.isFetching = false;
-      });
-    return true;
-  }
-
-  private show(frame: Frame, { keyframe }: ClipMoment): void {
-    const { position, seen } = this.state.getState();
-    this.shown = keyframe;
-    this.page.store.getState().actions.showFrame(withDeliveries(frame, keyframe));
-    this.page.clock.set(momentAt(this.pace, position).at);
-    this.state.setState({ seen: Math.max(seen, frame.cursor) });
+  private markSeen({ cursor }: Frame): void {
+    this.state.setState({ seen: Math.max(this.state.getState().seen, cursor) });
   }
 }
 
@@ -247,32 +206,4 @@ const players = new WeakMap<PageServices['store'], ClipPlayer>();
 /** A page has one player, as it has one picture. */
 export function getClipPlayer(page: PageServices): ClipPlayer {
   return getOrInsert(players, page.store, () => new ClipPlayer(page));
-}
-
-interface ClipMoment {
-  readonly keyframe: Keyframe;
-  readonly at: TimeUs;
-}
-
-/** What a clip shows at a position: a keyframe, and the simulated time on the way to the next one. Pure. */
-function momentAt({ keyframes }: Pace, position: number): ClipMoment {
-  const index = byTime.right(keyframes, position);
-  const [keyframe = { ms: 0, cursor: 0, at: 0 }, next] = [keyframes[index - 1], keyframes[index]];
-  if (next === undefined) return { keyframe, at: keyframe.at };
-  const passes = keyframe.delivered ? DELIVERY_US : next.at - keyframe.at;
-  return { keyframe, at: keyframe.at + (passes * (position - keyframe.ms)) / (next.ms - keyframe.ms) };
-}
-
-/** The frame in which the messages that acts deliver go the rest of their way during the keyframe. */
-function withDeliveries(frame: Frame, { delivered, at }: Keyframe): Frame {
-  if (delivered === undefined) return frame;
-  const shortenFlight = ({ atSender, ...flight }: Flight): Flight => {
-    const left = atSender ? 1 : (flight.dueAt - at) / Math.max(1, flight.dueAt - flight.sentAt);
-    const dueAt = at + DELIVERY_US;
-    return { ...flight, dueAt, sentAt: dueAt - DELIVERY_US / Math.max(0.001, left) };
-  };
-  const inFlight = frame.inFlight.map((flight) =>
-    delivered.includes(flight.id) ? shortenFlight(flight) : flight,
-  );
-  return { ...frame, inFlight };
 }

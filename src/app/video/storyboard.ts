@@ -9,8 +9,15 @@ import type { RunInfo } from '../../session/open/run-info.ts';
 import { captionForFrame } from '../picture/caption/content.ts';
 import { type CaptionWords, captionWords } from '../picture/caption/words.ts';
 import { timeToRead } from '../store/playback/caption-pause.ts';
-import { framesBetween, isOver, maxDuration } from '../store/playback/move-shown.ts';
-import { frameDurations } from '../store/playback/pacing.ts';
+import { isOver, maxDuration } from '../store/playback/move-shown.ts';
+import {
+  clipLength,
+  isSamePicture,
+  momentAt,
+  type Pictured,
+  shortestStay,
+  withDeliveries,
+} from '../store/playback/play-clip.ts';
 
 /** One picture of the video. */
 export interface VideoStill {
@@ -60,7 +67,7 @@ export async function buildStoryboard(
     const next = to !== undefined && moved.frame.cursor > to ? await engine.frame(to) : moved.frame;
     info = moved.info;
     if (next.cursor <= here.cursor) break;
-    const way = moving(await framesBetween(engine, here, next), info);
+    const way = await moving(engine, here, next.cursor);
     if (countTicks([...stills, ...way, ...resting(next, info)]) > maxSeconds * PER_SECOND)
       return { stills: ending(stills, here, info), info, isCut: true };
     here = next;
@@ -102,20 +109,21 @@ function resting(frame: Frame, info: RunInfo): readonly VideoStill[] {
   return Array.from({ length }, () => ({ frame, landed: frame, time: frame.at, ticks: REST_TICKS }));
 }
 
-/** From the first frame up to the last, without it. It takes at least one picture. */
-function moving(frames: readonly Frame[], { delayMs }: RunInfo): readonly VideoStill[] {
-  const pace = { delay: delayMs.max * 1000, speed: 1, atMost: maxDuration({ kind: 'event' }) };
+/** The way from a frame up to a cursor, without that cursor's frame. It takes at least one picture. */
+async function moving(engine: EngineApi, landed: Frame, to: number): Promise<readonly VideoStill[]> {
+  const pace = await engine.pace({ from: landed.cursor, to, maxMs: maxDuration('play') });
   const stills: VideoStill[] = [];
-  let begins = 0;
-  for (const [at, ms] of frameDurations(frames, pace).entries()) {
-    const [landed, frame, next] = [frames[0], frames[at], frames[at + 1]];
-    if (landed === undefined || frame === undefined || next === undefined) break;
-    const lasts = (ms * PER_SECOND) / 1000;
-    while (stills.length < begins + lasts) {
-      const time = frame.at + ((next.at - frame.at) * (stills.length - begins)) / lasts;
-      stills.push({ frame, landed, time, ticks: 1 });
+  let shown: Pictured = { cursor: landed.cursor };
+  let frame = landed;
+  let mayChangeAt = 0;
+  for (let position = 0; position < clipLength(pace); position += 1000 / PER_SECOND) {
+    const { keyframe, at } = momentAt(pace, position);
+    if (!isSamePicture(keyframe, shown) && position >= mayChangeAt) {
+      shown = keyframe;
+      frame = withDeliveries(await engine.frame(keyframe.cursor), keyframe);
+      mayChangeAt = position + shortestStay(frame);
     }
-    begins += lasts;
+    stills.push({ frame, landed, time: at, ticks: 1 });
   }
   return stills;
 }

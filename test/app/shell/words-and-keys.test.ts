@@ -1,11 +1,10 @@
 /**
- * Speech, pacing, keys and preferences: small functions that decide what is said and what a press
+ * Speech, keys and preferences: small functions that decide what is said and what a press
  * means.
  */
 import { describe, expect, it, vi } from 'vitest';
 import { actionForKey } from '../../../src/app/screens/sandbox/keys.ts';
 import { rootMarks } from '../../../src/app/stage/glyphs/root-mark.ts';
-import { frameDurations, timeLeft, waypoints } from '../../../src/app/store/playback/pacing.ts';
 import { DEFAULT_PREFERENCES, readPreferences } from '../../../src/app/store/state/preferences.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
@@ -13,44 +12,6 @@ import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { goldenWords } from '../../support/golden-words.ts';
 
 const says = goldenWords();
-
-describe('pacing', () => {
-  const frames = [2, 3, 4, 5].map((cursor) => scriptedFrame(cursor));
-  const pace = { delay: 20_000, speed: 1, atMost: Number.POSITIVE_INFINITY };
-
-  it('shows one delay in 0.9 s and events of one instant 0.25 s apart', () => {
-    expect(frameDurations(frames, pace)).toEqual([900, 250, 250]);
-  });
-
-  it('keeps within the time that a press may take', () => {
-    const shown = frameDurations(frames, { ...pace, atMost: 900 });
-    expect(shown.reduce((sum, ms) => sum + ms, 0)).toBeCloseTo(900, 6);
-  });
-
-  it('goes faster and slower with the speed', () => {
-    expect(frameDurations(frames, { ...pace, speed: 2 })[0]).toBe(450);
-    expect(frameDurations(frames, { ...pace, speed: 1 / 4 })[0]).toBe(3600);
-  });
-
-  it('folds quiet stretches', () => {
-    const quiet = { ...scriptedFrame(30), inFlight: [] };
-    expect(frameDurations([quiet, { ...quiet, cursor: 31, at: quiet.at + 400_000 }], pace)).toEqual([600]);
-  });
-
-  it('shows every event on the way, or a selection of a long one', () => {
-    expect(waypoints(2, 5, 60)).toEqual([3, 4]);
-    // Looking for it is part of a delivery's time, but something of it is always shown.
-    expect(timeLeft(900, 0)).toBe(900);
-    expect(timeLeft(900, 250)).toBe(650);
-    expect(timeLeft(900, 5_000)).toBe(300);
-    expect(timeLeft(Number.POSITIVE_INFINITY, 5_000)).toBe(Number.POSITIVE_INFINITY);
-    expect(waypoints(2, 3, 60)).toEqual([]);
-    const long = waypoints(0, 10_000, 60);
-    expect(long).toHaveLength(60);
-    expect(new Set(long).size).toBe(60);
-    expect(Math.max(...long)).toBeLessThan(10_000);
-  });
-});
 
 describe('keys', () => {
   const element = (selectors: readonly string[]) => ({

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { moveInParts, nextSize } from '../../../src/app/store/playback/long-move.ts';
-import { mergeFrames } from '../../../src/app/store/playback/pacing.ts';
 import { createStride } from '../../../src/app/store/playback/playback-controller.ts';
 import { goalId, goalWords, listGoals, moveTo } from '../../../src/app/store/state/goals.ts';
 import type { EngineApi } from '../../../src/engine/engine.ts';
@@ -114,17 +113,5 @@ describe('goals', () => {
     actions.setGoal({ kind: 'replica' });
     expect(await actions.untilGoal(false)).toBe(false);
     expect(store.getState().notices.transport?.text).toContain('Select a replica');
-  });
-});
-
-describe('two branches under one clock', () => {
-  it('stop at the times at which something happens in the other one', () => {
-    const ours = [scriptedFrame(2), scriptedFrame(5)];
-    const [first, last] = [ours[0]?.at ?? 0, ours[1]?.at ?? 0];
-    const theirs = [first, first + 5_000, first + 5_000, last].map((at) => ({ ...scriptedFrame(3), at }));
-    const merged = mergeFrames(ours, theirs);
-    expect(merged.map(({ at }) => at)).toEqual([first, first + 5_000, last]);
-    expect(merged.map(({ cursor }) => cursor)).toEqual([2, 2, 5]);
-    expect(mergeFrames(ours, [])).toBe(ours);
   });
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { flightProgress } from '../../../src/app/stage/messages/message-path.ts';
+import { timeLeft } from '../../../src/app/store/playback/move-shown.ts';
 import type { PlayheadMove } from '../../../src/session/playback/move.ts';
 import { partsSpoken } from '../../../src/session/playback/text/announcements.ts';
 import { createFakeEngine } from '../../support/app/fake-engine.ts';
@@ -109,6 +110,10 @@ describe('moving', () => {
     expect(store.getState()).toMatchObject({ mode: 'paused', frame: { cursor: 5 }, displayTime: 40_000 });
   });
 
+  it('counts the wait for the engine as part of a move, but always shows something', () => {
+    expect([0, 250, 5000].map((waited) => timeLeft(900, waited))).toEqual([900, 650, 300]);
+  });
+
   it('shows marks half-way and flies nothing where less motion is asked for', async () => {
     const { store, clock, actions, pass } = pageOnFake({ reducedMotion: true, stillsMs: 400 });
     await actions.open(FIRST_LIGHT, 2);
@@ -206,6 +211,32 @@ describe('playing', () => {
     expect(stood).toBeGreaterThan(20_000);
   });
 
+  it('goes on from the time at which it was paused', async () => {
+    const { clock, actions, pass } = pageOnFake({ reducedMotion: false });
+    await actions.open(FIRST_LIGHT, 2);
+    actions.play();
+    await pass(600);
+    actions.pause();
+    await pass(100);
+    const times = [clock.time()];
+    clock.subscribe(() => times.push(clock.time()));
+    actions.play();
+    await pass(200);
+    expect(times.at(-1)).toBeGreaterThan(times[0]);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  });
+
+  it.each([1 / 4, 1, 2])('shows a network delay in a second, divided by the speed %f', async (speed) => {
+    const { clock, actions, pass } = pageOnFake({ reducedMotion: false });
+    await actions.open(FIRST_LIGHT, 2);
+    actions.setSpeed(speed);
+    actions.play();
+    await pass(800 / speed / 2);
+    const before = clock.time();
+    await pass(160);
+    expect(clock.time() - before).toBeCloseTo(0.16 * speed * 20_000);
+  });
+
   it('ends at a move, which does not wait for the end of the run', async () => {
     const { store, actions, pass } = pageOnFake({ reducedMotion: false });
     await actions.open(FIRST_LIGHT, 2);
@@ -276,6 +307,20 @@ describe('acting', () => {
     expect(await actions.intervene({ do: 'crash', replica: 3 })).toBe(true);
     expect(engine.calls).toContain('intervene 5 {"do":"crash","replica":3}');
     expect(store.getState().frame?.replicas[3]?.status).toBe('crashed');
+  });
+
+  it('acts at the frame on the screen during a move, and the move ends there', async () => {
+    const { store, engine, actions, pass } = pageOnFake({ reducedMotion: false });
+    await actions.open(FIRST_LIGHT, 2);
+    const arrived = actions.move({ kind: 'event', target: 26 });
+    await pass(1200);
+    const { cursor } = store.getState().frame;
+    expect(cursor).toBeGreaterThan(2);
+    await actions.intervene({ do: 'crash', replica: 3 });
+    await pass(2000);
+    expect(await arrived).toBe(false);
+    expect(engine.calls).toContain(`intervene ${cursor} {"do":"crash","replica":3}`);
+    expect(store.getState()).toMatchObject({ mode: 'paused', frame: { cursor } });
   });
 
   it('does several parts as one act and tells all of them; the first refused one ends it', async () => {

@@ -1,6 +1,5 @@
 /** Deliver in the sandbox, and what the narrator tells of the common faults. */
 import { describe, expect, it, vi } from 'vitest';
-import { frameDurations } from '../../../src/app/store/playback/pacing.ts';
 import { protocols } from '../../../src/assembly/protocols.ts';
 import { limits } from '../../../src/session/limits.ts';
 import { DELIVER, narrated } from '../../support/app/narrated.ts';
@@ -142,10 +141,12 @@ it('shows the rounds that it passes over quickly', async () => {
   const { captions, engine } = await narrated(scenario(crash), 3);
   const { from, to } = captions[2];
   const { routineUntil } = await engine.move(from, DELIVER);
-  const frames = await Promise.all([from, routineUntil, to].map((cursor) => engine.frame(cursor)));
-  const pace = { delay: 20_000, speed: 1, atMost: Number.POSITIVE_INFINITY };
-  expect(frameDurations(frames, pace)[0]).toBeGreaterThan(5000);
-  expect(frameDurations(frames, pace, routineUntil)[0]).toBeLessThan(1000);
+  const measureRoutine = async (request: object) => {
+    const { keyframes } = await engine.pace({ from, to, ...request });
+    return keyframes.find(({ cursor }) => cursor === routineUntil).ms;
+  };
+  expect(await measureRoutine({})).toBeGreaterThan(1500);
+  expect(await measureRoutine({ routineUntil })).toBeLessThan(601);
 });
 
 it('a local view tells a crashed leader just as a silent one', async () => {

@@ -11,7 +11,8 @@ import { TraceIndex } from '../../../src/session/history/trace-index.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import type { PlayheadMove } from '../../../src/session/playback/move.ts';
-import { LEGS, lineOf, scriptedFrame } from './fake-script.ts';
+import { computePace } from '../../../src/session/playback/pace.ts';
+import { LEGS, lineOf, scriptedFrame, scriptedPart } from './fake-script.ts';
 
 const LENGTH = LEGS.length + 1;
 /** Playhead positions at which a delivery ends. */
@@ -60,6 +61,7 @@ export function createFakeEngine(): FakeEngine {
       return { ...moveResult(goal), stopped: goal === cursor ? { kind: 'nothing-left' } : null };
     },
     frame: async (cursor) => frame(cursor),
+    pace: async (request) => computePace(scriptedPart(request.from, request.to), request),
     feed: async (from, count) =>
       Array.from({ length: Math.min(count, reached - from) }, (_, k) => lineOf(from + k)),
     verdicts: async () => VERDICTS,

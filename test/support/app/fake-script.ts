@@ -11,6 +11,7 @@ import type { OperationReading } from '../../../src/core/kernel/application.ts';
 import type { Endpoint, ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { MessageSummary, ReplicaGlyph, Ring, RingSegment } from '../../../src/core/kernel/present.ts';
 import type { FeedLine, Flight, FlightEnd, Frame, ReplicaFrame } from '../../../src/session/frames/frame.ts';
+import type { PacedRun } from '../../../src/session/playback/pace.ts';
 import { faultyWith } from '../faulty.ts';
 
 const MS = 1000;
@@ -33,6 +34,17 @@ export const LEGS: readonly Leg[] = [
   ...everyPair('COMMIT', REPLICAS, 60),
   ...REPLICAS.map((from) => ({ type: 'REPLY', from, to: 'c0' as const, sent: 80 })),
 ];
+
+/** The events between two cursors, with as much of each as the pace needs. */
+export function scriptedPart(from: number, to: number): PacedRun {
+  const legs = [undefined, ...LEGS];
+  const events = legs.map((leg, index) => {
+    if (leg === undefined) return { kind: 'client', index, at: 0, action: { kind: 'submitted' } };
+    const envelope = { message: { type: leg.type }, sentAt: leg.sent * MS };
+    return { kind: 'replica', index, at: (leg.sent + 20) * MS, input: { kind: 'message', envelope } };
+  });
+  return { start: scriptedFrame(from).at, delay: 20 * MS, idleTypes: [], events: events.slice(from, to) };
+}
 
 /** The world after `cursor` events; event 0 is the client's sending. */
 export function scriptedFrame(cursor: number, down: readonly ReplicaId[] = []): Frame {

@@ -10,7 +10,7 @@ import { Button, IconButton } from '../../widgets/button.tsx';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { MoveButton, UndoButton } from './move-button.tsx';
 
-/** At speed 1, one network delay takes 0.9 s. */
+/** At speed 1, one network delay takes a second. */
 const SPEEDS: readonly number[] = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16, Number.POSITIVE_INFINITY];
 
 export function MoreMoves() {

@@ -1,30 +1,15 @@
-/** Decides how a move is shown: which frames, for how long, and whether the run is over. */
+/** Decides how long a move may be shown, and whether the run is over. */
 
-import type { EngineApi } from '../../../engine/engine.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { listUndecided } from '../../../session/frames/text/decisions.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
-import { waypoints } from './pacing.ts';
 
 /** Longest animation of a step, a round, and a longer move, in ms. */
 const STEP_MS = 500;
 const ROUND_MS = 900;
 const FAR_MS = 2400;
-/** Most frames fetched for one move, and most messages in all of them together. */
-const MAX_FRAMES = 60;
-const MAX_MESSAGES = 6000;
-
-/** Both ends and the frames between them: one for each event, or a selection on a long way. */
-export async function framesBetween(engine: EngineApi, from: Frame, to: Frame): Promise<Frame[]> {
-  const busiest = Math.max(1, from.inFlight.length, to.inFlight.length);
-  const max = Math.min(MAX_FRAMES, Math.ceil(MAX_MESSAGES / busiest));
-  const found = await Promise.all(
-    waypoints(from.cursor, to.cursor, max).map((cursor) => engine.frame(cursor)),
-  );
-  return [from, ...found, to];
-}
 
 /** Pause between two rounds without messages in flight, ms. */
 export function roundPause(speed: number): number {
@@ -65,9 +50,19 @@ export function isOver(frame: Frame, info: RunInfo): boolean {
   return frame.broken !== undefined || frame.at >= until || isAllDone(frame, info);
 }
 
-export function maxDuration(move: PlayheadMove): number {
+/** In ms, at speed 1. Play and videos give each of their rounds as much time as a long move. */
+export function maxDuration(move: PlayheadMove | 'play'): number {
+  if (move === 'play') return FAR_MS;
   if (move.kind === 'step') return STEP_MS;
   return move.kind === 'round' ? ROUND_MS : FAR_MS;
+}
+
+/**
+ * The time left for the animation after waiting for the engine, so that Deliver with 64 replicas ends as
+ * early as one with 4. At least a third of the time remains.
+ */
+export function timeLeft(atMost: number, waited: number): number {
+  return Math.max(atMost / 3, atMost - waited);
 }
 
 /** Waits for `ms` of animation time; 0 waits for the next frame. */

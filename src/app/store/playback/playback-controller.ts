@@ -1,6 +1,6 @@
 /**
- * Moves the playhead. A move is searched for, animated and then completed; a jump is immediate; playing
- * repeats moves. A new act during an animation completes the animation at once.
+ * Moves the playhead. A move is searched for, shown as a short clip and then completed; a jump is immediate;
+ * playing repeats moves. A new move completes the clip at once, and any other act stops it where it is.
  */
 
 import type { EngineApi } from '../../../engine/engine.ts';
@@ -8,6 +8,7 @@ import { brokenHere } from '../../../session/frames/broken-here.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
+import type { Pace } from '../../../session/playback/pace.ts';
 import { spokenArrival } from '../../../session/playback/text/announcements.ts';
 import { reportLoadFailure } from '../../widgets/load-failure.ts';
 import type { Dependencies } from '../state/dependencies.ts';
@@ -18,15 +19,8 @@ import type { BesideBranch } from './beside.ts';
 import { restingTime, waitForReading } from './caption-pause.ts';
 import { EngineCallQueue } from './engine-call-queue.ts';
 import { moveInParts, nextSize } from './long-move.ts';
-import { framesBetween, maxDuration, pause, roundPause } from './move-shown.ts';
-import { frameDurations, mergeFrames, timeLeft } from './pacing.ts';
-import { createPlayback, type Playback } from './playback.ts';
-
-interface Animation {
-  readonly frames: readonly Frame[];
-  /** Duration of each frame except the last, ms. */
-  readonly lasting: readonly number[];
-}
+import { maxDuration, pause, roundPause, timeLeft } from './move-shown.ts';
+import { playClip } from './play-clip.ts';
 
 const FIRST_STRIDE = 100;
 
@@ -44,7 +38,8 @@ export class PlaybackController {
   readonly calls: EngineCallQueue;
   private readonly dependencies: Dependencies;
   private readonly store: UiStore;
-  private readonly playback: Playback;
+  /** Ends the clip of the current move, either at its goal or where it is. */
+  private endClip: (hasArrived: boolean) => void = () => {};
   private stopAsked = false;
   private arrivedAt = 0;
 
@@ -52,9 +47,6 @@ export class PlaybackController {
     this.dependencies = dependencies;
     this.store = store;
     this.calls = new EngineCallQueue(store);
-    this.playback = createPlayback(dependencies.loop, dependencies.clock, (frame) =>
-      store.setState({ frame }),
-    );
   }
 
   get isPlaying(): boolean {
@@ -71,7 +63,7 @@ export class PlaybackController {
   /** Animated move to a goal, which ends playing. Resolves to false if the playhead did not arrive. */
   move(goal: PlayheadMove): Promise<boolean> {
     if (this.isPlaying) this.send('pause');
-    this.playback.finish();
+    this.endClip(true);
     return this.calls.enqueue(async () => {
       const begun = performance.now();
       const moved = await this.findTarget(this.withCaptions(goal));
@@ -92,7 +84,7 @@ export class PlaybackController {
     question: () => Promise<Moved | Problem>,
     more: (moved: Moved) => Partial<UiState>,
   ): Promise<boolean> {
-    this.playback.stop();
+    this.endClip(false);
     this.stopSearch();
     if (this.isPlaying) this.send('pause');
     return this.calls.enqueue(async () => {
@@ -106,7 +98,7 @@ export class PlaybackController {
 
   play(): void {
     if (this.store.getState().info === null || this.isPlaying) return;
-    this.playback.finish();
+    this.endClip(true);
     void this.calls.enqueue(async () => {
       this.send('play');
       await this.playLoop();
@@ -115,7 +107,7 @@ export class PlaybackController {
 
   pause(): void {
     this.send('pause');
-    this.playback.stop();
+    this.endClip(false);
   }
 
   stopSearch(): void {
@@ -167,14 +159,12 @@ export class PlaybackController {
   /** Animates the way to `moved`, asked for at `since`. Resolves to true on arrival. */
   private async show(moved: Moved, move: PlayheadMove | 'play', since = performance.now()): Promise<boolean> {
     const { frame, cover } = this.store.getState();
-    const max = move === 'play' ? Number.POSITIVE_INFINITY : maxDuration(move);
     // A lab's panel covers the messages, so their way need not be shown.
-    const way = isLabOverlay(cover) && move !== 'play' ? null : await this.animationTo(moved, max, since);
-    if (way !== null && !(await this.playback.run(way.frames, way.lasting))) {
-      const { frame: landed } = this.store.getState();
-      this.store.setState({ info: moved.info, landed, displayTime: this.dependencies.clock.time() });
-      await this.dependencies.engine.pausedAt(selectCursor(this.store.getState()));
-      this.store.setState({ verdicts: await this.dependencies.engine.verdicts(landed?.cursor ?? 0) });
+    const isCovered = isLabOverlay(cover) && move !== 'play';
+    const pace = isCovered ? null : await this.planClip(moved, maxDuration(move), since);
+    const stoppedAt = pace === null ? null : await this.runClip(pace);
+    if (stoppedAt !== null) {
+      await this.stopOnTheWay(stoppedAt, moved);
       return false;
     }
     const goal = move === 'play' ? playedAs(moved) : move;
@@ -183,23 +173,54 @@ export class PlaybackController {
     return true;
   }
 
-  /** The frames on the way with their durations; null for an immediate move. */
-  private async animationTo(moved: Moved, max: number, since: number): Promise<Animation | null> {
+  /** The pace of the way to `moved`; null for an immediate move. */
+  private async planClip(moved: Moved, maxMs: number, since: number): Promise<Pace | null> {
     const { frame, speed } = this.store.getState();
-    const { engine, reducedMotion, stillsMs = 0 } = this.dependencies;
+    const { engine, clock, reducedMotion, stillsMs = 0 } = this.dependencies;
     if (frame === null || moved.frame.cursor <= frame.cursor || !Number.isFinite(speed)) return null;
-    if (reducedMotion()) {
-      // With reduced motion, marks appear only at the start, the middle and the end of their links.
-      const isSeen = stillsMs > 0 && moved.frame.at > frame.at && frame.inFlight.length > 0;
-      return isSeen ? { frames: [frame, moved.frame], lasting: [stillsMs] } : null;
-    }
-    const ours = await framesBetween(engine, frame, moved.frame);
-    const frames = mergeFrames(ours, (await this.beside?.way(frame.cursor, moved.frame.cursor)) ?? []);
-    // The diagram draws the lines of all messages before the animation starts.
+    if (reducedMotion()) return holdFirstFrame(frame, moved.frame, stillsMs);
+    const from = frame.cursor;
+    const to = moved.frame.cursor;
+    const framesBeside = (await this.beside?.way(from, to)) ?? [];
+    // The diagram draws the lines of all messages before they travel.
     this.store.setState({ reach: moved.info.length });
-    const atMost = timeLeft(max, performance.now() - since);
-    const pace = { delay: moved.info.delayMs.max * 1000, speed: this.isPlaying ? speed : 1, atMost };
-    return { frames, lasting: frameDurations(frames, pace, moved.routineUntil) };
+    return engine.pace({
+      from,
+      to,
+      start: clock.time(),
+      maxMs: timeLeft(maxMs, performance.now() - since),
+      routineUntil: moved.routineUntil,
+      timesBeside: framesBeside.map(({ at }) => at),
+    });
+  }
+
+  /** Resolves to the frame at which the clip was stopped, or to null if it has arrived. */
+  private runClip(pace: Pace): Promise<Frame | null> {
+    const { store, dependencies } = this;
+    const speed = this.isPlaying && !dependencies.reducedMotion() ? store.getState().speed : 1;
+    let shown = store.getState().frame;
+    return new Promise((resolve) => {
+      const end = (hasArrived: boolean): void => {
+        stop();
+        resolve(hasArrived ? null : shown);
+      };
+      const stop = playClip({ ...dependencies, store }, pace, {
+        speed,
+        onFrame: (frame) => {
+          shown = frame;
+        },
+        // React renders between two animation frames, so that rendering and layout need not fit into one.
+        onEnd: () => setTimeout(() => end(true), 0),
+      });
+      this.endClip = end;
+    });
+  }
+
+  private async stopOnTheWay(frame: Frame, { info }: Moved): Promise<void> {
+    const { engine, clock } = this.dependencies;
+    this.store.setState({ frame, info, landed: frame, displayTime: clock.time() });
+    await engine.pausedAt(frame.cursor);
+    this.store.setState({ verdicts: await engine.verdicts(frame.cursor) });
   }
 
   private settle({ frame, info, stopped }: Moved): void {
@@ -234,6 +255,19 @@ export class PlaybackController {
       else if (moved.frame.cursor === cursor) this.send('pause');
     }
   }
+}
+
+/**
+ * With reduced motion, a move shows no frame between its ends. The clock still runs, and the stage draws the
+ * messages only at the start and in the middle of their links. Null if nothing would be seen.
+ */
+function holdFirstFrame(first: Frame, last: Frame, ms: number): Pace | null {
+  if (ms === 0 || last.at === first.at || first.inFlight.length === 0) return null;
+  const keyframes = [
+    { ms: 0, cursor: first.cursor, at: first.at },
+    { ms, cursor: last.cursor, at: last.at },
+  ];
+  return { keyframes, stills: [] };
 }
 
 /** One stride from a cursor, given the number of simulated events. It does not move in a quiet run. */

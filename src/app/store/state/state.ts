@@ -75,7 +75,7 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   /** The clock's time at rest. During an animation clock.ts is ahead of it. */
   readonly displayTime: TimeUs;
   readonly mode: PlayerMode;
-  /** At 1, one network delay takes 0.9 s; Infinity is as fast as possible. */
+  /** At 1, one network delay takes a second; Infinity is as fast as possible. */
   readonly speed: number;
   /** Why the last move ended early, or why the run cannot go on. */
   readonly stopped: StopReason | null;
