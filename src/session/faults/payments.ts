@@ -12,7 +12,6 @@ import { listAccounts } from '../open/run-info-of.ts';
 import type { PageRun } from '../run/page-run.ts';
 
 const AMOUNTS = ['10.00', '0.10'];
-const SMALLER_AMOUNTS = ['10.00', '5.00', '0.05'];
 
 /**
  * One more payment, for the end of a client's queue: the preset of the form, and what a button sends. It is
@@ -49,14 +48,14 @@ export function immediatePayment(run: PageRun, cursor: number, payer?: number): 
 }
 
 /**
- * A double spend: it has the account and the nonce of this transfer, so a ledger executes only one of them.
+ * A double spend: the same money goes to somebody else. It has the account and the nonce of this transfer, so a
+ * ledger executes only one of them.
  */
 export function conflictingPayment(run: PageRun, first: OperationReading): OperationRow {
   const row = withNonce(first);
   const to = listAccounts(run).find((account) => account !== first.account && account !== row.to);
-  // With only two accounts, the amount must differ. A smaller one is covered too.
-  const amount = SMALLER_AMOUNTS.find((less) => Number(less) < Number(row.amount)) ?? '0.000001';
-  return to === undefined ? { ...row, amount } : { ...row, to };
+  // A new account would change the run's past. But account 0 exists in every ledger, and can be paid too.
+  return { ...row, to: to ?? 0 };
 }
 
 /** Three clients that would send a request at once. A client sends one at a time, so they may be new ones. */

@@ -29,8 +29,12 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
   if (first.as === 'equivocate' && commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
-  const sent = plural(payments, 'A second payment reuses', 'Two new payments share');
-  return payments === 0 ? [headline, plan] : [headline, plan, `${sent} a nonce, so only one can be paid.`];
+  const sent = plural(
+    payments,
+    'A second payment sends the same money to somebody else',
+    'Two new payments send the same money to different people',
+  );
+  return payments === 0 ? [headline, plan] : [headline, plan, `${sent}, so only one can be paid.`];
 }
 
 /** Follows the headline of a lie that will not show. */
