@@ -29,6 +29,14 @@ export function letterOfMessage(frame: Frame, contested: Letters, summary: Messa
   return (isEmptyValue && contested.get(valueKey(summary.slot, summary.digest))) || null;
 }
 
+/** The letters of the values inside a message. An empty value has none, and is left out. */
+export function carriedLetters(
+  { letters }: Pick<Frame, 'letters'>,
+  summary: MessageSummary,
+): readonly string[] {
+  return [...new Set(summary.carried?.flatMap((digest) => letters?.[digest] || []))];
+}
+
 /** Null for an empty value. In a local view, also for a value of which the viewer knows no rival. */
 export function letterOfValue(
   frame: Frame,

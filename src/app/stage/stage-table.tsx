@@ -4,6 +4,7 @@
  */
 import type { Slot } from '../../core/kernel/ids.ts';
 import type { Cell } from '../../core/scenario/formats/csv.ts';
+import { joinWithAnd } from '../../core/text/names.ts';
 import { waitingWords } from '../../core/text/waiting.ts';
 import { focusSlot, viewWordOf, visibleRings } from '../../session/frames/focus.ts';
 import type { Flight, FlightEnd, Frame, ReplicaFrame } from '../../session/frames/frame.ts';
@@ -12,7 +13,7 @@ import { heardWords } from '../../session/local-view/text/heard.ts';
 import { BoardTable } from '../board/board-table.tsx';
 import { endpointName, inMs, shortDigest } from '../format/names.ts';
 import { valueName } from '../format/payments.ts';
-import { createLetterLookup, type Letters, valueKey } from '../format/values.ts';
+import { carriedLetters, createLetterLookup, type Letters, valueKey } from '../format/values.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
 import { useActions, usePayments, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
@@ -165,6 +166,10 @@ function MessageRow({ flight, letters, fate }: MessageRowProps) {
   const hasSlots = useUi((state) => state.frame?.task === undefined);
   const { summary } = flight;
   const letter = letters.get(valueKey(summary.slot, summary.digest));
+  const payments = usePayments();
+  const carried = useUi(({ frame }) => (frame ? joinWithAnd(carriedLetters(frame, summary)) : ''));
+  const own = `${letter === undefined ? '' : `${letter} `}${valueName(summary.digest, payments)}`;
+  const value = [(summary.digest !== null || !carried) && own, carried && `carries ${carried}`];
   return (
     <tr>
       <td>{endpointName(flight.from)}</td>
@@ -175,10 +180,7 @@ function MessageRow({ flight, letters, fate }: MessageRowProps) {
         </Button>
       </th>
       {hasSlots && <td>{summary.slot ?? 'none'}</td>}
-      <td>
-        {letter === undefined ? '' : `${letter} `}
-        {valueName(summary.digest, usePayments())}
-      </td>
+      <td>{value.filter(Boolean).join(', ')}</td>
       <td>{flight.unsure === true ? 'not known' : inMs(flight.dueAt)}</td>
       <td>{fate}</td>
     </tr>

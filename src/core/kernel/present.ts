@@ -51,6 +51,8 @@ export interface MessageSummary extends MessageHeader {
   readonly slot: Slot | null;
   /** The value that the message speaks for, if any. */
   readonly digest: Digest | null;
+  /** The values in the reports, certificates or entries inside it, each once. Absent: there are none. */
+  readonly carried?: readonly Digest[];
   /** Who proposes the value, where every replica proposes one in each view. */
   readonly author?: ReplicaId;
   /** The digest is that of no value: a vote for nil. */

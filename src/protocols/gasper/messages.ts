@@ -51,6 +51,7 @@ export const ATTEST = signed(
         Target: 'epoch {target}: {targetBlock}',
       },
     },
+    carries: ({ head }) => [head],
   },
 );
 
@@ -112,6 +113,8 @@ const EVIDENCE = unsigned(
     hue: 'change',
     says: 'It carries two messages that one validator signed. An honest validator never signs both.',
     text: 'EVIDENCE: two messages of one signer',
+    carries: ({ first, second }) =>
+      [first, second].map((part) => (part.type === 'BLOCK' ? blockDigest(part) : part.head)),
   },
 );
 
@@ -138,6 +141,7 @@ const CHAIN = unsigned(
     relays: ['BLOCK'],
     says: 'The sender answers a FETCH with blocks of one chain, oldest first.',
     text: 'CHAIN towards {wanted}: {blocks:block}',
+    carries: ({ blocks }) => blocks.map(blockDigest),
   },
 );
 

@@ -96,6 +96,7 @@ const HISTORY = unsigned(
     relays: ['BLOCK'],
     says: 'It carries blocks that the receiver lacks, oldest first. Each has the signature of its author.',
     text: 'HISTORY: {blocks:block}',
+    carries: ({ blocks }) => blocks.map(blockDigest),
   },
 );
 

@@ -72,6 +72,7 @@ const types = [
     },
     value: ({ accepted }) => (accepted[0] ? digestOf(accepted[0]) : null),
     slot: ({ accepted }) => accepted[0]?.slot ?? null,
+    carries: ({ accepted }) => accepted.map(digestOf),
   }),
   unsigned('ACCEPT', proposal, {
     shape: 'square',

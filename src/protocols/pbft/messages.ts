@@ -116,6 +116,7 @@ export const viewChange = signed(
     text: 'VIEW-CHANGE to view {view}: checkpoint {stableSlot}, {prepared} prepared',
     card: cards.viewChange,
     pips: 'prepared',
+    carries: ({ prepared }) => prepared.map((report) => report.proposal.digest),
   },
 );
 
@@ -138,6 +139,7 @@ export const newView = signed(
     text: 'NEW-VIEW {view}: {changes} VIEW-CHANGEs, {proposals} proposed again',
     card: cards.newView,
     pips: 'proposals',
+    carries: ({ proposals }) => proposals.map((again) => again.digest),
   },
 );
 
@@ -198,6 +200,7 @@ const commitCertificate = unsigned(
     hue: 'vote2',
     double: true,
     relays: ['COMMIT'],
+    carries: (decided) => [decided.digest],
     says: 'It carries the request and a quorum of COMMITs, which prove that the slot is decided.',
     text: 'COMMIT-CERTIFICATE view {view}, slot {slot}, {digest}',
   },

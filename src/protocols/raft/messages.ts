@@ -114,6 +114,8 @@ export const messages = defineMessages({ title: 'Raft', view: 'term', value: 'va
     },
     value: ({ entries }) => (entries.length === 0 ? null : digestOf(entries.at(-1) as Entry)),
     slot: ({ prevSlot, entries }) => prevSlot + entries.length,
+    // The message itself speaks for its last entry.
+    carries: ({ entries }) => entries.slice(0, -1).map(digestOf),
     isEmpty: ({ entries }) => entries.length === 0,
   }),
   unsigned('APPENDED', appended, {

@@ -115,6 +115,7 @@ const CERT = unsigned(
     relays: ['FINALIZE'],
     says: 'The sender forwards certificates. Each is a quorum of matching votes.',
     text: 'CERT up to height {height}: {certificates:certificate}',
+    carries: ({ certificates }) => certificates.flatMap(({ block }) => block.map(blockDigest)),
   },
 );
 

@@ -69,6 +69,7 @@ const relay = unsigned(
     relays: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'],
     says: 'The sender forwards a proposal and its votes. A quorum of the last votes proves a decision.',
     text: 'RELAY slot {slot}, round {round}, {votes:vote}',
+    carries: (relayed): readonly Digest[] => [...relayed.proposals, ...relayed.votes].map(id),
   },
 );
 

@@ -123,6 +123,8 @@ function slotBrackets(
   return valueGroups.map(([name, valueGroup]) => {
     const at = (stage: string) => valueGroup.filter((line) => entryAt(line, slot)?.stage === stage);
     const [final, backed] = [at('final'), at('backed')];
+    const renewed = final.length === 0 && renewedBracket(name, valueGroup, slot, viewWord, of);
+    if (renewed) return renewed;
     const replicas = ([final, backed].find(({ length }) => length > 0) ?? valueGroup).map(({ id }) => id);
     const phase = final.length > 0 ? 'committed' : backed[0] && entryAt(backed[0], slot)?.phase;
     const isNamed = valueGroups.length > 1 && phase !== undefined && replicas.length <= 2;
@@ -136,6 +138,28 @@ function slotBrackets(
       ...(isMajority && { outlook: `${text}, but not committed` }),
     };
   });
+}
+
+/** Votes of two views do not add up. So a value that is proposed again is counted in the newest view alone. */
+function renewedBracket(
+  name: string,
+  lines: readonly ReplicaCells[],
+  slot: Slot,
+  viewWord: string,
+  of: string,
+): Bracket | undefined {
+  const viewOf = (line: ReplicaCells): number => entryAt(line, slot)?.view ?? 0;
+  const newest = Math.max(...lines.map(viewOf));
+  const backed = lines.filter((line) => entryAt(line, slot)?.stage === 'backed');
+  const earlier = backed.find((line) => viewOf(line) < newest);
+  if (earlier === undefined) return undefined;
+  const phase = entryAt(earlier, slot)?.phase;
+  const again = backed.filter((line) => viewOf(line) === newest);
+  const text =
+    again.length === 0
+      ? `${name} was ${phase}, and is proposed again in ${viewWord} ${newest}`
+      : `${name} is ${phase} in ${viewWord} ${newest} at ${again.length} ${of}`;
+  return { column: `slot ${slot}`, replicas: (again.length === 0 ? lines : again).map(({ id }) => id), text };
 }
 
 function groupIntoCamps(lines: readonly ReplicaCells[], wordsOf: (line: ReplicaCells) => string | undefined) {

@@ -17,8 +17,8 @@ export function hasRunLetters({ viewer, keepsLetters }: Frame): boolean {
 }
 
 /**
- * By digest: the values of locks, open slots and messages, and the inputs. A local view names only its lock
- * and the inputs, because a run's letters count values that the viewer may never have seen.
+ * By digest: the values of locks, open slots and messages, and the inputs. A local view names only its
+ * lock, the inputs and what its messages carry, because a run's letters count values that it may never have seen.
  */
 export function valueLetters(
   frame: Frame,
@@ -27,10 +27,12 @@ export function valueLetters(
   const glyphs = frame.replicas.flatMap(({ glyph, onDisk }) => glyph ?? onDisk ?? []);
   const digests = new Set<Digest | null | undefined>(glyphs.map(({ lock }) => lock?.digest));
   if (frame.task !== undefined) for (const { digest } of frame.contested) digests.add(digest);
+  const messages = [...frame.inFlight, ...frame.fates].map(({ summary }) => summary);
+  for (const { carried = [] } of messages) for (const digest of carried) digests.add(digest);
   if (hasRunLetters(frame)) {
     for (const { digest, backs, rings } of glyphs.flatMap(({ slots }) => slots))
       for (const shown of [digest, backs, ...rings.map(({ value }) => value)]) digests.add(shown);
-    for (const { summary } of [...frame.inFlight, ...frame.fates]) digests.add(summary.digest);
+    for (const { digest } of messages) digests.add(digest);
   }
   return Object.fromEntries(
     [...digests].flatMap((digest) => (digest ? [[digest, letterOf(digest) ?? '']] : [])),

@@ -39,6 +39,7 @@ const ADDED: readonly Cell[] = [
   { words: 'its rival', mark: { ...PROPOSAL, size: 20, letter: 'B', colour: 'valueB' } },
   { words: 'a third value', mark: { ...PROPOSAL, size: 20, letter: 'C', colour: 'valueC' } },
   { words: 'says “nothing”', mark: { ...PROPOSAL, hollow: true } },
+  { words: 'carries A', mark: { shape: 'diamond', chips: [{ letter: 'A', colour: 'valueA' }] } },
   { words: '2 certificates', mark: { shape: 'diamond', pips: 2 } },
   { words: 'goes to the right', mark: { dx: 1, tail: 26 } },
   { words: 'sent again', mark: { size: 7, quiet: true } },

@@ -9,7 +9,7 @@ import { type Palette, SANS, textOn } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
 import type { Brush, Pen, SpriteBatch } from '../../widgets/canvas/sprites.ts';
 import { drawArrows, drawFronts } from './arrows.ts';
-import { FAINT, type MessageMark, prominentMarks } from './mark.ts';
+import { CHIP, chipReach, FAINT, type MessageMark, prominentMarks } from './mark.ts';
 import type { Front } from './placement.ts';
 import type { WordPlaces } from './word-places.ts';
 
@@ -130,7 +130,7 @@ const sortMarks = remembered((marks: readonly MessageMark[]): MarkGroups => {
 });
 
 function isSpecial(mark: MessageMark): boolean {
-  const says = mark.pips > 0 || mark.letter !== null || mark.count > 1;
+  const says = mark.pips > 0 || mark.letter !== null || mark.chips !== undefined || mark.count > 1;
   return says || mark.selected || mark.next || mark.held || mark.altered || mark.duplicate;
 }
 
@@ -182,6 +182,7 @@ function drawExtras(pen: Pen, mark: MessageMark, palette: Palette): void {
   if (mark.letter !== null) letter(pen, mark, palette);
   if (mark.held) bars(pen, mark, palette);
   if (mark.altered) zigzag(pen, mark, palette);
+  drawChips(pen, mark, palette);
   pen.lineWidth = 2;
   if (mark.selected) {
     pen.strokeStyle = palette.ink;
@@ -195,6 +196,31 @@ function drawExtras(pen: Pen, mark: MessageMark, palette: Palette): void {
   // The box also encloses the pips and the second outline.
   const reach = half + (mark.double || mark.pips > 0 ? 8 : 4);
   pen.strokeRect(mark.x - reach, mark.y - reach, 2 * reach, 2 * reach);
+}
+
+/** The chips stand in a row on top of the shape, or below it if they would cover its arrow. */
+function drawChips(pen: Pen, mark: MessageMark, palette: Palette): void {
+  const { chips } = mark;
+  if (chips === undefined) return;
+  const widths = chips.map((chip) => CHIP + 7 * (chip.letter.length - 1));
+  const y = mark.y + (mark.dy < -0.5 ? 1 : -1) * (mark.size / 2 + chipReach(mark) - CHIP / 2);
+  let left = mark.x - widths.reduce((sum, width) => sum + width, 0) / 2;
+  pen.font = `600 12px ${SANS}`;
+  pen.textAlign = 'center';
+  for (const [index, chip] of chips.entries()) {
+    const width = widths[index] ?? CHIP;
+    pen.beginPath();
+    pen.rect(left, y - CHIP / 2, width, CHIP);
+    pen.fillStyle = palette[chip.colour];
+    pen.fill();
+    pen.lineWidth = 1;
+    pen.strokeStyle = palette.surface;
+    pen.stroke();
+    pen.fillStyle = palette[textOn(chip.colour)];
+    pen.fillText(chip.letter, left + width / 2, y + 4.3);
+    left += width;
+  }
+  pen.textAlign = 'start';
 }
 
 function zigzag(pen: Pen, { x, y, size }: MessageMark, palette: Palette): void {
@@ -225,7 +251,8 @@ function drawNotes(
   const notes = [name ?? '', isCounted ? `×${mark.count}` : '', mark.resend && name !== null ? 'again' : ''];
   const text = notes.filter((note) => note !== '').join(' ');
   if (text === '') return false;
-  const roomFor = (ahead: number): number => mark.size / 2 + Math.max(extraRoom(mark), 13 * Math.abs(ahead));
+  const roomFor = (ahead: number): number =>
+    mark.size / 2 + Math.max(extraRoom(mark), chipReach(mark) + 2, 13 * Math.abs(ahead));
   const [room, roomY] = [roomFor(mark.dx), roomFor(mark.dy)];
   const { side, inward } = mark;
   const need = name === null ? 'must' : 'may';

@@ -24,7 +24,7 @@ const AREA_PER_MARK = 1000;
 /** More messages than this on one link are stacked. */
 const MAX_ON_LINK = 3;
 
-/** @param letterOf the letter of a message's value; null for none */
+/** @param letterOf the letters on a message's mark */
 export function groupFlights(
   scene: Singled & FocusScene & { readonly layout: Layout },
   letterOf: (flight: Flight) => string | null,

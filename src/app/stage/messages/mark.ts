@@ -24,6 +24,8 @@ export interface MessageMark {
   readonly pips: number;
   /** Letter of its value; null if it has none, or no room for it. */
   readonly letter: string | null;
+  /** The values inside it, each drawn as a chip. Absent: there are none. */
+  readonly chips?: readonly Chip[];
   /** The side with room for words; 1 is the right. */
   readonly side: 1 | -1;
   /** Direction from a broadcast's sender to the middle of the ring, where its words go first. */
@@ -49,6 +51,19 @@ export interface MessageMark {
   readonly shortName?: string | undefined;
   readonly way: number;
   readonly text: string;
+}
+
+export interface Chip {
+  readonly letter: string;
+  readonly colour: ValueColour;
+}
+
+/** The height of a chip, px. */
+export const CHIP = 15;
+
+/** How far the chips of a mark reach beyond its shape, px. */
+export function chipReach({ chips }: Pick<MessageMark, 'chips'>): number {
+  return chips === undefined ? 0 : CHIP - 2;
 }
 
 /** The opacity of tails, of the copies of a broadcast, and of quiet marks. */

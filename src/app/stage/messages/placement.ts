@@ -5,19 +5,20 @@
  */
 
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import type { MessageStyle } from '../../../core/kernel/present.ts';
+import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
+import { joinWithAnd } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { withPayments } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
-import { type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
+import { carriedLetters, type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { createBroadcastPicker, type Track } from './broadcast-picker.ts';
 import { groupFlights, inRingOrder, type MessageGroups, type Singled } from './groups.ts';
 import { asBursts, assignLanes, burstPositions } from './lanes.ts';
-import type { MessageMark } from './mark.ts';
+import type { Chip, MessageMark } from './mark.ts';
 import {
   createWalker,
   type DisplayTime,
@@ -74,6 +75,7 @@ export function nextMessageId({
 }
 
 const QUIET_MARK = 7;
+const MAX_CHIPS = 2;
 /** What a mark grows by to hold a letter, px. A triangle has less room inside. */
 const FOR_LETTER = { triangle: 8, diamond: 8, other: 6 } as const;
 /** Shares of the time to the next event at which marks are compared. */
@@ -84,7 +86,7 @@ const COPY_ASIDE = 7;
 export function layoutMessages(scene: Omit<MessageScene, keyof DisplayTime>): MessageLayout {
   const { frame, layout } = scene;
   const { stacks, waves: groups } = groupFlights(scene, ({ summary }) =>
-    letterOfMessage(frame, scene.letters, summary),
+    [letterOfMessage(frame, scene.letters, summary), ...carriedLetters(frame, summary)].join(),
   );
   const single = asBursts(stacks);
   const isUsualStack = usualCounts(stacks);
@@ -240,8 +242,10 @@ function usualCounts(groups: readonly (readonly Flight[])[]): (group: readonly F
 function flightLabel(flight: Flight, scene: Pick<MessageScene, 'letters' | 'frame'>): string {
   const { summary } = flight;
   const letter = scene.letters.get(valueKey(summary.slot, summary.digest));
+  const carried = carriedLetters(scene.frame, summary);
   const notes = [
     letter === undefined ? '' : ` (${letter})`,
+    carried.length === 0 ? '' : `, carries ${joinWithAnd(carried)}`,
     flight.resend ? ', sent again' : '',
     flight.duplicate ? ', second copy' : '',
     flight.held ? ', held back' : '',
@@ -251,6 +255,17 @@ function flightLabel(flight: Flight, scene: Pick<MessageScene, 'letters' | 'fram
   return `${withPayments(summary.text, scene.frame.payments, scene.frame.letters)}${notes.join('')}`;
 }
 
+function shorten(name: string): string {
+  return name.length > 4 ? `${name.slice(0, 3)}…` : name;
+}
+
+/** The newest values inside a message. A plus stands for the older ones. */
+function chipsOf(frame: Frame, summary: MessageSummary): readonly Chip[] {
+  const letters = carriedLetters(frame, summary);
+  const shown = letters.length > MAX_CHIPS ? ['+', letters.at(-1) ?? ''] : letters;
+  return shown.map((letter) => ({ letter: shorten(letter), colour: valueColour(frame, letter) }));
+}
+
 function styleFlight(
   flight: Flight,
   scene: Omit<MessageScene, keyof DisplayTime>,
@@ -258,12 +273,17 @@ function styleFlight(
   const { styles, letters, layout } = scene;
   const { summary } = flight;
   const style = styles.get(summary.type);
-  const value = letterOfMessage(scene.frame, letters, summary);
   const isContested = letters.get(valueKey(summary.slot, summary.digest)) !== undefined;
   const isNamed = scene.stepFocus?.marks[markKey.message(flight.id)] || flight.altered || flight.held;
-  const quiet = (style?.small === true || flight.idle || flight.resend) && !isNamed;
+  // Entries that repair a log count as sent again, but they are news to their receiver.
+  const isRepair = style?.hue === 'proposal' && summary.carried !== undefined;
+  const quiet = (style?.small === true || flight.idle || (flight.resend && !isRepair)) && !isNamed;
+  const chips = quiet ? [] : chipsOf(scene.frame, summary);
+  // A message that only reports its value stays grey, so that it does not look like a vote.
+  const isReport = chips.length > 0 && summary.carried?.some((digest) => digest === summary.digest);
+  const value = isReport ? null : letterOfMessage(scene.frame, letters, summary);
   // A crowd has room for letters only where they tell rivals apart.
-  const short = value !== null && value.length > 4 ? `${value.slice(0, 3)}…` : value;
+  const short = value === null ? null : shorten(value);
   const letter = !quiet && (isContested || !layout.level.crowd) ? short : null;
   const shape = style?.shape ?? 'disc';
   const growth = FOR_LETTER[shape === 'triangle' || shape === 'diamond' ? shape : 'other'];
@@ -283,8 +303,9 @@ function styleFlight(
     hollow: (summary.hollow && value === null) || style?.hollow === true,
     double: style?.double === true && !quiet,
     quiet,
-    pips: quiet ? 0 : Math.min(4, summary.pips),
+    pips: quiet || chips.length > 0 ? 0 : Math.min(4, summary.pips),
     letter,
+    ...(chips.length > 0 && { chips }),
     inward: null,
     side: sender !== undefined && sender.x > layout.centre.x + 1 ? -1 : 1,
     next: nextMessageId(scene) === flight.id,

@@ -5,7 +5,7 @@
 import { type Box, gapTo } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
-import type { MessageMark } from './mark.ts';
+import { chipReach, type MessageMark } from './mark.ts';
 
 /** More marks than this have no room to stand apart, and stay on their links. */
 export const MAX_SPREAD = 48;
@@ -63,8 +63,9 @@ function collectObstacles(layout: Layout, reserved: readonly Box[]): Obstacles {
   };
 }
 
-function markRadius({ size, altered, next, double, pips }: MessageMark): number {
-  return size / 2 + (altered || next || double || pips > 0 ? RIM : 0);
+function markRadius(mark: MessageMark): number {
+  const { size, altered, next, double, pips } = mark;
+  return size / 2 + Math.max(chipReach(mark), altered || next || double || pips > 0 ? RIM : 0);
 }
 
 /** `Math.hypot` takes several times as long. */
@@ -88,7 +89,7 @@ function part(first: MessageMark, second: MessageMark): number {
 
 /** A mark leaves a box by its nearest side. Returns how far it had to move. */
 function leaveBox(mark: MessageMark, { left, top, right, bottom }: Box): number {
-  const half = mark.size / 2;
+  const half = mark.size / 2 + chipReach(mark);
   const [toLeft, toRight] = [mark.x + half - left, right + half - mark.x];
   const [up, down] = [mark.y + half - top, bottom + half - mark.y];
   const min = Math.min(toLeft, toRight, up, down);
@@ -101,7 +102,7 @@ function leaveBox(mark: MessageMark, { left, top, right, bottom }: Box): number 
 /** Returns how far the mark had to move. */
 function leaveCircle(mark: MessageMark, circle: Circle): number {
   const apart = distance(mark, circle);
-  const lack = circle.radius + mark.size / 2 - apart;
+  const lack = circle.radius + mark.size / 2 + chipReach(mark) - apart;
   if (lack <= 0) return 0;
   mark.x += apart === 0 ? lack : ((mark.x - circle.x) * lack) / apart;
   mark.y += apart === 0 ? 0 : ((mark.y - circle.y) * lack) / apart;

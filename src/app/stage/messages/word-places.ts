@@ -9,7 +9,7 @@ import { ASCENT, type Box, boxAround, intersects } from '../../widgets/geometry/
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { spacingKey } from '../../widgets/text-spacing.ts';
-import type { MessageMark } from './mark.ts';
+import { chipReach, type MessageMark } from './mark.ts';
 
 const FONT = `500 12px ${SANS}`;
 /** Line height, px. */
@@ -57,10 +57,10 @@ export class WordPlaces {
     this.taken = [...standing(layout), ...reserved];
   }
 
-  avoid(marks: readonly (Point & Pick<MessageMark, 'size' | 'next'>)[]): void {
+  avoid(marks: readonly (Point & Pick<MessageMark, 'size' | 'next' | 'chips'>)[]): void {
     if (marks.length > MAX_MARKS) return;
     this.marks = this.marks.concat(
-      marks.map((mark) => boxAround(mark, mark.size / 2 + (mark.next ? GATE : 2))),
+      marks.map((mark) => boxAround(mark, mark.size / 2 + Math.max(chipReach(mark), mark.next ? GATE : 2))),
     );
   }
 

@@ -58,6 +58,7 @@ export const timeout = signed(
     says: 'The sender gives up on this view, and shows the highest certificate that it holds.',
     text: 'TIMEOUT view {view}, with the QC of view {high}',
     card: { lines: { 'Its highest QC': 'that of view {high}', 'That QC': '{justify|}' }, rows: cardRows },
+    carries: certifiedBlock,
   },
 );
 
@@ -89,6 +90,8 @@ export const propose = signed(
     vote: true,
     value: blockDigest,
     pips: 'timeouts',
+    // Every block carries the QC of its parent, but that is news only after a view has failed.
+    carries: (block) => (certifiedBy(block.justify).view < block.view - 1 ? certifiedBlock(block) : []),
     isEmpty: ({ payload }) => payload.length === 0,
   },
 );
@@ -103,6 +106,7 @@ const timeoutCertificate = unsigned(
     says: 'A quorum has given up on this view. This timeout certificate opens the next one.',
     text: 'TC of view {view}: {timeouts:TIMEOUT}',
     card: { lines: { 'It holds': '{timeouts}', 'The highest QC': '{justify|none}' }, rows: cardRows },
+    carries: certifiedBlock,
   },
 );
 
@@ -154,6 +158,10 @@ export type QC = readonly CertifiedVote[];
 /** The block that a QC certifies. */
 export function certifiedBy([first]: QC): { readonly view: View; readonly digest: Digest } {
   return first ?? { view: 0, digest: genesisDigest };
+}
+
+function certifiedBlock({ justify }: { readonly justify: QC }): readonly Digest[] {
+  return [certifiedBy(justify).digest];
 }
 
 /** The view of the highest QC that these TIMEOUTs name. */

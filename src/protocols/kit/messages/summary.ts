@@ -43,11 +43,13 @@ export function summariseMessage(
   const isEmpty = looks.hollow === true || isZero(value) || looks.isEmpty?.(message as never) === true;
   const forNone = words.noneIsNoValue === true && isZero(value);
   const answer = forNone ? words.none : isEmpty && looks.emptyWord;
+  const carried = looks.carries?.(message as never).filter((digest) => !isZero(digest));
   return {
     type,
     view,
     slot,
     digest: value,
+    ...(carried?.[0] && { carried: [...new Set(carried)] }),
     ...(looks.fromEach && { author: Number(members['replica']) }),
     ...(forNone && { forNone }),
     hollow: isEmpty,
