@@ -11,6 +11,7 @@ import { isLockStep, plainRole, roundTimer, type Spec } from '../../core/kernel/
 import { invariantProperty } from '../../core/kernel/verdicts/invariants.ts';
 import { describeChart } from '../../core/replica/describe-chart.ts';
 import { askAll, firstReply } from './clients/client-rules.ts';
+import { clientNarration } from './clients/reasons.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import { defaultLies } from './lies/defaults.ts';
 import { createGrammar } from './messages/grammar.ts';
@@ -93,6 +94,7 @@ function createManifest<M extends Message, State, Recheck>(
     paper: 'Your own protocol',
     simplified: [],
     ...own,
+    ...(own.narration && { narration: { ...clientNarration, ...own.narration } }),
     ...createVerdicts(messages, verdicts, steps.fire !== undefined && steps.endRound === undefined),
     // A protocol whose state is no `BaseState` replaces all of these.
     ...(defaultView(

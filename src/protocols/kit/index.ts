@@ -76,7 +76,7 @@ export { defineRules, type RuleRow, type RuleTable } from './rules/define.ts';
 
 export type { Snapshot } from '../../core/kernel/application.ts';
 export type { StepContext } from '../../core/kernel/context.ts';
-export type { Commit, Effect } from '../../core/kernel/effect.ts';
+export type { Because, Commit, Effect } from '../../core/kernel/effect.ts';
 export type { Applied, Input, Stable } from '../../core/kernel/input.ts';
 export { recordsFrom, writeRecords } from './steps/records.ts';
 export type { Inspect, Steps } from './steps/steps.ts';

@@ -1,5 +1,36 @@
 /** What the caption says when a rule of PBFT fires. */
-import type { ProtocolNarration } from '../kit/index.ts';
+import type { ProtocolNarration, RuleNarration } from '../kit/index.ts';
+
+function mismatch(vote: string): RuleNarration {
+  return {
+    kind: 'step',
+    says:
+      '{who} {has|have} accepted {contradicts} for slot {slot}, ' +
+      `so a ${vote} for {digest} does not match.`,
+    why: 'A vote counts only for the request that it names.',
+  };
+}
+
+function refusedNewView(fault: string): Pick<RuleNarration, 'says' | 'isKey'> {
+  return { says: `{who} {refuses|refuse} the NEW-VIEW from {sender}, because ${fault}.`, isKey: true };
+}
+
+const takesOver = '{who} takes over as the leader of view {view}.';
+const reported = 'According to {reporters}, {digest} was prepared for slot {slot}';
+const carries = `${takesOver} ${reported}, so {who} must propose it again.`;
+const enters = '{who} {enters|enter} view {view} under R{primary}';
+
+const entersWithValue: RuleNarration = {
+  kind: 'step',
+  says: `${enters} and {accepts|accept} {digest} for slot {slot}.`,
+  why: '{It has|Each has} checked that this follows from the reports in the NEW-VIEW.',
+};
+
+const entersWithoutValue: RuleNarration = {
+  kind: 'step',
+  says: `${enters}.`,
+  why: '{It has|Each has} checked that the reports in the NEW-VIEW leave nothing to carry over.',
+};
 
 export const narration: ProtocolNarration = {
   'pre-prepared': {
@@ -7,6 +38,8 @@ export const narration: ProtocolNarration = {
     says: '{who} {accepts|accept} {value} for slot {slot} and {sends|send} PREPARE.',
     why: 'The leader could have told others something else, so the replicas compare what they heard.',
   },
+  prepare: { cases: { mismatch: mismatch('PREPARE') } },
+  commit: { cases: { mismatch: mismatch('COMMIT') } },
   prepared: {
     kind: 'quorum',
     says: '{who} {has|have} a quorum for {value}, so {it sends|they send} COMMIT.',
@@ -26,6 +59,15 @@ export const narration: ProtocolNarration = {
     kind: 'timeout',
     says: '{who} {times|time} out and {asks|ask} for a new leader.',
     why: 'A request has waited for {timeoutMs} ms in view {view}.',
+    cases: {
+      prepared: {
+        kind: 'timeout',
+        says:
+          '{who} {times|time} out and {asks|ask} for a new leader, ' +
+          'reporting that {it has|they have} prepared {digest}.',
+        why: 'A request has waited for {timeoutMs} ms in view {view}.',
+      },
+    },
   },
   'new-view-timeout': {
     kind: 'timeout',
@@ -39,13 +81,79 @@ export const narration: ProtocolNarration = {
   },
   'send-new-view': {
     kind: 'takeover',
-    says: '{who} takes over as the leader of view {view}.',
-    why: 'It has a quorum of VIEW-CHANGEs, from {signers}.',
+    says: takesOver,
+    cases: {
+      nothing: {
+        kind: 'takeover',
+        says: `${takesOver} No report names a prepared request, so nothing has to be carried over.`,
+        why: 'It has a quorum of reports, from {signers}.',
+      },
+      checkpoint: {
+        kind: 'takeover',
+        says: `${takesOver} No report names a prepared request after the checkpoint at slot {low}.`,
+        why: 'It has a quorum of reports, from {signers}.',
+      },
+      one: {
+        kind: 'takeover',
+        says: carries,
+        why: 'A prepared request may already have been executed somewhere.',
+        isKey: true,
+      },
+      several: {
+        kind: 'takeover',
+        says: carries,
+        why: 'It does the same for the other reported slots.',
+        isKey: true,
+      },
+      gap: {
+        kind: 'takeover',
+        says: carries,
+        why: 'No report names a request for slot {gap}, so it fills that gap with a no-op.',
+        isKey: true,
+      },
+      outdated: {
+        kind: 'takeover',
+        says: `${takesOver} It proposes {digest} for slot {slot}, although a report names a later request.`,
+        isKey: true,
+      },
+    },
   },
   'new-view': {
-    kind: 'step',
-    says: '{who} {enters|enter} view {view} under R{primary}.',
-    why: 'The NEW-VIEW matches the VIEW-CHANGEs that it carries.',
+    cases: {
+      nothing: entersWithoutValue,
+      checkpoint: entersWithoutValue,
+      one: entersWithValue,
+      several: entersWithValue,
+      gap: entersWithValue,
+      outdated: entersWithValue,
+      unchecked: {
+        kind: 'step',
+        says: `${enters}, although its proposal for slot {slot} does not follow from the reports.`,
+        isKey: true,
+      },
+    },
+    refusals: {
+      'new-view-wrong-proposal': refusedNewView('the reports in it call for {expected} in slot {slot}'),
+      'new-view-wrong-proposals': refusedNewView(
+        'it has {found:proposal}, but the reports in it call for {needed:proposal}',
+      ),
+      'new-view-too-small': refusedNewView('it has {found:report}, but a quorum is {needed}'),
+      'new-view-repeats-signer': refusedNewView('it counts one replica twice'),
+      'new-view-mixed': refusedNewView('R{signer}’s report in it is for view {found}'),
+      'new-view-bad-change': refusedNewView('R{signer}’s report in it is not valid'),
+    },
+  },
+  fitting: {
+    refusals: {
+      'already-in-view': {
+        says: '{who} {ignores|ignore} a late {type}, because view {view} has already begun.',
+      },
+      'stale-view': {
+        says:
+          '{who} {ignores|ignore} a {type} for view {found}, ' +
+          'because {it has|they have} moved on to view {view}.',
+      },
+    },
   },
   stable: {
     kind: 'step',

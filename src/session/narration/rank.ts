@@ -39,7 +39,8 @@ function sameKey(fact: Fact, manifest: Manifest): string {
   if (words === undefined || kind === 'decision')
     return [kind, code, message && messageKey(message), values, slot, timer].join(' ');
   const { says, why = '' } = words;
-  const blanks = Object.entries({ value: [values, slot], sends: message && messageKey(message), ...because });
+  const sends = message && messageKey(message);
+  const blanks = Object.entries({ value: [values, slot], sends, sender: `${fact.others}`, ...because });
   const inHeadline = blanks.filter(([name]) => says.includes(`{${name}`));
   // A cause may speak of one replica by name, or list the voters that one of them has heard.
   const inCause = why.includes('{self}')

@@ -16,13 +16,12 @@ export interface RuleNarration {
   readonly isKey?: true;
   /** Other words for a special case of the rule. The rule names the case in its blank `case`. */
   readonly cases?: Readonly<Record<string, RuleNarration>>;
-  /** Words for refusals of this rule, by their code. `{value}` is the value of the refused message. */
+  /** Words for refusals of this rule, by their code. `{value}` and `{sender}` are those of the message. */
   readonly refusals?: Readonly<Record<string, Pick<RuleNarration, 'says' | 'why' | 'isKey'>>>;
 }
 
-/** Words for only some cases of a rule. The narrator tells the others in its general words. */
-interface NarratedCases {
-  readonly cases: Readonly<Record<string, RuleNarration>>;
+/** Words for only some cases or refusals of a rule. The narrator tells the others in its general words. */
+interface NarratedCases extends Pick<RuleNarration, 'cases' | 'refusals'> {
   readonly says?: undefined;
 }
 

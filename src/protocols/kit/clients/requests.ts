@@ -20,6 +20,7 @@ import type { Reply, Request } from '../../../core/kernel/message.ts';
 import type { StepContext } from '../../../core/kernel/protocol.ts';
 import type { commonRules } from '../rules/common.ts';
 import type { RuleTable } from '../rules/define.ts';
+import { explainOldRequest } from './reasons.ts';
 
 /** A request that is not executed yet. */
 export interface WaitingRequest {
@@ -181,6 +182,8 @@ export interface Counter<T> {
   readonly rules: Pick<RuleTable<keyof typeof commonRules, ClientRefusal>, 'cite' | 'refuse'>;
   /** The view in which the stored result of an executed request is sent again. */
   readonly view: View;
+  /** True if each slot holds one request. A request is then a value, and a reason shows its letter. */
+  readonly isValue?: true;
   /** The request is new. */
   add(turn: T, request: Request): undefined;
   /**
@@ -200,18 +203,18 @@ type ClientRefusal = {
 export function receiveRequest<T extends ReplyTurn>(
   turn: T,
   request: Request,
-  { rules, view, add, repeat }: Counter<T>,
+  { rules, view, isValue, add, repeat }: Counter<T>,
 ): undefined {
   const { client, timestamp } = request;
   const { replies, waiting } = turn.state;
   const waits = waitingOf(waiting, client);
+  const last = replies[client]?.timestamp ?? 0;
+  const explain = () => explainOldRequest(request, last, isValue);
   switch (standingOf(turn.state, request)) {
-    case 'stale': {
-      const last = replies[client]?.timestamp ?? 0;
-      return rules.refuse(turn, 'stale-request', { client, found: timestamp, last });
-    }
+    case 'stale':
+      return rules.refuse(turn, 'stale-request', { client, found: timestamp, last }, explain);
     case 'executed':
-      rules.cite(turn, 'reply-again', { client, timestamp });
+      rules.cite(turn, 'reply-again', { client, timestamp }, explain);
       return sendReply(turn, client, { view, resend: true });
     case 'waits':
       if (requestDigest(request) !== waits?.digest) {

@@ -9,11 +9,14 @@ import type { Because } from '../../../core/kernel/effect.ts';
 import type { RefusalCode } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
 import type { StepContext } from '../../../core/kernel/protocol.ts';
+import type { Explain } from '../../../core/kernel/shown/reason.ts';
 
 /** A refusal code with the values for its sentence. */
 export interface Refusal {
   readonly why: RefusalCode;
   readonly because: Because;
+  /** Returns the test that the message failed, which the stage draws. */
+  readonly explain?: Explain;
 }
 
 export type Judge = (message: object, ctx: StepContext) => Refusal | null;
@@ -72,6 +75,6 @@ export function judgeRequest(request: Request, ctx: StepContext): Refusal | null
 }
 
 /** A refusal for `steps.judge` and `steps.screen` to return. `because` fills the blanks of its reason. */
-export function refusal(why: RefusalCode, because: Because = {}): Refusal {
-  return { why, because };
+export function refusal(why: RefusalCode, because: Because = {}, explain?: Explain): Refusal {
+  return { why, because, ...(explain && { explain }) };
 }

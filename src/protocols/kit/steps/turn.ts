@@ -75,8 +75,8 @@ export function pushExplained(
 }
 
 /** Drops the message that the replica is handling, with this refusal. */
-export function refuseAs(turn: HasEffects, { why, because }: Refusal): Done {
-  refuse(turn, why, because);
+export function refuseAs(turn: HasEffects, { why, because, explain }: Refusal): Done {
+  refuse(turn, why, because, explain);
 }
 
 /** Handles a message that came early and was kept. A refusal then names that message. */

@@ -39,6 +39,7 @@ import {
 } from '../turn.ts';
 import { quorumText } from '../view/words.ts';
 import { signalMode, watchRequests } from '../view-change/mode.ts';
+import { explainDiverged } from './reasons.ts';
 import { askForState, checkpointDigest } from './transfer.ts';
 
 /** Stores the state after this slot and sends a CHECKPOINT. */
@@ -171,8 +172,10 @@ export function onCheckpointCertified(
   const isNew = known?.slot !== slot;
   const asked = known?.asked ?? 0;
   if (isNew) update(turn, { transfer: { slot, digest, proof, since: state.tick, asked } });
-  if (isNew && own)
-    cite(turn, 'diverged', { self: turn.ctx.self, slot, expected: digest, found: own.digest });
+  if (isNew && own) {
+    const because = { self: turn.ctx.self, slot, expected: digest, found: own.digest };
+    cite(turn, 'diverged', because, () => explainDiverged(turn.ctx, slot, proof));
+  }
   /** A replica that is only late may still reach the state by executing slots, so it asks at a tick. */
   const hopeless = own !== undefined || slot > highWatermark(turn);
   if (asked === 0 ? hopeless : isNew) askForState(turn);

@@ -4,7 +4,7 @@
  * would break the rules of the view or the window.
  */
 
-import { type ReplicaId, takeKept } from '../../kit/index.ts';
+import { type ReplicaId, takeKept, type View } from '../../kit/index.ts';
 import { limits } from '../limits.ts';
 import { isPlanted } from '../rules.ts';
 import { type Aside, isActive, type PbftState, type SlotMessage } from '../state.ts';
@@ -12,6 +12,7 @@ import { cite, type Done, highWatermark, refuse, type Turn, update } from '../tu
 import { intern } from '../view/words.ts';
 import { followVotes } from './own-numbers.ts';
 import { isInWindow, nextStableSlot } from './predicates.ts';
+import { explainOldView } from './reasons.ts';
 import { onCommit, onCommitCertificate, onPrePrepare, onPrepare } from './slots.ts';
 
 /** Handles a message about one slot whose signatures are valid. */
@@ -19,7 +20,7 @@ export function onSlotMessage(turn: Turn, message: SlotMessage, from: ReplicaId)
   const { view, slot, type } = message;
   const { state, ctx } = turn;
   if (view < state.view && !isProof(message)) {
-    return refuse(turn, 'stale-view', { type, found: view, view: state.view });
+    return refuseOldView(turn, message);
   }
   if (slot <= state.stable.slot) {
     return refuse(turn, 'below-watermark', { type, slot, low: state.stable.slot });
@@ -29,6 +30,12 @@ export function onSlotMessage(turn: Turn, message: SlotMessage, from: ReplicaId)
   const soon = nextStableSlot(state) + ctx.options.windowSlots;
   if (slot <= soon) return setAside(turn, from, message);
   refuse(turn, 'above-watermark', { type, slot, high: highWatermark(turn) });
+}
+
+/** Refuses a message for a view that this replica has left. */
+export function refuseOldView(turn: Turn, { type, view: found }: { type: string; view: View }): Done {
+  const { view } = turn.state;
+  refuse(turn, 'stale-view', { type, found, view }, () => explainOldView(type, found, view));
 }
 
 /** A commit certificate decides its slot in any view. */

@@ -21,6 +21,7 @@ export function onRequest(turn: Turn, request: Request, from: Endpoint): Done {
   receiveRequest(turn, request, {
     rules,
     view: turn.state.view,
+    isValue: true,
     add() {
       addWaiting(turn, request);
       forward(turn, from, request, false);

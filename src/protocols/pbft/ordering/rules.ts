@@ -21,7 +21,7 @@ export const orderingRules = {
     sentence: 'A message counts only for the current view, for slots above h and up to H, and only once.',
     code: ['message', '  otherwise: handle it by its type'],
     refusals: {
-      'stale-view': ['view {found} is over, this replica has gone on to view {view}', earlier],
+      'stale-view': ['it is for view {found}, which has been replaced by view {view}', earlier],
       'already-in-view': ['view {view} is installed here already', earlier],
       'below-watermark': [
         'slot {slot} is covered by the stable checkpoint at {low}',

@@ -6,6 +6,7 @@
 
 import {
   addVote,
+  type Because,
   countFor,
   type Digest,
   hasVoted,
@@ -42,6 +43,13 @@ import { commitsText, heldText, markSelf, preparesText } from '../view/words.ts'
 import { watchRequests } from '../view-change/mode.ts';
 import { compareCommits } from './evidence.ts';
 import { hasCounted, isCommittedLocal, isPrepared } from './predicates.ts';
+import {
+  explainCommitted,
+  explainConflict,
+  explainMismatch,
+  explainPrepared,
+  explainProposal,
+} from './reasons.ts';
 import { addWaiting, nextToPropose } from './request.ts';
 import { makeCommit, makePrepare, makeProposal, proposalOf, withRequest } from './votes.ts';
 
@@ -55,13 +63,14 @@ export function propose(turn: Turn): Done {
     const proposal = makeProposal(turn.ctx, view, slot, next.digest);
     update(turn, { seqNo: slot });
     logProposal(turn, proposal, next.request);
-    cite(turn, 'propose', {
+    const because = {
       self: turn.ctx.self,
       view,
       slot,
       client: next.request.client,
       high: highWatermark(turn),
-    });
+    };
+    cite(turn, 'propose', because, () => explainProposal(turn.ctx, proposal));
     broadcast(turn, withRequest(proposal, next.request));
     signalSlot(turn, slot, 'proposed');
     recheck(turn, slot);
@@ -79,7 +88,8 @@ export function onPrePrepare(turn: Turn, message: PrePrepare): Done {
     return refuse(turn, 'already-committed', { view, slot });
   }
   logProposal(turn, proposalOf(message), request);
-  cite(turn, 'pre-prepared', { view, slot, digest, primary: replica, self: turn.ctx.self });
+  const because = { view, slot, digest, primary: replica, self: turn.ctx.self };
+  cite(turn, 'pre-prepared', because, () => explainProposal(turn.ctx, message));
   if (request !== null) addWaiting(turn, request);
   watchRequests(turn);
   signalSlot(turn, slot, 'accepted');
@@ -91,7 +101,8 @@ function onSecondProposal(turn: Turn, entry: SlotState, known: Proposal, message
   const { view, slot, digest, request } = message;
   if (known.digest !== digest) {
     keepEvidence(turn, known, proposalOf(message));
-    return refuse(turn, 'conflicting-proposal', { view, slot, signer: message.replica });
+    const because = { view, slot, signer: message.replica };
+    return refuse(turn, 'conflicting-proposal', because, () => explainConflict(known, message));
   }
   if (entry.request === null && request !== null) return fillBody(turn, entry, request);
   refuse(turn, 'duplicate', { type: message.type, view, slot, signer: message.replica });
@@ -112,7 +123,20 @@ export function onPrepare(turn: Turn, message: Prepare): Done {
   const { slot, digest, replica } = message;
   const primary = entry.proposal?.digest === digest ? entry.proposal.replica : null;
   const held = heldText(turn.ctx, primary, count);
-  cite(turn, 'prepare', { slot, signer: replica, digest, held, contradicts: otherAccepted(entry, digest) });
+  const contradicts = otherAccepted(entry, digest);
+  citeVote(turn, 'prepare', message, { slot, signer: replica, digest, held, contradicts });
+}
+
+/** A vote for another value than the accepted one is a special case of the rule that counts it. */
+function citeVote(
+  turn: Turn,
+  rule: 'prepare' | 'commit',
+  vote: Prepare | Commit,
+  because: Because & { readonly contradicts: Digest | null },
+): Done {
+  const accepted = because.contradicts;
+  if (accepted === null) return cite(turn, rule, because);
+  cite(turn, rule, { ...because, case: 'mismatch' }, () => explainMismatch(vote, accepted));
 }
 
 /** The value that this replica has accepted for the slot, if a vote is for another one. */
@@ -137,7 +161,8 @@ export function onCommit(turn: Turn, message: Commit): Done {
   const count = storeCommit(turn, entry, message);
   const { slot, digest, replica } = message;
   const contradicts = otherAccepted(entry, digest);
-  cite(turn, 'commit', { slot, signer: replica, digest, count, needed: commitsText(turn.ctx), contradicts });
+  const needed = commitsText(turn.ctx);
+  citeVote(turn, 'commit', message, { slot, signer: replica, digest, count, needed, contradicts });
 }
 
 /** Returns the number of matching COMMITs, including this one. */
@@ -162,7 +187,8 @@ export function onCommitCertificate(turn: Turn, message: CommitCertificate): Don
   compareCommits(turn, commits);
   updateSlot(turn, entry, { certificate: message });
   const signers = commits.map((vote) => vote.replica);
-  cite(turn, 'certified', { self: turn.ctx.self, view, slot, signers });
+  const because = { self: turn.ctx.self, view, slot, signers };
+  cite(turn, 'certified', because, () => explainCommitted(turn.ctx, message));
   signalSlot(turn, slot, 'certified');
   if (request !== null) addWaiting(turn, request);
   recheck(turn, 'execute');
@@ -176,7 +202,9 @@ function refuseSecond<V extends Prepare | Commit>(turn: Turn, tally: Tally<V>, s
     return refuse(turn, 'duplicate', { type, view, slot, signer: replica });
   }
   keepEvidence(turn, first, second);
-  refuse(turn, 'conflicting-vote', { type, view, slot, signer: replica });
+  refuse(turn, 'conflicting-vote', { type, view, slot, signer: replica }, () =>
+    explainConflict(first, second),
+  );
 }
 
 /** Adds the request to a proposal that arrived without it. */
@@ -210,7 +238,7 @@ function onPrepared(turn: Turn, entry: SlotState): Done {
   updateSlot(turn, entry, { prepared: certificate, preparedRequest: request });
   persist(turn, `prepared/${slot}`, { certificate, request });
   if (isPlanted(turn.ctx, 'no-commit-phase')) return decideEarly(turn, proposal, request);
-  cite(turn, 'prepared', {
+  const because = {
     self: turn.ctx.self,
     view,
     slot,
@@ -218,7 +246,8 @@ function onPrepared(turn: Turn, entry: SlotState): Done {
     signers: markSelf(signersOf(prepares), turn.ctx.self),
     count: prepares.length + 1,
     needed: preparesText(turn.ctx),
-  });
+  };
+  cite(turn, 'prepared', because, () => explainPrepared(turn.ctx, certificate));
   signalSlot(turn, slot, 'prepared');
   recheck(turn, 'execute');
 }
@@ -243,7 +272,8 @@ function onCommittedLocal(turn: Turn, entry: SlotState): Done {
   updateSlot(turn, entry, { certificate: entry.certificate ?? certificate });
   const signers = markSelf(signersOf(commits), turn.ctx.self);
   const needed = commitsText(turn.ctx);
-  cite(turn, 'committed', { self: turn.ctx.self, view, slot, signers, count: commits.length, needed });
+  const because = { self: turn.ctx.self, view, slot, signers, count: commits.length, needed };
+  cite(turn, 'committed', because, () => explainCommitted(turn.ctx, certificate));
   signalSlot(turn, slot, 'committed');
   if (slot <= turn.state.lastExec) signalSlot(turn, slot, 'executed');
   recheck(turn, 'execute');

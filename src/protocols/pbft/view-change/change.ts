@@ -16,6 +16,7 @@ import {
 import { modeChart } from '../charts.ts';
 import { askForState } from '../checkpoint/transfer.ts';
 import { type PreparedCertificate, type ViewChange, viewChange } from '../messages.ts';
+import { refuseOldView } from '../ordering/aside.ts';
 import { comparePrepared } from '../ordering/evidence.ts';
 import { isPlanted } from '../rules.ts';
 import { entriesOf, isActive, type PbftState } from '../state.ts';
@@ -35,6 +36,7 @@ import {
 import { quorumText, slotWords } from '../view/words.ts';
 import { setFailures, signalMode } from './mode.ts';
 import { sendNewView } from './new-view.ts';
+import { explainJoin, explainNewViewTimeout, explainRequestTimeout } from './reasons.ts';
 
 /**
  * A timer of the mode chart expired, so this view makes no progress. An exception is a replica that lacks a
@@ -47,11 +49,19 @@ export function onModeTimer(turn: Turn, timer: 'request' | 'new-view'): Done {
 }
 
 function leaveViewAfter(turn: Turn, timer: 'request' | 'new-view'): Done {
-  const { view, mode, waiting } = turn.state;
-  const because = { self: turn.ctx.self, view, timeoutMs: mode.variables.timeout / 1_000 };
-  const oldest = waiting[0]?.request;
-  if (timer === 'new-view' || oldest === undefined) cite(turn, 'new-view-timeout', because);
-  else cite(turn, 'request-timeout', { ...because, client: oldest.client, timestamp: oldest.timestamp });
+  const { state, ctx } = turn;
+  const { view, mode, waiting } = state;
+  const because = { self: ctx.self, view, timeoutMs: mode.variables.timeout / 1_000 };
+  const [oldest] = waiting;
+  if (timer === 'new-view' || oldest === undefined) {
+    cite(turn, 'new-view-timeout', because, () => explainNewViewTimeout(turn));
+  } else {
+    const { client, timestamp } = oldest.request;
+    const open = listPrepared(state, ctx).findLast(({ proposal }) => proposal.slot > state.lastExec);
+    const report = open && { case: 'prepared', digest: open.proposal.digest };
+    const explain = () => explainRequestTimeout(turn, oldest, open);
+    cite(turn, 'request-timeout', { ...because, client, timestamp, ...report }, explain);
+  }
   startViewChange(turn, view + 1);
 }
 
@@ -59,7 +69,7 @@ function leaveViewAfter(turn: Turn, timer: 'request' | 'new-view'): Done {
 export function onViewChange(turn: Turn, message: ViewChange): Done {
   const { state } = turn;
   const { view, replica, type } = message;
-  if (view < state.view) return refuse(turn, 'stale-view', { type, found: view, view: state.view });
+  if (view < state.view) return refuseOldView(turn, message);
   if (view === state.view && isActive(state)) return refuse(turn, 'already-in-view', { type, view });
   const known = state.changes[replica];
   if (known && known.view >= view) {
@@ -114,7 +124,9 @@ function viewToJoin(state: PbftState, ctx: StepContext): View | null {
 function join(turn: Turn, target: View): Done {
   const later = turn.state.changes.filter((change) => change !== null && change.view > turn.state.view);
   const signers = later.map((change) => (change as ViewChange).replica);
-  cite(turn, 'join', { self: turn.ctx.self, view: target, signers, needed: weakQuorumSize(turn.ctx) });
+  const needed = weakQuorumSize(turn.ctx);
+  const explain = () => explainJoin(signers, needed, turn.state.view, target);
+  cite(turn, 'join', { self: turn.ctx.self, view: target, signers, needed }, explain);
   signalMode(turn, 'joined');
   startViewChange(turn, target);
 }

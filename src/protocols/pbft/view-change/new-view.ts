@@ -6,6 +6,7 @@ import { listOf, primaryOf, type Slot, sign } from '../../kit/index.ts';
 import { slotChart } from '../charts.ts';
 import { onCheckpointCertified } from '../checkpoint/checkpoint.ts';
 import { type NewView, newView as newViewType, type Proposal, type ViewChange } from '../messages.ts';
+import { refuseOldView } from '../ordering/aside.ts';
 import { comparePrepared } from '../ordering/evidence.ts';
 import { isInWindow } from '../ordering/predicates.ts';
 import { logProposal, signalSlot } from '../ordering/slots.ts';
@@ -25,9 +26,11 @@ import {
   update,
 } from '../turn.ts';
 import { slotWords } from '../view/words.ts';
+import { describeNewView } from './carried.ts';
 import { askForBodies, findBody } from './fetch-body.ts';
 import { signalMode, watchRequests } from './mode.ts';
 import { newProposals } from './new-proposals.ts';
+import { explainAcceptedNewView, explainSentNewView } from './reasons.ts';
 
 /** Called when this replica leads the new view and holds q VIEW-CHANGEs for it. */
 export function sendNewView(turn: Turn, held: readonly ViewChange[]): Done {
@@ -37,16 +40,18 @@ export function sendNewView(turn: Turn, held: readonly ViewChange[]): Done {
   const others = held.filter((change) => change !== own).slice(0, quorumOf(ctx) - 1);
   const changes = [own, ...others].sort((a, b) => a.replica - b.replica);
   const { view } = turn.state;
-  const { entries } = newProposals(changes, ctx);
-  const proposals = entries.map(({ slot, digest }) => makeProposal(ctx, view, slot, digest));
+  const demanded = newProposals(changes, ctx);
+  const proposals = demanded.entries.map(({ slot, digest }) => makeProposal(ctx, view, slot, digest));
   const message = sign(ctx, newViewType, { view, changes, proposals });
   persistView(turn, message);
-  cite(turn, 'send-new-view', {
+  const because = {
     self: ctx.self,
     view,
     signers: changes.map((change) => change.replica),
     slots: slotWords(proposals.map((proposal) => proposal.slot)),
-  });
+    ...describeNewView(message, demanded),
+  };
+  cite(turn, 'send-new-view', because, () => explainSentNewView(message, demanded));
   broadcast(turn, message);
   install(turn, message);
 }
@@ -55,7 +60,7 @@ export function sendNewView(turn: Turn, held: readonly ViewChange[]): Done {
 export function onNewView(turn: Turn, message: NewView): Done {
   const { state } = turn;
   const { view, type } = message;
-  if (view < state.view) return refuse(turn, 'stale-view', { type, found: view, view: state.view });
+  if (view < state.view) return refuseOldView(turn, message);
   if (view === state.view && isActive(state)) return refuse(turn, 'already-in-view', { type, view });
   if (turn.state.tentative !== null) turn.effects.push({ kind: 'rollback' });
   for (const change of message.changes) comparePrepared(turn, change.prepared);
@@ -69,19 +74,25 @@ function persistView(turn: Turn, newView: NewView): Done {
 
 function install(turn: Turn, newView: NewView): Done {
   const { view } = newView;
-  const { maxSlot } = newProposals(newView.changes, turn.ctx);
+  const demanded = newProposals(newView.changes, turn.ctx);
   turn.state = {
     ...dropOlderViews(turn.state, newView),
-    seqNo: Math.max(maxSlot, turn.state.stable.slot),
+    seqNo: Math.max(demanded.maxSlot, turn.state.stable.slot),
     newViewTick: turn.state.tick,
   };
   signalMode(turn, 'installed');
-  cite(turn, 'new-view', {
+  const because = {
     self: turn.ctx.self,
     view,
     primary: primaryOf(view, turn.ctx.replicas),
     slots: slotWords(newView.proposals.map((proposal) => proposal.slot)),
-  });
+  };
+  // The leader has given its reason when it sent the NEW-VIEW.
+  if (isPrimary(turn)) cite(turn, 'new-view', because);
+  else {
+    const explain = () => explainAcceptedNewView(newView, demanded);
+    cite(turn, 'new-view', { ...because, ...describeNewView(newView, demanded) }, explain);
+  }
   adoptCheckpoint(turn, newView);
   keepExecuted(turn);
   logProposals(turn);

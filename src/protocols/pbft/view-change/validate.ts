@@ -13,6 +13,7 @@ import {
 import { isPlanted } from '../rules.ts';
 import { quorumOf } from '../turn.ts';
 import { newProposals } from './new-proposals.ts';
+import { explainRefusedNewView, explainTooFewReports } from './reasons.ts';
 
 /**
  * C must prove h. Each P_m must be a prepared certificate from an earlier view, for a slot in the sender's
@@ -69,7 +70,9 @@ export function validateNewView(message: NewView, ctx: StepContext, inspect: Ins
   if (replica !== primary) return refusal('new-view-not-primary', { view, primary, found: replica });
   const needed = quorumOf(ctx);
   if (changes.length < needed) {
-    return refusal('new-view-too-small', { view, needed, found: changes.length });
+    return refusal('new-view-too-small', { view, needed, found: changes.length }, () =>
+      explainTooFewReports(message, needed),
+    );
   }
   if (!areDistinct(changes)) return refusal('new-view-repeats-signer', { view });
   const stray = changes.find((change) => change.view !== view);
@@ -82,16 +85,23 @@ export function validateNewView(message: NewView, ctx: StepContext, inspect: Ins
 }
 
 /** O must equal the proposals computed from V. */
-function validateProposals({ view, changes, proposals }: NewView, ctx: StepContext): Refusal | null {
-  const entries = isPlanted(ctx, 'new-view-unchecked') ? proposals : newProposals(changes, ctx).entries;
+function validateProposals(message: NewView, ctx: StepContext): Refusal | null {
+  const { view, changes, proposals } = message;
+  const demanded = newProposals(changes, ctx);
+  const entries = isPlanted(ctx, 'new-view-unchecked') ? proposals : demanded.entries;
+  const explain = () => explainRefusedNewView(message, demanded);
   if (entries.length !== proposals.length) {
-    return refusal('new-view-wrong-proposals', { view, needed: entries.length, found: proposals.length });
+    return refusal(
+      'new-view-wrong-proposals',
+      { view, needed: entries.length, found: proposals.length },
+      explain,
+    );
   }
   for (const [i, entry] of entries.entries()) {
     const found = proposals[i];
     const same = found?.view === view && found.slot === entry.slot && found.digest === entry.digest;
     if (!same || found.replica !== primaryOf(view, ctx.replicas) || !messages.isSigned(found, ctx)) {
-      return refusal('new-view-wrong-proposal', { view, slot: entry.slot, expected: entry.digest });
+      return refusal('new-view-wrong-proposal', { view, slot: entry.slot, expected: entry.digest }, explain);
     }
   }
   return null;

@@ -70,7 +70,8 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
     const isInput = typeof blank === 'string' && telling.frame.task?.values.includes(blank);
     return [name, isInput ? markValue(blank) : blank];
   });
-  const filled = { value: valueNames(values, telling), sends, ...Object.fromEntries(blanks) };
+  const sender = groupName(fact.others ?? []);
+  const filled = { value: valueNames(values, telling), sends, sender, ...Object.fromEntries(blanks) };
   return sentenceCase(
     fill(about(who, sentence, telling.frame), filled, (digest) => valueNames([digest], telling)),
   );
