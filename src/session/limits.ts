@@ -45,8 +45,6 @@ export const limits = {
   catchUpTime: 10_000_000,
   /** The request timeouts that the copies of a liar get to cause something, after all is answered. */
   timeoutsOfTwins: 2,
-  /** The most events that one count of rounds examines. */
-  eventsPerRoundCount: 20_000,
   /** The most instants that are examined to take a delivery back. */
   instantsPerRoundBack: 200,
   /** The narrator reads a run in sections of this many events, or of 2n² if that is more. */

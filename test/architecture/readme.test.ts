@@ -19,7 +19,7 @@ import { isSession } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { minimise } from '../../src/explore/minimise/minimise.ts';
 import type { Moved, Problem } from '../../src/session/open/call.ts';
-import { formatFlights } from '../../src/session/playback/text/announcements.ts';
+import { formatFlights } from '../../src/session/frames/text/flights.ts';
 import { parseRows } from '../support/ledger/rows.ts';
 import { fencesOf, readDocument } from './docs/markdown.ts';
 

@@ -26,8 +26,8 @@ it.each(lessons)('$id', async (lesson) => {
     const { landed } = page.store.getState();
     const cursor = page.store.getState().frame?.cursor ?? 0;
     expect([cursor, landed.cursor], where).toEqual([to, to]);
-    const { taken = [] } = await page.engine.move(from, { kind: 'event', target: to });
-    if (taken.length === 0 || (startsRun && card !== null && open.ran === null)) return open;
+    const hasArrivals = (await page.engine.feed(from, to - from)).some(({ message }) => message !== null);
+    if (!hasArrivals || (startsRun && card !== null && open.ran === null)) return open;
     const start = await page.engine.frame(from);
     const isBetween = (shot: Shown) => shot.cursor < to && (shot.cursor > from || shot.at > start.at);
     expect(shown.filter(isBetween), where).not.toEqual([]);

@@ -3,6 +3,7 @@ import { isDigest } from '../../core/kernel/form.ts';
 import { endpointNames, shortDigest, wholeSentence } from '../../core/text/names.ts';
 import type { Board } from '../../session/frames/board.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
+import { withKeys } from '../widgets/keyed.ts';
 import { TableHead } from '../widgets/table-head.tsx';
 import { graphWords, logWords } from './graph/words.ts';
 import { describeCell, describeRowEnd, describeValue, rowRole } from './parts/words.ts';
@@ -36,8 +37,8 @@ export function BoardTable({ board }: { readonly board: Board }) {
       </tbody>
       {lines.length > 0 && (
         <tfoot>
-          {lines.map((line) => (
-            <tr key={line}>
+          {withKeys(lines, (line) => line).map(({ key, item: line }) => (
+            <tr key={key}>
               <td colSpan={columns.length}>{line}</td>
             </tr>
           ))}

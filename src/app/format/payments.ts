@@ -13,9 +13,6 @@ export function valueName(digest: Digest | null, payments: Frame['payments']): s
 }
 
 /** "PREPARE view 0, slot 3, 25 USD to account 2". Blocks keep their names, which the block tree uses too. */
-export function withPayments(text: Text, payments: Frame['payments'], letters?: Frame['letters']): string {
-  return formatText(text, (digest, kind) => {
-    if (kind !== 'value') return undefined;
-    return payments[digest] ?? (letters?.[digest] ? `value ${letters[digest]}` : undefined);
-  });
+export function withPayments(text: Text, payments: Frame['payments']): string {
+  return formatText(text, (digest, kind) => (kind === 'value' ? payments[digest] : undefined));
 }

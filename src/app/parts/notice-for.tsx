@@ -9,9 +9,11 @@ export function NoticeFor({ control }: { readonly control: ControlId }) {
   const notice = useUi((state) => state.notices[control]);
   const { notify } = useActions();
   if (notice === undefined) return null;
+  // The announcer reads the remark about an action together with its caption.
+  const role = control === 'act' ? undefined : 'status';
   return (
     <div className={notice.tone === 'problem' ? 'problem ctl-notice' : 'hint ctl-notice'}>
-      <p role={notice.tone === 'problem' ? 'alert' : 'status'}>
+      <p role={notice.tone === 'problem' ? 'alert' : role}>
         {notice.text}
         {notice.offer !== undefined && (
           <>

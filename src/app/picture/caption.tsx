@@ -6,7 +6,6 @@
 import { type ComponentType, useEffect, useLayoutEffect, useRef } from 'react';
 import { Told } from '../parts/term.tsx';
 import { withChips } from '../parts/value-chip.tsx';
-import { useAnnouncementLevel } from '../stage/announcement-level.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
 import { selectPlaying } from '../store/state/state.ts';
@@ -28,15 +27,11 @@ export function Caption({ Offer }: CaptionProps) {
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
-  const isHurried = useUi(selectPlaying) && waits === 0;
-  const level = useAnnouncementLevel();
   useCaptioned();
   const said = frame && info && captionForFrame(frame, info, stopped);
-  // The stage's live region announces actions and violations.
-  const isSilent = isHurried || level === 'off' || said?.kind === 'act' || said?.kind === 'broken';
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div className="caption-words" aria-live={isSilent ? 'off' : 'polite'} aria-atomic="true">
+      <div className="caption-words">
         {said && <Words {...markedWords(said, frame, info)} />}
       </div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}

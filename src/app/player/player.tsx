@@ -6,7 +6,7 @@ import { NoticeFor } from '../parts/notice-for.tsx';
 import { ToSandbox } from '../parts/to-sandbox.tsx';
 import { Caption } from '../picture/caption.tsx';
 import { Picture } from '../picture/picture.tsx';
-import { LiveSentence } from '../stage/live-sentence.tsx';
+import { Announcer } from '../picture/announcer/announcer.tsx';
 import { useActions, useCursor, usePlaying, useUi } from '../store/hooks/use-store.ts';
 import { selectCursor } from '../store/state/state.ts';
 import { Loading } from '../widgets/loading.tsx';
@@ -32,7 +32,7 @@ export function Player({ children = <Picture />, from, to, ...played }: PlayerPr
       {isOpen && <Caption />}
       <div className="player-picture">{isOpen ? children : !hasFailed && <Loading />}</div>
       {isOpen && <RunControls from={from ?? played.at ?? 0} to={to} />}
-      <LiveSentence />
+      {isOpen && <Announcer />}
     </section>
   );
 }

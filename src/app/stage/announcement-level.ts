@@ -1,6 +1,6 @@
 /**
- * How much the live region announces: nothing, important events, or every event. Stored in the browser if
- * possible.
+ * How much a screen reader is told: only violations, the captions, or the captions with details. Stored in
+ * the browser if possible.
  */
 import { create } from 'zustand';
 import { saveSetting, tryRead } from '../store/state/web-storage.ts';
@@ -19,6 +19,11 @@ export function useAnnouncementLevel(): AnnouncementLevel {
   storedLevel ??=
     SPEECH_LEVELS.find((name) => name === tryRead(() => localStorage.getItem(KEY))) ?? 'summary';
   return useChosenLevel() ?? storedLevel;
+}
+
+/** The value of `aria-live` for a part that is announced only at the detailed level. */
+export function useDetailLive(): 'polite' | 'off' {
+  return useAnnouncementLevel() === 'every event' ? 'polite' : 'off';
 }
 
 export function setAnnouncementLevel(level: AnnouncementLevel): void {

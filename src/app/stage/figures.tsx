@@ -1,5 +1,6 @@
 /** The replicas and clients on the ring. They are buttons, and one at a time is a tab stop. */
 
+import { withValueNames } from '../format/value-names.ts';
 import type { ReplicaGlyph } from '../../core/kernel/present.ts';
 import { weightWords } from '../../core/text/member-changes.ts';
 import { endpointNames } from '../../core/text/names.ts';
@@ -91,7 +92,7 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
     seatWords(shownVotes(replica, telling)),
     hasTimedOut(replica) && 'timed out',
     timer !== null && `${timer.word} timer runs`,
-    waiting !== null && waitingWords(waiting),
+    waiting !== null && withValueNames(waitingWords(waiting), frame),
     isBlamed(replica, frame) && 'violated guarantee',
   ];
   return parts.filter((part) => typeof part === 'string' && part !== '').join(', ');

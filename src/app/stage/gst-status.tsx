@@ -5,6 +5,7 @@ import { inMs } from '../../core/kernel/time-text.ts';
 import { toMicroseconds } from '../../core/scenario/types.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
+import { useDetailLive } from './announcement-level.ts';
 
 interface GstStatusProps {
   readonly frame: Pick<Frame, 'at' | 'viewer'>;
@@ -12,6 +13,7 @@ interface GstStatusProps {
 }
 
 export function GstStatus({ frame, info: { gst, stableBeforeGst } }: GstStatusProps): ReactElement | null {
+  const live = useDetailLive();
   if (gst === undefined || frame.viewer !== undefined) return null;
   const at = toMicroseconds(gst.atMs);
   const delta = inMs(toMicroseconds(gst.deltaMs));
@@ -21,7 +23,7 @@ export function GstStatus({ frame, info: { gst, stableBeforeGst } }: GstStatusPr
     ? `, but the usual delay is already within ${delta}`
     : `: the network is unstable until ${inMs(at)}`;
   return (
-    <span className="chip is-over" aria-live="polite">
+    <span className="chip is-over" aria-live={live}>
       <Icon size={14} />
       <span>
         {isBefore ? 'Before' : 'After'} GST

@@ -2,6 +2,7 @@
  * The stage as text: a table of replicas and a table of messages, those in flight and those of the last
  * event. Both can be reached with the keyboard.
  */
+import { withValueNames } from '../format/value-names.ts';
 import type { Slot } from '../../core/kernel/ids.ts';
 import type { Cell } from '../../core/scenario/formats/csv.ts';
 import { joinWithAnd } from '../../core/text/names.ts';
@@ -19,7 +20,7 @@ import { useActions, usePayments, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
 import { Select } from '../widgets/fields/select.tsx';
 import { TableHead } from '../widgets/table-head.tsx';
-import { SPEECH_LEVELS, setAnnouncementLevel, useAnnouncementLevel } from './announcement-level.ts';
+import { type AnnouncementLevel, SPEECH_LEVELS, setAnnouncementLevel, useAnnouncementLevel } from './announcement-level.ts';
 import { describeRole, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
 import './table-twin.css';
@@ -95,7 +96,7 @@ function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
         {mark?.kind === 'differs' && `, differs at slot ${mark.slot}`}
         {mark?.kind === 'behind' && `, ${mark.slots} behind`}
       </td>
-      <td>{heard !== undefined ? none : replica.waiting !== null && waitingWords(replica.waiting)}</td>
+      <td>{heard !== undefined ? none : replica.waiting !== null && withValueNames(waitingWords(replica.waiting), frame)}</td>
     </tr>
   );
 }
@@ -187,14 +188,20 @@ function MessageRow({ flight, letters, fate }: MessageRowProps) {
   );
 }
 
+const LEVEL_LABELS: Readonly<Record<AnnouncementLevel, string>> = {
+  off: 'only violations',
+  summary: 'the captions',
+  'every event': 'captions and details',
+};
+
 function AnnouncementChoice() {
   const level = useAnnouncementLevel();
   return (
     <label className="speech-choice flex-inline">
-      read aloud
+      A screen reader announces
       <Select
         value={level}
-        options={SPEECH_LEVELS.map((name) => [name, name])}
+        options={SPEECH_LEVELS.map((name) => [name, LEVEL_LABELS[name]])}
         onChange={setAnnouncementLevel}
       />
     </label>

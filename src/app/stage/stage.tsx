@@ -6,7 +6,7 @@
 import { type RefObject, useCallback, useMemo, useRef, useState } from 'react';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
-import { formatFlights } from '../../session/playback/text/announcements.ts';
+import { formatFlights } from '../../session/frames/text/flights.ts';
 import { createLetterLookup } from '../format/values.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';

@@ -67,13 +67,6 @@ export class TraceIndex {
     return number >= 0 && this.types.at(index) === number + 1;
   }
 
-  /** The type of the message that a replica or client received; null for none. */
-  takenBy(index: number): string | null {
-    const type = this.types.at(index);
-    const isTaken = type !== undefined && type !== nothing && this.placeOf(index) !== null;
-    return isTaken ? this.names.word(type - 1) : null;
-  }
-
   /** The number of events up to this time. */
   cursorAt(at: TimeUs): number {
     return this.times.countUpTo(at);

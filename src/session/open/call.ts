@@ -84,12 +84,8 @@ export interface Moved {
   readonly info: RunInfo;
   /** Why the move missed its goal; null if it did not. */
   readonly stopped: StopReason | null;
-  /** The messages received during a forward move, by type, the most frequent first. */
-  readonly taken?: readonly { readonly type: string; readonly count: number }[];
   /** Corrected rules by which an older session may run differently now; absent: none. */
   readonly corrected?: readonly string[];
-  /** The number of this delivery in the run, from 1; absent: another move, or counting takes too long. */
-  readonly round?: number;
   /** Up to this cursor, the move passed only resends and waiting. */
   readonly routineUntil?: number;
   /** True when the move is not finished: call again with `looked: frame.cursor`. */

@@ -22,7 +22,7 @@ it('whoever stands before it is told that nothing like it comes, not that all is
   const cursor = getState().frame?.cursor ?? 0;
   await actions.move({ kind: 'message', type: 'VIEW-CHANGE' });
   expect(getState().frame.cursor).toBe(cursor);
-  says(getState().spoken);
+  says(stopWords(getState().stopped));
 });
 
 it('at the end, Deliver, c and v stay there and say why', async () => {
@@ -36,7 +36,6 @@ it('at the end, Deliver, c and v stay there and say why', async () => {
     const { stopped } = getState();
     expect(stopped).toMatchObject({ kind: 'done', isAhead: false, sought: { kind } });
     says(stopped && stopWords(stopped));
-    says(getState().spoken);
   }
   expect((getState().info?.length ?? 0) - (info?.length ?? 0)).toBeLessThan(8);
   // The sentence goes as soon as something is to come again.

@@ -7,7 +7,7 @@ import type { ReplicaGlyph, Ring } from '../../../src/core/kernel/present.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';
 import type { Frame, ReplicaFrame } from '../../../src/session/frames/frame.ts';
 import { countText, countWords, shortCount } from '../../../src/session/frames/text/glyphs.ts';
-import { phasesSentence } from '../../../src/session/playback/text/announcements.ts';
+import { phasesSentence } from '../../../src/session/frames/text/state.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 
 /** A replica that has executed up to a slot and works on others. */

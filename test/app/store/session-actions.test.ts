@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { flightProgress } from '../../../src/app/stage/messages/message-path.ts';
 import { timeLeft } from '../../../src/app/store/playback/move-shown.ts';
 import type { PlayheadMove } from '../../../src/session/playback/move.ts';
-import { partsSpoken } from '../../../src/session/playback/text/announcements.ts';
 import { createFakeEngine } from '../../support/app/fake-engine.ts';
 import { flushPromises, pageOnFake } from '../../support/app/page-on-fake.ts';
 import { faultyWith } from '../../support/faulty.ts';
@@ -87,13 +86,6 @@ describe('moving', () => {
     }
     await actions.move({ kind: 'start' });
     expect(store.getState().frame).toEqual(start);
-  });
-
-  it('says one sentence per round', async () => {
-    const { store, actions } = pageOnFake();
-    await actions.open(FIRST_LIGHT, 5);
-    await actions.move({ kind: 'round' });
-    expect(store.getState().spoken).toContain('9 PREPAREs');
   });
 
   it('lets time pass before the frame of the goal, with motion', async () => {
@@ -296,7 +288,6 @@ describe('a violation', () => {
       side: null,
       panels: { timeline: false },
     });
-    expect(store.getState().spoken).toMatch(/^Agreement is violated/);
   });
 });
 
@@ -323,22 +314,15 @@ describe('acting', () => {
     expect(store.getState()).toMatchObject({ mode: 'paused', frame: { cursor } });
   });
 
-  it('does several parts as one act and tells all of them; the first refused one ends it', async () => {
-    const { store, engine, actions } = pageOnFake();
+  it('does several parts as one act; the first refused one ends it', async () => {
+    const { engine, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT, 5);
     const parts = [3, 2].map((replica) => ({ do: 'crash', replica }) as const);
     expect(await actions.interveneAll(parts)).toBe(true);
     const asked = engine.calls.filter((call) => call.startsWith('intervene'));
     expect(asked.map((call) => call.endsWith(' joins'))).toEqual([false, true]);
-    const sentence = store.getState().frame?.line?.sentence ?? '';
-    expect(store.getState().spoken).toBe(`${sentence} ${sentence}`);
     expect(await actions.interveneAll([{ do: 'heal' }, { do: 'crash', replica: 1 }])).toBe(false);
     expect(engine.calls.filter((call) => call.startsWith('intervene'))).toHaveLength(3);
-  });
-
-  it('tells the first three parts of a long act, and how many more', () => {
-    expect(partsSpoken(['a.', 'b.', 'c.'])).toBe('a. b. c.');
-    expect(partsSpoken(['a.', 'b.', 'c.', 'd.', 'e.'])).toBe('a. b. c. And 2 more.');
   });
 
   it('acts in the past without a question: the engine keeps the other future', async () => {

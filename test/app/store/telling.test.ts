@@ -3,7 +3,7 @@
  * than there is. On the real engine.
  */
 
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { isUnchanged, isVariant } from '../../../src/app/routes/session-link.ts';
 import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { notifyOfSingleThread, SENTENCES } from '../../../src/app/store/state/browser-notices.ts';
@@ -29,36 +29,6 @@ async function page(id = 'first-light', cursor?: number) {
   return { ...made, engine, getState, rounds, isChanged };
 }
 
-describe('what just happened', () => {
-  it('tells of another scenario as soon as it is open', async () => {
-    const { actions, getState } = await page();
-    await actions.intervene({ do: 'crash', replica: 2 });
-    expect(getState().spoken).toBe('R2 crashes.');
-    await actions.open({ kind: 'catalogue', id: 'fault-free' });
-    says(getState().spoken);
-  });
-
-  it('tells of a restart, of another branch and of a place on the scrubber', async () => {
-    const { actions, getState, rounds } = await page();
-    await rounds(3);
-    await actions.restart({ seed: 7 });
-    says(getState().spoken);
-    await rounds(2);
-    actions.scrubTo(6);
-    await vi.waitUntil(() => getState().frame.cursor === 6);
-    says(getState().spoken);
-  });
-
-  it('counts all that was taken in on the way to a goal', async () => {
-    const { actions, getState } = await page('fault-free');
-    await actions.move({ kind: 'commit' });
-    const arrived = getState()
-      .spoken.split('; ')
-      .find((part) => part.endsWith(' arrived'));
-    says(arrived?.slice(0, -' arrived'.length));
-  });
-});
-
 describe('an act says what the picture does not show', () => {
   it('that a request waits while the client is busy', async () => {
     const { actions, getState, rounds } = await page();
@@ -76,13 +46,12 @@ describe('an act says what the picture does not show', () => {
     expect(getState().notices.act).toBeUndefined();
   });
 
-  it('that a branch began, in sight and in speech', async () => {
+  it('that a branch began', async () => {
     const { actions, getState, rounds } = await page();
     await rounds(4);
     await actions.move({ kind: 'start' });
     await actions.intervene({ do: 'pause', replica: 3 });
     says(getState().notices.act?.text);
-    says(getState().spoken);
   });
 
   it('that messages already under way on a cut link still arrive', async () => {
@@ -95,7 +64,7 @@ describe('an act says what the picture does not show', () => {
     const before = getState().frame?.replicas[3]?.glyph?.slots.length ?? 0;
     await rounds(1);
     expect(getState().frame?.replicas[3]?.glyph?.slots.length ?? 0).toBeGreaterThanOrEqual(before);
-    expect(getState().spoken).toContain('3 PRE-PREPAREs');
+    expect(getState().frame?.replicas[3]?.glyph?.slots[0]?.digest).toBeTruthy();
   });
 });
 

@@ -70,7 +70,7 @@ it('what a puppet holds is listed by message, copies together', async () => {
   await engine.open({ kind: 'catalogue', id: 'proving-ground' }, 'inline');
   await engine.intervene(0, { do: 'behave', replica: 0, as: 'puppet' });
   const { frame } = good(await engine.move(0, { kind: 'time', target: 150_000 }));
-  const groups = heldGroups(frame.inFlight);
+  const groups = heldGroups(frame);
   expect(groups.map(({ type, copies }) => [type, copies.map(({ to }) => to)])).toEqual([
     ['PRE-PREPARE', [1, 2, 3]],
   ]);

@@ -169,7 +169,7 @@ test(
       await round(page);
       await button(page, 'Pay').click();
       await page.getByRole('button', { name: 'Send the transfer' }).click();
-      const said = page.getByRole('status').filter({ hasText: /^c0 has taken it and sends it later/ });
+      const said = page.locator('.ctl-notice').filter({ hasText: /^c0 has taken it and sends it later/ });
       await expect(said).toBeVisible();
       await expectNoAxeViolations(said);
       await round(page);

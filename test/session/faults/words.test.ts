@@ -1,6 +1,5 @@
 /** After a fault, the parts of the page agree in what they call things. */
 import { expect, it } from 'vitest';
-import { withPayments } from '../../../src/app/format/payments.ts';
 import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 
 const open = (protocol) => sandbox(firstScenarios.find((id) => id.startsWith(protocol)));
@@ -11,14 +10,6 @@ it('Inside knows which replicas run two copies', async () => {
   await page.play(4);
   const inside = (replica) => page.engine.inside(page.now().frame.cursor, replica, null);
   expect([await inside(0), await inside(2)]).toMatchObject([{ hasCopies: true }, { hasCopies: false }]);
-});
-
-it('a message names a value by its letter if its payment is unknown', async () => {
-  const page = await open('tendermint');
-  await page.play(2);
-  const { inFlight, letters } = page.now().frame;
-  const { text } = inFlight.find(({ summary }) => summary.type === 'PREVOTE').summary;
-  expect(withPayments(text, {}, letters)).toContain('value A');
 });
 
 it('captions keep one name for the second value of a lying leader', async () => {

@@ -305,15 +305,6 @@ describe('a move', () => {
     expect(back.frame.cursor).toBe(first.frame.cursor);
   });
 
-  it('says what was taken in on the way, not only what had been on its way before', async () => {
-    const { engine, at } = await openScenario('fault-free');
-    const moved = good(await engine.move(at.frame.cursor, { kind: 'commit' }));
-    const lines = await engine.feed(at.frame.cursor, moved.frame.cursor - at.frame.cursor);
-    const taken = (moved.taken ?? []).reduce((sum, { count }) => sum + count, 0);
-    expect(taken).toBe(lines.filter(({ message }) => message !== null).length);
-    expect(moved.taken?.[0]).toEqual({ type: 'PREPARE', count: 9 });
-  });
-
   it('to an event beyond the end of the run opens at the end and is no failed move', async () => {
     const { at } = await openScenario('first-light', 99_999);
     expect(at.frame.cursor).toBeLessThan(99_999);

@@ -5,7 +5,6 @@ import { signersOf, votedValue } from '../../../src/app/inspector/certificates/q
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import { focusSlot } from '../../../src/session/frames/focus.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
-import { placeSpoken, spokenArrival } from '../../../src/session/playback/text/announcements.ts';
 import { good } from '../../support/pages.ts';
 import { twoLiars } from '../../support/runs/two-liars.ts';
 
@@ -62,12 +61,7 @@ describe('where two honest replicas contradict each other', () => {
     expect('broken' in seat).toBe(false);
   });
 
-  it('the live region says it first, the stage goes to that slot', async () => {
-    const before = good(await engine.frame(end.frame.cursor - 1));
-    const said =
-      /^Two honest replicas disagree about slot 2\. R1 executed B \(.* USD to account \d\) at slot 2, R2 executed A \(.* USD to account \d\) there\. There are 2 liars \(R0 and R3\), .* only 1\. /;
-    expect(spokenArrival(before, end, { kind: 'round' })).toMatch(said);
-    expect(placeSpoken(end.frame, null).replace(/^At event \d+ \(.*? ms\)\. /, '')).toMatch(said);
+  it('the stage goes to that slot', () => {
     expect(focusSlot(end.frame, null)).toBe(2);
     expect(focusSlot(end.frame, 1)).toBe(1);
   });

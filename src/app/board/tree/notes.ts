@@ -2,7 +2,7 @@
 
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { HeadReason } from '../../../core/kernel/shown/epochs.ts';
-import { formatCount, shortDigest } from '../../../core/text/names.ts';
+import { formatCount } from '../../../core/text/names.ts';
 import type { BoardBlock, BoardEpochs, Offence, TipGroup, TreeBoard } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { textWidth } from '../parts/measure.ts';
@@ -64,11 +64,13 @@ export function blockNotes(block: BoardBlock, detail: Detail): readonly BlockNot
   return notes.map((note) => ({ marks: [markKey.block(block.id)], ...note }));
 }
 
-/** A sentence for each block, the newest first. Hashes tell blocks with the same number apart. */
+/** A sentence for each block, the newest first. */
 export function treeWords({ blocks, axis, omitted, epochs }: TreeBoard): readonly string[] {
   const descriptions = blocks.map((block) => {
-    const after = block.parent === null ? '' : `, after block ${shortDigest(block.parent)}`;
-    return `Block ${shortDigest(block.id)}${after}: ${blockWords(block, axis)}.`;
+    const parent = blocks.find(({ id }) => id === block.parent);
+    if (parent === undefined) return `Block: ${blockWords(block, axis)}.`;
+    const { letter, label } = blockLabel(parent, axis);
+    return `Block after ${letter === '' ? label : `${letter} of ${label}`}: ${blockWords(block, axis)}.`;
   });
   const older = omitted > 0 ? [`Left out: ${formatCount(omitted, 'older block')}.`] : [];
   return [...(epochs ? epochWords(epochs) : []), ...descriptions.reverse(), ...older];

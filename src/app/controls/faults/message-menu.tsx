@@ -1,7 +1,7 @@
 /** The menu beside a message in flight. It has the same acts as the message's evidence in the Inspector. */
+import { describeMessage } from '../../format/value-names.ts';
 import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
-import { formatText } from '../../../core/text/fill.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -60,5 +60,5 @@ function focusAgain(opener: Element | null): void {
 
 function messageName(frame: Frame | null, id: string): string {
   const flight = frame?.inFlight.find((candidate) => candidate.id === id);
-  return flight === undefined ? 'no longer on its way' : formatText(flight.summary.text);
+  return frame && flight ? describeMessage(flight.summary.text, frame) : 'no longer on its way';
 }

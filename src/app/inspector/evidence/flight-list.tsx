@@ -3,11 +3,11 @@
  * click opens a message.
  */
 
+import { describeMessage } from '../../format/value-names.ts';
 import type { Flight, FlightEnd, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, formatCount, inMs } from '../../format/names.ts';
-import { withPayments } from '../../format/payments.ts';
 import { MessageMark } from '../../parts/message-mark.tsx';
-import { useActions, usePayments, useUi } from '../../store/hooks/use-store.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
 
 /** Most lines shown; the rest is only counted. */
 const maxLines = 60;
@@ -57,7 +57,7 @@ function dueWords({ unsure, dueAt }: Flight): string {
 
 function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: string }) {
   const { select } = useActions();
-  const payments = usePayments();
+  const frame = useUi((state) => state.frame);
   return (
     <li>
       <button
@@ -68,7 +68,7 @@ function FlightLine({ flight, when }: { readonly flight: Flight; readonly when: 
         <MessageMark type={flight.summary.type} summary={flight.summary} />
         <span className="flex-fill">
           {endpointName(flight.from)} → {endpointName(flight.to)}{' '}
-          {withPayments(flight.summary.text, payments)}
+          {frame && describeMessage(flight.summary.text, frame)}
         </span>
         <span className="hint">{when}</span>
       </button>

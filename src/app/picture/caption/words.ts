@@ -13,6 +13,7 @@ import {
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import type { Moved } from '../../../session/open/call.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
@@ -20,7 +21,7 @@ import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { type CaptionContent, tellsViolation } from './content.ts';
+import { type CaptionContent, captionForFrame, tellsViolation } from './content.ts';
 import type { IdleReason } from './idle-reason.ts';
 
 export interface CaptionWords {
@@ -29,6 +30,12 @@ export interface CaptionWords {
 }
 
 type SaidOfKind<K extends CaptionContent['kind']> = Extract<CaptionContent, { readonly kind: K }>;
+
+/** The whole caption after a move, as plain text. */
+export function captionText({ frame, info, stopped }: Moved): string {
+  const { headline, rest } = captionWords(captionForFrame(frame, info, stopped), frame, info);
+  return `${headline} ${rest}`.trim();
+}
 
 export function captionWords(said: CaptionContent, frame: Frame, info: RunInfo): CaptionWords {
   const { headline, rest } = markedWords(said, frame, info);

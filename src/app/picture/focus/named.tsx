@@ -3,6 +3,7 @@
  * picture, and the other way round. Both elements have `data-marks`, so one listener serves both directions.
  */
 import type { ReactNode } from 'react';
+import { useDetailLive } from '../../stage/announcement-level.ts';
 import { useFocus } from '../../store/hooks/use-focus.ts';
 import { usePage, useUi } from '../../store/hooks/use-store.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
@@ -40,6 +41,7 @@ export function TextWithNames({ text, at, face }: TextWithNamesProps): ReactNode
 export function FocusStatus() {
   const { store } = usePage();
   const focus = useFocus();
+  const live = useDetailLive();
   const point = ({ target }: Event) => {
     const element = target instanceof Element ? target.closest('[data-marks]') : null;
     const keys = element?.getAttribute('data-marks') ?? '';
@@ -49,7 +51,7 @@ export function FocusStatus() {
   useWindowEvent('pointerover', point);
   useWindowEvent('focusin', point);
   return (
-    <p className="visually-hidden" role="status" aria-label="Focus">
+    <p className="visually-hidden" role="status" aria-live={live} aria-label="Focus">
       {focus?.words}
     </p>
   );

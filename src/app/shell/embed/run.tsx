@@ -7,7 +7,7 @@ import { usePauseAtEnd } from '../../player/use-played.ts';
 import { SANDBOX } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { openAddress } from '../../screens/sandbox/open-address.ts';
-import { LiveSentence } from '../../stage/live-sentence.tsx';
+import { Announcer } from '../../picture/announcer/announcer.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { type PageServices, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';
@@ -45,7 +45,7 @@ export function EmbeddedRun() {
       {hasNote ? <NoteStrip /> : <Caption />}
       <div className="player-picture">{isDiagram ? <DiagramFigure /> : <Stages editable={false} />}</div>
       <RunControls from={from} />
-      <LiveSentence />
+      <Announcer />
     </main>
   );
 }

@@ -3,12 +3,12 @@
  * receivers in columns, with the newest message of each link. The keyboard uses the stage's tables instead.
  */
 
+import { describeMessage, withValueNames } from '../../format/value-names.ts';
 import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
-import { formatText } from '../../../core/text/fill.ts';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { formatFlights } from '../../../session/playback/text/announcements.ts';
+import { formatFlights } from '../../../session/frames/text/flights.ts';
 import { endpointName } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
@@ -136,13 +136,13 @@ function tooltipText(
   if (cell === null) return '';
   const replica = frame.replicas[cell.from];
   if (cell.from === cell.to) {
-    const waits = replica?.waiting == null ? '' : `, ${waitingWords(replica.waiting)}`;
+    const waits = replica?.waiting == null ? '' : `, ${withValueNames(waitingWords(replica.waiting), frame)}`;
     return `${endpointName(cell.from)}: ${replica === undefined ? '' : describeRole(replica)}${waits}`;
   }
   const flight = newest.get(linkNumber(cell.from, cell.to));
   const link = `${endpointName(cell.from)} → ${endpointName(cell.to)}`;
   const takes = delayWords(frame, [cell.from, cell.to], info.delayMs);
-  const content = flight === undefined ? 'nothing on its way' : formatText(flight.summary.text);
+  const content = flight === undefined ? 'nothing on its way' : describeMessage(flight.summary.text, frame);
   return `${link}, ${takes}: ${content}`;
 }
 

@@ -3,9 +3,9 @@
  * link. Their signs stay, so that a paused page and a print show them too.
  */
 
+import { describeMessage } from '../../format/value-names.ts';
 import type { FlightEnd, Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
-import { withPayments } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { letterOfMessage } from '../../format/values.ts';
 import type { Palette } from '../../theme/tokens.ts';
@@ -34,7 +34,7 @@ export function fateMarks(
   {
     frame,
     layout,
-  }: { readonly frame: Pick<Frame, 'fates' | 'payments' | 'letters'>; readonly layout: Layout },
+  }: { readonly frame: Frame; readonly layout: Layout },
   age: number,
 ): FateMark[] {
   return frame.fates.flatMap((fate) => {
@@ -48,7 +48,7 @@ export function fateMarks(
     const back = pointAt(curve, 0.97 - 0.12 * Math.min(1, passed));
     const moving = passed >= 1 ? null : refused ? back : { x: at.x, y: at.y + 22 * passed * passed };
     const why = fate.why ?? fate.fate;
-    const message = withPayments(fate.summary.text, frame.payments, frame.letters);
+    const message = describeMessage(fate.summary.text, frame);
     const text = `${message}, ${fate.fate}${why === fate.fate ? '' : `: ${why}`}`;
     return [{ id: fate.id, kind: refused ? 'refused' : 'dropped', ...at, moving, fate, text } as const];
   });

@@ -1,9 +1,9 @@
 /** A button over the mark of the message that has the keyboard focus. It moves with the mark. */
+import { describeMessage } from '../../format/value-names.ts';
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
-import { withPayments } from '../../format/payments.ts';
-import { useActions, usePage, usePayments } from '../../store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { curveForLink } from '../../widgets/geometry/link-curves.ts';
@@ -21,7 +21,7 @@ interface MessageStopProps {
 export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageStopProps) {
   const { clock } = usePage();
   const { pickTarget } = useActions();
-  const payments = usePayments();
+  const frame = useUi((state) => state.frame);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     const place = () => {
@@ -50,7 +50,7 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
       type="button"
       className="message-stop"
       data-message={flight.id}
-      aria-label={describeFlight(flight, payments)}
+      aria-label={frame === null ? undefined : describeFlight(flight, frame)}
       onClick={(event) => {
         event.stopPropagation();
         void pickTarget({ kind: 'message', id: flight.id });
@@ -66,8 +66,8 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
   );
 }
 
-function describeFlight({ summary, from, to, dueAt, unsure }: Flight, payments: Frame['payments']): string {
+function describeFlight({ summary, from, to, dueAt, unsure }: Flight, frame: Frame): string {
   const when = unsure === true ? 'sent, fate unknown' : `due ${inMs(dueAt)}`;
   const ends = `from ${endpointName(from)} to ${endpointName(to)}`;
-  return `${withPayments(summary.text, payments)}, ${ends}, ${when}`;
+  return `${describeMessage(summary.text, frame)}, ${ends}, ${when}`;
 }

@@ -4,12 +4,12 @@
  * the marks in each animation frame. Pure, so pausing, stepping back and scrubbing cost nothing extra.
  */
 
+import { describeMessage } from '../../format/value-names.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
-import { withPayments } from '../../format/payments.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { carriedLetters, type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
@@ -239,12 +239,9 @@ function usualCounts(groups: readonly (readonly Flight[])[]): (group: readonly F
   return (group) => (alike.get(keyOf(group))?.length ?? 0) > 1;
 }
 
-function flightLabel(flight: Flight, scene: Pick<MessageScene, 'letters' | 'frame'>): string {
-  const { summary } = flight;
-  const letter = scene.letters.get(valueKey(summary.slot, summary.digest));
-  const carried = carriedLetters(scene.frame, summary);
+function flightLabel(flight: Flight, scene: Pick<MessageScene, 'frame'>): string {
+  const carried = carriedLetters(scene.frame, flight.summary);
   const notes = [
-    letter === undefined ? '' : ` (${letter})`,
     carried.length === 0 ? '' : `, carries ${joinWithAnd(carried)}`,
     flight.resend ? ', sent again' : '',
     flight.duplicate ? ', second copy' : '',
@@ -252,7 +249,7 @@ function flightLabel(flight: Flight, scene: Pick<MessageScene, 'letters' | 'fram
     flight.atSender === true ? ', not let go by its sender yet' : '',
     flight.altered === true ? ', altered' : '',
   ];
-  return `${withPayments(summary.text, scene.frame.payments, scene.frame.letters)}${notes.join('')}`;
+  return `${describeMessage(flight.summary.text, scene.frame)}${notes.join('')}`;
 }
 
 function shorten(name: string): string {

@@ -6,7 +6,6 @@ import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import { actWords, keptWords } from '../../../session/open/text/acts.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
-import { actSpoken, partsSpoken, placeSpoken } from '../../../session/playback/text/announcements.ts';
 import { correctedWords, stopWords } from '../../../session/playback/text/stops.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
 import { PlaybackController } from '../playback/playback-controller.ts';
@@ -52,7 +51,7 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       controller.jump(
         'transport',
         () => engine.move(selectCursor(get()), { kind: 'event', target }),
-        (moved) => ({ ...at(moved), displayTime }),
+        () => ({ displayTime }),
       ),
     scrubTo: (target, kind = 'event') => {
       const waiting = scrubGoal !== null;
@@ -66,7 +65,6 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
       };
       // Between two events, the messages are shown part of the way along their links.
       void controller.jump('transport', question, (moved) => ({
-        ...at(moved),
         ...(goal.kind === 'time' && moved.stopped === null && { displayTime: goal.target ?? 0 }),
       }));
     },
@@ -77,8 +75,8 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
     pause: () => controller.pause(),
     setSpeed: (speed) => set({ speed }),
     walkDifference: async (back) =>
-      (await controller.loadBeside())?.walk(back, (goal) =>
-        controller.jump('branches', () => engine.move(selectCursor(get()), goal), at),
+      (await controller.loadBeside())?.walk(back, (goal, spoken) =>
+        controller.jump('branches', () => engine.move(selectCursor(get()), goal), () => ({ spoken })),
       ) ?? false,
   };
 }
@@ -109,7 +107,7 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
   const putToolAway = (): void => {
     if (get().info !== null) store.setState({ activeTool: null });
   };
-  const anew = ({ frame, info, corrected }: Moved): Partial<UiState> => ({
+  const anew = ({ info, corrected }: Moved): Partial<UiState> => ({
     notices: withNotice(
       // A notice about the address names the run that was open before.
       { notices: withNotice(get(), 'address', null) },
@@ -117,7 +115,6 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       corrected ? { tone: 'info', text: correctedWords(corrected) } : null,
     ),
     ...withoutLastRun(get(), info),
-    spoken: placeSpoken(frame, info.scenario.title),
   });
   return {
     open: (source, cursor, viewer, keepsLetters) => {
@@ -144,7 +141,6 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
           ...controller.beside?.swap(id),
           selection: null,
           ...(!moved.info.protocol.tellsChanges && get().cover === 'change' && { cover: null }),
-          ...at(moved),
         }),
       ),
     standBeside: async (id) => (await controller.loadBeside())?.showBranch(id),
@@ -152,7 +148,6 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       const kept = await controller.jump(
         'scenario',
         () => controller.loadBeside().then(() => engine.keepProtocol(selectCursor(get()), protocol)),
-        at,
       );
       const other = get().info?.branches.at(-1);
       if (kept && other !== undefined) await controller.beside?.showBranch(other.id);
@@ -213,7 +208,7 @@ function withoutLastRun({ side, cover, goal, activeTool }: UiState, info: Moved[
   };
 }
 
-/** Carries out an act of one or several parts. Each is a call to the engine; one announcement covers all. */
+/** Carries out an act of one or several parts. Each is a call to the engine. */
 async function act(
   { engine }: Dependencies,
   { getState: get, setState: set }: UiStore,
@@ -224,8 +219,6 @@ async function act(
   set({ activeTool: null });
   const { frame: before, info } = get();
   const known = new Set(info?.branches.map(({ id }) => id));
-  const told: string[] = [];
-  let hint: string | null = null;
   for (const [index, part] of parts.entries()) {
     const question = () =>
       'do' in part
@@ -233,19 +226,12 @@ async function act(
         : engine.applyFault(selectCursor(get()), part);
     const done = await controller.jump(control, question, ({ frame: after, info: now }) => {
       const kept = keptWords(now.branches, known);
-      hint = before === null ? null : actWords({ before, after }, kept);
-      told.push(actSpoken({ frame: after }));
-      return { spoken: [after.act ?? partsSpoken(told), hint ?? ''].join(' ').trim() };
+      const hint = before === null ? null : actWords({ before, after }, kept);
+      return { notices: withNotice(get(), 'act', hint === null ? null : { tone: 'info', text: hint }) };
     });
     if (!done) return false;
   }
-  if (hint !== null) controller.calls.notify('act', { tone: 'info', text: hint });
   return true;
-}
-
-/** The announcement when only the playhead's place has changed. */
-function at({ frame }: Moved): Partial<UiState> {
-  return { spoken: placeSpoken(frame, null) };
 }
 
 /**

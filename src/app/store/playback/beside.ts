@@ -101,16 +101,18 @@ export class BesideBranch {
   }
 
   /** Moves to the next or the previous difference; `go` moves the playhead. */
-  async walk(back: boolean, go: (move: PlayheadMove) => Promise<boolean>): Promise<boolean> {
+  async walk(back: boolean, go: (move: PlayheadMove, spoken: string) => Promise<boolean>): Promise<boolean> {
     if (this.store.getState().beside?.viewer !== undefined) return false;
     const wanted = this.nextDifference(back) ?? (back ? null : await this.searchAhead());
     const { differences = [], until = 0 } = this.store.getState().beside?.comparison ?? {};
-    if (wanted !== null) {
-      if (!(await go(moveToDifference(wanted)))) return false;
-      await this.waitUntil(wanted.at);
+    const spoken = walkedWords(differences, wanted, until);
+    if (wanted === null) {
+      this.store.setState({ spoken });
+      return false;
     }
-    this.store.setState({ spoken: walkedWords(differences, wanted, until) });
-    return wanted !== null;
+    if (!(await go(moveToDifference(wanted), spoken))) return false;
+    await this.waitUntil(wanted.at);
+    return true;
   }
 
   private nextDifference(back: boolean): BranchDifference | null {

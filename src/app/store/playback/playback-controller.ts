@@ -9,7 +9,6 @@ import type { Frame } from '../../../session/frames/frame.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Pace } from '../../../session/playback/pace.ts';
-import { spokenArrival } from '../../../session/playback/text/announcements.ts';
 import { reportLoadFailure } from '../../widgets/load-failure.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { modeAfter, type PlayerEvent } from '../state/player.ts';
@@ -26,11 +25,6 @@ const FIRST_STRIDE = 100;
 
 /** Playing that begins within this time after a run was opened has begun by itself, ms. */
 const FRESH_MS = 200;
-
-/** Playing moves by deliveries; at full speed it moves by long strides. */
-function playedAs({ round }: Moved): PlayheadMove {
-  return { kind: round === undefined ? 'time' : 'round' };
-}
 
 export class PlaybackController {
   /** Absent until a second stage is asked for. Only the sandbox has one, so other screens do not load it. */
@@ -77,12 +71,12 @@ export class PlaybackController {
 
   /**
    * Immediate move to the frame of the answer.
-   * @param more further changes of the state, such as the announcement
+   * @param more further changes of the state
    */
   jump(
     control: ControlId,
     question: () => Promise<Moved | Problem>,
-    more: (moved: Moved) => Partial<UiState>,
+    more?: (moved: Moved) => Partial<UiState>,
   ): Promise<boolean> {
     this.endClip(false);
     this.stopSearch();
@@ -91,7 +85,7 @@ export class PlaybackController {
       const moved = await this.calls.ask(control, question);
       if (moved === null) return false;
       this.send('opened');
-      await this.arrive(moved, more(moved));
+      await this.arrive(moved, more?.(moved));
       return true;
     });
   }
@@ -140,7 +134,7 @@ export class PlaybackController {
     });
     if (moved === null || sentence === null) return moved;
     // The playhead stays, but the run has more known events.
-    set({ info: moved.info, spoken: sentence });
+    set({ info: moved.info });
     this.calls.notify('transport', { tone: 'info', text: sentence });
     return null;
   }
@@ -150,7 +144,7 @@ export class PlaybackController {
     const { clock, engine } = this.dependencies;
     clock.set(more.displayTime ?? frame.at);
     const [displayTime, reach] = [frame.at, info.length];
-    this.store.setState({ frame, info, reach, landed: frame, displayTime, stopped, ...more });
+    this.store.setState({ frame, info, reach, landed: frame, displayTime, stopped, spoken: '', ...more });
     const [verdicts] = await Promise.all([engine.verdicts(frame.cursor), this.beside?.follow(moved)]);
     this.store.setState({ verdicts });
     this.arrivedAt = performance.now();
@@ -167,9 +161,7 @@ export class PlaybackController {
       await this.stopOnTheWay(stoppedAt, moved);
       return false;
     }
-    const goal = move === 'play' ? playedAs(moved) : move;
-    const spoken = frame === null ? '' : spokenArrival(frame, moved, goal);
-    await this.arrive(moved, { spoken });
+    await this.arrive(moved);
     return true;
   }
 

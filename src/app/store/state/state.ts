@@ -79,7 +79,7 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   readonly speed: number;
   /** Why the last move ended early, or why the run cannot go on. */
   readonly stopped: StopReason | null;
-  /** The last announcement for the live region. */
+  /** What a screen reader says in place of the caption, such as "Undone: R3 crashes." Mostly it is empty. */
   readonly spoken: string;
   readonly busy: boolean;
   /** True while a caption is on the screen. Moves then stop at the scenario's turning points. */

@@ -3,10 +3,10 @@
  * others; all these delays are one act and are undone together.
  */
 
+import { describeMessage } from '../../format/value-names.ts';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { Endpoint, TimeUs } from '../../../core/kernel/ids.ts';
-import { formatText } from '../../../core/text/fill.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
@@ -102,7 +102,7 @@ interface QueuedRowProps {
 }
 
 function QueuedRow({ flight, at, count, onMove }: QueuedRowProps) {
-  const text = formatText(flight.summary.text);
+  const text = useUi(({ frame }) => (frame === null ? '' : describeMessage(flight.summary.text, frame)));
   const name = `${text} of ${endpointName(flight.from)}`;
   return (
     <li data-message={flight.id}>

@@ -2,10 +2,11 @@
  * Groups the messages that puppets hold back, so that the copies of one message can be handled together or
  * one by one.
  */
+import { describeMessage } from '../../format/value-names.ts';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { formatText } from '../../../core/text/fill.ts';
-import type { Flight } from '../../../session/frames/frame.ts';
+import type { Flight, Frame } from '../../../session/frames/frame.ts';
 
 export interface HeldGroup {
   readonly key: string;
@@ -16,8 +17,8 @@ export interface HeldGroup {
 }
 
 /** In the order in which they were sent. */
-export function heldGroups(inFlight: readonly Flight[]): readonly HeldGroup[] {
-  const held = inFlight.filter(({ atSender }) => atSender === true).sort((a, b) => a.sentAt - b.sentAt);
+export function heldGroups(frame: Frame): readonly HeldGroup[] {
+  const held = frame.inFlight.filter(({ atSender }) => atSender === true).sort((a, b) => a.sentAt - b.sentAt);
   const groups = groupBy(
     held,
     ({ from, sentAt, summary: { type, text, digest } }) =>
@@ -25,6 +26,6 @@ export function heldGroups(inFlight: readonly Flight[]): readonly HeldGroup[] {
   );
   return [...groups].map(([key, copies]) => {
     const [{ from, summary }] = copies;
-    return { key, from, text: formatText(summary.text), type: summary.type, copies };
+    return { key, from, text: describeMessage(summary.text, frame), type: summary.type, copies };
   });
 }

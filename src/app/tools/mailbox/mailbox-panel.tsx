@@ -11,7 +11,7 @@ import { heldGroups } from './held-groups.ts';
 export function MailboxPanel() {
   const frame = useUi((state) => state.frame);
   if (frame === null) return null;
-  const groups = heldGroups(frame.inFlight);
+  const groups = heldGroups(frame);
   const puppets = frame.replicas
     .filter(({ behaviour, also = [] }) => [behaviour, ...also].includes('puppet'))
     .map(({ id }) => id);

@@ -39,7 +39,7 @@ import { HandInButton } from './hand-in-form.tsx';
 import { Head, timeWords } from './head.tsx';
 import { NameForm, playWith, useNaming } from './name-form.tsx';
 import { bestSolution, player as student } from './student.ts';
-import { asksPrediction, Narration, Task } from './task.tsx';
+import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
 import './challenge.css';
 
 const ALL = '#/challenges';
@@ -118,6 +118,7 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
         </Head>
       }
       ignoresDoubleClick
+      announces={ownAnnouncement(game)}
       task={
         <Task
           game={game}

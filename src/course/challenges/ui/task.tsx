@@ -76,6 +76,13 @@ export function Narration({ game, naming }: Pick<TaskProps, 'game' | 'naming'>):
   );
 }
 
+/** The challenge's own words about the last turn, if they are new. A judgement is announced by itself. */
+export function ownAnnouncement({ standing, before }: GameView): string | undefined {
+  if (standing.outcome !== null) return '';
+  const told = standing.says ?? standing.comment;
+  return told === null || told === (before.says ?? before.comment) ? undefined : told;
+}
+
 function Prediction({ game }: Pick<TaskProps, 'game'>) {
   const isRight = isPredictionRight(game);
   if (isRight === null) return null;
@@ -115,6 +122,6 @@ function Words({ game: { aside, standing, turns } }: { readonly game: GameView }
       </p>
     );
   if (outcome !== null) return null;
-  if (told !== null) return <p role="status">{told}</p>;
+  if (told !== null) return <p>{told}</p>;
   return evidence !== null || turns.length === 0 ? <p>{words.how}</p> : <Caption />;
 }

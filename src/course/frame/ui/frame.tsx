@@ -7,11 +7,11 @@ import { Ellipsis, FlaskConical, type LucideIcon, X } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
-import { ClipControls } from '../../../app/player/clip-controls.tsx';
+import { ClipControls, useClip } from '../../../app/player/clip-controls.tsx';
 import { useUnread } from '../../../app/routes/mistake.ts';
 import { NAV_PAGES, type NavPage } from '../../../app/routes/screens.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
-import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import { Announcer } from '../../../app/picture/announcer/announcer.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { EmptyState } from '../../../app/widgets/empty-state.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
@@ -54,6 +54,8 @@ export interface FrameProps {
   readonly second?: Press | undefined;
   readonly busy: boolean;
   readonly presenting?: boolean;
+  /** What a screen reader hears after the clip in place of the caption. Empty: the column has said it. */
+  readonly announces?: string | undefined;
   /** False leaves out the player's controls and the link to the sandbox. */
   readonly hasRun?: boolean;
   /** The picture. */
@@ -61,7 +63,8 @@ export interface FrameProps {
 }
 
 export function Frame(props: FrameProps) {
-  const { navPage, here, up, buttons, main, second, busy, presenting, hasRun = true } = props;
+  const { navPage, here, up, buttons, main, second, busy, presenting, announces, hasRun = true } = props;
+  const clip = useClip((state) => state.clip);
   const [isStripOpen, setStripOpen] = useState(false);
   usePlayerKeys();
   const dropSecondClick = (click: MouseEvent): void => {
@@ -114,7 +117,7 @@ export function Frame(props: FrameProps) {
           </div>
         </div>
       )}
-      {hasRun && <LiveSentence />}
+      {hasRun && <Announcer isHeld={busy} own={announces === undefined ? undefined : { about: clip, text: announces }} />}
     </main>
   );
 }

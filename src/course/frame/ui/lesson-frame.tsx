@@ -55,6 +55,7 @@ export function LessonFrame({ place, share, back, tool, ...rest }: LessonFramePr
       buttons={[{ label: 'Back', icon: ChevronLeft, act: back }]}
       presenting={presenting}
       ignoresDoubleClick
+      announces=""
       {...rest}
     />
   );

@@ -16,7 +16,8 @@ import type { ReactNode } from 'react';
 import { NoticeArea } from '../../../app/controls/header/notice.tsx';
 import { inMs } from '../../../app/format/names.ts';
 import { routes } from '../../../app/routes/routes.ts';
-import { LiveSentence } from '../../../app/stage/live-sentence.tsx';
+import { captionText } from '../../../app/picture/caption/words.ts';
+import { Announcer } from '../../../app/picture/announcer/announcer.tsx';
 import { useEnding } from '../../../app/store/hooks/use-ending.ts';
 import { useLectureZoom } from '../../../app/store/hooks/use-lecture.ts';
 import { useActions, useCursor, usePage, useUi } from '../../../app/store/hooks/use-store.ts';
@@ -62,7 +63,7 @@ export function LectureHall({ lecture, children }: HallProps) {
         ) : (
           children
         )}
-        <LiveSentence />
+        <Announcer />
       </div>
       <LectureBar lecture={lecture} presenter={<Presenter cues={cues} />} />
     </main>
@@ -70,10 +71,11 @@ export function LectureHall({ lecture, children }: HallProps) {
 }
 
 /** The cue's question; after revealing, what happened. */
-function sentenceAt({ lecture, info, frame, landed, spoken }: UiState, ending: string): string {
+function sentenceAt({ lecture, info, frame, landed, stopped }: UiState, ending: string): string {
   const cursor = selectCursor({ frame });
   const [notes, title] = [info?.notes ?? NONE, info?.scenario.title ?? ''];
-  if (lecture?.revealed) return `${spoken || landed?.line?.sentence || title}\n${ending}`.trim();
+  if (lecture?.revealed && landed && info)
+    return `${captionText({ frame: landed, info, stopped })}\n${ending}`.trim();
   const note = noteAt(notes, cursor) ?? (lecture?.cue && noteAt(notes, lecture.cue.cursor));
   return note?.text ?? (cursor === 0 ? title : 'What happens next?');
 }

@@ -6,7 +6,7 @@ import { tooManyFaulty } from '../../../core/text/faults.ts';
 import { endpointName, endpointNames, repliesWords, timerName } from '../../../core/text/names.ts';
 import { subjectWords, waitingWords } from '../../../core/text/waiting.ts';
 import type { Missing, Next, Wait, Why, WhyTimer } from '../../frames/why.ts';
-import { formatFlights } from './announcements.ts';
+import { formatFlights } from '../../frames/text/flights.ts';
 import { stopWords } from './stops.ts';
 
 /** What happens next, or why nothing does, in one or two sentences. */

@@ -9,7 +9,7 @@ import { STAGE_ID } from '../../../parts/skip-to-stage.tsx';
 import { Caption } from '../../../picture/caption.tsx';
 import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
 import { labOverlays } from '../../../routes/labs.ts';
-import { LiveSentence } from '../../../stage/live-sentence.tsx';
+import { Announcer } from '../../../picture/announcer/announcer.tsx';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
 import type { CardName } from '../../../store/state/side.ts';
@@ -92,7 +92,7 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
         )}
       </div>
       {showsRing && <EnlargeButton card="stage" />}
-      <LiveSentence />
+      <Announcer />
     </div>
   );
 }

@@ -1,24 +1,15 @@
 /** What the page says of Streamlet, and an old link to it. */
 
 import { expect, it } from 'vitest';
-import { everything, page } from '../../../../../test/support/app/speech.ts';
-import { goldenWords } from '../../../../../test/support/golden-words.ts';
+import { everything } from '../../../../../test/support/app/speech.ts';
 import { good } from '../../../../../test/support/pages.ts';
 import { readHash } from '../../../../app/routes/session-link.ts';
 import { createEngine } from '../../../../engine/engine.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
 
-const says = goldenWords();
-
-it('a farther move counts epochs', async () => {
-  const { actions, spoken } = await page('streamlet-first');
-  await actions.move({ kind: 'time', target: 500_000 });
-  says(spoken());
-});
-
-it('the live region says what becomes of a block, and epoch for view', async () => {
+it('the live region says epoch for view', async () => {
   const { heard } = await everything('streamlet-equivocation');
-  for (const fate of ['proposed', 'notarised']) says(heard.find((sentence) => sentence.includes(fate)));
+  expect(heard.join('\n')).toMatch(/\bepoch\b/);
   expect(heard.join('\n')).not.toMatch(/\bview\b/);
 });
 

@@ -1,0 +1,40 @@
+/** The live region through which a screen reader hears what happens in a run. */
+import { type ReactNode, useEffect, useState } from 'react';
+import { useAnnouncementLevel } from '../../stage/announcement-level.ts';
+import { usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
+import { createAnnouncements, type OwnWords } from './announcements.ts';
+
+/** A slider, or an action of several parts, passes through moments that nobody needs to hear. In ms. */
+const SETTLE_MS = 150;
+
+interface AnnouncerProps {
+  /** True while the screen is on its way to the moment that it wants to show. */
+  readonly isHeld?: boolean;
+  readonly own?: OwnWords | undefined;
+}
+
+export function Announcer({ isHeld = false, own }: AnnouncerProps): ReactNode {
+  const { store } = usePage();
+  const landed = useUi((state) => state.landed);
+  const spoken = useUi((state) => state.spoken);
+  const isPlaying = usePlaying();
+  const level = useAnnouncementLevel();
+  const [nextAnnouncement] = useState(() => createAnnouncements(store));
+  const [said, setSaid] = useState({ text: '', count: 0 });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the announcement reads the newest state itself.
+  useEffect(() => {
+    if (isHeld) return;
+    const announce = (): void => {
+      const text = nextAnnouncement({ level, own, now: performance.now() });
+      if (text !== '') setSaid(({ count }) => ({ text, count: count + 1 }));
+    };
+    const timer = setTimeout(announce, isPlaying ? 0 : SETTLE_MS);
+    return () => clearTimeout(timer);
+  }, [landed, spoken, isPlaying, isHeld, level, own?.about, own?.text]);
+  return (
+    <p className="visually-hidden" role="status" aria-label="What just happened">
+      {/* A new element makes a screen reader repeat a sentence that equals the last one. */}
+      <span key={said.count}>{said.text}</span>
+    </p>
+  );
+}
