@@ -18,8 +18,8 @@ import { getSchemas } from '../../src/core/scenario/schema.ts';
 import { isSession } from '../../src/core/scenario/validate.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { minimise } from '../../src/explore/minimise/minimise.ts';
-import type { Moved, Problem } from '../../src/session/open/call.ts';
 import { formatFlights } from '../../src/session/frames/text/flights.ts';
+import type { Moved, Problem } from '../../src/session/open/call.ts';
 import { parseRows } from '../support/ledger/rows.ts';
 import { fencesOf, readDocument } from './docs/markdown.ts';
 

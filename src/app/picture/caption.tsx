@@ -31,9 +31,7 @@ export function Caption({ Offer }: CaptionProps) {
   const said = frame && info && captionForFrame(frame, info, stopped);
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div className="caption-words">
-        {said && <Words {...markedWords(said, frame, info)} />}
-      </div>
+      <div className="caption-words">{said && <Words {...markedWords(said, frame, info)} />}</div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />

@@ -1,6 +1,5 @@
 /** The replicas and clients on the ring. They are buttons, and one at a time is a tab stop. */
 
-import { withValueNames } from '../format/value-names.ts';
 import type { ReplicaGlyph } from '../../core/kernel/present.ts';
 import { weightWords } from '../../core/text/member-changes.ts';
 import { endpointNames } from '../../core/text/names.ts';
@@ -10,6 +9,7 @@ import type { ReplicaFrame } from '../../session/frames/frame.ts';
 import { markKey } from '../../session/frames/step-focus.ts';
 import { countWords, phaseWord, viewName } from '../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../session/local-view/text/heard.ts';
+import { withValueNames } from '../format/value-names.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';

@@ -2,8 +2,9 @@
  * The stage as text: a table of replicas and a table of messages, those in flight and those of the last
  * event. Both can be reached with the keyboard.
  */
-import { withValueNames } from '../format/value-names.ts';
+
 import type { Slot } from '../../core/kernel/ids.ts';
+import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { Cell } from '../../core/scenario/formats/csv.ts';
 import { joinWithAnd } from '../../core/text/names.ts';
 import { waitingWords } from '../../core/text/waiting.ts';
@@ -13,14 +14,19 @@ import { countText, phaseWord } from '../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../session/local-view/text/heard.ts';
 import { BoardTable } from '../board/board-table.tsx';
 import { endpointName, inMs, shortDigest } from '../format/names.ts';
-import { valueName } from '../format/payments.ts';
-import { carriedLetters, createLetterLookup, type Letters, valueKey } from '../format/values.ts';
+import { nameValue, withValueNames } from '../format/value-names.ts';
+import { carriedLetters } from '../format/values.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
-import { useActions, usePayments, useUi } from '../store/hooks/use-store.ts';
+import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
 import { Select } from '../widgets/fields/select.tsx';
 import { TableHead } from '../widgets/table-head.tsx';
-import { type AnnouncementLevel, SPEECH_LEVELS, setAnnouncementLevel, useAnnouncementLevel } from './announcement-level.ts';
+import {
+  type AnnouncementLevel,
+  SPEECH_LEVELS,
+  setAnnouncementLevel,
+  useAnnouncementLevel,
+} from './announcement-level.ts';
 import { describeRole, isLiar, listTroubles } from './glyphs/roles.ts';
 import { type RootMark, rootMarks } from './glyphs/root-mark.ts';
 import './table-twin.css';
@@ -96,13 +102,16 @@ function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
         {mark?.kind === 'differs' && `, differs at slot ${mark.slot}`}
         {mark?.kind === 'behind' && `, ${mark.slots} behind`}
       </td>
-      <td>{heard !== undefined ? none : replica.waiting !== null && withValueNames(waitingWords(replica.waiting), frame)}</td>
+      <td>
+        {heard !== undefined
+          ? none
+          : replica.waiting !== null && withValueNames(waitingWords(replica.waiting), frame)}
+      </td>
     </tr>
   );
 }
 
 function MessageTable({ frame }: { readonly frame: Frame }) {
-  const letters = createLetterLookup(frame);
   const shown = frame.inFlight.slice(0, MESSAGES_SHOWN);
   const isCut = frame.inFlight.length > shown.length;
   const caption = `${captionText(frame)}${isCut ? `, the first ${MESSAGES_SHOWN} by due time` : ''}`;
@@ -127,12 +136,12 @@ function MessageTable({ frame }: { readonly frame: Frame }) {
           <MessageRow
             key={`ended${fate.id}`}
             flight={fate}
-            letters={letters}
+            frame={frame}
             fate={fate.why === null || fate.why === fate.fate ? fate.fate : `${fate.fate}: ${fate.why}`}
           />
         ))}
         {shown.map((flight) => (
-          <MessageRow key={flight.id} flight={flight} letters={letters} fate={describeFate(flight)} />
+          <MessageRow key={flight.id} flight={flight} frame={frame} fate={describeFate(flight)} />
         ))}
       </tbody>
     </table>
@@ -158,19 +167,13 @@ function describeFate({ held, resend, duplicate, altered, atSender, unsure }: Fl
 
 interface MessageRowProps {
   readonly flight: Flight;
-  readonly letters: Letters;
+  readonly frame: Frame;
   readonly fate: string;
 }
 
-function MessageRow({ flight, letters, fate }: MessageRowProps) {
+function MessageRow({ flight, frame, fate }: MessageRowProps) {
   const { select } = useActions();
-  const hasSlots = useUi((state) => state.frame?.task === undefined);
   const { summary } = flight;
-  const letter = letters.get(valueKey(summary.slot, summary.digest));
-  const payments = usePayments();
-  const carried = useUi(({ frame }) => (frame ? joinWithAnd(carriedLetters(frame, summary)) : ''));
-  const own = `${letter === undefined ? '' : `${letter} `}${valueName(summary.digest, payments)}`;
-  const value = [(summary.digest !== null || !carried) && own, carried && `carries ${carried}`];
   return (
     <tr>
       <td>{endpointName(flight.from)}</td>
@@ -180,12 +183,22 @@ function MessageRow({ flight, letters, fate }: MessageRowProps) {
           {summary.type}
         </Button>
       </th>
-      {hasSlots && <td>{summary.slot ?? 'none'}</td>}
-      <td>{value.filter(Boolean).join(', ')}</td>
+      {frame.task === undefined && <td>{summary.slot ?? 'none'}</td>}
+      <td>{valueText(summary, frame)}</td>
       <td>{flight.unsure === true ? 'not known' : inMs(flight.dueAt)}</td>
       <td>{fate}</td>
     </tr>
   );
+}
+
+/** The value that a message is about, and those inside it. A digest may also be that of a request or a state. */
+function valueText(summary: MessageSummary, frame: Frame): string {
+  const { digest, hollow, forNone } = summary;
+  const letters = carriedLetters(frame, summary);
+  const carried = letters.length === 0 ? null : `carries ${joinWithAnd(letters)}`;
+  if (digest === null) return carried ?? 'none';
+  const own = nameValue(digest, frame) ?? (hollow || forNone ? 'none' : `hash ${shortDigest(digest)}`);
+  return carried === null ? own : `${own}, ${carried}`;
 }
 
 const LEVEL_LABELS: Readonly<Record<AnnouncementLevel, string>> = {

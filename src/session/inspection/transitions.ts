@@ -101,8 +101,11 @@ interface ChartedStep {
 
 function transitionsIn(region: ChartRegion, { event, before, now, taken }: ChartedStep): Transition[] {
   const inRegion = taken.filter((move) => move.region === region.name);
+  // A replica may enter its first state again to start a timer. No condition has been met then.
+  const isStart = event.kind === 'replica' && event.input.kind === 'start';
   const describe = (slot: Slot | null, from: string | null, to: string | null, own: readonly TakenMove[]) => {
-    if (from === null || to === null || (from === to && own.length === 0)) return [];
+    if (from === null || to === null) return [];
+    if (from === to && (own.length === 0 || isStart)) return [];
     const moves = own.map(({ move }) => move);
     return [{ cursor: event.index + 1, at: event.at, region: region.name, slot, from, to, moves }];
   };

@@ -12,6 +12,7 @@ import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { factReason } from './reasons/fact-reason.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
+import { findReplicaNews, type ReplicaNews } from './replica-news.ts';
 import {
   earlyTimeoutWords,
   factCause,
@@ -48,6 +49,11 @@ export function replicaReason(run: PageRun, frame: Frame, replica: ReplicaId): S
   const telling = createTelling(run, frame);
   const own = telling.earlier.filter(({ who }) => who.includes(replica));
   return firstReason(own.toReversed(), telling) ?? null;
+}
+
+/** Which of this replica's own steps the caption tells. */
+export function replicaNews(run: PageRun, frame: Frame, replica: ReplicaId): ReplicaNews {
+  return findReplicaNews(createTelling(run, frame), narrate(run, frame).facts, replica);
 }
 
 function firstReason(facts: readonly Fact[], telling: Telling): ShownReason | undefined {

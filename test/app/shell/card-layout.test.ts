@@ -32,7 +32,7 @@ it('the large diagram and the story of a view change take the whole width', () =
 it('a long board takes the room of the panel until a replica is selected', () => {
   const isCrowded = (n, kind, selection = null) =>
     selectIsCrowded({ frame: { replicas: Array(n), board: { kind } }, selection });
-  expect([isCrowded(4, 'logs'), isCrowded(7, 'logs'), isCrowded(4, 'graph')]).toEqual([false, true, true]);
+  expect([isCrowded(4, 'logs'), isCrowded(7, 'logs'), isCrowded(4, 'graph')]).toEqual([false, true, false]);
   expect(isCrowded(64, 'logs')).toBe(false);
   expect(isCrowded(7, 'logs', { kind: 'replica', replica: 1 })).toBe(false);
 });

@@ -7,7 +7,8 @@ import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, cursor, expectCursor, moveByKey, replica, spoken, twin } from '../support/page.ts';
+import { captionText, listen } from '../support/listen.ts';
+import { button, crash, cursor, expectCursor, moveByKey, replica, spoken, twin } from '../support/page.ts';
 
 test(
   'by keyboard alone',
@@ -18,11 +19,22 @@ test(
       const start = await twin(page);
       const opened = await cursor(page);
       await moveByKey(page, 'c');
-      await expect(spoken(page)).toContainText('executed');
+      await expect(spoken(page)).toHaveText(await captionText(page));
       while ((await cursor(page)) > opened) await moveByKey(page, 'ArrowLeft');
       await expectCursor(page, opened);
       expect(await twin(page)).toBe(start);
       await expectNoAxeViolations(areas(page, 'side'));
+    },
+    'a screen reader hears the caption once after a Deliver, and once after a crash': async (page) => {
+      await openPage(page);
+      await moveByKey(page, 'Shift+ArrowRight');
+      await expect(spoken(page)).toHaveText(await captionText(page));
+      const heard = await listen(page);
+      await moveByKey(page, 'Shift+ArrowRight');
+      const delivered = await captionText(page);
+      await expect.poll(heard).toEqual([delivered]);
+      await crash(page, 3);
+      await expect.poll(heard).toEqual([delivered, await captionText(page)]);
     },
     'a view of the panel takes the focus, and Escape brings it back': async (page) => {
       await openPage(page);

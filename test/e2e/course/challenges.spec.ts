@@ -7,6 +7,7 @@ import { expectNoAxeViolations } from '../support/axe.ts';
 import { judgement, openCourse, pressTurns, waitUntilIdle } from '../support/course.ts';
 import { resize } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
+import { captionText, listen } from '../support/listen.ts';
 import { button, replica, savedBy, textOf } from '../support/page.ts';
 
 const toSandbox = (page: Page) => page.getByRole('link', { name: 'Try it in the sandbox' }).click();
@@ -20,6 +21,16 @@ async function handIn(page: Page) {
 test(
   'challenges',
   journey({
+    'a screen reader hears one sentence about a crash, and none about the moment before': async (page) => {
+      await openCourse(page, '#/challenge/stop-progress?seed=5');
+      const heard = await listen(page);
+      await replica(page, 1).click();
+      await button(page, 'Crash').click();
+      await expect.poll(heard).toEqual([expect.stringContaining('R1 crashes')]);
+      await button(page, 'Deliver').last().click();
+      await expect.poll(heard).toHaveLength(2);
+      expect((await heard()).at(-1)).toBe(await captionText(page));
+    },
     'an act survives a look into the sandbox and a reload, and is taken back': async (page) => {
       await openCourse(page, '#/challenge/fork-with-two?seed=5');
       await expect(page.getByText('par:')).toBeHidden();

@@ -15,6 +15,7 @@ import { listTransitions } from '../../../src/session/inspection/transitions.ts'
 import { splitAtValues } from '../../../src/session/narration/text/values.ts';
 import { markup } from '../../support/app/render.ts';
 import { loadFiles, template, unload, withChart } from '../../support/cli/custom-protocols.ts';
+import { examplesOf } from '../../support/fixtures.ts';
 import { good } from '../../support/pages.ts';
 
 async function open(id: string, target: number) {
@@ -103,6 +104,44 @@ it('prefers the last action to a spare vote, unless that vote has just arrived',
   expect(mainStep).toBe(1);
   expect(words(steps[1].effect)).toContain('REPLY');
   expect((await inside(1, steps[0].event + 1)).mainStep).toBe(0);
+});
+
+it.each(['equivocating-primary', 'primary-crash', 'partition-2-2', ...examplesOf('lie')])(
+  'after each Deliver of %s, it opens on the step that the caption tells',
+  async (id) => {
+    const { engine, run, inside, end } = await open(id, 0);
+    let cursor = end;
+    for (let count = 0; count < 12; count += 1) {
+      const { frame } = good(await engine.move(cursor, { kind: 'round', skipsRoutine: true }));
+      cursor = frame.cursor;
+      const [fact] = frame.narration?.facts ?? [];
+      if (!fact?.code || !['refusal', 'timeout', 'quorum', 'decision', 'step'].includes(fact.kind)) continue;
+      for (const replica of fact.who.filter((who) => run.recording.stateAt(who, cursor) !== null)) {
+        const { steps, mainStep } = await inside(replica, cursor);
+        const { rules, mainRule } = steps[mainStep];
+        expect(rules[mainRule]?.id, `R${replica} at ${cursor}`).toBe(fact.code);
+      }
+    }
+  },
+);
+
+it('opens on a refusal that the caption tells, also if a timer has fired since', async () => {
+  const { engine, inside } = await open('first-light', 0);
+  good(await engine.restart({ gst: { atMs: 2000, deltaMs: 20 }, delayMs: { min: 20, max: 3000 } }, 0));
+  let cursor = 0;
+  let refusals = 0;
+  for (let count = 0; count < 12; count += 1) {
+    const { frame } = good(await engine.move(cursor, { kind: 'round', skipsRoutine: true }));
+    cursor = frame.cursor;
+    const [fact] = frame.narration.facts;
+    for (const replica of fact?.kind === 'refusal' ? fact.who : []) {
+      const { steps, mainStep } = await inside(replica, cursor);
+      const { rules, mainRule } = steps[mainStep];
+      expect(rules[mainRule]).toMatchObject({ id: fact.code, isRefusal: true });
+      refusals += 1;
+    }
+  }
+  expect(refusals).toBeGreaterThan(0);
 });
 
 it('shows what a liar really sent', async () => {

@@ -1,8 +1,9 @@
 /** The menu beside a message in flight. It has the same acts as the message's evidence in the Inspector. */
-import { describeMessage } from '../../format/value-names.ts';
+
 import { X } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';

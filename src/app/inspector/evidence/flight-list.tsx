@@ -3,9 +3,9 @@
  * click opens a message.
  */
 
-import { describeMessage } from '../../format/value-names.ts';
 import type { Flight, FlightEnd, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, formatCount, inMs } from '../../format/names.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 

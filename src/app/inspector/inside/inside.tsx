@@ -1,5 +1,5 @@
 /** The tab "Inside": the selected replica's statecharts, what it needs next, and its last step. */
-import { MoveRight } from 'lucide-react';
+import { MoveRight, RotateCw } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import type { ChartGraph } from '../../../core/kernel/present.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
@@ -96,6 +96,8 @@ function Chart({ live, isLabelled, ...drawing }: ChartProps): ReactNode {
   const { active, entered, crashedIn, value } = live;
   const colour = useValueColour(value);
   const conditions = listConditions(entered?.moves ?? []);
+  // A small chart draws no arrow that returns to its state.
+  const hasStayed = entered?.from === active;
   return (
     <>
       <ChartView {...drawing} active={active} entered={entered} crashedIn={crashedIn} colour={colour} />
@@ -104,7 +106,8 @@ function Chart({ live, isLabelled, ...drawing }: ChartProps): ReactNode {
         <p className="inside-condition" aria-hidden="true">
           {conditions && (
             <>
-              <MoveRight /> {conditions}
+              {hasStayed ? <RotateCw /> : <MoveRight />} {conditions}
+              {hasStayed && ', so the state stays'}
             </>
           )}
         </p>

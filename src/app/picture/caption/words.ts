@@ -13,13 +13,13 @@ import {
 } from '../../../core/text/names.ts';
 import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
-import type { Moved } from '../../../session/open/call.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
+import type { Moved } from '../../../session/open/call.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { type CaptionContent, captionForFrame, tellsViolation } from './content.ts';
 import type { IdleReason } from './idle-reason.ts';

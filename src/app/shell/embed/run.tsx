@@ -1,13 +1,13 @@
 /** A scenario or a session in an embed: caption, picture and the player's buttons. */
 
 import { NoteStrip } from '../../../course/lecture/ui/note-strip.tsx';
+import { Announcer } from '../../picture/announcer/announcer.tsx';
 import { Caption } from '../../picture/caption.tsx';
 import { RunControls } from '../../player/player.tsx';
 import { usePauseAtEnd } from '../../player/use-played.ts';
 import { SANDBOX } from '../../routes/screens.ts';
 import { useHash } from '../../routes/use-route.ts';
 import { openAddress } from '../../screens/sandbox/open-address.ts';
-import { Announcer } from '../../picture/announcer/announcer.tsx';
 import { useAsk } from '../../store/hooks/use-ask.ts';
 import { type PageServices, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { selectCursor } from '../../store/state/state.ts';

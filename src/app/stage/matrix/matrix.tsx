@@ -3,13 +3,13 @@
  * receivers in columns, with the newest message of each link. The keyboard uses the stage's tables instead.
  */
 
-import { describeMessage, withValueNames } from '../../format/value-names.ts';
 import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import type { RunInfo } from '../../../session/open/run-info.ts';
 import { formatFlights } from '../../../session/frames/text/flights.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName } from '../../format/names.ts';
+import { describeMessage, withValueNames } from '../../format/value-names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
 import type { Selection } from '../../store/state/selection.ts';

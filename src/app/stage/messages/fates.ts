@@ -3,10 +3,10 @@
  * link. Their signs stay, so that a paused page and a print show them too.
  */
 
-import { describeMessage } from '../../format/value-names.ts';
 import type { FlightEnd, Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { letterOfMessage } from '../../format/values.ts';
 import type { Palette } from '../../theme/tokens.ts';
 import { traceShape } from '../../widgets/canvas/shapes.ts';
@@ -31,10 +31,7 @@ export interface FateMark extends Target {
 
 /** @param age ms since the fates appeared; Infinity without animation */
 export function fateMarks(
-  {
-    frame,
-    layout,
-  }: { readonly frame: Frame; readonly layout: Layout },
+  { frame, layout }: { readonly frame: Frame; readonly layout: Layout },
   age: number,
 ): FateMark[] {
   return frame.fates.flatMap((fate) => {

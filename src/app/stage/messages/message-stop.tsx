@@ -1,8 +1,11 @@
 /** A button over the mark of the message that has the keyboard focus. It moves with the mark. */
-import { describeMessage } from '../../format/value-names.ts';
+
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
+import { joinWithAnd } from '../../../core/text/names.ts';
+import { carriedLetters } from '../../format/values.ts';
 import { endpointName, inMs } from '../../format/names.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
@@ -69,5 +72,7 @@ export function MessageStop({ flight, layer, layout, onMenu, onLeave }: MessageS
 function describeFlight({ summary, from, to, dueAt, unsure }: Flight, frame: Frame): string {
   const when = unsure === true ? 'sent, fate unknown' : `due ${inMs(dueAt)}`;
   const ends = `from ${endpointName(from)} to ${endpointName(to)}`;
-  return `${describeMessage(summary.text, frame)}, ${ends}, ${when}`;
+  const letters = carriedLetters(frame, summary);
+  const carried = letters.length === 0 ? '' : `, carries ${joinWithAnd(letters)}`;
+  return `${describeMessage(summary.text, frame)}${carried}, ${ends}, ${when}`;
 }

@@ -4,13 +4,13 @@
  * the marks in each animation frame. Pure, so pausing, stepping back and scrubbing cost nothing extra.
  */
 
-import { describeMessage } from '../../format/value-names.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import type { MessageStyle, MessageSummary } from '../../../core/kernel/present.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { carriedLetters, type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';

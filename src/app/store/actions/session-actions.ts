@@ -76,7 +76,11 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
     setSpeed: (speed) => set({ speed }),
     walkDifference: async (back) =>
       (await controller.loadBeside())?.walk(back, (goal, spoken) =>
-        controller.jump('branches', () => engine.move(selectCursor(get()), goal), () => ({ spoken })),
+        controller.jump(
+          'branches',
+          () => engine.move(selectCursor(get()), goal),
+          () => ({ spoken }),
+        ),
       ) ?? false,
   };
 }
@@ -145,9 +149,8 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
       ),
     standBeside: async (id) => (await controller.loadBeside())?.showBranch(id),
     async compareProtocol(protocol) {
-      const kept = await controller.jump(
-        'scenario',
-        () => controller.loadBeside().then(() => engine.keepProtocol(selectCursor(get()), protocol)),
+      const kept = await controller.jump('scenario', () =>
+        controller.loadBeside().then(() => engine.keepProtocol(selectCursor(get()), protocol)),
       );
       const other = get().info?.branches.at(-1);
       if (kept && other !== undefined) await controller.beside?.showBranch(other.id);

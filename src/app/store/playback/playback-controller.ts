@@ -152,7 +152,7 @@ export class PlaybackController {
 
   /** Animates the way to `moved`, asked for at `since`. Resolves to true on arrival. */
   private async show(moved: Moved, move: PlayheadMove | 'play', since = performance.now()): Promise<boolean> {
-    const { frame, cover } = this.store.getState();
+    const { cover } = this.store.getState();
     // A lab's panel covers the messages, so their way need not be shown.
     const isCovered = isLabOverlay(cover) && move !== 'play';
     const pace = isCovered ? null : await this.planClip(moved, maxDuration(move), since);

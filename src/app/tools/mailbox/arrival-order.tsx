@@ -3,13 +3,13 @@
  * others; all these delays are one act and are undone together.
  */
 
-import { describeMessage } from '../../format/value-names.ts';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { Endpoint, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
+import { describeMessage } from '../../format/value-names.ts';
 import { MessageMark } from '../../parts/message-mark.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';

@@ -2,11 +2,12 @@
  * Groups the messages that puppets hold back, so that the copies of one message can be handled together or
  * one by one.
  */
-import { describeMessage } from '../../format/value-names.ts';
+
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { formatText } from '../../../core/text/fill.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
+import { describeMessage } from '../../format/value-names.ts';
 
 export interface HeldGroup {
   readonly key: string;

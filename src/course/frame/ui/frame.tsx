@@ -7,11 +7,11 @@ import { Ellipsis, FlaskConical, type LucideIcon, X } from 'lucide-react';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { ToSandbox } from '../../../app/parts/to-sandbox.tsx';
+import { Announcer } from '../../../app/picture/announcer/announcer.tsx';
 import { ClipControls, useClip } from '../../../app/player/clip-controls.tsx';
 import { useUnread } from '../../../app/routes/mistake.ts';
 import { NAV_PAGES, type NavPage } from '../../../app/routes/screens.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
-import { Announcer } from '../../../app/picture/announcer/announcer.tsx';
 import { Button, IconButton } from '../../../app/widgets/button.tsx';
 import { EmptyState } from '../../../app/widgets/empty-state.tsx';
 import { Loading } from '../../../app/widgets/loading.tsx';
@@ -117,7 +117,12 @@ export function Frame(props: FrameProps) {
           </div>
         </div>
       )}
-      {hasRun && <Announcer isHeld={busy} own={announces === undefined ? undefined : { about: clip, text: announces }} />}
+      {hasRun && (
+        <Announcer
+          isHeld={busy}
+          own={announces === undefined ? undefined : { about: clip, text: announces }}
+        />
+      )}
     </main>
   );
 }

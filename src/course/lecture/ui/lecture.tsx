@@ -15,9 +15,9 @@ import {
 import type { ReactNode } from 'react';
 import { NoticeArea } from '../../../app/controls/header/notice.tsx';
 import { inMs } from '../../../app/format/names.ts';
-import { routes } from '../../../app/routes/routes.ts';
-import { captionText } from '../../../app/picture/caption/words.ts';
 import { Announcer } from '../../../app/picture/announcer/announcer.tsx';
+import { captionText } from '../../../app/picture/caption/words.ts';
+import { routes } from '../../../app/routes/routes.ts';
 import { useEnding } from '../../../app/store/hooks/use-ending.ts';
 import { useLectureZoom } from '../../../app/store/hooks/use-lecture.ts';
 import { useActions, useCursor, usePage, useUi } from '../../../app/store/hooks/use-store.ts';

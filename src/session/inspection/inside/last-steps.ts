@@ -3,34 +3,42 @@ import type { Effect } from '../../../core/kernel/effect.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import type { Fact } from '../../frames/narration.ts';
 import { limits } from '../../limits.ts';
+import type { ReplicaNews } from '../../narration/replica-news.ts';
 import type { LocalView } from '../../open/open-session.ts';
 import { effectSentence, inputWords, stepRule } from '../text/inside.ts';
 import { changesState } from '../transitions.ts';
 import type { ReplicaStep } from './inside.ts';
 import type { ReplicaMoment } from './live-charts.ts';
 
-/** Newest first. */
+/** Newest first. The list reaches back at least to the step of the fact that is told. */
 export function lastSteps(
   { run, frame, own, nameOf, places, transitions }: ReplicaMoment,
   view: LocalView | null,
+  told: Fact | undefined,
 ): readonly ReplicaStep[] {
   const { recording } = run;
   const { manifest } = run.assembly;
   const wording = { manifest, nameOf, places, replicas: frame.replicas.length };
   const steps: ReplicaStep[] = [];
   const end = Math.max(0, frame.cursor - limits.transitionsWithin);
-  for (let index = frame.cursor - 1; index >= end && steps.length < limits.lastSteps; index--) {
+  for (let index = frame.cursor - 1; index >= end; index--) {
+    if (steps.length >= limits.lastSteps && (told === undefined || index < told.event)) break;
     const event = recording.log.index.isAt(index, own.id) ? recording.glance(index) : undefined;
     if (event?.kind !== 'replica') continue;
     const hasMoved = transitions.some((found) => found.cursor === index + 1 && changesState(found));
     // Even the choice of steps must not depend on what a hidden liar sends.
-    if (!hasMoved && isHousekeeping(view?.hidesLiar ? { ...event, sent: [] } : event, manifest)) continue;
+    const isRoutine = isHousekeeping(view?.hidesLiar ? { ...event, sent: [] } : event, manifest);
+    const isTold = index === told?.event;
+    if (isRoutine && !hasMoved && !isTold) continue;
     const reasons = event.effects.filter((effect) => effect.kind === 'cite' || effect.kind === 'refuse');
     const rules = reasons.slice(0, limits.rulesOfStep).map((reason) => stepRule(reason, wording));
-    const decisive = rules.findIndex(
-      ({ id, isRefusal }) => isRefusal || manifest.rules[id]?.state !== undefined,
-    );
+    const toldRule = isTold ? rules.findIndex(({ id }) => id === told.code) : -1;
+    const decisive =
+      toldRule >= 0
+        ? toldRule
+        : rules.findIndex(({ id, isRefusal }) => isRefusal || manifest.rules[id]?.state !== undefined);
     const isLying =
       own.behaviour !== 'honest' && recording.pictureAt(index).replicas[own.id]?.behaviour !== 'honest';
     steps.push({
@@ -48,13 +56,21 @@ export function lastSteps(
   return steps;
 }
 
-/** The step that an honest replica has taken just now, or else the last one in which it acted. */
-export function mainStep({ frame, own }: ReplicaMoment, steps: readonly ReplicaStep[]): number {
-  if (own.behaviour === 'honest' && steps[0]?.event === frame.cursor - 1) return 0;
-  return Math.max(
-    0,
-    steps.findIndex(({ hasActed }) => hasActed),
-  );
+/**
+ * The step that the caption tells, or else the last one that matters. In the middle of a delivery, the user
+ * goes event by event, and so wants to see the step that an honest replica has taken just now.
+ */
+export function mainStep(
+  { frame, own }: ReplicaMoment,
+  steps: readonly ReplicaStep[],
+  news: ReplicaNews | undefined,
+): number {
+  const hasJustStepped = own.behaviour === 'honest' && steps[0]?.event === frame.cursor - 1;
+  if (hasJustStepped && !news?.isDelivered) return 0;
+  const told = steps.findIndex(({ event }) => event === news?.told?.event);
+  if (told >= 0) return told;
+  const latest = steps.findIndex(({ event, hasActed }) => hasActed || event === news?.latest?.event);
+  return Math.max(0, latest);
 }
 
 const LASTING: ReadonlySet<Effect['kind']> = new Set(['commit', 'execute', 'rollback', 'restore', 'stable']);

@@ -26,7 +26,7 @@ export const insideService = (session: OpenSession): { inside: Call<Question, In
 });
 
 function lookInside(
-  { run, view, buildBoard = buildGrid }: OpenSession,
+  { run, view, narration, buildBoard = buildGrid }: OpenSession,
   cursor: number,
   replica: ReplicaId,
   pinned: Slot | null,
@@ -45,7 +45,10 @@ function lookInside(
   const slot = pinned ?? slotInWork(frame, own);
   const transitions = listTransitions(run, cursor, replica, limits.recentEvents);
   const context = { run, frame, own, nameOf, places, transitions };
-  const steps = lastSteps(context, view);
+  // What a replica sends could reveal a hidden liar, so such a run has no narrator.
+  const isNarrated = cursor > 0 && !view?.hidesLiar;
+  const news = isNarrated ? narration?.replicaNews(run, { ...frame, board }, replica) : undefined;
+  const steps = lastSteps(context, view, news?.told);
   // An arrow that returns to its state is only marked for a step that is shown, and not for housekeeping.
   const marked = transitions.filter(
     (found) => changesState(found) || steps.some(({ event }) => event + 1 === found.cursor),
@@ -65,6 +68,6 @@ function lookInside(
     hasCopies,
     needs: nextNeed(context, slot),
     steps,
-    mainStep: mainStep(context, steps),
+    mainStep: mainStep(context, steps, news),
   };
 }

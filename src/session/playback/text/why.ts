@@ -5,8 +5,8 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { tooManyFaulty } from '../../../core/text/faults.ts';
 import { endpointName, endpointNames, repliesWords, timerName } from '../../../core/text/names.ts';
 import { subjectWords, waitingWords } from '../../../core/text/waiting.ts';
-import type { Missing, Next, Wait, Why, WhyTimer } from '../../frames/why.ts';
 import { formatFlights } from '../../frames/text/flights.ts';
+import type { Missing, Next, Wait, Why, WhyTimer } from '../../frames/why.ts';
 import { stopWords } from './stops.ts';
 
 /** What happens next, or why nothing does, in one or two sentences. */

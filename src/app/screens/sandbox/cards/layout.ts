@@ -37,7 +37,6 @@ const MAX_ROWS = 5;
 export function selectIsCrowded({ frame, selection }: Pick<UiState, 'frame' | 'selection'>): boolean {
   if (frame === null || selection?.kind === 'replica') return false;
   const { board, replicas } = frame;
-  if (board?.kind === 'graph') return true;
   if (board?.kind === 'tree') return board.epochs !== undefined;
   return replicas.length > MAX_ROWS && replicas.length < GROUPED_FROM;
 }
