@@ -6,8 +6,8 @@
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
-import { openPage } from '../support/open.ts';
 import { captionText, listen } from '../support/listen.ts';
+import { openPage } from '../support/open.ts';
 import { button, crash, cursor, expectCursor, moveByKey, replica, spoken, twin } from '../support/page.ts';
 
 test(

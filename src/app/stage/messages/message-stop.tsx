@@ -1,11 +1,11 @@
 /** A button over the mark of the message that has the keyboard focus. It moves with the mark. */
 
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react';
-import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { joinWithAnd } from '../../../core/text/names.ts';
-import { carriedLetters } from '../../format/values.ts';
+import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { endpointName, inMs } from '../../format/names.ts';
 import { describeMessage } from '../../format/value-names.ts';
+import { carriedLetters } from '../../format/values.ts';
 import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import { pointAt } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
