@@ -9,11 +9,13 @@ import type { BadTrace } from './bad-traces/shared.ts';
 import type { Oracle } from './explanations/oracle.ts';
 import type { Witness } from './explanations/witness.ts';
 import type { Run } from './guarantees/play.ts';
+import type { NarrationFixtures } from './narration/protocol.ts';
 
 export interface Fixtures {
   /** The message that proposes, its field for a view, and its fields that name a request, if any. */
   readonly proposal: readonly [type: string, view?: string, ...request: string[]];
   readonly explanations: Explanations;
+  readonly narration: NarrationFixtures;
   /** Values of its own options that the swarm tries besides the defaults. */
   readonly variants?: readonly Readonly<Record<string, OwnValue>>[];
   /** Drawn runs that once failed. */

@@ -2,6 +2,7 @@
  * Compares what the narrator tells with the raw trace. It uses none of the narrator's code: the leaders come
  * from the replicas' states, and everything else from the events and the verdicts.
  */
+import type { Frame } from '../../src/session/frames/frame.ts';
 import type { Fact } from '../../src/session/frames/narration.ts';
 import type { PageRun } from '../../src/session/run/page-run.ts';
 
@@ -10,6 +11,9 @@ export interface Told {
   from: number;
   to: number;
   text: string;
+  /** The headline and the rest, with marks around the names of values. */
+  marked: readonly string[];
+  frame: Frame;
   facts: readonly Fact[];
 }
 

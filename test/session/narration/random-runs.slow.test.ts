@@ -1,58 +1,43 @@
 /**
- * In random runs with faults, whatever the caption tells is in the trace, and it mentions every change of
- * leader, first decision and violation.
+ * In random runs with faults, every caption and every reason agrees with the trace, and no key event goes
+ * untold. `-t pbft` runs those of one protocol, and `RUNS=40` gives each protocol 40 runs and prints the counts.
  */
 import { describe, expect, it } from 'vitest';
 import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
 import { narrated } from '../../support/app/narrated.ts';
-import { drawnFor } from '../../support/explanations/drawn.ts';
-import { findInventions, listDemands } from '../../support/narration.ts';
+import { fixtures } from '../../support/fixtures.ts';
+import { Audit } from '../../support/narration/audit.ts';
+import { checkFacts, checkRun } from '../../support/narration/check.ts';
+import { drawRun, KINDS_OF_RUN } from '../../support/narration/runs.ts';
 import { protocolIds } from '../../support/runs/budget.ts';
 
-/** Seed 2 changes the members, and seed 5 has too many liars. */
-const seeds = process.env['RUNS'] ? [...Array(Number(process.env['RUNS'])).keys()] : [2, 3, 5];
+const seeds = [...Array(Number(process.env['RUNS'] ?? KINDS_OF_RUN)).keys()];
 const PRESSES = 40;
 
 describe.each(protocolIds)('%s', (id) => {
-  it.each([...seeds.map((seed) => [seed, true]), [1, false]])('seed %i, own words: %s', async (seed, own) => {
-    const { run, captions } = await narrated(drawnFor(id, seed), PRESSES, own);
-    expect(captions.length).toBeGreaterThan(0);
-    expect(findInventions(run, captions)).toEqual([]);
-    expect(listDemands(run, captions).filter(({ isMet }) => !isMet)).toEqual([]);
-  });
-});
-
-describe('the checks notice', () => {
-  const scenario = {
-    version: 1,
-    id: 'crash',
-    protocol: { id: 'pbft', replicas: 4 },
-    workload: { count: 1 },
-    commands: [{ atMs: 0, do: 'crash', replica: 0 }],
-  };
-  const kindsOf = (found: string[]) => [...new Set(found.map((line) => line.split(':')[0]))];
-
-  it.each([
-    [['leader', 'decision'], scenario],
-    [['decision', 'violation'], findSource('fork-two-colluders', known)],
-  ])('a caption that misses %j', async (kinds, source) => {
-    const { run, captions } = await narrated(source, 10);
-    const missed = (told) => listDemands(run, told).flatMap(({ kind, isMet }) => (isMet ? [] : kind));
-    const vague = captions.map((told) => ({ ...told, text: 'COMMITs are on their way.' }));
-    expect([missed(captions), kindsOf(missed(vague))]).toEqual([[], kinds]);
+  it('has true captions and reasons, and tells its key events', {
+    timeout: 60_000 * seeds.length,
+  }, async () => {
+    const { keyEventNames, rare = [] } = fixtures[id].narration;
+    const audit = new Audit();
+    for (const seed of seeds) {
+      const { scenario, act } = drawRun(id, seed);
+      audit.source = `seed ${seed}`;
+      await checkRun(await narrated(scenario, PRESSES, true, act), audit);
+    }
+    for (const name of rare) {
+      audit.source = name;
+      await checkRun(await narrated(findSource(name, known), PRESSES), audit);
+    }
+    if (process.env['RUNS']) console.info(id, Object.fromEntries(audit.counts));
+    expect(audit.listFalsehoods()).toEqual([]);
+    expect(keyEventNames.filter((name) => audit.countOf(`key event: ${name}`) === 0)).toEqual([]);
   });
 
-  it.each([
-    ['replica', { who: [0] }, ['timeout', 'leader', 'takeover', 'quorum', 'decision']],
-    ['value', { values: ['0'.repeat(64)] }, ['decision']],
-    ['moment', { event: 0 }, ['timeout', 'decision']],
-  ])('a wrong %s', async (_, change, kinds) => {
-    const { run, captions } = await narrated(scenario, 10);
-    const wrong = captions.map((told) => {
-      return { ...told, text: `${told.text} R0`, facts: told.facts.map((fact) => ({ ...fact, ...change })) };
-    });
-    expect(findInventions(run, captions)).toEqual([]);
-    expect(kindsOf(findInventions(run, wrong))).toEqual(expect.arrayContaining(kinds));
+  it('has true facts without words of its own', async () => {
+    const audit = new Audit();
+    checkFacts(await narrated(drawRun(id, 1).scenario, PRESSES, false), audit);
+    expect(audit.listFalsehoods()).toEqual([]);
   });
 });

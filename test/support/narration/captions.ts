@@ -1,0 +1,123 @@
+/**
+ * Compares the words of a caption with the trace, sentence by sentence. It reads the text that the page shows,
+ * and uses neither the narrator's code nor its facts.
+ */
+import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
+import type { Frame } from '../../../src/session/frames/frame.ts';
+import type { PageRun } from '../../../src/session/run/page-run.ts';
+import type { Told } from '../narration.ts';
+import type { Audit } from './audit.ts';
+import type { Knowledge } from './knowledge.ts';
+import { judgeLeaders } from './leaders.ts';
+import { GROUP, readGroup, splitSentences, VALUES } from './reading.ts';
+import { judgeRemarks } from './remarks.ts';
+import { isTrueOf, type RuleSentence, recognise, subjectOf } from './rule-sentences.ts';
+import type { Step } from './steps.ts';
+import { judgeVerbs } from './verbs.ts';
+
+/** One Deliver, with all that a check reads. */
+export interface Delivery {
+  readonly run: PageRun;
+  /** The cursor before it, and the frame after it. */
+  readonly from: number;
+  readonly frame: Frame;
+  /** The narrator's sentences, with marks around the names of values. */
+  readonly sentences: readonly string[];
+  readonly steps: readonly Step[];
+  /** All steps up to the end of this delivery. */
+  readonly past: readonly Step[];
+  readonly knowledge: Knowledge;
+  stepsOf(replica: ReplicaId): readonly Step[];
+}
+
+/** The narrator says these also where no rule was cited, so they are checked only by their verbs. */
+const GENERAL = new RegExp(
+  String.raw`^${GROUP} (?:(?:decide|deliver)s? ${VALUES}(?: in slot \d+|, up to slot \d+)?|now leads \w+ \d+)\.$`,
+);
+
+export function deliveryOf(
+  run: PageRun,
+  { from, to, frame }: Told,
+  all: readonly Step[],
+  knowledge: Knowledge,
+): Delivery {
+  const past = all.filter(({ index }) => index < to);
+  const steps = past.filter(({ index }) => index >= from);
+  const sentences = splitSentences(frame.narration?.sentences ?? []);
+  return {
+    run,
+    from,
+    frame,
+    sentences,
+    steps,
+    past,
+    knowledge,
+    stepsOf: (id) => steps.filter(({ replica }) => replica === id),
+  };
+}
+
+export function checkCaption(delivery: Delivery, audit: Audit): void {
+  const { run, frame, sentences } = delivery;
+  /** By the words of a rule: the replicas that its latest headline named. */
+  const subjects = new Map<object, readonly ReplicaId[]>();
+  const headline = leadingGroup(sentences[0] ?? '', run) ?? [];
+  let previous: readonly ReplicaId[] = [];
+  audit.count('captions');
+  for (const sentence of sentences) {
+    const where = `@${frame.cursor} “${sentence}” in “${sentences.join(' ')}”`;
+    const readings = recognise(sentence, run.assembly.manifest).filter(
+      ({ isHeadline, row }) => isHeadline || subjects.has(row),
+    );
+    const [reading] = readings;
+    const continued = reading && (subjectOf(reading, delivery) ?? subjects.get(reading.row));
+    const subject = leadingGroup(sentence, run) ?? continued ?? previous;
+    const claims = [
+      ...judgeRule(sentence, readings, subjects, delivery).map((isTrue) => ({ name: 'rule', isTrue })),
+      ...(isSpokenOfSubject(sentence) ? judgeVerbs(sentence, subject, delivery) : []),
+      ...judgeRemarks(sentence, delivery),
+      ...judgeLeaders(sentence, headline, delivery).map((isTrue) => ({ name: 'leader', isTrue })),
+    ];
+    for (const { name, isTrue } of claims) audit.claim(`caption: ${name}`, isTrue, where);
+    if (/R\d|\ue000/.test(sentence)) audit.count(claims.length > 0 ? 'sentences read' : 'sentences unread');
+    if (process.env.UNREAD && claims.length === 0)
+      audit.count(
+        `unread: ${sentence.replace(new RegExp(GROUP, 'g'), 'R').replace(/\d+|\ue000.*?\ue000|“.*”|[A-Z-]{3,}/g, '#')}`,
+      );
+    for (const found of readings)
+      if (found.isHeadline) subjects.set(found.row, subjectOf(found, delivery) ?? subject);
+    previous = subject;
+  }
+}
+
+function leadingGroup(sentence: string, run: PageRun): readonly ReplicaId[] | undefined {
+  const group = new RegExp(`^(?:The .*? runs out at )?(${GROUP})[ ,]`).exec(sentence)?.[1];
+  return group === undefined ? undefined : readGroup(group, run);
+}
+
+/** False for a general remark, such as "A candidate votes for itself". */
+function isSpokenOfSubject(sentence: string): boolean {
+  return (
+    new RegExp(`^(?:${GROUP}|It|They|So|The .*? runs out at)\\b|, so (?:it|they) `).test(sentence) &&
+    !/ lies: /.test(sentence)
+  );
+}
+
+/** Empty if no rule has these words. */
+function judgeRule(
+  sentence: string,
+  readings: readonly RuleSentence[],
+  subjects: ReadonlyMap<object, readonly ReplicaId[]>,
+  delivery: Delivery,
+): readonly boolean[] {
+  if (readings.length === 0 || GENERAL.test(sentence)) return [];
+  const replicas = readings.flatMap(
+    (reading) => subjectOf(reading, delivery) ?? subjects.get(reading.row) ?? [],
+  );
+  const isTrueOfReplica = (id: ReplicaId) => readings.some((reading) => isTrueOf(reading, id, delivery));
+  const [first] = readings;
+  if (first.isHeadline) return [replicas.every(isTrueOfReplica)];
+  // A cause continues the latest headline of its rule. A list of voters is the one that one replica has heard.
+  const latest = readings.map((reading) => subjectOf(reading, delivery) ?? subjects.get(reading.row));
+  const listsVoters = first.filled.some(([blank, words]) => blank !== 'who' && /^R\d/.test(words));
+  return [latest.some((group) => (listsVoters ? group.some(isTrueOfReplica) : group.every(isTrueOfReplica)))];
+}

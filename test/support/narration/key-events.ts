@@ -1,0 +1,63 @@
+/** Demands that the caption tells every key event. A protocol's fixtures find these without the narrator. */
+import type { Digest } from '../../../src/core/kernel/ids.ts';
+import { fixtures } from '../fixtures.ts';
+import type { Audit } from './audit.ts';
+import type { Delivery } from './captions.ts';
+import { mentions, nameOnStage, readNames } from './reading.ts';
+import { isTrueOf, recognise, rowOf } from './rule-sentences.ts';
+import { ruleName } from './steps.ts';
+
+/** Something that a replica did in one step, and that its protocol exists for. */
+export interface KeyEvent {
+  readonly name: string;
+  /** The values that the caption must name. */
+  readonly values?: readonly (Digest | null)[];
+  /** Values of which it must name at least one. */
+  readonly oneOf?: readonly Digest[];
+  /** What the sentence must say, where replica and values do not tell this event from an ordinary one. */
+  readonly words?: RegExp;
+}
+
+/** @param shown the sentences that the page shows, which need not be the narrator's */
+export function checkKeyEvents(delivery: Delivery, shown: readonly string[], audit: Audit): void {
+  const { run, frame } = delivery;
+  const { manifest } = run.assembly;
+  const caption = shown.join(' ');
+  for (const step of delivery.steps.filter(({ isHonest, isStart }) => isHonest && !isStart)) {
+    const { replica, index } = step;
+    const where = (name: string) => `@${frame.cursor} ${name} at R${replica} in event ${index}: “${caption}”`;
+    for (const event of fixtures[manifest.id].narration.keyEvents(step)) {
+      const isTold = shown.some(
+        (sentence, at) =>
+          mentions(sentence, replica, run) && tells(`${sentence} ${shown[at + 1] ?? ''}`, event, delivery),
+      );
+      audit.count(`key event: ${event.name}`);
+      audit.claim('key event is told', isTold, where(event.name));
+    }
+    for (const cite of step.cites) {
+      const row = rowOf(manifest, cite);
+      if (!row?.isKey) continue;
+      const isTold = shown.some(
+        (sentence) =>
+          mentions(sentence, replica, run) &&
+          recognise(sentence, manifest).some(
+            (found) => found.row === row && isTrueOf(found, replica, delivery),
+          ),
+      );
+      audit.claim('key rule is told', isTold, where(ruleName(cite)));
+    }
+  }
+}
+
+/** @param text a sentence and the next one, which gives its cause */
+function tells(
+  text: string,
+  { values = [], oneOf, words = /./ }: KeyEvent,
+  { frame, run }: Delivery,
+): boolean {
+  const isNamed = (digest: Digest | null) => {
+    const name = nameOnStage(digest, frame, run);
+    return name === null || readNames(text).includes(name) || /\d more values/.test(text);
+  };
+  return words.test(text) && values.every(isNamed) && (oneOf?.some(isNamed) ?? true);
+}

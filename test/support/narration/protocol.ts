@@ -1,0 +1,43 @@
+/** What the checks of captions and reasons must know of a protocol. Each pack says it in its fixtures. */
+import type { Digest } from '../../../src/core/kernel/ids.ts';
+import type { Weighed } from '../../../src/core/kernel/members.ts';
+import type { ProtocolOptions } from '../../../src/core/kernel/options.ts';
+import type { KeyEvent } from './key-events.ts';
+import type { Statement } from './knowledge.ts';
+import type { Step } from './steps.ts';
+import type { Wanted } from './votes.ts';
+
+export interface NarrationFixtures<State = unknown> {
+  /** Finds the key events of an honest step in its states, messages and effects. It reads no citation. */
+  keyEvents(step: Step<State>): readonly KeyEvent[];
+  /** The names of its key events. Each must occur in the runs. */
+  readonly keyEventNames: readonly string[];
+  /** Scenarios of the catalogue with key events that few random runs have. */
+  readonly rare?: readonly string[];
+  /** By rule: the thresholds that are not the quorum. `*` stands for all other rules. */
+  thresholds?(size: ClusterSize): Readonly<Record<string, number | readonly number[]>>;
+  /** The rules that show a count because it has failed. */
+  readonly shortCounts?: readonly string[];
+  /** True if a statement counts as such a vote, although its type, view or digest is another one. */
+  countsAs?(statement: Statement, wanted: Wanted, step: Step<State>): boolean;
+  /** True if these statements of one replica report the value. Absent: one of them must name it. */
+  hasReported?(statements: readonly Statement[], value: Digest | null, step: Step<State>): boolean;
+  /** A replica counts its own vote without sending it. */
+  readonly keepsOwnVote?: true;
+  /** The digest of an entry without a request, which every replica knows. */
+  readonly emptyValue?: Digest;
+  /** The values in the log or the chain of a replica, the oldest first. */
+  logOf?(state: State): readonly (Digest | null)[];
+  /** Members that count at this replica before they are decided. */
+  membersInLog?(step: Step<State>): readonly Weighed[];
+  /** True for a vote, lock, decision, timeout or change of view for which the replica makes no test. */
+  needsNoReason?(act: string, step: Step<State>): boolean;
+}
+
+export interface ClusterSize {
+  /** The votes of all members together. */
+  readonly total: number;
+  readonly faults: number;
+  readonly quorum: number;
+  readonly options: ProtocolOptions;
+}

@@ -1,0 +1,91 @@
+/** Checks that a reason on the stage is one that its replica gave, with the right names and companions. */
+import type { Frame } from '../../../src/session/frames/frame.ts';
+import type { ShownReason } from '../../../src/session/frames/reason.ts';
+import type { Claims } from '../explanations/oracle.ts';
+import type { Audit } from './audit.ts';
+import type { Delivery } from './captions.ts';
+import type { Knowledge } from './knowledge.ts';
+import { MARK, nameOnStage, VALUES } from './reading.ts';
+import { type Explained, repeat } from './recorded-reasons.ts';
+import { ruleName, type Step } from './steps.ts';
+import { judgeWait } from './waits.ts';
+
+export function checkShownReason(reason: ShownReason, delivery: Delivery, audit: Audit) {
+  const { frame, run, knowledge } = delivery;
+  const isLocal = frame.viewer !== undefined;
+  const waits = reason.parts.filter(({ form }) => form === 'wait');
+  const hasName = ([digest, name]) => name === (nameOnStage(digest, frame, run) ?? '');
+  const claims = [
+    isLocal
+      ? judgeLocal(reason, frame, knowledge)
+      : { 'the names are those on the stage': Object.entries(reason.names).every(hasName) },
+    reason.event === null ? {} : judgeStep(reason, delivery),
+    ...waits.map((wait) => judgeWait(wait, reason, delivery, knowledge)),
+  ];
+  audit.count(isLocal ? 'reasons in a local view' : 'drawn reasons');
+  const where = `@${frame.cursor}${isLocal ? ' local' : ''} ${JSON.stringify(reason)}`;
+  for (const [claim, isTrue] of claims.flatMap(Object.entries)) audit.claim(`drawn: ${claim}`, isTrue, where);
+}
+
+function listExplained(step: Step): readonly Explained[] {
+  return (repeat(step) ?? []).filter((effect) => effect.reason !== undefined);
+}
+
+function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
+  const step = delivery.past.find(({ index }) => index === reason.event);
+  if (step?.replica !== reason.replica) return { 'the step is the replica’s': false };
+  if (reason.parts.length === 0) return { 'the step is the replica’s': true };
+  const given = listExplained(step).find(({ reason: { parts, outcome } }) =>
+    isShownAs({ parts, outcome: `R${step.replica} ${outcome}` }, reason, delivery),
+  );
+  const didAlike = (replica: number) =>
+    (reason.isEarlier ? delivery.past : delivery.steps)
+      .filter(
+        (other) => other.replica === replica && other.event.effects.some(({ kind }) => kind === given.kind),
+      )
+      .some((other) => listExplained(other).some((effect) => deedOf(effect) === deedOf(given)));
+  return {
+    'the step is the replica’s': true,
+    'the replica gave this reason': given !== undefined,
+    ...(given && reason.alike.length > 0 && { 'the others did the same': reason.alike.every(didAlike) }),
+    ...(delivery.frame.viewer === undefined && {
+      'it says whether the step is an earlier one': reason.isEarlier !== delivery.steps.includes(step),
+    }),
+  };
+}
+
+/** The rule, and what the replica does by it. */
+function deedOf(effect: Explained): string {
+  return `${ruleName(effect)} ${effect.reason.outcome}`;
+}
+
+/** True if all data are equal, and each text differs only by the names that replace its digests. */
+function isShownAs(given: unknown, shown: unknown, delivery: Delivery): boolean {
+  if (given === shown) return true;
+  if (typeof given === 'string') return typeof shown === 'string' && patternOf(given, delivery).test(shown);
+  if (typeof given !== 'object' || typeof shown !== 'object' || given === null || shown === null)
+    return false;
+  if (Array.isArray(given) && given.length !== shown.length) return false;
+  return Object.entries(given).every(([key, content]) => isShownAs(content, shown[key], delivery));
+}
+
+function patternOf(text: string, { frame, run }: Delivery): RegExp {
+  const quoted = text.replace(/[.?()+*[\]]/g, '\\$&').replace(/[\da-f]{64}/g, (digest) => {
+    if (frame.viewer !== undefined) return VALUES;
+    const name = nameOnStage(digest, frame, run);
+    return name === null ? `[^${MARK}]+` : `${MARK}${name}${MARK}`;
+  });
+  return new RegExp(`^${quoted}$`);
+}
+
+function judgeLocal(reason: ShownReason, { viewer, cursor }: Frame, knowledge: Knowledge): Claims {
+  const missing = reason.parts.flatMap((part) => part.missing ?? []);
+  const waited = reason.parts.flatMap(({ form, value }) => (form === 'wait' && value ? value : []));
+  return {
+    'a local view shows only its own reasons': reason.replica === viewer && reason.alike.length === 0,
+    'a local view names no cause': missing.every(({ cause }) => cause === undefined),
+    'a local view names only values that have arrived': waited.every((value) =>
+      knowledge.knowsValue(viewer, value, cursor - 1),
+    ),
+  };
+}
