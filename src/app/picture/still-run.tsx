@@ -14,7 +14,14 @@ interface StillRunProps extends Pick<UiState, 'info' | 'focus'> {
   readonly children: ReactNode;
 }
 
-const CALM = { selection: null, card: null, pinnedSlot: null, pointed: [], mode: 'paused' } as const;
+const CALM = {
+  selection: null,
+  reasonChoice: null,
+  card: null,
+  pinnedSlot: null,
+  pointed: [],
+  mode: 'paused',
+} as const;
 
 export function StillRun({ info, frame, focus, children }: StillRunProps) {
   const page = usePage();

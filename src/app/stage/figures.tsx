@@ -15,6 +15,7 @@ import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { useGestures } from './gestures/gestures.ts';
 import { Clients } from './glyphs/client.tsx';
+import { isCovered } from './glyphs/quiet.ts';
 import { ReplicaGlyphView } from './glyphs/replica.tsx';
 import { type LabelContext, lockLine, votedLetter } from './glyphs/replica-lines.ts';
 import { describeRole, isBlamed, isLiar, listTroubles } from './glyphs/roles.ts';
@@ -52,6 +53,7 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
         layout={layout}
         namesReplies={telling.replacesBoard}
         isQuiet={telling.isAlone === true}
+        isLabelCovered={isCovered(layout.clientLabel, telling.bubble)}
         selected={selection?.kind === 'client' ? selection.client : null}
       />
       {frame.replicas.map((replica) => (

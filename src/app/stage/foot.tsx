@@ -11,6 +11,7 @@ import { type Layout, TEXT } from '../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../widgets/geometry/level.ts';
 import { RowView } from './glyphs/label.tsx';
 import { fitLines, type LabelLine } from './glyphs/lines.ts';
+import { isCovered } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { actsAsLeader, isLiar, linkedWith, shownBroken } from './glyphs/roles.ts';
 import { QuorumBar } from './glyphs/seats.tsx';
@@ -47,13 +48,14 @@ export function Footer({ telling, layout, chosen, boxesNext, isCaptioned }: Foot
       return { row, x: x - row.width - BETWEEN };
     }),
   );
+  if (isCovered(layout.foot, telling.bubble)) return null;
   const indent = (right + BETWEEN - x) / 2;
   return (
     <g className="label stage-key" fontSize={TEXT}>
       {rows.map(({ row, x: at }) => (
         <RowView key={row.text} row={row} x={at + indent} top={bottom - LEADING} share={0} />
       ))}
-      {layout.level.crowd && <CrowdVotes {...{ telling, layout, chosen }} />}
+      {layout.level.crowd && !telling.bubble && <CrowdVotes {...{ telling, layout, chosen }} />}
     </g>
   );
 }

@@ -3,7 +3,7 @@
  * everything except the canvas, which redraws itself whenever the clock moves.
  */
 
-import { type RefObject, useCallback, useMemo, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from 'react';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import { formatFlights } from '../../session/frames/text/flights.ts';
@@ -23,6 +23,7 @@ import { useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Footer } from './foot.tsx';
 import { useGestures } from './gestures/gestures.ts';
+import type { OpenBubble } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
 import { Links } from './links/links.tsx';
@@ -42,6 +43,7 @@ const MESSAGES_WALKED = 200;
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
+const ReasonLayer = lazyPart(() => import('./reason/reason-layer.tsx'), 'ReasonLayer');
 const MessageMenu = lazyPart(() => import('../controls/faults/message-menu.tsx'), 'MessageMenu');
 
 type StageProps = Pick<LabelContext, 'replacesBoard'> & {
@@ -55,6 +57,9 @@ export function Stage(props: StageProps) {
   const isLoading = useUi((state) => state.frame === null && Object.keys(state.notices).length === 0);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
+  // A lesson needs the whole height for its ring, and seldom shows a bubble.
+  const isInLesson = useUi((state) => state.focus !== null);
+  const wantsDock = useGestures().editable === true && !isInLesson;
   // The words are fitted again when the spacing changes.
   useTextSpacing();
   // The clock of the rounds takes the place of a client.
@@ -66,10 +71,10 @@ export function Stage(props: StageProps) {
       size === null || replicas === 0
         ? null
         : {
-            ...stageLayout(replicas, clients, size.width, size.height, minimalText(box.current)),
+            ...stageLayout(replicas, clients, size.width, size.height, minimalText(box.current), wantsDock),
             neighbours: JSON.parse(graph) ?? undefined,
           },
-    [size, replicas, clients, graph],
+    [size, replicas, clients, graph, wantsDock],
   );
   return (
     <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
@@ -97,8 +102,16 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: StageScene & StageP
   const { yours, editable } = useGestures();
   const hasTool = useUi((state) => state.activeTool !== null);
   const boxesNext = useBoxesNext(frame);
+  const [bubble, setBubble] = useState<OpenBubble | null>(null);
+  // The code that draws reasons is loaded only when there is one to draw.
+  const hasReason = useUi(
+    (state) => state.frame?.narration?.reason !== undefined || state.reasonChoice !== null,
+  );
+  const drawReason = (taken: readonly Box[]) =>
+    hasReason && <ReasonLayer frame={frame} layout={layout} taken={taken} onPlaced={setBubble} />;
   const telling: LabelContext = {
     frame,
+    bubble,
     slot: focusSlot(frame, pinned ?? shownBroken(frame)?.slot ?? null),
     letters: createLetterLookup(frame),
     keepsVotes: pinned !== null || shownBroken(frame) !== null,
@@ -112,9 +125,9 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: StageScene & StageP
   return (
     <>
       {info.replicas < MATRIX_FROM ? (
-        <RingStage {...scene} telling={telling} />
+        <RingStage {...scene} telling={telling} drawReason={drawReason} />
       ) : (
-        <MatrixStage {...scene} telling={telling} />
+        <MatrixStage {...scene} telling={telling} drawReason={drawReason} />
       )}
       {(editable || hasTool) && info.replicas >= MATRIX_FROM && <FaultOverlay {...scene} />}
       <svg
@@ -130,7 +143,13 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: StageScene & StageP
 
 const STAGE_NAME = 'Stage. Up and down walk replicas, clients and messages in flight; Enter opens one';
 
-function RingStage({ frame, info, layout, telling }: StageScene & { readonly telling: LabelContext }) {
+interface RingStageProps extends StageScene {
+  readonly telling: LabelContext;
+  /** Draws the bubble of a reason clear of these boxes. */
+  readonly drawReason: (taken: readonly Box[]) => ReactNode;
+}
+
+function RingStage({ frame, info, layout, telling, drawReason }: RingStageProps) {
   const { editable } = useGestures();
   const hasTool = useUi((state) => state.activeTool !== null);
   const root = useRef<HTMLDivElement>(null);
@@ -138,7 +157,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
   const tip = useRef<HTMLOutputElement>(null);
   const onHover = useCallback((target: Target | null) => showTip(tip.current, target, layout), [layout]);
   const [buttons, setButtons] = useState<readonly Box[]>([]);
-  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, buttons);
+  const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, buttons, telling.bubble ?? null);
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
   const onMenu = (id: string, opener: HTMLElement) =>
@@ -185,6 +204,7 @@ function RingStage({ frame, info, layout, telling }: StageScene & { readonly tel
   return (
     <>
       {ring}
+      {walk.message === null && pointer.stroke === null && drawReason(buttons)}
       {(editable || hasTool) && <FaultOverlay {...{ frame, info, layout, layer }} onPlaced={setButtons} />}
       {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </>

@@ -118,6 +118,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       if (target !== null) void actions.pickTarget({ kind: 'message', id: target.id });
       else if (figure?.replica !== undefined) onReplica(figure.replica, figure.element);
       else if (figure !== null) void actions.pickTarget(figure.selection);
+      else actions.closeReason();
     },
     onContextMenu(event: ReactMouseEvent) {
       const target = under(event);

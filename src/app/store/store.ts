@@ -45,7 +45,9 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         }
         if (selection !== null && selectPlaying(get())) get().actions.pause();
         const notices = selection === null ? get().notices : lastingNotices(get());
-        set({ selection, side: sideFor(selection, get().side), notices });
+        const replica = selection?.kind === 'replica' ? selection.replica : null;
+        const reasonChoice = selection === null ? get().reasonChoice : { frame: get().frame, replica };
+        set({ selection, reasonChoice, side: sideFor(selection, get().side), notices });
       },
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
       showSide: (side) => {
@@ -87,7 +89,8 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     extendReach: (reach) => set({ reach: Math.max(get().reach, reach) }),
     setInfo: (info) => set({ info }),
     restoreView: (view) => set(view),
-    showLessonStep: (step) => set({ ...step, pointed: [] }),
+    showLessonStep: (step) => set({ ...step, pointed: [], reasonChoice: null }),
+    closeReason: () => set({ reasonChoice: { frame: get().frame, replica: null } }),
     showCard: (card) => set({ card }),
     pointAt: (pointed) => set({ pointed }),
     announce: (spoken) => set({ spoken }),

@@ -29,7 +29,15 @@ export interface Studio {
 /** A picture settles in a few animation frames: it is measured, asks, and is measured again. */
 const MAX_FRAMES = 60;
 const STILL_FRAMES = 3;
-const CALM = { theme: 'light', selection: null, composing: null, cover: null, mode: 'paused' } as const;
+const CALM = {
+  theme: 'light',
+  selection: null,
+  reasonChoice: null,
+  activeTool: null,
+  composing: null,
+  cover: null,
+  mode: 'paused',
+} as const;
 
 export function openStudio(page: PageServices, { width, height }: Size): Studio {
   const root = document.body.appendChild(document.createElement('div'));
@@ -45,8 +53,10 @@ export function openStudio(page: PageServices, { width, height }: Size): Studio 
     clock,
     async show(picture, state) {
       flushSync(() => react.render(null));
-      store.setState({ ...page.store.getState(), ...CALM, ...state, actions });
-      clock.set(store.getState().frame?.at ?? 0);
+      const { frame = page.store.getState().frame } = state;
+      const moment = { landed: frame, displayTime: frame?.at ?? 0 };
+      store.setState({ ...page.store.getState(), ...CALM, ...moment, ...state, actions });
+      clock.set(moment.displayTime);
       flushSync(() => react.render(<PageContext.Provider value={own}>{picture}</PageContext.Provider>));
       await waitUntilStill(root, asked);
     },

@@ -10,7 +10,7 @@ import type { PageServices } from '../store/hooks/use-store.ts';
 import { openStudio } from '../studio/studio.tsx';
 import { getPrintScene } from '../widgets/canvas/printable.ts';
 import type { Pen } from '../widgets/canvas/sprites.ts';
-import { captionAt, type VideoStill } from './storyboard.ts';
+import { captionAt, isResting, type VideoStill } from './storyboard.ts';
 
 export interface Painter {
   paint(still: VideoStill): Promise<void>;
@@ -31,10 +31,15 @@ export function openPainter(page: PageServices, pen: Pen, info: RunInfo): Painte
   return {
     async paint(still) {
       const { frame, landed, time } = still;
-      const state = { frame, landed, info, captioned: true };
-      const isSame = drawn?.still.frame === frame && drawn.still.landed === landed;
+      const mode = isResting(still) ? 'paused' : 'moving';
+      const state = { frame, landed, info, mode, captioned: true } as const;
+      const isSame =
+        drawn?.still.frame === frame &&
+        drawn.still.landed === landed &&
+        isResting(drawn.still) === isResting(still);
       if (isSame && drawn?.still.time === time) return;
-      if (drawn === null) await studio.show(createElement(Picture), state);
+      // At rest the stage shows a reason, whose code may have to load first.
+      if (drawn === null || (!isSame && isResting(still))) await studio.show(createElement(Picture), state);
       else if (!isSame) studio.change(state);
       const layers =
         isSame && drawn ? drawn.layers : await Promise.all(collectSlices(studio.root).map(loadLayer));

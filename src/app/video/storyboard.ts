@@ -1,6 +1,6 @@
 /**
  * Plans a video: which frame of the run is seen when, and for how long. It has the pace of Play, and rests
- * wherever the scenario has a caption to read.
+ * wherever the scenario has a caption to read, or the stage shows the reason of a key event.
  */
 import type { TimeUs } from '../../core/kernel/ids.ts';
 import type { EngineApi } from '../../engine/engine.ts';
@@ -71,9 +71,18 @@ export async function buildStoryboard(
     if (countTicks([...stills, ...way, ...resting(next, info)]) > maxSeconds * PER_SECOND)
       return { stills: ending(stills, here, info), info, isCut: true };
     here = next;
-    stills.push(...way, ...(here.caption?.from === here.cursor ? resting(here, info) : []));
+    stills.push(...way, ...(isTurningPoint(here) ? resting(here, info) : []));
   } while (!hasEnded(here));
   return { stills: ending(stills, here, info), info, isCut: false };
+}
+
+function isTurningPoint({ caption, cursor, narration }: Frame): boolean {
+  const hasKeyReason = narration?.reason !== undefined && narration.facts.some(({ isKey }) => isKey);
+  return caption?.from === cursor || hasKeyReason;
+}
+
+export function isResting({ ticks }: VideoStill): boolean {
+  return ticks === REST_TICKS;
 }
 
 export function countTicks(stills: readonly VideoStill[]): number {

@@ -31,7 +31,9 @@ const LETTERS: Styles = {
 };
 
 const TAGS: ReadonlySet<string> = new Set(
-  'g path circle ellipse rect line polyline polygon text tspan title defs pattern clipPath marker'.split(' '),
+  'svg g path circle ellipse rect line polyline polygon text tspan title defs pattern clipPath marker'.split(
+    ' ',
+  ),
 );
 /** Attributes of shapes, text, patterns and markers. */
 const KEPT_ATTRIBUTES = new Set(

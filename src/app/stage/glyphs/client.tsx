@@ -17,6 +17,8 @@ interface ClientsProps {
   readonly selected: string | null;
   /** True leaves out what they ask for and what they are told. */
   readonly isQuiet: boolean;
+  /** True if something lies over their words. */
+  readonly isLabelCovered?: boolean;
   /** True if an answered client says whose replies it has believed. */
   readonly namesReplies?: boolean | undefined;
   /** By client: the letter of its request, where a lesson names it. */
@@ -24,7 +26,8 @@ interface ClientsProps {
   readonly mark?: (...keys: readonly string[]) => MarkAttributes;
 }
 
-export function Clients({ frame, layout, selected, isQuiet, namesReplies, letters, mark }: ClientsProps) {
+export function Clients(props: ClientsProps) {
+  const { frame, layout, selected, isQuiet, isLabelCovered, namesReplies, letters, mark } = props;
   const { clientRadius: half, clientLabel } = layout;
   const hidden = frame.clients.length - CLIENTS_SHOWN;
   return (
@@ -73,15 +76,17 @@ export function Clients({ frame, layout, selected, isQuiet, namesReplies, letter
         );
       })}
       <g {...mark?.(...frame.clients.map(({ id }) => markKey.endpoint(id)))}>
-        <Label
-          lines={
-            isQuiet && frame.clients.length > 0
-              ? [nameLine(frame.clients)]
-              : [...clientLines(frame), ...(namesReplies ? replyLines(frame) : [])]
-          }
-          box={clientLabel}
-          near={{ x: 0, y: clientLabel.bottom }}
-        />
+        {!isLabelCovered && (
+          <Label
+            lines={
+              isQuiet && frame.clients.length > 0
+                ? [nameLine(frame.clients)]
+                : [...clientLines(frame), ...(namesReplies ? replyLines(frame) : [])]
+            }
+            box={clientLabel}
+            near={{ x: 0, y: clientLabel.bottom }}
+          />
+        )}
       </g>
     </>
   );

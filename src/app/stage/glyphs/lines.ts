@@ -41,7 +41,7 @@ function createRow(text: string, tone: LabelLine['tone'], sign: LabelLine['sign'
 }
 
 /** The width at 12 px in Inter, the widest of the page's fonts, rounded up. */
-function estimateWidth(text: string): number {
+export function estimateWidth(text: string): number {
   return [...text].reduce(
     (sum, letter) => sum + (WIDTHS.find(([kind]) => kind.test(letter))?.[1] ?? 11.5),
     0,

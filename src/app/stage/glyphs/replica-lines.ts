@@ -12,6 +12,7 @@ import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
 import { valueKey } from '../../format/values.ts';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
+import type { OpenBubble } from './quiet.ts';
 import { actsAsLeader, describeRole, isLiar, listTroubles, UNKNOWN } from './roles.ts';
 import { hasTimedOut } from './timers.ts';
 import type { VoteContext } from './votes.ts';
@@ -20,6 +21,8 @@ import type { VoteContext } from './votes.ts';
 export interface LabelContext extends VoteContext {
   /** True if there is no board. The ring then says less, and shows a balance. */
   readonly isAlone?: boolean;
+  /** The open bubble of a reason, beside which labels say less. */
+  readonly bubble?: OpenBubble | null;
   readonly operators?: readonly { readonly name: string; readonly replicas: readonly number[] }[] | undefined;
 }
 

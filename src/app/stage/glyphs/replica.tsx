@@ -13,6 +13,7 @@ import { versionFor } from '../../store/state/composing.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, starOutline } from '../../widgets/geometry/outlines.ts';
 import { ReplicaLabel, Sign } from './label.tsx';
+import { isCovered, quietLines } from './quiet.ts';
 import { type LabelContext, replicaLines } from './replica-lines.ts';
 import { actsAsLeader, isBlamed, isLiar } from './roles.ts';
 import { QuorumBar } from './seats.tsx';
@@ -49,10 +50,13 @@ export function ReplicaGlyphView(props: ReplicaProps) {
   const { glyph: size, crowd } = layout.level;
   const half = size / 2;
   const box = layout.labels[id];
-  const votes = shownVotes(replica, telling);
+  const isInLesson = mark?.['data-marks'] !== undefined;
+  // The text of a lesson may refer to any label.
+  const quietBeside = isInLesson ? null : telling.bubble;
+  const votes = quietBeside ? null : shownVotes(replica, telling);
+  const lines = replicaLines(replica, telling);
   const replicas = layout.replicas.length;
   const blamed = isBlamed(replica, telling.frame);
-  const isInLesson = mark?.['data-marks'] !== undefined;
   const letters = Math.min(16, Math.max(12, size * 0.31));
   return (
     <g className={`replica-figure${stateClass(replica)}${blamed ? ' is-blamed' : ''}`} {...mark}>
@@ -89,8 +93,13 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         {isInLesson && !crowd && hasTimedOut(replica) && <ExpiredTimer radius={half + 5.5} />}
         <HearsChip replica={id} y={size < NAMED_FROM ? 0 : half - 1} />
       </g>
-      {box !== undefined && (
-        <ReplicaLabel lines={replicaLines(replica, telling)} votes={votes} box={box} near={place} />
+      {box !== undefined && !isCovered(box, telling.bubble) && (
+        <ReplicaLabel
+          lines={quietBeside ? quietLines(lines, id, quietBeside) : lines}
+          votes={votes}
+          box={box}
+          near={place}
+        />
       )}
       {box === undefined && votes && size >= BAR_FROM && replicas <= MAX_BARS && (
         <QuorumBar {...{ votes, replicas }} x={place.x - half} y={place.y + half + 7} width={size} />

@@ -3,6 +3,7 @@
  * a bar with a tick at the threshold.
  */
 import type { ReactNode } from 'react';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { SEATS_HEIGHT } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
@@ -37,20 +38,31 @@ export function Quorum(props: QuorumProps): ReactNode {
     <g data-colour={colour} transform={`translate(${x} ${y})`}>
       {Array.from({ length: ring.threshold }, (_, seat) => {
         const voter = voters[seat];
-        const middle = (seat + 0.5) * pitch;
         // A new key makes a new element, so only a vote that has just arrived is animated.
         const key = voter === undefined ? seat : `${ring.label} ${voter}`;
-        return (
-          <g key={key} className={`vote-seat is-${ring.segments[voter ?? -1] ?? 'none'}`}>
-            <circle cx={middle} r={Math.min(pitch, SEATS_HEIGHT) / 2 - 1.25} />
-            {voter !== undefined && (
-              <text x={middle} y={4.3}>
-                {voter}
-              </text>
-            )}
-          </g>
-        );
+        const state = ring.segments[voter ?? -1] ?? 'none';
+        return <VoteSeat key={key} voter={voter} state={state} x={(seat + 0.5) * pitch} pitch={pitch} />;
       })}
+    </g>
+  );
+}
+
+interface VoteSeatProps {
+  readonly voter: ReplicaId | undefined;
+  readonly state: ShownVotes['ring']['segments'][number];
+  readonly x: number;
+  readonly pitch: number;
+}
+
+export function VoteSeat({ voter, state, x, pitch }: VoteSeatProps): ReactNode {
+  return (
+    <g className={`vote-seat is-${state}`}>
+      <circle cx={x} r={Math.min(pitch, SEATS_HEIGHT) / 2 - 1.25} />
+      {voter !== undefined && (
+        <text x={x} y={4.3}>
+          {voter}
+        </text>
+      )}
     </g>
   );
 }
@@ -60,12 +72,23 @@ export function QuorumBar(props: QuorumProps & { readonly replicas: number }): R
   const { votes, x, y, width, replicas } = props;
   const { ring, colour } = votes;
   const total = Math.max(ring.threshold, ring.count, weightOf(ring, [...Array(replicas).keys()]));
+  return <ThresholdBar {...{ x, y, width, total, colour }} held={ring.count} needed={ring.threshold} />;
+}
+
+interface ThresholdBarProps extends Omit<QuorumProps, 'votes'> {
+  readonly held: number;
+  readonly needed: number;
+  readonly total: number;
+  readonly colour: ShownVotes['colour'];
+}
+
+export function ThresholdBar({ held, needed, total, colour, x, y, width }: ThresholdBarProps): ReactNode {
   const half = BAR.height / 2;
   return (
     <g className="quorum-bar" data-colour={colour} transform={`translate(${x} ${y - half})`}>
       <rect className="quorum-bar-all" width={width} height={BAR.height} rx={half} />
-      <rect className="quorum-bar-held" width={(width * ring.count) / total} height={BAR.height} rx={half} />
-      <path d={`M${(width * ring.threshold) / total} -2v${BAR.height + 4}`} />
+      <rect className="quorum-bar-held" width={(width * held) / total} height={BAR.height} rx={half} />
+      <path d={`M${(width * needed) / total} -2v${BAR.height + 4}`} />
     </g>
   );
 }

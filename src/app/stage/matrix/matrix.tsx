@@ -3,7 +3,7 @@
  * receivers in columns, with the newest message of each link. The keyboard uses the stage's tables instead.
  */
 
-import { type MouseEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { waitingWords } from '../../../core/text/waiting.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { formatFlights } from '../../../session/frames/text/flights.ts';
@@ -14,12 +14,13 @@ import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
 import type { Selection } from '../../store/state/selection.ts';
 import { registerPrintable } from '../../widgets/canvas/printable.ts';
+import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { delayWords } from '../../widgets/geometry/link-words.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { useGestures, useReplicaClick } from '../gestures/gestures.ts';
+import type { LabelContext } from '../glyphs/replica-lines.ts';
 import { describeRole } from '../glyphs/roles.ts';
-import type { VoteContext } from '../glyphs/votes.ts';
 import { cellAt, drawMatrix, linkNumber, MARGIN, type NewestByLink, newestByLink } from './draw-matrix.ts';
 import { BARS_WIDTH, VoteBars } from './vote-bars.tsx';
 
@@ -30,10 +31,12 @@ interface MatrixProps {
 
 interface MatrixStageProps extends MatrixProps {
   readonly layout: Layout;
-  readonly telling: VoteContext;
+  readonly telling: LabelContext;
+  /** Draws the bubble of a reason clear of these boxes. */
+  readonly drawReason: (taken: readonly Box[]) => ReactNode;
 }
 
-export function MatrixStage({ frame, info, layout, telling }: MatrixStageProps) {
+export function MatrixStage({ frame, info, layout, telling, drawReason }: MatrixStageProps) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
@@ -59,11 +62,15 @@ export function MatrixStage({ frame, info, layout, telling }: MatrixStageProps) 
     else if (cell.from === cell.to) onReplica(cell.from, event.currentTarget);
   };
   const words = frame.inFlight.length === 0 ? 'no message is in flight' : formatFlights(frame.inFlight);
-  return (
+  const hasBars = side > MARGIN && (size?.width ?? 0) >= (side + BARS_WIDTH) * zoom;
+  const { top: bottom } = layout.dock ?? layout.foot;
+  const left = (layout.width - side - (hasBars ? BARS_WIDTH : 0)) / 2;
+  const taken = useMemo(() => [{ left, top: 0, right: left + side + 4, bottom }], [left, side, bottom]);
+  const matrix = (
     <div
       className="matrix"
       ref={box}
-      style={{ bottom: (layout.height - layout.foot.top) * zoom, fontSize: 12 * zoom }}
+      style={{ bottom: (layout.height - bottom) * zoom, fontSize: 12 * zoom }}
     >
       <canvas
         ref={canvas}
@@ -79,13 +86,17 @@ export function MatrixStage({ frame, info, layout, telling }: MatrixStageProps) 
           openFaultMenu(cell.from, event.currentTarget);
         }}
       />
-      {side > MARGIN && (size?.width ?? 0) >= (side + BARS_WIDTH) * zoom && (
-        <VoteBars {...{ telling, side, zoom }} />
-      )}
+      {hasBars && <VoteBars {...{ telling, side, zoom }} isHidden={Boolean(telling.bubble)} />}
       <p className="matrix-tip" aria-hidden="true">
         {tip === '' ? `row sends to column${unusual(frame)}` : tip}
       </p>
     </div>
+  );
+  return (
+    <>
+      {matrix}
+      {drawReason(taken)}
+    </>
   );
 }
 

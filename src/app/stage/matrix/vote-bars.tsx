@@ -16,9 +16,11 @@ interface VoteBarsProps {
   /** The side of the matrix, in drawing units. */
   readonly side: number;
   readonly zoom: number;
+  /** True leaves its place empty. */
+  readonly isHidden: boolean;
 }
 
-export function VoteBars({ telling, side, zoom }: VoteBarsProps): ReactNode {
+export function VoteBars({ telling, side, zoom, isHidden }: VoteBarsProps): ReactNode {
   const { replicas } = telling.frame;
   const row = (side - MARGIN) / replicas.length;
   const bars = replicas.flatMap((replica) => {
@@ -35,7 +37,7 @@ export function VoteBars({ telling, side, zoom }: VoteBarsProps): ReactNode {
       viewBox={`0 0 ${BARS_WIDTH} ${side}`}
       aria-hidden="true"
     >
-      {bars.length > 0 && (
+      {bars.length > 0 && !isHidden && (
         <g className="quorum-bar label" fontSize={TEXT}>
           {bars}
           <path d={`M${LEFT + QUORUM} ${MARGIN - 4}V${side}`} />

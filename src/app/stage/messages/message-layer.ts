@@ -17,7 +17,7 @@ import { drawMarks } from './draw-marks.ts';
 import { DROP_MS, drawFates, type FateMark, fateMarks } from './fates.ts';
 import { waveKey } from './groups.ts';
 import { createHold, type Held, NOTHING_HELD } from './hold.ts';
-import { byFocus, type FocusScene, PALE } from './in-focus.ts';
+import { byFocus, type FocusScene, PALE, uncoveredMarks } from './in-focus.ts';
 import { type MessageMark, markAt, type Target } from './mark.ts';
 import {
   type Front,
@@ -93,9 +93,9 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
   }
 
   function hover(): void {
-    const marks = casting.marks();
-    const target = pointer === null ? null : (markAt(marks, pointer, REACH) ?? fateAt(fates, pointer));
     const scene = view();
+    const marks = uncoveredMarks(casting.marks(), scene?.bubble);
+    const target = pointer === null ? null : (markAt(marks, pointer, REACH) ?? fateAt(fates, pointer));
     const wave = pointer === null || scene === null ? null : waveUnder(scene, marks, pointer, target, split);
     if (wave !== split) {
       split = wave;
@@ -131,8 +131,11 @@ function drawAll(
 ): void {
   const marks = unsent.size === 0 ? placement.marks : placement.marks.filter(({ id }) => !unsent.has(id));
   const fronts = placement.fronts.filter(({ key }) => !unsent.has(key));
-  const places = new WordPlaces(scene.layout, scene.reserved);
-  const { pale, strong } = byFocus(marks, scene);
+  const places = new WordPlaces(scene.layout, [
+    ...scene.reserved,
+    ...(scene.bubble ? [scene.bubble.box] : []),
+  ]);
+  const { pale, strong } = byFocus(uncoveredMarks(marks, scene.bubble), scene);
   const isPale = ({ key }: Front): boolean => pale.some(({ id }) => id === key);
   if (pale.length > 0) {
     pen.globalAlpha = PALE;

@@ -16,6 +16,7 @@ import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
 import { useGestures } from '../gestures/gestures.ts';
+import type { OpenBubble } from '../glyphs/quiet.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
 import { withArrived } from './in-focus.ts';
 import type { Target } from './mark.ts';
@@ -32,6 +33,7 @@ export function useMessageLayer(
   { frame, info, layout }: StageScene,
   onHover: (target: Target | null) => void,
   buttons: readonly Box[],
+  bubble: OpenBubble | null,
 ): RefObject<MessageLayer | null> {
   const { clock, loop, store } = usePage();
   const stepFocus = useFocus();
@@ -71,6 +73,7 @@ export function useMessageLayer(
     stepped,
     linkWords,
     reserved,
+    bubble,
   };
   const hover = useRef(onHover);
   hover.current = onHover;

@@ -61,6 +61,13 @@ export interface OpenFaultMenu {
   readonly anchor: Element;
 }
 
+/** The visitor's choice of a reason. It lasts as long as this frame is shown. */
+export interface ReasonChoice {
+  readonly frame: Frame | null;
+  /** Null if the visitor has closed the bubble. */
+  readonly replica: ReplicaId | null;
+}
+
 export interface UiState extends Preferences, ToolState, TeachingState {
   /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
@@ -87,6 +94,7 @@ export interface UiState extends Preferences, ToolState, TeachingState {
   /** True in the sandbox, where Deliver passes over rounds that hold only resends and waiting. */
   readonly skipsRoutine: boolean;
   readonly selection: Selection | null;
+  readonly reasonChoice: ReasonChoice | null;
   /** The slot that the visitor pinned; null follows the run. */
   readonly pinnedSlot: Slot | null;
   /** The card of the sandbox that the visitor has enlarged. */
@@ -171,6 +179,8 @@ export interface ViewActions {
   /** Restores what a link names, without pausing the run. */
   restoreView(view: Pick<UiState, 'side' | 'selection' | 'pinnedSlot'>): void;
   showLessonStep(step: Pick<UiState, 'isAsking' | 'focus' | 'pinnedSlot'>): void;
+  /** Closes the bubble on the stage until the next move. */
+  closeReason(): void;
   showCard(card: string | null): void;
   pointAt(markKeys: readonly string[]): void;
   /** Says a sentence in the live region. */
@@ -240,6 +250,7 @@ export function initialState(kept: Preferences): UiState {
     captioned: false,
     skipsRoutine: false,
     selection: null,
+    reasonChoice: null,
     pinnedSlot: null,
     enlarged: null,
     side: null,

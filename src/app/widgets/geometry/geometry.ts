@@ -27,6 +27,8 @@ export interface Layout {
   readonly clientLabel: Box;
   /** The lines below the ring. */
   readonly foot: Box;
+  /** The fixed place of a reason's bubble on a narrow stage. It includes the foot. */
+  readonly dock?: Box | undefined;
   /** Absent in a full mesh. */
   readonly neighbours?: Neighbours | undefined;
 }
@@ -72,6 +74,9 @@ const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
 const CLIENT_ROWS_FROM = [270, 300] as const;
 
+/** The height of the dock, and the stages that get one: narrower and higher than this. */
+const DOCK = { height: 88, maxWidth: 440, minHeight: 250 } as const;
+
 /** @param width in CSS px, as are `height` and `minText` */
 export function stageLayout(
   replicas: number,
@@ -79,14 +84,18 @@ export function stageLayout(
   width: number,
   height: number,
   minText = 0,
+  wantsDock = false,
 ): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
   const [wide, high] = replicas <= 5 ? [540, 330] : replicas < CROWD_FROM ? [600, 400] : [640, 520];
   const zoom = Math.max(1, minText / TEXT, Math.min(2.5, width / wide, height / high));
   const [w, h] = [width / zoom, height / zoom];
   const footTop = h - EDGE - LEADING * (replicas >= CROWD_FROM ? 2 : 1);
-  const room = { left: EDGE, top: EDGE, right: w - EDGE, bottom: footTop };
-  const level = detailLevel(replicas, Math.min(w, footTop) / 2);
+  const foot = { left: EDGE, top: footTop, right: w - EDGE, bottom: h - EDGE };
+  const hasDock = wantsDock && w < DOCK.maxWidth && h >= DOCK.minHeight;
+  const dock = hasDock ? { ...foot, top: foot.bottom - DOCK.height } : undefined;
+  const room = { ...foot, top: EDGE, bottom: (dock ?? foot).top };
+  const level = detailLevel(replicas, Math.min(w, room.bottom) / 2);
   const rows = Math.min(
     Math.max(2, clients),
     1 + CLIENT_ROWS_FROM.filter((side) => Math.min(w, h) >= side).length,
@@ -118,7 +127,8 @@ export function stageLayout(
     clients: seats,
     clientRadius: CLIENT_RADIUS,
     clientLabel: widenBox(asked, seating, labels),
-    foot: { ...room, top: footTop, bottom: h - EDGE },
+    foot,
+    dock,
   };
 }
 

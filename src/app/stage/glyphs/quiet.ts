@@ -1,0 +1,26 @@
+/** What the rest of the stage leaves out while the bubble of a reason is open. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { type Box, intersects } from '../../widgets/geometry/boxes.ts';
+import type { LabelLine } from './lines.ts';
+
+export interface OpenBubble {
+  readonly box: Box;
+  readonly replica: ReplicaId;
+  /** The other replicas that share it. */
+  readonly alike: readonly ReplicaId[];
+}
+
+export function isCovered(box: Box, bubble: OpenBubble | null | undefined): boolean {
+  return bubble != null && intersects(box, bubble.box);
+}
+
+export function sharesBubble(replica: ReplicaId, bubble: OpenBubble): boolean {
+  return replica === bubble.replica || bubble.alike.includes(replica);
+}
+
+/** Faults and decisions stay. So do the locks of other replicas, which the bubble does not show. */
+export function quietLines(lines: readonly LabelLine[], replica: ReplicaId, bubble: OpenBubble): LabelLine[] {
+  return lines.filter(
+    ({ tone, sign }) => tone === 'strong' || (sign === 'lock' && !sharesBubble(replica, bubble)),
+  );
+}

@@ -1,0 +1,40 @@
+/** Chooses among several layouts of a reason the one that has the best place on the stage. */
+import type { ShownReason } from '../../../session/frames/reason.ts';
+import { valueColour } from '../../format/value-colours.ts';
+import type { Box } from '../../widgets/geometry/boxes.ts';
+import type { Point } from '../../widgets/geometry/curve.ts';
+import type { Block } from './blocks.tsx';
+import { drawReason, PADDING } from './content.tsx';
+import { placeBubble, pointerTip } from './place.ts';
+import { type BubbleScene, surroundingsOf } from './surroundings.ts';
+
+export interface Bubble {
+  readonly content: Block;
+  readonly box: Box;
+  /** Null if the bubble has no pointer. */
+  readonly tip: Point | null;
+}
+
+/** The widths at which the lines of a bubble may break, the usual one first. */
+const WIDTHS = [250, 340, 200, 160];
+
+/** Where the whole reason has no room, its last parts are left out. Null if even the outcome has none. */
+export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble | null {
+  const { frame, layout } = scene;
+  const around = surroundingsOf(reason.replica, scene);
+  const widest = around.room.right - around.room.left - 2 * PADDING.x;
+  const widths = layout.dock ? [widest] : WIDTHS.map((width) => Math.min(width, widest));
+  const colourOf = (name: string | undefined) => valueColour(frame, name);
+  for (let count = reason.parts.length; count >= 0; count -= 1) {
+    const shown = { ...reason, parts: reason.parts.slice(0, count) };
+    const contents = widths.flatMap((width) =>
+      [false, true].map((isFlat) => drawReason(shown, { width, isFlat, names: reason.names, colourOf })),
+    );
+    const place = placeBubble(contents, around);
+    const content = place && contents[place.choice];
+    if (!place || !content) continue;
+    const tip = around.speaker && pointerTip(place.box, around.speaker, layout.level.glyph / 2 + 3);
+    return { content, box: place.box, tip };
+  }
+  return null;
+}

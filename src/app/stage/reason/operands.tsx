@@ -1,0 +1,76 @@
+/** Draws the two forms that have two sides: a comparison, and a change with its before. */
+import { Lock, MoveRight } from 'lucide-react';
+import type { Change, Comparison, Operand, ShownEntry } from '../../../core/kernel/shown/reason.ts';
+import { type Block, column, padded, row } from './blocks.tsx';
+import { type BubbleStyle, CHIP, icon, valueChip, word, words } from './pieces.tsx';
+
+const GAP = 9;
+const SIGN_SIZE = 20;
+
+export function drawComparison({ left, relation, right }: Comparison, style: BubbleStyle): Block {
+  const sign =
+    relation.length === 1
+      ? word(relation, 'strong', SIGN_SIZE)
+      : words(relation, 'strong', { ...style, width: 56 });
+  const side = styleOfSide(sign, style);
+  return joinSides(drawOperand(left, side), sign, drawOperand(right, side), style);
+}
+
+export function drawChange({ before, after }: Change, style: BubbleStyle): Block {
+  const arrow = icon(MoveRight, SIGN_SIZE);
+  const side = styleOfSide(arrow, style);
+  return joinSides(drawOperand(before, side, true), arrow, drawOperand(after, side), style);
+}
+
+function styleOfSide(sign: Block, style: BubbleStyle): BubbleStyle {
+  return { ...style, width: (style.width - sign.width) / 2 - GAP };
+}
+
+/** Sides that are too wide for one line, such as two logs, stand above each other. */
+function joinSides(left: Block, sign: Block, right: Block, style: BubbleStyle): Block {
+  const beside = row([left, sign, right], GAP);
+  return beside.width <= style.width ? beside : column([left, row([sign, right], GAP)], { gap: 3 });
+}
+
+function drawOperand(operand: Operand, style: BubbleStyle, isPast = false): Block {
+  const { label, value, text, log, isLock, note } = operand;
+  const content = row(
+    [
+      isLock && icon(Lock),
+      value !== undefined && valueChip(value, style.isFlat ? CHIP.medium : CHIP.large, style),
+      log && drawLog(log, style),
+      text !== undefined && padded(words(text, 'strong', style), 6, 4, 'reason-band'),
+    ],
+    4,
+  );
+  // An empty place has nothing to strike through.
+  const isEmpty = value === null && text === undefined;
+  const body = isPast && !isEmpty ? strikeThrough(content) : content;
+  const title = label !== undefined && words(label, 'muted', style);
+  const remark = note !== undefined && words(note, isPast ? 'muted' : 'plain', style);
+  const line = style.isFlat ? row([body, remark], 5) : body;
+  return column([title, line, !style.isFlat && remark], { gap: 2, anchor: line });
+}
+
+function drawLog(log: readonly ShownEntry[], style: BubbleStyle): Block {
+  if (log.length === 0) return padded(word('empty', 'muted'), 6, 3, 'reason-empty');
+  const entries = log.map(({ value, note }) => {
+    const entry = valueChip(value, CHIP.medium, style);
+    return column([entry, note !== undefined && word(note, 'muted')], { anchor: entry });
+  });
+  return row(entries, 3);
+}
+
+function strikeThrough(past: Block): Block {
+  const rise = Math.min(past.middle - 2, 9);
+  const node = (
+    <>
+      {past.node}
+      <path
+        className="reason-strike"
+        d={`M-3 ${past.middle + rise}L${past.width + 3} ${past.middle - rise}`}
+      />
+    </>
+  );
+  return { ...past, node: <g className="reason-past">{node}</g> };
+}

@@ -1,0 +1,72 @@
+/**
+ * Lies over the stage, and draws one reason as a bubble. It takes no clicks, so a click on it is a click on
+ * the empty stage, which closes it.
+ */
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
+import type { ShownReason } from '../../../session/frames/reason.ts';
+import { describeReason } from '../../../session/narration/text/reason.ts';
+import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { useReducedMotion } from '../../store/hooks/use-theme.ts';
+import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useTextSpacing } from '../../widgets/text-spacing.ts';
+import { useWindowEvent } from '../../widgets/use-window-event.ts';
+import type { OpenBubble } from '../glyphs/quiet.ts';
+import { arrangeBubble } from './arrange.ts';
+import { BubbleFrame, SharedBadge } from './frame.tsx';
+import type { BubbleScene } from './surroundings.ts';
+import { useShownReason } from './use-reason.ts';
+
+interface ReasonLayerProps extends Pick<BubbleScene, 'frame' | 'layout' | 'taken'> {
+  /** Reports the open bubble, so that the rest of the stage can become quiet. */
+  readonly onPlaced: (bubble: OpenBubble | null) => void;
+}
+
+export function ReasonLayer(props: ReasonLayerProps): ReactNode {
+  const reason = useShownReason();
+  // A new key starts the animation again.
+  return reason && <OpenReason key={`${reason.replica} ${reason.event}`} reason={reason} {...props} />;
+}
+
+function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }): ReactNode {
+  const { reason, frame, layout, taken, onPlaced } = props;
+  const { closeReason } = useActions();
+  const time = useUi((state) => state.displayTime);
+  // A bubble that the learner asked for may cover what the lesson points at.
+  const focus = useUi((state) => (state.reasonChoice?.frame === state.frame ? null : state.focus));
+  const stepped = useReducedMotion();
+  const spacing = useTextSpacing();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the widths of words depend on the spacing.
+  const bubble = useMemo(
+    () => arrangeBubble(reason, { frame, layout, taken, focus, time, stepped }),
+    [reason, frame, layout, taken, focus, time, stepped, spacing],
+  );
+  useLayoutEffect(() => {
+    onPlaced(bubble && { box: bubble.box, replica: reason.replica, alike: reason.alike });
+    return () => onPlaced(null);
+  }, [bubble, reason, onPlaced]);
+  useWindowEvent('keydown', ({ key, target }) => {
+    // In a menu or a dialog, Escape closes only that.
+    const isInDialog = target instanceof Element && target.closest('dialog, [role=dialog]') !== null;
+    if (key === 'Escape' && !isInDialog) closeReason();
+  });
+  const offset = 0.4 * layout.level.glyph;
+  const badged = bubble === null || layout.replicas.length >= MATRIX_FROM ? [] : reason.alike;
+  return (
+    <svg
+      className="stage-svg stage-reason"
+      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      role="img"
+      aria-label={describeReason(reason)}
+    >
+      {bubble && (
+        <BubbleFrame box={bubble.box} tip={bubble.tip}>
+          {bubble.content.node}
+        </BubbleFrame>
+      )}
+      {layout.replicas.map(
+        ({ x, y }, id) =>
+          badged.includes(id) && <SharedBadge key={`${x} ${y}`} x={x + offset} y={y + offset} />,
+      )}
+    </svg>
+  );
+}

@@ -1,0 +1,82 @@
+/** Says where on the stage a bubble belongs, and what it should not cover there. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Flight, Frame } from '../../../session/frames/frame.ts';
+import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
+import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
+import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
+import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { actsAsLeader } from '../glyphs/roles.ts';
+import { createWalker, type DisplayTime, positionOnPath } from '../messages/message-path.ts';
+import { FORBIDDEN, type Obstacle, type Surroundings } from './place.ts';
+
+export interface BubbleScene extends DisplayTime {
+  readonly frame: Frame;
+  readonly layout: Layout;
+  /** What must stay visible besides the replicas: buttons, or the matrix. */
+  readonly taken: readonly Box[];
+  /** The focus of a lesson whose text is about this picture. What is in focus stays visible too. */
+  readonly focus: StepFocus | null;
+}
+
+const COST = { message: 22, label: 3, faultLabel: 25, clientLabel: 20, foot: 8 } as const;
+/** More messages than this are everywhere, so no place would avoid them. */
+const MAX_AVOIDED = 150;
+/** The room of a message's mark with its arrowhead. */
+const MARK_REACH = 14;
+const CROWN_REACH = 11;
+
+export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surroundings {
+  const { layout, taken } = scene;
+  const { foot, dock, level, centre } = layout;
+  const room = { ...foot, top: foot.left };
+  const fixed = taken.map((box) => ({ box, cost: FORBIDDEN }));
+  const dockMiddle = dock && { x: (dock.left + dock.right) / 2, y: dock.bottom };
+  if (layout.replicas.length >= MATRIX_FROM) {
+    const fixedAt = dockMiddle ?? { x: room.right, y: centre.y };
+    return { room, replicas: [], reach: 0, obstacles: fixed, speaker: null, fixedAt };
+  }
+  return {
+    room,
+    replicas: layout.replicas,
+    reach: level.glyph / 2 + HALO,
+    obstacles: [...fixed, ...figureObstacles(scene), ...(level.crowd ? [] : messageObstacles(scene))],
+    speaker: dock ? null : (layout.replicas[speaker] ?? null),
+    fixedAt: dockMiddle ?? (level.crowd ? centre : null),
+  };
+}
+
+/** Crowns, labels, clients, and the lines below the ring. */
+function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
+  const obstacles: Obstacle[] = layout.dock ? [] : [{ box: layout.foot, cost: COST.foot }];
+  for (const replica of frame.replicas) {
+    const { x, y } = layout.replicas[replica.id] ?? layout.centre;
+    const crown = boxAround({ x, y: y - layout.level.glyph / 2 - HALO }, CROWN_REACH);
+    if (actsAsLeader(replica)) obstacles.push({ box: crown, cost: FORBIDDEN });
+    const label = layout.labels[replica.id];
+    const isFaulty = replica.status !== 'up' || replica.behaviour !== 'honest';
+    const cost = isFaulty ? COST.faultLabel : COST.label;
+    if (label)
+      obstacles.push({ box: label, cost: focus?.marks[markKey.endpoint(replica.id)] ? FORBIDDEN : cost });
+  }
+  if (frame.clients.length > 0) obstacles.push({ box: layout.clientLabel, cost: COST.clientLabel });
+  // Without clients, the clock of the rounds may stand in their place.
+  if (frame.clients.length > 0 || frame.task)
+    obstacles.push(
+      ...layout.clients.map((at) => ({ box: boxAround(at, layout.clientRadius + 5), cost: FORBIDDEN })),
+    );
+  return obstacles;
+}
+
+function messageObstacles(scene: BubbleScene): Obstacle[] {
+  const { frame, layout, focus } = scene;
+  const obstacleOf = (flight: Flight): Obstacle => {
+    const at = { x: 0, y: 0 };
+    positionOnPath(createWalker(flight, layout), scene, at);
+    const cost = flight.idle || flight.resend ? COST.label : COST.message;
+    return {
+      box: boxAround(at, MARK_REACH),
+      cost: focus?.marks[markKey.message(flight.id)] ? FORBIDDEN : cost,
+    };
+  };
+  return frame.inFlight.length > MAX_AVOIDED ? [] : frame.inFlight.map(obstacleOf);
+}

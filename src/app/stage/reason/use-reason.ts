@@ -1,0 +1,44 @@
+/** Decides which reason the stage shows: that of the last delivery, that of a clicked replica, or none. */
+import { useSyncExternalStore } from 'react';
+import type { ShownReason } from '../../../session/frames/reason.ts';
+import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
+import { useAsk, useRunKey } from '../../store/hooks/use-ask.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { readingTime } from '../../store/playback/caption-pause.ts';
+import type { UiState } from '../../store/state/state.ts';
+
+export function useShownReason(): ShownReason | null {
+  const { clock } = usePage();
+  const run = useRunKey();
+  const frame = useUi((state) => state.frame);
+  const displayTime = useUi((state) => state.displayTime);
+  // The clock leaves first when a move begins. Only this answer is watched, so its ticks render nothing.
+  const hasLeft = useSyncExternalStore(clock.subscribe, () => clock.time() > displayTime + 1);
+  const source = useUi(selectReasonSource);
+  const clicked = typeof source === 'number' && frame !== null ? source : null;
+  const asked = useAsk(
+    clicked === null ? null : `${run} ${frame?.viewer} ${frame?.cursor} ${clicked}`,
+    (engine) => engine.reasonOf(frame?.cursor ?? 0, clicked ?? 0),
+  );
+  if (hasLeft || source === null) return null;
+  if (source === 'delivery') return frame?.narration?.reason ?? null;
+  return asked.loading ? null : asked.value;
+}
+
+/** Whose reason to show: a replica's own, the most important one of the delivery, or none. */
+export function selectReasonSource(state: UiState): number | 'delivery' | null {
+  const { frame, landed, mode, reasonChoice, focus } = state;
+  if (frame === null || landed?.cursor !== frame.cursor || mode === 'moving') return null;
+  if (mode === 'playing' && readingTime(state) === 0) return null;
+  // A bubble could cover the target of a tool, or answer the question of a lesson.
+  if (state.activeTool !== null || state.composing !== null || state.isAsking) return null;
+  if (reasonChoice?.frame === frame) return reasonChoice.replica;
+  const reason = frame.narration?.reason;
+  if (reason === undefined) return null;
+  return focus === null || (focus.cursor === frame.cursor && suitsFocus(reason, focus)) ? 'delivery' : null;
+}
+
+/** True if a lesson's text points at the replica of the reason, or at nothing. */
+function suitsFocus({ replica }: ShownReason, { marks }: StepFocus): boolean {
+  return marks[markKey.endpoint(replica)] === true || !Object.values(marks).includes(true);
+}

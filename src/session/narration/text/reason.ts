@@ -1,0 +1,166 @@
+/** The words in the bubble of a reason, and the whole reason as sentences for screen readers. */
+import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
+import type { Comparison, Operand, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
+import { inMs } from '../../../core/kernel/time-text.ts';
+import { groupDigits, sentenceCase } from '../../../core/text/names.ts';
+import type { MissingCause, MissingMessage, ShownPart, ShownReason, Wait } from '../../frames/reason.ts';
+import { groupName } from './replicas.ts';
+import { withoutMarks } from './values.ts';
+
+type Names = ShownReason['names'];
+
+export interface MissingGroup {
+  readonly senders: readonly ReplicaId[];
+  readonly cause: MissingCause | undefined;
+}
+
+/** Replicas that reported the same. */
+export interface ReportGroup {
+  readonly senders: readonly ReplicaId[];
+  readonly value: Digest | null;
+  readonly note: string;
+  /** Absent if their certificates have different signers. */
+  readonly signers: readonly ReplicaId[] | undefined;
+}
+
+const CAUSES: Readonly<Record<MissingCause, string>> = {
+  dropped: 'message dropped',
+  delayed: 'message delayed',
+  lost: 'message lost',
+  cut: 'link cut',
+  crashed: 'crashed',
+  paused: 'paused',
+  withheld: 'message withheld',
+  other: 'voted differently',
+  'in-flight': 'on its way',
+  unsent: 'not sent yet',
+};
+
+const RELATIONS: Readonly<Record<Comparison['relation'], string>> = {
+  '=': 'equals',
+  '≠': 'differs from',
+  '<': 'is less than',
+  '≤': 'is at most',
+  '>': 'is greater than',
+  '≥': 'is at least',
+  extends: 'extends',
+  'does not extend': 'does not extend',
+};
+
+export function causeWords(cause: MissingCause | undefined): string {
+  return cause === undefined ? 'not received' : CAUSES[cause];
+}
+
+export function isWeighted({ weights = [] }: Weighed): boolean {
+  return weights.some((weight) => weight > 1);
+}
+
+/** "2 of 3", "weight 9, needs 7" */
+export function tallyWords(count: VoteCount | Wait): string {
+  const held = weightOf(count, count.voters);
+  const unit = isWeighted(count) ? 'weight ' : '';
+  return `${unit}${groupDigits(held)}${held > count.needed ? ', needs' : ' of'} ${groupDigits(count.needed)}`;
+}
+
+export function waitedWords(waited: TimeUs): string {
+  return `within ${inMs(waited)}`;
+}
+
+export function alikeWords(alike: readonly ReplicaId[]): string {
+  return `also ${groupName(alike)}`;
+}
+
+export function groupMissing(missing: readonly MissingMessage[]): MissingGroup[] {
+  const causes = new Set(missing.map(({ cause }) => cause));
+  return [...causes].map((cause) => ({
+    cause,
+    senders: missing.filter((message) => message.cause === cause).map(({ from }) => from),
+  }));
+}
+
+/** The reports of the chosen value come first, and those of no value last. */
+export function groupReports({ reports, chosen }: Reports): ReportGroup[] {
+  const groups = new Map<string, ReportGroup>();
+  for (const { from, value, note, signers } of reports) {
+    const key = `${value} ${note}`;
+    const group = groups.get(key) ?? { senders: [], value, note, signers };
+    const isSame = String(group.signers) === String(signers);
+    groups.set(key, { ...group, senders: [...group.senders, from], signers: isSame ? signers : undefined });
+  }
+  const rank = ({ value }: ReportGroup): number => (value === null ? 2 : value === chosen ? 0 : 1);
+  return [...groups.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+export function describeReason({ replica, parts, outcome, alike, isEarlier, names }: ShownReason): string {
+  const sentences = [
+    ...parts.flatMap((part) => describePart(part, names)),
+    parts.length > 0 ? `So ${outcome}` : outcome,
+    ...(alike.length > 0 ? [`The same holds for ${groupName(alike)}`] : []),
+  ];
+  const text = sentences
+    .map((sentence) => sentenceCase(withoutMarks(sentence)).replace(/\.?$/, '.'))
+    .join(' ');
+  return `The reason of R${replica}${isEarlier ? ', from an earlier step' : ''}. ${text}`;
+}
+
+function describePart(part: ShownPart, names: Names): string[] {
+  switch (part.form) {
+    case 'comparison':
+      return [
+        `${describeOperand(part.left, names)} ${RELATIONS[part.relation]} ${describeOperand(part.right, names)}`,
+      ];
+    case 'change':
+      return [`Before: ${describeOperand(part.before, names)}`, `Now: ${describeOperand(part.after, names)}`];
+    case 'count':
+      return [describeCount(part, names)];
+    case 'wait':
+      return [
+        describeCount(part, names),
+        ...groupMissing(part.missing).map(
+          ({ senders, cause }) => `Missing from ${groupName(senders)}: ${causeWords(cause)}`,
+        ),
+      ];
+    case 'reports':
+      return describeReports(part, names);
+    case 'timeout':
+      return [part.waited === undefined ? part.label : `${part.label} ${waitedWords(part.waited)}`];
+  }
+}
+
+/** "a lock on A (Its lock, round 0)" */
+function describeOperand({ label, value, text, log, isLock, note }: Operand, names: Names): string {
+  const entries = log?.map((entry) => withRemarks(valueName(entry.value, names), [entry.note]));
+  const content = [
+    value !== undefined && valueName(value, names),
+    entries && (entries.join(', ') || 'an empty log'),
+    text,
+  ];
+  const said = content.filter(Boolean).join(', ');
+  return withRemarks(isLock && value !== null ? `a lock on ${said}` : said, [label, note]);
+}
+
+function describeCount(count: VoteCount | Wait, names: Names): string {
+  const { label, value, voters } = count;
+  const subject = value === undefined ? label : `${label} for ${valueName(value, names)}`;
+  return `${subject}: ${tallyWords(count)}${voters.length > 0 ? `, from ${groupName(voters)}` : ''}`;
+}
+
+function describeReports(reports: Reports, names: Names): string[] {
+  const groups = groupReports(reports).map(({ senders, value, note, signers }) => {
+    const signed = signers?.length ? `signed by ${groupName(signers)}` : undefined;
+    return withRemarks(`${valueName(value, names)} from ${groupName(senders)}`, [note, signed]);
+  });
+  const { label, chosen } = reports;
+  const result = chosen === null ? 'They leave the choice free' : `They lead to ${valueName(chosen, names)}`;
+  return [`${label}: ${groups.join('; ')}`, result];
+}
+
+function withRemarks(text: string, remarks: readonly (string | undefined)[]): string {
+  const given = remarks.filter(Boolean);
+  return given.length === 0 ? text : `${text} (${given.join(', ')})`;
+}
+
+function valueName(value: Digest | null, names: Names): string {
+  return value === null ? 'nothing' : names[value] || 'a value without a letter';
+}
