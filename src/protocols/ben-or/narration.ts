@@ -10,22 +10,39 @@ export const narration: ProtocolNarration = {
   unsure: {
     kind: 'step',
     says: '{who} {sees|see} no majority, so {it proposes|they propose} “?”.',
-    why: 'R{self} has the REPORTs of {voters}.',
+    why: '{It has|They have} not heard one value from more than half of all replicas in round {round}.',
   },
   adopt: {
     kind: 'step',
-    says: '{who} {adopts|adopt} {value} for the next round.',
-    why: '{voters} proposed it, so another replica may have decided it.',
+    says: '{who} {keeps|keep} {value} for the next round.',
+    why: 'It was proposed in round {round}, but by too few replicas to decide it.',
+    cases: {
+      other: {
+        kind: 'step',
+        isKey: true,
+        says: '{who} {gives up its value|give up their value} and {adopts|adopt} {value}.',
+        why: 'It was proposed in round {round}, so another replica may have decided it.',
+      },
+    },
   },
   toss: {
     kind: 'step',
+    isKey: true,
     says: '{who} {tosses|toss} a coin and {gets|get} {value}.',
-    why: 'Sooner or later, enough coins will agree.',
+    why: '{It|They} heard no value proposed in round {round}.',
+    cases: {
+      ignored: {
+        kind: 'step',
+        isKey: true,
+        says: '{who} {tosses|toss} a coin and {gets|get} {value}.',
+        why: '{It|They} heard a value proposed in round {round}, but the rule to adopt it is removed.',
+      },
+    },
   },
   decide: {
     kind: 'decision',
     says: '{who} {decides|decide} {value}.',
-    why: '{voters} proposed it, so every replica will hear of it.',
+    why: 'Enough replicas proposed it in round {round} that everybody will hear of it.',
   },
   told: {
     kind: 'decision',

@@ -22,6 +22,11 @@ export interface Heard {
   readonly value: number;
 }
 
+export interface ValueVotes {
+  readonly value: number;
+  readonly voters: readonly ReplicaId[];
+}
+
 export interface BenOrState extends BaseState {
   readonly mode: ChartStateOf<typeof roundChart>;
   readonly own: Own;
@@ -52,4 +57,9 @@ export function countedMessages(
   const value = type === 'REPORT' ? own.value : own.proposal;
   if (value === null) return [];
   return [{ from: self, value }, ...(heard[own.round]?.[type] ?? [])].sort((a, b) => a.from - b.from);
+}
+
+/** The senders of those messages that name this value. */
+export function votesOn(heard: readonly Heard[], value: number): ValueVotes {
+  return { value, voters: heard.filter((vote) => vote.value === value).map(({ from }) => from) };
 }

@@ -19,6 +19,7 @@ import {
 } from '../kit/index.ts';
 import { roundChart } from './charts.ts';
 import { type BenOrMessage, type Said, unsure, values } from './messages.ts';
+import { adopts, decides, isTold, isUnsure, proposes, tosses } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import {
   awaitedType,
@@ -28,6 +29,8 @@ import {
   type Own,
   quorumSize,
   type Turn,
+  type ValueVotes,
+  votesOn,
 } from './state.ts';
 
 /** A replica keeps the messages of this many later rounds. A DECIDE always counts. */
@@ -57,11 +60,14 @@ function report(turn: Turn, round: number, value: number, origin: Own['origin'])
 /** Step 2. Two majorities share a replica, so only one value is proposed in a round. */
 function propose(turn: Turn, reports: readonly Heard[]): Done {
   const { self, replicas } = turn.ctx;
+  const { round } = turn.state.own;
   const backed = namedBy(reports, majority(replicas));
   keep(turn, { proposal: backed?.value ?? unsure });
-  if (backed === null) cite(turn, 'unsure', { self, voters: reports.map(({ from }) => from) });
-  else cite(turn, 'propose', { self, ...told(backed) });
-  broadcast(turn, { type: 'PROPOSE', round: turn.state.own.round, value: backed?.value ?? unsure });
+  if (backed === null) {
+    const voters = reports.map(({ from }) => from);
+    cite(turn, 'unsure', { self, round, voters }, () => isUnsure(turn, reports));
+  } else cite(turn, 'propose', { self, round, ...told(backed) }, () => proposes(turn, backed));
+  broadcast(turn, { type: 'PROPOSE', round, value: backed?.value ?? unsure });
   recheck(turn, 'step');
 }
 
@@ -71,13 +77,21 @@ function nextRound(turn: Turn, proposals: readonly Heard[]): Done {
   const { round, value } = turn.state.own;
   const proposed = isPlanted(ctx, 'always-toss') ? null : namedBy(proposals, 1);
   if (proposed !== null) {
-    cite(turn, 'adopt', { self: ctx.self, ...told(proposed) });
+    const because = {
+      self: ctx.self,
+      round,
+      ...told(proposed),
+      case: proposed.value === value ? 'same' : 'other',
+    };
+    cite(turn, 'adopt', because, () => adopts(turn, proposed, proposalsToDecide(ctx)));
     return report(turn, round + 1, proposed.value, 'adopted');
   }
   if (isPlanted(ctx, 'no-coin')) return report(turn, round + 1, value, 'kept');
   if (isPlanted(ctx, 'fixed-coin')) return report(turn, round + 1, 0, 'no coin');
   const tossed = Math.floor(ctx.draw('coin') * values.length);
-  cite(turn, 'toss', { self: ctx.self, value: digestOfValue(tossed) });
+  const ignored = namedBy(proposals, 1) !== null && { case: 'ignored' };
+  const because = { self: ctx.self, round, value: digestOfValue(tossed), ...ignored };
+  cite(turn, 'toss', because, () => tosses(turn, proposals, tossed));
   report(turn, round + 1, tossed, 'coin');
 }
 
@@ -100,7 +114,8 @@ function look(turn: Turn): Done {
   const sure = type === 'PROPOSE' ? namedBy(counted, proposalsToDecide(ctx)) : null;
   signal(turn, sure === null ? 'heard' : 'convinced', () => {
     if (sure === null) return;
-    cite(turn, 'decide', { self: ctx.self, ...told(sure) });
+    const because = { self: ctx.self, round: state.own.round, ...told(sure) };
+    cite(turn, 'decide', because, () => decides(turn, sure, proposalsToDecide(ctx)));
     finish(turn, sure.value);
   });
 }
@@ -115,15 +130,9 @@ function signal(turn: Turn, type: SignalOf<typeof roundChart>, onDecide: () => D
   });
 }
 
-interface ValueVotes {
-  readonly value: number;
-  readonly voters: readonly ReplicaId[];
-}
-
 /** The value that at least this many of these messages name. */
 function namedBy(heard: readonly Heard[], min: number): ValueVotes | null {
-  const votersOf = (value: number) => heard.filter((vote) => vote.value === value).map(({ from }) => from);
-  const all = values.map((_, value) => ({ value, voters: votersOf(value) }));
+  const all = values.map((_, value) => votesOn(heard, value));
   return all.find(({ voters }) => voters.length >= min) ?? null;
 }
 
@@ -161,7 +170,9 @@ export const steps: Steps<BenOrMessage, BenOrState, 'step'> = {
     PROPOSE: onSaid,
     DECIDE(turn, { value }, from) {
       signal(turn, 'convinced', () => {
-        cite(turn, 'told', { self: turn.ctx.self, from, value: digestOfValue(value) });
+        cite(turn, 'told', { self: turn.ctx.self, from, value: digestOfValue(value) }, () =>
+          isTold(from, value),
+        );
         finish(turn, value);
       });
     },

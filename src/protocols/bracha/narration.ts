@@ -10,17 +10,18 @@ export const narration: ProtocolNarration = {
   },
   ready: {
     kind: 'quorum',
-    says: '{who} {has|have} a quorum for {value}, so {it sends|they send} READY.',
-    why: 'R{self} has ECHOs from {voters}.',
+    says: '{who} {has|have} a quorum of ECHOs for {value}, so {it sends|they send} READY.',
+    why: 'Any two quorums share an honest replica, which echoes only one value.',
   },
   'pass-on': {
     kind: 'quorum',
-    says: '{who} {sends|send} READY for {value} too.',
-    why: 'R{self} has READYs from {voters}, which is enough to join in.',
+    isKey: true,
+    says: '{who} {sends|send} READY for {value} without a quorum of ECHOs.',
+    why: 'Enough others have sent READY for it, so {it joins|they join} them.',
   },
   deliver: {
     kind: 'decision',
     says: '{who} {delivers|deliver} {value}.',
-    why: 'R{self} has {type}s from {voters}, which is enough.',
+    why: '{It has|Each has} so many {type}s that every honest replica will deliver it too.',
   },
 };

@@ -20,6 +20,7 @@ import {
 } from '../kit/index.ts';
 import { broadcastChart } from './charts.ts';
 import type { BrachaMessage, Phase } from './messages.ts';
+import { delivers, hasEchoed, isReady, passesOn, repeatsSender } from './reasons.ts';
 import { rules } from './rules.ts';
 import { type BrachaState, sender, type Turn, thresholdsOf, votersFor } from './state.ts';
 
@@ -44,12 +45,13 @@ function start(turn: Turn): Done {
 
 function onSend(turn: Turn, { value }: { readonly value: number }, from: ReplicaId): Done {
   if (from !== sender) return rules.refuse(turn, 'not-the-sender', { sender });
-  if (turn.state.mode.phase.echo === 'echoed') return rules.refuse(turn, 'echoed-already');
+  if (turn.state.mode.phase.echo === 'echoed')
+    return rules.refuse(turn, 'echoed-already', {}, () => hasEchoed(turn, value));
   signal(turn, 'heard', value);
 }
 
 function sendEcho(turn: Turn, value: number): Done {
-  rules.cite(turn, 'echo', { self: turn.ctx.self, value: digestOfValue(value) });
+  rules.cite(turn, 'echo', { self: turn.ctx.self, value: digestOfValue(value) }, () => repeatsSender(value));
   tell(turn, 'ECHO', value);
 }
 
@@ -76,25 +78,22 @@ function look(turn: Turn, value: number): Done {
 
 function sendReady(turn: Turn, value: number): Done {
   const hasQuorum = countFor(turn.state.ECHO, digestOfValue(value)) >= thresholdsOf(turn.ctx).echoes;
-  citeVotes(turn, hasQuorum ? 'ready' : 'pass-on', hasQuorum ? 'ECHO' : 'READY', value);
+  if (hasQuorum) rules.cite(turn, 'ready', aboutVotes(turn, 'ECHO', value), () => isReady(turn, value));
+  else rules.cite(turn, 'pass-on', aboutVotes(turn, 'READY', value), () => passesOn(turn, value));
   turn.state = { ...turn.state, hasPassedOn: !hasQuorum };
   tell(turn, 'READY', value);
 }
 
 function deliver(turn: Turn, value: number): Done {
-  citeVotes(turn, 'deliver', thresholdsOf(turn.ctx).deliver[0], value);
+  const [type] = thresholdsOf(turn.ctx).deliver;
+  rules.cite(turn, 'deliver', aboutVotes(turn, type, value), () => delivers(turn, value));
   persist(turn, 'delivered', value);
   decide(turn, value);
 }
 
-function citeVotes(turn: Turn, rule: 'ready' | 'pass-on' | 'deliver', type: Phase, value: number): Done {
+function aboutVotes({ state, ctx }: Turn, type: Phase, value: number) {
   const digest = digestOfValue(value);
-  rules.cite(turn, rule, {
-    self: turn.ctx.self,
-    type,
-    value: digest,
-    voters: votersFor(turn.state[type], digest),
-  });
+  return { self: ctx.self, type, value: digest, voters: votersFor(state[type], digest) };
 }
 
 /** The disk keeps a replica from saying something else after a restart. */

@@ -6,7 +6,22 @@ export const narration: ProtocolNarration = {
   accept: {
     kind: 'step',
     says: '{who} {accepts|accept} {order} in round {round}.',
-    why: 'The chain that reached R{self} is signed by {signers}.',
+    why: 'A chain needs {round:signature} in this round, and the one that came has enough.',
+    cases: {
+      second: {
+        kind: 'quorum',
+        isKey: true,
+        says: '{who} {accepts|accept} {order} as a second value in round {round}.',
+        why: 'The sender has signed both values, which proves that it lies.',
+      },
+    },
+    refusals: {
+      'too-short': {
+        isKey: true,
+        says: '{who} {refuses|refuse} a chain for {value}, because it comes too late.',
+        why: 'It has only {found:signature}, and round {round} calls for {round}.',
+      },
+    },
   },
   relay: {
     kind: 'proposal',
@@ -20,7 +35,16 @@ export const narration: ProtocolNarration = {
   },
   'sender-faulty': {
     kind: 'decision',
+    isKey: true,
     says: '{who} {decides|decide} on no value.',
-    why: 'R{self} has accepted {count:value}, so it blames the sender.',
+    why: 'The last round is over, and no valid chain has reached {it|them} in time.',
+    cases: {
+      two: {
+        kind: 'decision',
+        isKey: true,
+        says: '{who} {decides|decide} on no value.',
+        why: 'The sender has signed two values, so {it falls|they fall} back on this default.',
+      },
+    },
   },
 };

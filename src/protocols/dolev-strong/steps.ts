@@ -13,6 +13,7 @@ import {
 } from '../kit/index.ts';
 import { replicaChart } from './charts.ts';
 import { type Chain, extendChain, orderName, sender, signersOf } from './messages.ts';
+import { accepts, concludes, isForged, isSignedTwice, isTooShort, relays } from './reasons.ts';
 import { isPlanted, lastRound, rules } from './rules.ts';
 
 export interface Accepted {
@@ -60,16 +61,20 @@ function onChain(turn: Step, chain: Chain): Done {
   const [order, signers] = [orderName(chain.order), signersOf(chain)];
   const other = chain.signatures.find((signature) => signature.order !== chain.order);
   if (!isListening(state)) return rules.refuse(turn, 'over');
-  if (other)
-    return rules.refuse(turn, 'forged', { signer: other.replica, signed: orderName(other.order), order });
+  if (other) {
+    const because = { signer: other.replica, signed: orderName(other.order), order };
+    return rules.refuse(turn, 'forged', because, () => isForged(chain, other));
+  }
   if (signers[0] !== sender) return rules.refuse(turn, 'not-the-sender');
   if (new Set(signers).size < signers.length && !isPlanted(ctx, 'signers-repeat'))
-    return rules.refuse(turn, 'signed-twice');
+    return rules.refuse(turn, 'signed-twice', {}, () => isSignedTwice(chain, round));
   if (signers.length < round && !isPlanted(ctx, 'length-unchecked'))
-    return rules.refuse(turn, 'too-short', { found: signers.length, round });
+    return rules.refuse(turn, 'too-short', { found: signers.length, round }, () => isTooShort(chain, round));
   if (signers.includes(ctx.self) || state.accepted.some((entry) => entry.chain.order === chain.order))
     return rules.cite(turn, 'known', { self: ctx.self, order });
-  rules.cite(turn, 'accept', { self: ctx.self, order, round, signers });
+  const first = state.accepted[0]?.chain;
+  const because = { self: ctx.self, order, round, signers, ...(first && { case: 'second' }) };
+  rules.cite(turn, 'accept', because, () => accepts(chain, round, first));
   accept(turn, { chain, round });
 }
 
@@ -82,8 +87,10 @@ function relay(turn: Step): Done {
   const { state, ctx } = turn;
   for (const { chain, round } of state.accepted) {
     if (round !== state.round) continue;
-    rules.cite(turn, 'relay', { self: ctx.self, round, order: orderName(chain.order) });
-    broadcast(turn, extendChain(chain, ctx));
+    const longer = extendChain(chain, ctx);
+    const because = { self: ctx.self, round, order: orderName(chain.order) };
+    rules.cite(turn, 'relay', because, () => relays(longer, round));
+    broadcast(turn, longer);
   }
   turn.state = { ...state, round: state.round + 1 };
 }
@@ -98,7 +105,10 @@ function endLastRound(turn: Step): Done {
 function conclude(turn: Step, order: Chain['order'] | null): Done {
   const { accepted } = turn.state;
   const { self } = turn.ctx;
-  if (order === null) rules.cite(turn, 'sender-faulty', { self, count: accepted.length });
-  else rules.cite(turn, 'decide', { self, order: orderName(order) });
+  const explain = () => concludes(accepted.map(({ chain }) => chain));
+  if (order === null) {
+    const count = accepted.length;
+    rules.cite(turn, 'sender-faulty', { self, count, case: count === 0 ? 'none' : 'two' }, explain);
+  } else rules.cite(turn, 'decide', { self, order: orderName(order) }, explain);
   decide(turn, order);
 }

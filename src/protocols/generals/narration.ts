@@ -11,11 +11,20 @@ export const narration: ProtocolNarration = {
   majority: {
     kind: 'decision',
     says: '{who} {decides|decide} on {value}.',
-    why: 'R{self} counts {attacks} for attack and {retreats} for retreat.',
+    why: 'That is the majority of the orders that {it has|they have} heard of.',
+    cases: {
+      overruled: {
+        kind: 'decision',
+        isKey: true,
+        says: '{who} {decides|decide} on {value}, although the commander told {it|them} {told}.',
+        why: 'The reports of the other lieutenants outvote that order.',
+      },
+    },
   },
   tie: {
     kind: 'decision',
+    isKey: true,
     says: '{who} {falls|fall} back on {value}.',
-    why: 'R{self} counts {attacks} for each order, which is a tie.',
+    why: '{It counts|Each counts} {attacks:vote} for each order, which is a tie.',
   },
 };

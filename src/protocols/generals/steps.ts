@@ -15,6 +15,7 @@ import {
 } from '../kit/index.ts';
 import { generalChart } from './charts.ts';
 import { attack, commander, type Oral, orderName, retreat } from './messages.ts';
+import { relaysOrder, takesMajority } from './reasons.ts';
 import {
   countVotes,
   defaultOrder,
@@ -90,7 +91,8 @@ function inWords(path: Path, order: number): string {
 
 function relay(turn: Step): Done {
   const { state, ctx } = turn;
-  rules.cite(turn, 'relay', { self: ctx.self, round: state.round, fallback: orderName(defaultOrder(ctx)) });
+  const because = { self: ctx.self, round: state.round, fallback: orderName(defaultOrder(ctx)) };
+  rules.cite(turn, 'relay', because, state.round === 1 ? () => relaysOrder(state.heard, ctx) : undefined);
   for (const path of expectedPaths(state.round, ctx)) {
     const report: Oral = { type: 'RELAY', order: heardAt(state.heard, path) ?? defaultOrder(ctx), path };
     for (const to of othersBeside(path, ctx)) send(turn, to, report);
@@ -103,8 +105,14 @@ function conclude(turn: Step): Done {
   const votes = votesOn(state.heard, [commander], ctx);
   const [attacks, retreats] = [countVotes(votes, attack), countVotes(votes, retreat)];
   const decision = majority(votes, ctx);
-  const because = { self: ctx.self, attacks, retreats, order: orderName(decision) };
-  rules.cite(turn, attacks === retreats ? 'tie' : 'majority', because);
+  const told = heardAt(state.heard, [commander]);
+  const isTie = attacks === retreats;
+  const overruled = !isTie &&
+    told !== null &&
+    told !== decision && { case: 'overruled', told: orderName(told) };
+  const because = { self: ctx.self, attacks, retreats, order: orderName(decision), ...overruled };
+  const explain = () => takesMajority(state.heard, votes, decision, ctx);
+  rules.cite(turn, isTie ? 'tie' : 'majority', because, explain);
   turn.state = { ...state, decision };
   decide(turn, decision);
 }
