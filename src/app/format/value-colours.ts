@@ -26,16 +26,33 @@ export function valueColour(
         ?.rank
     : valueNames
       ? numberOfLetter(name, valueNames)
-      : (rivalColours(contested).get(name) ?? numberOfLetter(name));
+      : letterColour(contested, name);
   return number == null ? 'neutral' : (VALUE_COLOURS[number % VALUE_COLOURS.length] ?? 'neutral');
 }
+
+function letterColour(contested: Frame['contested'], letter: string): number | null {
+  const own = turnOf(contested, letter);
+  return own === null ? null : (rivalColours(contested).get(letter) ?? own);
+}
+
+/** An empty twin block pays nothing, so it takes no turn and leaves the few colours to the payments. */
+function turnOf(contested: Frame['contested'], letter: string): number | null {
+  const number = numberOfLetter(letter);
+  const empty = emptyTwins(contested);
+  if (number === null || empty.includes(number)) return null;
+  return number - empty.filter((other) => other < number).length;
+}
+
+const emptyTwins = remembered((contested: Frame['contested']): readonly number[] =>
+  contested.flatMap(({ letter, isEmptyTwin }) => (isEmptyTwin ? (numberOfLetter(letter) ?? []) : [])),
+);
 
 /** By letter. A value whose colour an earlier value of its slot has takes the next free one. */
 const rivalColours = remembered((contested: Frame['contested']): ReadonlyMap<string, number> => {
   const colours = new Map<string, number>();
   const takenBySlot = new Map<number, readonly number[]>();
   for (const { slot, letter } of contested) {
-    const own = numberOfLetter(letter);
+    const own = turnOf(contested, letter);
     if (own === null) continue;
     const taken = takenBySlot.get(slot) ?? [];
     const choices = VALUE_COLOURS.map((_, step) => (own + step) % VALUE_COLOURS.length);

@@ -25,6 +25,7 @@ import {
   withBlock,
 } from './graph.ts';
 import { type Block, blockDigest, maxBlocks, type Reference, type Round } from './messages.ts';
+import { commits, commitsByAnchor, findsTwins, skips, skipsByAnchor } from './reasons.ts';
 import { cite } from './rules.ts';
 import { chart, committeeOf, type MysticetiState, type Turn } from './state.ts';
 
@@ -127,7 +128,8 @@ export function accept(turn: Turn, block: Block): Done {
   turn.state = { ...turn.state, graph, round: graph.newest[turn.ctx.self] ?? 0 };
   persist(turn, `block/${graph.held}`, block);
   cite(turn, 'accepted', { author, round, count: layerAt(graph, round).size, needed: committee.quorum });
-  if (rival && keepEvidence(turn, rival.block, block)) cite(turn, 'evidence', { author, round });
+  if (rival && keepEvidence(turn, rival.block, block))
+    cite(turn, 'evidence', { author, round }, () => findsTwins(rival, blockDigest(block)));
   for (const request of payload) noteCarried(turn, request, author === turn.ctx.self);
   for (const leader of decided) tellDecision(turn, leader);
   for (const index of ordered) enqueue(turn, index);
@@ -145,13 +147,21 @@ function noteCarried(turn: Turn, request: Request, isOwn: boolean): Done {
 function tellDecision(turn: Turn, round: Round): Done {
   const { graph } = turn.state;
   const committee = committeeOf(turn.ctx);
-  const { leader: block, path: [anchor] = [] } = layerAt(graph, round).decision ?? {};
+  const { leader: block, path = [] } = layerAt(graph, round).decision ?? {};
   const about = { round, leader: leaderOf(round, committee), ...(block && { digest: block.digest }) };
-  if (anchor) return cite(turn, block ? 'anchor-commit' : 'anchor-skip', { ...about, anchor: anchor.round });
-  const [authors, needed] = block
-    ? [certifiers(graph, block), committee.quorum]
-    : [nonVoters(graph, round), skipQuorum(committee)];
-  cite(turn, block ? 'commit' : 'skip', { ...about, signers: authors.map((id) => `R${id}`), needed });
+  const [anchor] = path;
+  if (anchor !== undefined) {
+    const because = { ...about, anchor: anchor.round };
+    if (!block) return cite(turn, 'anchor-skip', because, () => skipsByAnchor(turn, round, anchor));
+    return cite(turn, 'anchor-commit', because, () =>
+      commitsByAnchor(turn, block, anchor, path.at(-1) ?? anchor),
+    );
+  }
+  const authors = block ? certifiers(graph, block) : nonVoters(graph, round);
+  const needed = block ? committee.quorum : skipQuorum(committee);
+  const because = { ...about, signers: authors.map((id) => `R${id}`), needed };
+  if (block) cite(turn, 'commit', because, () => commits(turn, block));
+  else cite(turn, 'skip', because, () => skips(turn, round, authors, needed));
 }
 
 function enqueue(turn: Turn, round: Round): Done {

@@ -57,6 +57,13 @@ export function skipQuorum(committee: Committee): number {
   return isPlanted(committee, 'early-skip') ? weakQuorum(committee.faults) : committee.quorum;
 }
 
+/** The round whose leader holds up the log: the direct rule has counted a quorum, but not decided. */
+export function undecidedLeader(graph: Graph, committee: Committee): Round | null {
+  if (isPlanted(committee, 'past-undecided')) return null;
+  const round = graph.done + 1;
+  return layerAt(graph, round + 2).size >= committee.quorum ? round : null;
+}
+
 /** Step 1. */
 function directly(graph: Graph, round: Round, committee: Committee): Decision | null {
   if (nonVoters(graph, round).length >= skipQuorum(committee)) return { leader: null, path: [] };

@@ -9,8 +9,10 @@ import {
   sign,
 } from '../kit/index.ts';
 import { accept } from './accept.ts';
+import { undecidedLeader } from './decide.ts';
 import { blocksBy, type Graph, layerAt, leaderOf, referenceTo } from './graph.ts';
 import { BLOCK, type Reference, type Round } from './messages.ts';
+import { type Lack, makesBlock } from './reasons.ts';
 import { cite } from './rules.ts';
 import { batchSize, chart, committeeOf, type MysticetiState, type Turn } from './state.ts';
 
@@ -29,17 +31,17 @@ export function advance(turn: Turn): Done {
   if (!isNeeded || whatIsMissing(turn.state, ctx) !== null) return;
   const [parents, payload] = [parentsFor(state.graph, round, ctx.self), payloadFor(state, round, ctx)];
   const block = sign(ctx, BLOCK, { round, parents, payload });
-  cite(turn, 'propose', { self: ctx.self, round, parents: parents.length, requests: payload.length });
+  const undecided = undecidedLeader(state.graph, committeeOf(ctx));
+  const about = { self: ctx.self, round, parents: parents.length, requests: payload.length };
+  const because = undecided === null ? about : { ...about, case: 'held-up', undecided };
+  cite(turn, 'propose', because, round > 1 ? () => makesBlock(turn, round, undecided) : undefined);
   chart.signal(turn, 'entered');
   accept(turn, block);
   broadcast(turn, block);
 }
 
 /** What keeps a replica in its round. Without the waits, leaders could miss their votes for ever. */
-export function whatIsMissing(
-  state: MysticetiState,
-  ctx: DescribeContext,
-): 'quorum' | 'leader' | 'votes' | null {
+export function whatIsMissing(state: MysticetiState, ctx: DescribeContext): Lack | null {
   const { graph, round } = state;
   const { quorum } = committeeOf(ctx);
   const { size, byAuthor } = layerAt(graph, round);
@@ -51,6 +53,12 @@ export function whatIsMissing(
   const isClear = (vote: unknown): boolean => votes.filter((other) => other === vote).length >= quorum;
   const candidates = blocksBy(graph, leaderOf(round - 1, ctx), round - 1);
   return candidates.some(({ digest }) => isClear(digest)) || isClear(null) ? null : 'votes';
+}
+
+/** What was missing when the timer ran out. The chart has then moved on, and waits only for a quorum. */
+export function whatWasMissing({ graph, round }: MysticetiState, ctx: DescribeContext): Lack {
+  if (layerAt(graph, round).size < committeeOf(ctx).quorum) return 'quorum';
+  return blocksBy(graph, leaderOf(round, ctx), round).length === 0 ? 'leader' : 'votes';
 }
 
 /** The newest block of each author, its own first. An older one keeps a slow replica in the log. */

@@ -14,7 +14,8 @@ import {
 } from '../kit/index.ts';
 import { execute, offer, onApplied } from './accept.ts';
 import { type Block, type MysticetiMessage, messages } from './messages.ts';
-import { advance } from './propose.ts';
+import { advance, whatWasMissing } from './propose.ts';
+import { timesOut } from './reasons.ts';
 import { fetch, onAsked, onHistory, onRecover, sendAgain, sendStatus } from './recovery.ts';
 import { cite, refuse, rules } from './rules.ts';
 import {
@@ -58,7 +59,8 @@ function addRequest(turn: Turn, request: Request): Done {
 
 function stopWaiting(turn: Turn): Done {
   const { state, ctx } = turn;
-  cite(turn, 'timeout', { self: ctx.self, round: state.round });
+  const lack = whatWasMissing(state, ctx);
+  cite(turn, 'timeout', { self: ctx.self, round: state.round, case: lack }, () => timesOut(turn, lack));
   recheck(turn, 'advance');
 }
 

@@ -16,6 +16,7 @@ import {
   variables,
   type Waiting,
 } from '../kit/index.ts';
+import { undecidedLeader } from './decide.ts';
 import { authorsWith, leaderOf } from './graph.ts';
 import { whatIsMissing } from './propose.ts';
 import { committeeOf, type MysticetiState, type Ordered } from './state.ts';
@@ -60,6 +61,10 @@ export function waitingFor(state: MysticetiState, ctx: DescribeContext, goal?: G
   if (goal === 'catch-up' || askedAbout(state.waiting, goal) === undefined) return null;
   const { round } = state;
   const lack = whatIsMissing(state, ctx);
+  // While the rounds go on, it is the log that waits. After a timeout, the round itself is stuck.
+  const isMoving = goal === undefined && state.mode.phase.round !== 'overdue';
+  const undecided = isMoving ? undecidedLeader(state.graph, committeeOf(ctx)) : null;
+  if (undecided !== null) return { subject: { round: undecided }, part: 'decision on the leader' };
   if (lack === 'leader') return { subject: { round }, message: 'BLOCK', of: leaderOf(round, ctx) };
   if (lack === 'votes') return { subject: { round }, part: 'votes on the last leader' };
   const needs = committeeOf(ctx).quorum;

@@ -60,6 +60,8 @@ export function planLies(
     ...(spend && { client: `c${spend.client}` }),
   }));
   const plans = equivocate?.parameters?.b === undefined ? [copies] : spend ? [copies, own] : [own];
+  // In a graph, two copies would sign two blocks in every round, even empty ones.
+  if (run.assembly.manifest.board?.graph && liars.length === 1) plans.reverse();
   const [liar = 0] = liars;
   const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];

@@ -152,6 +152,10 @@ export interface ContestedValue {
   readonly rank: number;
   /** "25 USD to account 2"; absent when only the digest is known. */
   readonly asks?: string;
+  /** Where every replica proposes: the one that has sent several blocks in this view. */
+  readonly author?: ReplicaId;
+  /** Such a block that holds no request. */
+  readonly isEmptyTwin?: true;
 }
 
 export interface ReplicaFrame {

@@ -123,7 +123,7 @@ export class ValueLog {
       const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor);
       const batches = values.map((value) => this.withRequests(value, cursor));
       const words = valuesInWords(batches, read);
-      return values.map(({ digest }, rank) => {
+      return values.map(({ digest, requests }, rank) => {
         const number = this.names.find(digest)?.number ?? rank;
         const input = this.inputs[number];
         const asks = input ?? words[rank];
@@ -134,6 +134,8 @@ export class ValueLog {
           rank,
           ...(asks != null && { asks }),
           ...(this.byView && { byView: true as const }),
+          ...(this.byAuthor && { author: slot % AUTHORS }),
+          ...(this.byAuthor && requests?.length === 0 && { isEmptyTwin: true as const }),
         };
       });
     });

@@ -127,15 +127,25 @@ function rowsWith(
   return equalRowsJoined(graphRows);
 }
 
-/** The letter of each block that has a request. A payment that several blocks carry has one letter. */
+/**
+ * The letter of each block that has a request or a twin. A payment that several blocks carry has one letter,
+ * but twins always have their own.
+ */
 function assignLetters(blocks: readonly GraphBlock[], source: BoardSource): ReadonlyMap<Digest, BlockLabel> {
-  const { clients } = source.frame;
+  const { clients, contested } = source.frame;
   const byRequests = new Map<string, BlockLabel>();
   const letters = new Map<Digest, BlockLabel>();
   for (const { id, requests } of blocks.toSorted((a, b) => a.round - b.round || a.author - b.author)) {
     const [request] = requests;
-    if (request === undefined) continue;
     const key = requests.map(({ client, timestamp }) => `${client} ${timestamp}`).join();
+    const twin = contested.find(({ digest }) => digest === id);
+    if (twin !== undefined) {
+      const label = { letter: twin.letter, first: id };
+      letters.set(id, label);
+      if (!byRequests.has(key)) byRequests.set(key, label);
+      continue;
+    }
+    if (request === undefined) continue;
     // In a local view the letter follows from the request, so that all replicas use the same one.
     const number = (request.timestamp - 1) * clients.length + Number(request.client.slice(1)) + 1;
     const letter = byRequests.get(key)?.letter ?? letterOf(source, id, number);
@@ -165,7 +175,8 @@ function markLeader(
     decided.find((leader) => leader.path.length > 0) ?? decided[0] ?? {};
   const outcomes = new Set(decided.map((leader) => leader.fate === 'committed' && leader.block));
   const own = blocks.filter((block) => block.round === round && block.author === author).map(({ id }) => id);
-  const next = blocks.filter((block) => block.round === round + 1);
+  // A twin that nobody holds yet has no references here, so it is neither for nor against the leader.
+  const next = blocks.filter((block) => block.round === round + 1 && block.parents.length > 0);
   const those = (is: (parents: readonly Digest[]) => boolean): readonly number[] =>
     next.flatMap(({ id, parents }) => (is(parents) ? indexOf(id) : []));
   return {

@@ -43,9 +43,23 @@ export function blocksFrom(first: number, held: readonly HeldGraph[], source: Bo
       if (!lies) known.holders.push(replica);
     }
   const { run, frame } = source;
+  for (const twin of listTwins(source))
+    if (twin.round >= first && !found.has(twin.id)) found.set(twin.id, { ...twin, holders: [] });
   const sentAt = ({ round, id, author }: GraphBlock): number =>
     frame.viewer === undefined ? (run.recording.log.values.sentAt(round, id, author) ?? frame.cursor + 1) : 0;
   return [...found.values()]
     .filter((block) => block.holders.length > 0 || sentAt(block) <= frame.cursor)
     .sort((a, b) => a.round - b.round || a.author - b.author || sentAt(a) - sentAt(b));
+}
+
+/**
+ * The blocks of which an author has sent two in one round. The caption names them as soon as they are sent.
+ * Their references are known only once a replica holds them.
+ */
+function listTwins({ run, frame }: BoardSource): readonly GraphBlock[] {
+  if (frame.viewer !== undefined) return [];
+  return frame.contested.flatMap(({ digest, slot, author }) => {
+    const requests = run.recording.log.values.names.find(digest, frame.cursor)?.requests ?? [];
+    return author === undefined ? [] : { id: digest, author, round: slot, parents: [], requests };
+  });
 }
