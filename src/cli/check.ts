@@ -78,6 +78,9 @@ async function search(cli: Cli, given: Arguments): Promise<number> {
     onProgress: (now) => now.ended === null && progress(() => attackWords.progress(question.value, now)),
   });
   print(cli, given, question.value, answer);
+  // Without an attack, the answer itself begins its list of gaps with the warning.
+  const [warning] = answer.attack === null ? [] : answer.reached.warnings;
+  if (warning !== undefined) cli.err(`Warning: ${warning}\n`);
   const problem = answer.attack === null ? attackWords.cutShort(question.value, answer) : null;
   return problem === null ? saveAttack(cli, given, answer.attack) : badInput(cli, problem);
 }

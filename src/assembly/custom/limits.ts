@@ -39,6 +39,12 @@ export const limits = {
   /** This many steps with the same path run twice, and after them one in this many. */
   checkedFirst: 64,
   checkedEvery: 17,
+  /** The reasons of this many steps with the same path are checked, although nobody watches them. */
+  explainedFirst: 16,
+  /** Of a reason: its parts, the entries of a log in it, and each text. A digest in a text counts in full. */
+  reasonParts: 3,
+  reasonEntries: 8,
+  reasonCharacters: 200,
   /** Paths are counted by their hash, which stays below this prime. */
   paths: 65_521,
   /** The calls of `recheck` in one step. */

@@ -11,7 +11,8 @@ import type { ProtocolDefinition } from '../../protocols/kit/definition.ts';
 import * as kit from '../../protocols/kit/index.ts';
 import { defaultBound } from '../../protocols/kit/promises.ts';
 import { commonRules } from '../../protocols/kit/rules/common.ts';
-import { expandProtocol } from '../../protocols/kit/small/protocol.ts';
+import { expandProtocol, isSmallProtocol } from '../../protocols/kit/small/protocol.ts';
+import { explainRule } from '../../protocols/kit/small/reasons.ts';
 import { stateProblem } from '../../protocols/kit/view/defaults.ts';
 import { type Demands, findUnmetDemand, judgedBy } from './demands.ts';
 import { limits } from './limits.ts';
@@ -44,8 +45,11 @@ interface ProtocolFile {
 
 export const kitName = 'quorumscope/protocol';
 export const kitNames: readonly string[] = Object.keys(kit);
-/** The rules that the kit adds to every protocol. */
-export const commonRuleNames: readonly string[] = Object.keys(commonRules);
+
+/** The names of the rules that the kit has added to a protocol. */
+export function listKitRules(manifest: Manifest): readonly string[] {
+  return [...Object.keys(commonRules), ...(isSmallProtocol(manifest) ? [explainRule] : [])];
+}
 
 /**
  * The first protocols and screens. This list must not grow, because a user's file may have any other name. It
@@ -166,6 +170,7 @@ function withChecks<M extends Message, State, Recheck>(
   const { view = {}, charts, messages } = definition;
   /** By type, and by type and cause: finds the line of the last such message. */
   const senders = new Map<string, () => number | undefined>();
+  let reasonProblem: string | null = null;
   const checked = (steps: Protocol<unknown>): Protocol<unknown> =>
     pureSteps(steps, watch, (state) => stateProblem(state, view, charts?.replica !== undefined), {
       spec,
@@ -173,6 +178,9 @@ function withChecks<M extends Message, State, Recheck>(
       onSend({ type }, input, findLine) {
         const cause = input.kind === 'message' ? Object(input.message).type : input.kind;
         senders.set(type, findLine).set(`${type} ${cause}`, findLine);
+      },
+      onReasonProblem(sentence) {
+        reasonProblem ??= sentence;
       },
       reporting,
     });
@@ -210,6 +218,7 @@ function withChecks<M extends Message, State, Recheck>(
       locate: (line) => sourceLineAt(module, line),
       findSendingLine: (type, cause) =>
         sourceLineAt(module, (senders.get(`${type} ${cause}`) ?? senders.get(type))?.() ?? 1),
+      findWrongReason: () => reasonProblem,
       reloaded: () => manifestFrom(module).protocol,
       findWrongValue: (message, config) => watch.guard(() => findWrongValue(messages, message, config)),
     },

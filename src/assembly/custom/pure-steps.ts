@@ -20,6 +20,7 @@ import { contentWords } from '../../core/text/content.ts';
 import { groupDigits } from '../../core/text/names.ts';
 import { limits } from './limits.ts';
 import { freeze, freezeState, isEqual } from './plain-data.ts';
+import { canHaveReason, withReasons } from './reasons.ts';
 import { describeMessage, readMessage } from './small-messages.ts';
 import type { CodeTracker } from './watch.ts';
 
@@ -29,6 +30,8 @@ export interface DefinitionChecks {
   checkMessage?(message: Message): string | null;
   /** Is told of each message that a step sends, and how to find its line later. */
   onSend?(message: Message, input: Input, findLine: () => number | undefined): void;
+  /** Is told of each reason that is malformed or throws. */
+  onReasonProblem?(sentence: string): void;
   /** The same steps, unchecked. They report each effect as they add it. */
   reporting?(onEffect: (effect: Effect) => void): Protocol<unknown>;
 }
@@ -46,7 +49,7 @@ export function pureSteps(
   protocol: Protocol<unknown>,
   watch: CodeTracker,
   checkState: (state: unknown) => string | null,
-  { spec, checkMessage, onSend, reporting }: DefinitionChecks = {},
+  { spec, checkMessage, onSend, onReasonProblem = () => {}, reporting }: DefinitionChecks = {},
 ): Protocol<unknown> {
   const toPrivate = createPrivateContext(spec);
   /** Those of the last step. */
@@ -54,11 +57,13 @@ export function pureSteps(
   let slots = 0;
   /** By the hash of a path: how often a step has taken it. */
   const taken = new Map<number, number>();
+  /** How often the path of the last step had been taken before. */
+  let times = 0;
 
   function isChecked(path: readonly number[]): boolean {
     let hash = 0;
     for (const line of path) hash = (31 * hash + line) % limits.paths;
-    const times = taken.get(hash) ?? 0;
+    times = taken.get(hash) ?? 0;
     taken.set(hash, times + 1);
     return times < limits.checkedFirst || times % limits.checkedEvery === 0;
   }
@@ -139,7 +144,7 @@ export function pureSteps(
       return state;
     },
     step(state, given, shared) {
-      const ctx = toPrivate(shared);
+      const ctx = toPrivate(shared.explains ? { ...shared, explains: false } : shared);
       // A state that came from another thread is no longer frozen.
       freeze(state);
       if (given.kind === 'message') freeze(given.message);
@@ -172,7 +177,20 @@ export function pureSteps(
             return findLine(state, input, ctx, at);
           });
       });
-      return step;
+      const isExplained = shared.explains || times < limits.explainedFirst;
+      if (!isExplained || !step.effects.some(canHaveReason)) return step;
+      const explained = withReasons(step, {
+        watch,
+        replicas: ctx.replicas,
+        explain: () =>
+          repeat((context) => protocol.step(state, input, context), {
+            ...withSameDraws(ctx),
+            explains: true,
+          }),
+        findLine: (at) => repeat(() => findLine(state, input, ctx, at), ctx),
+        onProblem: onReasonProblem,
+      });
+      return shared.explains ? explained : step;
     },
   };
 }

@@ -1,5 +1,5 @@
 /** What a search without a finding has covered, and which parts of the protocol it has never reached. */
-import { commonRuleNames } from '../../assembly/custom/manifest.ts';
+import { listKitRules } from '../../assembly/custom/manifest.ts';
 import { listNotPromised } from '../../assembly/run.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 import { plainSpec } from '../../core/kernel/spec.ts';
@@ -36,7 +36,7 @@ function neverReached(manifest: Manifest, reached: SearchReach): Covered['neverR
   const nameOf = (rule: string): string => rule.slice(rule.indexOf('/') + 1);
   const isOwn = (rule = ''): boolean =>
     !rule.startsWith('lie/') &&
-    !commonRuleNames.includes(nameOf(rule)) &&
+    !listKitRules(manifest).includes(nameOf(rule)) &&
     ![acceptRule?.(true), acceptRule?.(false)].includes(rule);
   // A rule that only refuses is never cited.
   const used = [...reached.rules, ...reached.refusals.map((code) => refusalRules[code])];

@@ -152,7 +152,7 @@ export class Harness {
 
   /** The run so far, if it has violated a verdict and kept the protocol's assumptions. */
   finding(): ViolatingRun | null {
-    this.reach?.judged(this.engine.state.monitor.withdrawn());
+    this.reach?.judged(this.engine.state.monitor.withdrawn(), this.parts.manifest.source?.findWrongReason());
     const violation = endingViolation(this.engine.state.monitor, this.parts.plan.until);
     if (violation === null || this.engine.state.monitor.blame().faults.lapses) return null;
     const verdict = violation.property;

@@ -23,7 +23,7 @@ export function violates({ start, steps }: SchedulePath): boolean {
     for (const event of events) monitor.observe(event);
     index += events.length;
   }
-  start.harness.reach?.judged(monitor.withdrawn());
+  start.harness.reach?.judged(monitor.withdrawn(), start.harness.parts.manifest.source?.findWrongReason());
   return endingViolation(monitor, start.harness.parts.plan.until) !== null;
 }
 

@@ -64,9 +64,9 @@ export async function tryScenario(given: Scenario, { goal }: SearchQuestion, rea
   }).catch((error) => {
     throw nameLiar(error, (id) => liars.has(id));
   });
-  const { notPromised = {} } = getManifest(scenario.protocol.id);
+  const { notPromised = {}, source } = getManifest(scenario.protocol.id);
   const withdrawn = Object.keys(report.notPromised ?? {}).filter((name) => !(name in notPromised));
-  reach?.judged(withdrawn, traffic?.findPingPong());
+  reach?.judged(withdrawn, traffic?.findPingPong(), source?.findWrongReason());
   const broken = report.verdicts.find(
     ({ verdict, property }) => verdict === 'violated' && (goal === 'any' || property === 'agreement'),
   );

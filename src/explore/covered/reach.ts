@@ -46,10 +46,10 @@ export class Reach {
     this.acts.add(kind);
   }
 
-  /** Records the promises that a run withdrew, and its warning. */
-  judged(withdrawn: readonly string[], warning?: string | null): void {
+  /** Records the promises that a run withdrew, and its warnings. */
+  judged(withdrawn: readonly string[], ...warnings: readonly (string | null | undefined)[]): void {
     for (const name of withdrawn) this.withdrawn.add(name);
-    if (warning) this.warnings.add(warning);
+    for (const warning of warnings) if (warning) this.warnings.add(warning);
   }
 
   get reached(): SearchReach {

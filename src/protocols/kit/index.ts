@@ -7,7 +7,7 @@
 // The small API. It is all that a protocol for one decision between A and B needs.
 
 export { protocol } from './small/protocol.ts';
-export type { Me, Received } from './small/types.ts';
+export type { Me, Received, SmallTest } from './small/types.ts';
 
 // The definition. A protocol is a table of messages, a table of rules, and steps.
 

@@ -61,6 +61,8 @@ export interface ProtocolSource<P> {
   locate(line: number): SourceLine;
   /** Where this type was last sent. `cause` is the type that the step received, or the kind of its input. */
   findSendingLine(type: string, cause: string): SourceLine;
+  /** "expected …, found …, at …" for the first reason so far that was malformed or threw; otherwise null. */
+  findWrongReason(): string | null;
   /** The same steps from another run of the files, so with constants of their own. */
   reloaded(): P;
   /** "expected …, found …" for a field that has a wrong value; null if there is none. */

@@ -92,6 +92,13 @@ export const apiReference: readonly ApiEntry[] = [
     'Decides a value. The replica finishes this handler, and then stops for good.',
     'In a broadcast, the first call delivers the value, and the replica still handles messages.',
   ),
+  entry(
+    'me',
+    'explain(outcome, test)',
+    'Draws the replica’s reason on the stage, and changes nothing else.',
+    'A test is `{ votes, needed }`, `{ compare: { Proposal: value, Lock: locked } }`',
+    'or `{ change: { Before: old, After: value } }`.',
+  ),
   entry('message', 'from', 'The replica that signed the message.'),
   entry('message', 'type', 'The name of the message’s type.'),
 ];

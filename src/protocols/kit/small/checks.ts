@@ -8,6 +8,9 @@ export const limits = {
   fields: 8,
   /** The calls of `broadcast` and `send` in one step. */
   broadcasts: 100,
+  /** Further calls of `explain` in one step are ignored, and a longer text is cut in the history. */
+  explanations: 100,
+  outcomeCharacters: 200,
   inbox: 10_000,
   /** The values and characters in `me.state`, and how deep they may lie. */
   stateSize: 20_000,

@@ -6,11 +6,11 @@ import type { Manifest } from '../../../core/kernel/protocol.ts';
 import { defineProtocol } from '../define.ts';
 import type { ProtocolDefinition } from '../definition.ts';
 import { defineMessages } from '../messages/define.ts';
-import { defineRules } from '../rules/define.ts';
 import type { Turn } from '../steps/turn.ts';
 import { baseState } from '../view/base-state.ts';
 import { checkMembers, copyState, fail } from './checks.ts';
 import { defineTypes, valueNames, type WireMessage } from './messages.ts';
+import { defineSmallRules } from './reasons.ts';
 import { runStep, type SmallParts, type SmallState } from './replica.ts';
 import { readSetting, type SmallSetting } from './setting.ts';
 import { withRelativeTime } from './timers.ts';
@@ -50,6 +50,7 @@ export function expandProtocol(
     types,
     on: Object.fromEntries(handlers),
     cluster,
+    rules: defineSmallRules(id),
     stopsAtDecision: solves === 'decision',
   };
   const start = readHandler(given.start ?? (() => undefined), 'start');
@@ -66,7 +67,7 @@ export function expandProtocol(
     verdicts: { notPromised: { 'no-equivocation': reason, evidence: reason } },
     // The table also knows a client's request, which no handler takes.
     messages: defineMessages(id, types) as ProtocolDefinition<WireMessage, never, never>['messages'],
-    rules: defineRules(id, {}),
+    rules: parts.rules,
     steps: {
       init: () => ({
         ...baseState,

@@ -20,6 +20,7 @@ import {
   type WireType,
 } from './messages.ts';
 import { watchNames } from './names.ts';
+import { type defineSmallRules, explainRule, readReason } from './reasons.ts';
 import { type MessageState, readReceiver, type Sender, sendToAll, sendToOne } from './sending.ts';
 import type { Me, SmallMessages } from './types.ts';
 
@@ -41,6 +42,7 @@ export interface SmallParts {
   readonly types: readonly WireType[];
   readonly on: Readonly<Record<string, Handler>>;
   readonly cluster: ClusterRules;
+  readonly rules: ReturnType<typeof defineSmallRules>;
   /** False in a broadcast, where a replica that has delivered still helps the others. */
   readonly stopsAtDecision: boolean;
 }
@@ -48,6 +50,7 @@ export interface SmallParts {
 interface Step extends SmallParts, Sender {
   readonly turn: Turn<SmallState>;
   current: WireMessage | null;
+  explanations: number;
 }
 
 /** Runs a handler or takes a message. Then the replica handles what it has sent itself. */
@@ -55,7 +58,14 @@ export function runStep(parts: SmallParts, turn: Turn<SmallState>, input: Handle
   const isHandler = typeof input === 'function';
   const hasStopped = (): boolean => parts.stopsAtDecision && turn.state.decided;
   if (hasStopped() || (!isHandler && turn.state.inbox.some((old) => isRepeat(old, input)))) return;
-  const step: Step = { ...parts, turn, queue: isHandler ? [] : [input], current: null, broadcasts: 0 };
+  const step: Step = {
+    ...parts,
+    turn,
+    queue: isHandler ? [] : [input],
+    current: null,
+    broadcasts: 0,
+    explanations: 0,
+  };
   const me = createMe(step);
   if (isHandler) input(me);
   for (const message of step.queue) {
@@ -98,6 +108,7 @@ function createMe(step: Step) {
     setTimer: (length: unknown) => setTimer(turn, length),
     stopTimer: () => disarm(turn, smallTimer),
     decide: (value: unknown): Done => decide(step, readValue(value, 'decide'), me.view),
+    explain: (outcome: unknown, ...tests: readonly unknown[]) => explain(step, outcome, tests),
   } satisfies Record<keyof Me<unknown>, unknown>;
   return new Proxy<typeof me>(me, {
     get: readMember,
@@ -165,6 +176,14 @@ function setTimer(turn: Turn<SmallState>, length: unknown): Done {
   // Rounding up would turn the error of the division into a microsecond.
   const round = turn.ctx.options.own?.relativeTime ? Math.round : Math.ceil;
   if (!turn.state.decided) arm(turn, smallTimer, round(bounded * turn.ctx.options.requestTimeout));
+}
+
+/** The arguments are checked only when the reason is read, so a mistake in them cannot stop a run. */
+function explain(step: Step, outcome: unknown, tests: readonly unknown[]): Done {
+  if (++step.explanations > limits.explanations) return;
+  const words = typeof outcome === 'string' ? outcome.slice(0, limits.outcomeCharacters) : 'takes a step';
+  const because = { self: step.turn.ctx.self, outcome: words };
+  step.rules.cite(step.turn, explainRule, because, () => readReason(outcome, tests));
 }
 
 /** The certificate holds the message that is being handled, and all that say the same. */

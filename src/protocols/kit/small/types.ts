@@ -28,6 +28,15 @@ export type Received<M, Type extends keyof M> = Content<M, Type> & {
 
 type Filter<T> = { readonly [Name in keyof T as T[Name] extends unknown[] ? never : Name]?: T[Name] };
 
+/** A value, a number, a text or null, under the label that the stage shows above it. */
+type Labelled = Readonly<Record<string, string | number | boolean | null>>;
+
+/** What `me.explain` draws: votes with their threshold, two things compared, or one before and after. */
+export type SmallTest =
+  | { readonly votes: readonly { readonly from: number }[]; readonly needed: number }
+  | { readonly compare: Labelled }
+  | { readonly change: Labelled };
+
 /** One replica, as its handlers see it. A helper takes a `Me<typeof messages, typeof state>`. */
 export interface Me<M, State = unknown> {
   /** The number of this replica, from 0. */
@@ -60,6 +69,8 @@ export interface Me<M, State = unknown> {
   stopTimer(): void;
   /** Decides a value, and stops after this handler. In a broadcast, it delivers the value and goes on. */
   decide(value: SmallValue): void;
+  /** Shows on the stage what the replica does, such as `'votes'`, with one to three tests as its reason. */
+  explain(outcome: string, ...tests: readonly SmallTest[]): void;
 }
 
 /** What `protocol` takes. */
