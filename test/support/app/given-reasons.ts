@@ -26,8 +26,8 @@ export async function givenReasons(scenario: object | string, presses: number) {
   return {
     engine,
     captions,
-    /** The key events that the captions tell. */
-    keyFacts: captions.flatMap(({ facts }) => facts).filter(({ isKey }) => isKey),
+    /** The key events that the narrator tells. */
+    keyFacts: captions.flatMap(({ frame }) => frame.narration.facts).filter(({ isKey }) => isKey),
     /** The reasons for a rule or a refusal, in their order. */
     reasonsFor: (rule: string, replica?: number) =>
       reasons.filter((reason) => reason.rule === rule && reason.replica === (replica ?? reason.replica)),

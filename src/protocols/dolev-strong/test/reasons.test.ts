@@ -1,7 +1,7 @@
 /** The reasons that the stage draws, and the key events that the captions must tell. */
 import { expect, it } from 'vitest';
 import { givenReasons } from '../../../../test/support/app/given-reasons.ts';
-import { dolevStrongPack } from '../pack.ts';
+import { dolevStrong } from '../pack.ts';
 
 it('two signed values prove a lie, and lead to the default', async () => {
   const { reasonsFor, keyFacts } = await givenReasons('dolev-strong-two-values', 7);
@@ -16,7 +16,7 @@ it('two signed values prove a lie, and lead to the default', async () => {
 });
 
 it('a chain with too few signatures for its round is refused', async () => {
-  const [attack] = dolevStrongPack.plantedBugs.filter(({ protocol }) =>
+  const [attack] = dolevStrong.plantedBugs.filter(({ protocol }) =>
     protocol.bugs.includes('length-unchecked'),
   );
   const scenario = { ...attack, expect: undefined, protocol: { ...attack.protocol, bugs: [] } };
