@@ -311,3 +311,4 @@ export {
   votersFor,
   wasKnown,
 } from '../../core/kernel/verdicts/sent-votes.ts';
+export { type Counted, compareNumbers } from './compare.ts';

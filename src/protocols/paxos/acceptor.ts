@@ -2,9 +2,18 @@
  * The acceptor: phases 1b and 2b of §2.2. One promise holds for all slots (§3). Effects run in order, so a
  * promise or an accepted value is on disk before the reply that reports it is sent (§2.5).
  */
-import { type Done, persist, type ReplicaId, type Slot, send, type View } from '../kit/index.ts';
+import {
+  type Done,
+  type Explain,
+  persist,
+  type ReplicaId,
+  type Slot,
+  send,
+  type View,
+} from '../kit/index.ts';
 import { roleOf, signalRole } from './charts.ts';
 import { digestOf, maxSlots, type PaxosMessageOf, type Proposal, proposalName } from './messages.ts';
+import { explainAccept, explainOldBallot, explainOutbid, explainPromise } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import { sendSnapshot } from './snapshots.ts';
 import { noBallot, type Turn } from './state.ts';
@@ -14,7 +23,10 @@ export function onPrepare(turn: Turn, prepare: PaxosMessageOf<'PREPARE'>, from: 
   const { promised } = turn.state;
   // A copy of the PREPARE that it has answered needs no NACK.
   if (ballot < promised) nack(turn, from);
-  if (ballot <= promised) return refuse(turn, 'not-higher', { ballot, promised });
+  if (ballot <= promised)
+    return refuse(turn, 'not-higher', { ballot, promised }, () =>
+      explainOldBallot('PREPARE', ballot, promised),
+    );
   if (refusesDeleted(turn, first, from)) return;
   stepDown(turn, ballot, null);
   send(turn, from, promise(turn, prepare));
@@ -22,9 +34,13 @@ export function onPrepare(turn: Turn, prepare: PaxosMessageOf<'PREPARE'>, from: 
 
 /** Phase 1b. */
 export function promise(turn: Turn, { ballot, first }: PaxosMessageOf<'PREPARE'>): PaxosMessageOf<'PROMISE'> {
+  const { promised } = turn.state;
   raisePromise(turn, ballot);
   const accepted = Object.values(turn.state.accepted).filter(({ slot }) => slot >= first);
-  cite(turn, 'promise', { self: turn.ctx.self, ballot, reports: accepted.length });
+  const [shown] = accepted;
+  const report = shown && { case: 'reports', digest: digestOf(shown) };
+  const because = { self: turn.ctx.self, ballot, reports: accepted.length, ...report };
+  cite(turn, 'promise', because, () => explainPromise(promised, ballot, shown));
   return { type: 'PROMISE', ballot, accepted };
 }
 
@@ -35,11 +51,14 @@ export function onAccept(
   from: ReplicaId,
 ): Done {
   const { ballot, slot } = proposal;
-  if (!isPlanted(turn.ctx, 'promise-ignored') && refusesLower(turn, ballot, from)) return;
+  const { state } = turn;
+  if (!isPlanted(turn.ctx, 'promise-ignored') && refusesLower(turn, 'ACCEPT', ballot, from)) return;
   if (refusesDeleted(turn, slot, from)) return;
   if (slot > turn.state.deleted + maxSlots) return refuse(turn, 'too-far', { slot });
   if (ballot >= turn.state.promised) follow(turn, ballot, from);
-  send(turn, from, accept(turn, proposal));
+  const accepted = accept(turn, proposal);
+  citeAccept(turn, proposal, () => explainAccept(state, proposal));
+  send(turn, from, accepted);
 }
 
 /** Phase 2b. */
@@ -47,8 +66,13 @@ export function accept(turn: Turn, proposal: Proposal): PaxosMessageOf<'ACCEPTED
   const { ballot, slot } = proposal;
   turn.state = { ...turn.state, accepted: { ...turn.state.accepted, [slot]: proposal } };
   persist(turn, `accepted/${slot}`, proposal);
-  cite(turn, 'accept', { self: turn.ctx.self, view: ballot, slot, value: proposalName(proposal) });
   return { type: 'ACCEPTED', ballot, slot, digest: digestOf(proposal) };
+}
+
+/** A leader accepts its own proposal without a test, so it has nothing to explain. */
+export function citeAccept(turn: Turn, proposal: Proposal, explain?: Explain): Done {
+  const { ballot, slot } = proposal;
+  cite(turn, 'accept', { self: turn.ctx.self, view: ballot, slot, value: proposalName(proposal) }, explain);
 }
 
 /** For the acceptor, a heartbeat is an ACCEPT without a value. */
@@ -57,7 +81,7 @@ export function onHeartbeat(
   { ballot, executed }: PaxosMessageOf<'HEARTBEAT'>,
   from: ReplicaId,
 ): Done {
-  if (refusesLower(turn, ballot, from)) return;
+  if (refusesLower(turn, 'HEARTBEAT', ballot, from)) return;
   follow(turn, ballot, from);
   if (executed > turn.state.executed) send(turn, from, { type: 'FETCH', first: turn.state.executed + 1 });
 }
@@ -74,7 +98,11 @@ function follow(turn: Turn, ballot: View, leader: ReplicaId): Done {
 /** Abandons this replica's own ballot and restarts its timer, because another replica holds `ballot`. */
 export function stepDown(turn: Turn, ballot: View, leader: ReplicaId | null): Done {
   const { state, ctx } = turn;
-  if (['proposer', 'leader'].includes(roleOf(state))) cite(turn, 'outbid', { self: ctx.self, ballot });
+  const role = roleOf(state);
+  if (role === 'proposer' || role === 'leader') {
+    const because = { self: ctx.self, ballot, case: role, own: state.promised };
+    cite(turn, 'outbid', because, () => explainOutbid(state, ballot));
+  }
   turn.state = { ...state, ...noBallot, view: Math.max(state.view, ballot), leader };
   signalRole(turn, leader === null ? 'higher' : 'heard');
 }
@@ -85,10 +113,10 @@ function raisePromise(turn: Turn, ballot: View): Done {
   if (!isPlanted(turn.ctx, 'promise-forgotten')) persist(turn, 'promised', ballot);
 }
 
-function refusesLower(turn: Turn, ballot: View, from: ReplicaId): boolean {
+function refusesLower(turn: Turn, type: string, ballot: View, from: ReplicaId): boolean {
   const { promised } = turn.state;
   if (ballot >= promised) return false;
-  refuse(turn, 'below-promise', { ballot, promised });
+  refuse(turn, 'below-promise', { ballot, promised }, () => explainOldBallot(type, ballot, promised));
   nack(turn, from);
   return true;
 }

@@ -5,6 +5,7 @@
 import { type Applied, commitOne, type Done, finish, type ReplicaId, recheck, send } from '../kit/index.ts';
 import { roleOf } from './charts.ts';
 import { maxSlots, type PaxosMessageOf, type Proposal, proposalName } from './messages.ts';
+import { explainLearn } from './reasons.ts';
 import { cite, refuse } from './rules.ts';
 import { sendSnapshot, takeSnapshotIfDue } from './snapshots.ts';
 import type { Turn } from './state.ts';
@@ -19,7 +20,8 @@ export function onDecide(
   const { learned, executed, deleted } = turn.state;
   if (slot <= executed || learned[slot] !== undefined) return;
   if (slot > deleted + maxSlots) return refuse(turn, 'too-far', { slot });
-  cite(turn, 'learn', { self: turn.ctx.self, from, slot, value: proposalName(proposal) });
+  const because = { self: turn.ctx.self, from, slot, chosen: proposalName(proposal) };
+  cite(turn, 'learn', because, () => explainLearn(proposal, from));
   learn(turn, proposal);
 }
 

@@ -1,6 +1,10 @@
 /** What the caption says when a rule of Paxos fires. */
 import type { ProtocolNarration } from '../kit/index.ts';
 
+const leadsWithReport =
+  '{who} now leads ballot {ballot}. ' +
+  'According to {reporters}, {digest} was accepted for slot {slot} in ballot {found}';
+
 export const narration: ProtocolNarration = {
   prepare: {
     kind: 'timeout',
@@ -11,18 +15,56 @@ export const narration: ProtocolNarration = {
     kind: 'step',
     says: '{who} {promises|promise} to accept nothing below ballot {ballot}.',
     why: 'A promise also reports what its sender has accepted so far.',
+    cases: {
+      reports: {
+        kind: 'step',
+        says: '{who} {promises|promise} ballot {ballot} and {reports|report} having accepted {digest}.',
+        why: 'The new leader must know this, because {digest} may already be chosen.',
+      },
+    },
   },
   lead: {
     kind: 'takeover',
     says: '{who} now leads ballot {ballot}.',
     why: 'It has promises from {voters}, which is a quorum.',
+    cases: {
+      carries: {
+        kind: 'takeover',
+        says: `${leadsWithReport}, so {who} must propose it again.`,
+        why: 'No promise reports a later value, so this one may already be chosen.',
+        isKey: true,
+      },
+      several: {
+        kind: 'takeover',
+        says: `${leadsWithReport}, so {who} must propose it again.`,
+        why: 'It does the same for the other reported slots.',
+        isKey: true,
+      },
+      ignored: { kind: 'takeover', says: `${leadsWithReport}, but {who} ignores that.`, isKey: true },
+    },
   },
   adopt: {
     kind: 'proposal',
     says: '{who} must propose {value} again for slot {slot}.',
     why: 'It was accepted in ballot {found}, so it may already be chosen.',
   },
-  outbid: { kind: 'step', says: '{who} {hears|hear} of the higher ballot {ballot} and {gives|give} up.' },
+  'fill-gap': {
+    kind: 'proposal',
+    says: '{who} fills slot {slot} with a no-op.',
+    why: 'No promise reports a value for it, and later slots cannot be executed across a gap.',
+  },
+  outbid: {
+    kind: 'step',
+    says: '{who} {hears|hear} of the higher ballot {ballot} and {gives|give} up.',
+    cases: {
+      leader: {
+        kind: 'step',
+        says: '{who} hears of ballot {ballot} and stops leading ballot {own}.',
+        why: 'Replicas that promise a higher ballot no longer accept its proposals.',
+        isKey: true,
+      },
+    },
+  },
   accept: {
     kind: 'step',
     says: '{who} {accepts|accept} {value} for slot {slot}.',

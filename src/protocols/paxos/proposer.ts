@@ -2,23 +2,33 @@
  * The proposer: phases 1a and 2a of §2.2. It runs phase 1 once for all open slots, and then leads: each
  * further slot needs only phase 2 (§3). Its own acceptor answers at once, without a message.
  */
-import { broadcast, type Done, type ReplicaId, type Request, type Slot, send } from '../kit/index.ts';
-import { accept, promise, stepDown } from './acceptor.ts';
+import {
+  broadcast,
+  type Done,
+  type ReplicaId,
+  type Request,
+  type Slot,
+  send,
+  type TimerName,
+} from '../kit/index.ts';
+import { accept, citeAccept, promise, stepDown } from './acceptor.ts';
+import { describePromises } from './carried.ts';
 import { roleOf, signalRole } from './charts.ts';
 import { learn } from './learner.ts';
 import { digestOf, maxSlots, type PaxosMessageOf, type Proposal, proposalName } from './messages.ts';
 import { nextBallot, quorumsOf } from './options.ts';
+import { explainChoice, explainChosen, explainFreeChoice, explainLead, explainPrepare } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import { noBallot, type Open, type PaxosState, type Turn } from './state.ts';
 
 /** Phase 1a. No two proposers share a ballot (§2.5): of three, R0 has 1, 4, 7 and R1 has 2, 5, 8. */
-export function prepare(turn: Turn): Done {
+export function prepare(turn: Turn, timer?: TimerName): Done {
   const { state, ctx } = turn;
   const { self } = ctx;
   const ballot = nextBallot(ctx, self, state.view);
   const message: PaxosMessageOf<'PREPARE'> = { type: 'PREPARE', ballot, first: state.executed + 1 };
   turn.state = { ...state, ...noBallot, view: ballot };
-  cite(turn, 'prepare', { self, ballot, slot: message.first });
+  cite(turn, 'prepare', { self, ballot, slot: message.first }, () => explainPrepare(state, ballot, timer));
   // Its own promise puts the ballot on disk, so it is not used again after a restart.
   const own = promise(turn, message);
   broadcast(turn, message);
@@ -37,11 +47,13 @@ export function onPromise(
   const far = accepted.find(({ slot }) => slot > state.executed + maxSlots);
   if (far !== undefined) return refuse(turn, 'too-far', { slot: far.slot });
   const promisers = [...state.promisers, from];
-  turn.state = { ...state, promisers, reported: withReports(turn, accepted) };
+  const promisedReports = [...state.promisedReports, accepted];
+  turn.state = { ...state, promisers, promisedReports, reported: withReports(turn, accepted) };
   const needed = quorumsOf(ctx).promises;
   if (promisers.length < needed) return;
   signalRole(turn, 'quorum');
-  cite(turn, 'lead', { self: ctx.self, ballot, voters: promisers, needed });
+  const because = { self: ctx.self, ballot, voters: promisers, needed, ...describePromises(turn.state) };
+  cite(turn, 'lead', because, () => explainLead(turn.state, needed));
   turn.state = { ...turn.state, leader: ctx.self };
   // An ACCEPT announces the leader as well as a heartbeat does.
   if (!proposeAll(turn)) heartbeat(turn);
@@ -78,12 +90,13 @@ function valueFor(turn: Turn, slot: Slot): Request | null | undefined {
   const { self } = ctx;
   const report = state.reported[slot];
   if (report !== undefined) {
-    cite(turn, 'adopt', { self, slot, found: report.ballot, value: proposalName(report) });
+    const because = { self, slot, found: report.ballot, value: proposalName(report) };
+    cite(turn, 'adopt', because, () => explainChoice(state, slot));
     return report.request;
   }
   if (isGap(state, slot)) {
     if (isPlanted(ctx, 'gaps-left')) return undefined;
-    cite(turn, 'fill-gap', { self, slot });
+    cite(turn, 'fill-gap', { self, slot }, () => explainChoice(state, slot));
     return null;
   }
   const placed = [
@@ -92,8 +105,11 @@ function valueFor(turn: Turn, slot: Slot): Request | null | undefined {
   ];
   const digests = new Set(placed.map(digestOf));
   const next = state.waiting.find(({ digest }) => !digests.has(digest));
-  if (next !== undefined) cite(turn, 'propose', { self, slot, value: next.digest });
-  return next?.request;
+  if (next === undefined) return undefined;
+  cite(turn, 'propose', { self, slot, value: next.digest }, () =>
+    explainFreeChoice(state, slot, next.digest),
+  );
+  return next.request;
 }
 
 function isGap({ reported }: PaxosState, slot: Slot): boolean {
@@ -105,6 +121,7 @@ function propose(turn: Turn, proposal: Proposal): Done {
   keepOpen(turn, { proposal, acceptors: [], isLate: false });
   const own = accept(turn, proposal);
   broadcast<PaxosMessageOf<'ACCEPT'>>(turn, { type: 'ACCEPT', ...proposal });
+  citeAccept(turn, proposal);
   onAccepted(turn, own, turn.ctx.self);
 }
 
@@ -120,7 +137,8 @@ export function onAccepted(
   const acceptors = [...open.acceptors, from];
   const needed = quorumsOf(turn.ctx).acceptances;
   if (acceptors.length < needed) return keepOpen(turn, { ...open, acceptors });
-  cite(turn, 'chosen', { self: turn.ctx.self, slot, voters: acceptors, needed });
+  const because = { self: turn.ctx.self, slot, voters: acceptors, needed };
+  cite(turn, 'chosen', because, () => explainChosen(open.proposal, acceptors, needed));
   broadcast<PaxosMessageOf<'DECIDE'>>(turn, { type: 'DECIDE', ...open.proposal });
   learn(turn, open.proposal);
 }

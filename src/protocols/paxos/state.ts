@@ -30,6 +30,8 @@ export interface PaxosState extends BaseState {
 
   readonly mode: ChartStateOf<typeof roleChart>;
   readonly promisers: readonly ReplicaId[];
+  /** What each of the `promisers` has reported, in the same order. Only the page's explanations need it. */
+  readonly promisedReports: readonly (readonly Proposal[])[];
   /** The proposals with the highest ballot among their promises. */
   readonly reported: BySlot;
   /** Its proposals for which it has learned no value yet. */
@@ -58,7 +60,14 @@ export type Recheck = 'propose' | 'execute';
 
 export type Turn = TurnOf<PaxosState, Recheck>;
 
-export const noBallot = { leader: null, promisers: [], reported: {}, open: {}, nextSlot: 1 } as const;
+export const noBallot = {
+  leader: null,
+  promisers: [],
+  promisedReports: [],
+  reported: {},
+  open: {},
+  nextSlot: 1,
+} as const;
 
 export const initialState: PaxosState = {
   ...baseState,

@@ -36,7 +36,7 @@ export const steps: Steps<PaxosMessage, PaxosState, Recheck> = {
     SNAPSHOT: onSnapshot,
   },
   fire(turn, timer) {
-    runActions(turn, fireRole(turn, timer), { prepare, heartbeat });
+    runActions(turn, fireRole(turn, timer), { prepare: () => prepare(turn, timer), heartbeat });
   },
   applied: onApplied,
   recover(turn, stable) {
@@ -64,7 +64,7 @@ function onRequest(turn: Turn, request: Request, from: Endpoint): Done {
     keepWaiting(turn, request, view);
     if (!passOn()) recheck(turn, 'propose');
   }
-  receiveRequest(turn, request, { rules, view, add, repeat: passOn });
+  receiveRequest(turn, request, { rules, view, isValue: true, add, repeat: passOn });
   if (view > 0 || turn.state.waiting.length === 0) return;
   signalRole(turn, 'asked');
   prepare(turn);

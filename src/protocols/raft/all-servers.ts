@@ -13,6 +13,7 @@ import { writeTermAndVote } from './disk.ts';
 import { entryAt } from './log.ts';
 import { beginsJoint } from './members.ts';
 import { digestOf } from './messages.ts';
+import { explainHigherTerm, explainStaleTerm } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import type { Turn } from './state.ts';
 
@@ -70,13 +71,14 @@ export function adoptHigherTerm(turn: Turn, term: View): Done {
   // A follower's timer runs on. Otherwise candidates that cannot win would keep it from ever campaigning.
   if (roleOf(state) === 'follower') return;
   if (isPlanted(ctx, 'no-step-down')) return;
-  cite(turn, 'deposed', { self: ctx.self, term });
+  cite(turn, 'deposed', { self: ctx.self, term }, () => explainHigherTerm(state, term));
   signalRole(turn, 'deposed');
 }
 
 /** Step 1 of every receiver (§5.1): true, with a refusal in the trace, if term < currentTerm. */
 export function refusesStaleTerm(turn: Turn, { type, term }: { type: string; term: View }): boolean {
   const { currentTerm } = turn.state;
-  if (term < currentTerm) refuse(turn, 'stale-term', { type, term, found: currentTerm });
-  return term < currentTerm;
+  if (term >= currentTerm) return false;
+  refuse(turn, 'stale-term', { type, term, found: currentTerm }, () => explainStaleTerm(turn.state, term));
+  return true;
 }

@@ -8,6 +8,7 @@ import { writeEntries } from './disk.ts';
 import { followLeader, refusesSecondLeader } from './follower.ts';
 import { lastLogIndex, termAt } from './log.ts';
 import type { AppendEntries, Appended, Entry } from './messages.ts';
+import { describeLoss, explainFollowCommit, explainLogGap, explainStore } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import type { RaftState, Turn } from './state.ts';
 
@@ -25,11 +26,12 @@ export function onAppendEntries(turn: Turn, message: AppendEntries, leaderId: Re
   followLeader(turn, leaderId);
   // Step 2.
   if (!hasEntry(turn.state, prevLogIndex, prevLogTerm)) {
-    refuse(turn, 'log-gap', { slot: prevLogIndex, term: prevLogTerm });
+    const explain = () => explainLogGap(turn.state, message, leaderId);
+    refuse(turn, 'log-gap', { slot: prevLogIndex, term: prevLogTerm }, explain);
     return reply(false, lastPossibleMatch(turn.state, prevLogIndex, prevLogTerm));
   }
   // Steps 3 and 4.
-  storeNewEntries(turn, prevLogIndex, entries, leaderId);
+  storeNewEntries(turn, message, entries, leaderId);
   // Step 5.
   const lastNewIndex = prevLogIndex + entries.length;
   followLeaderCommit(turn, leaderCommit, lastNewIndex);
@@ -57,15 +59,24 @@ function lastPossibleMatch(state: RaftState, prevLogIndex: Slot, prevLogTerm: Vi
  * Step 3 deletes an entry that conflicts, with all that follow it. Step 4 appends what the log lacks. One
  * write does both. Without a conflict nothing is deleted: the message may be older than the entries after it.
  */
-function storeNewEntries(turn: Turn, prevLogIndex: Slot, entries: readonly Entry[], from: ReplicaId): Done {
+function storeNewEntries(
+  turn: Turn,
+  message: AppendEntries,
+  entries: readonly Entry[],
+  from: ReplicaId,
+): Done {
   const { state, ctx } = turn;
-  const indexOf = (offset: number): Slot => prevLogIndex + 1 + offset;
+  const indexOf = (offset: number): Slot => message.prevSlot + 1 + offset;
   let firstNew = entries.findIndex(({ term }, offset) => !hasEntry(state, indexOf(offset), term));
   if (isPlanted(ctx, 'always-truncate')) firstNew = entries.findIndex((_, i) => indexOf(i) > state.base.slot);
   if (firstNew < 0) return;
   const fresh = entries.slice(firstNew);
-  writeEntries(turn, indexOf(firstNew), fresh);
-  cite(turn, 'store', { self: ctx.self, from, slot: lastLogIndex(turn.state), entries: fresh.length });
+  const first = indexOf(firstNew);
+  writeEntries(turn, first, fresh);
+  const stored = { self: ctx.self, from, slot: lastLogIndex(turn.state), entries: fresh.length };
+  const because =
+    first > lastLogIndex(state) ? stored : { ...stored, ...describeLoss(state, turn.state, first) };
+  cite(turn, 'store', because, () => explainStore(state, turn.state, first, message, from));
   invariant(
     entries.every(({ term }, offset) => hasEntry(turn.state, indexOf(offset), term)),
     'expected the log to hold every entry of the message (Log Matching)',
@@ -80,6 +91,7 @@ function followLeaderCommit(turn: Turn, leaderCommit: Slot, lastNewIndex: Slot):
   let index = Math.min(leaderCommit, lastNewIndex);
   if (isPlanted(turn.ctx, 'commit-unchecked')) index = Math.min(leaderCommit, lastLogIndex(turn.state));
   if (index <= turn.state.commitIndex) return;
-  cite(turn, 'follow-commit', { self: turn.ctx.self, slot: index });
+  const explain = () => explainFollowCommit(turn.state, leaderCommit, index);
+  cite(turn, 'follow-commit', { self: turn.ctx.self, slot: index }, explain);
   raiseCommitIndex(turn, index);
 }

@@ -2,7 +2,7 @@
  * Figure 2, "Rules for Servers", Candidates (§5.2). A candidate shares rules 3 and 4 with a follower: they
  * are `followLeader` and `campaign` in `follower.ts`.
  */
-import { broadcast, type Done, type ReplicaId, recheck } from '../kit/index.ts';
+import { broadcast, type Done, type Explain, type ReplicaId, recheck } from '../kit/index.ts';
 import { adoptHigherTerm, refusesStaleTerm } from './all-servers.ts';
 import { becomeCandidate, roleOf, signalRole } from './charts.ts';
 import { writeEntries, writeTermAndVote } from './disk.ts';
@@ -10,6 +10,7 @@ import { startLeading } from './leader.ts';
 import { lastLogIndex, lastLogTerm } from './log.ts';
 import { isMajority, quorumFor } from './majority.ts';
 import type { RequestVote, Vote } from './messages.ts';
+import { explainElected } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import type { Turn } from './state.ts';
 
@@ -17,14 +18,14 @@ import type { Turn } from './state.ts';
  * Candidates, rule 1: the next term, the own vote, and RequestVote to all. The chart reset the election timer
  * when it ran out. A pre-vote since then has used up a part of the new timeout.
  */
-export function startElection(turn: Turn): Done {
+export function startElection(turn: Turn, explain: Explain): Done {
   const { self } = turn.ctx;
   const term = turn.state.currentTerm + 1;
   const last = { lastSlot: lastLogIndex(turn.state), lastTerm: lastLogTerm(turn.state) };
   becomeCandidate(turn);
   writeTermAndVote(turn, term, self);
   turn.state = { ...turn.state, votes: [self] };
-  cite(turn, 'campaign', { self, term, slot: last.lastSlot, lastTerm: last.lastTerm });
+  cite(turn, 'campaign', { self, term, slot: last.lastSlot, lastTerm: last.lastTerm }, explain);
   broadcast<RequestVote>(turn, { type: 'REQUEST-VOTE', term, ...last, trial: false });
   // In a cluster of one, the own vote is a majority.
   recheck(turn, 'votes');
@@ -50,6 +51,8 @@ export function countVotes(turn: Turn): Done {
   if (isPlanted(ctx, 'tail-dropped'))
     writeEntries(turn, Math.min(state.commitIndex, lastLogIndex(state)) + 1, []);
   signalRole(turn, 'elected');
-  cite(turn, 'elected', { self: ctx.self, term: state.currentTerm, voters, needed });
+  cite(turn, 'elected', { self: ctx.self, term: state.currentTerm, voters, needed }, () =>
+    explainElected({ state, ctx }),
+  );
   startLeading(turn);
 }

@@ -32,6 +32,7 @@ export function onRequest(turn: Turn, request: Request, from: Endpoint): Done {
   receiveRequest(turn, request, {
     rules,
     view: currentTerm,
+    isValue: true,
     add() {
       keepWaiting(turn, request, currentTerm);
       if (forwards) forward(turn, request);

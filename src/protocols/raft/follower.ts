@@ -5,6 +5,7 @@
 import { type Done, type ReplicaId, recheck } from '../kit/index.ts';
 import { startElection } from './candidate.ts';
 import { roleOf, signalRole } from './charts.ts';
+import { explainTimeout } from './reasons.ts';
 import { refuse } from './rules.ts';
 import type { Turn } from './state.ts';
 import { timesBaseline } from './thesis/check-quorum.ts';
@@ -15,9 +16,12 @@ import { startPreVote } from './thesis/pre-vote.ts';
  * leader, or on an election that nobody won. The chart has already restarted the timer.
  */
 export function campaign(turn: Turn): Done {
-  turn.state = { ...turn.state, leaderId: null };
-  if (turn.ctx.options.own?.preVote === true) startPreVote(turn);
-  else startElection(turn);
+  const { state, ctx } = turn;
+  const isPreVote = ctx.options.own?.preVote === true;
+  const explain = () => explainTimeout(state, isPreVote);
+  turn.state = { ...state, leaderId: null };
+  if (isPreVote) startPreVote(turn, explain);
+  else startElection(turn, explain);
 }
 
 /**

@@ -5,6 +5,7 @@
 import {
   broadcast,
   type Done,
+  type Explain,
   type ReplicaId,
   type Request,
   recheck,
@@ -14,10 +15,11 @@ import {
 import { adoptHigherTerm, raiseCommitIndex, refusesStaleTerm } from './all-servers.ts';
 import { roleOf, signalRole } from './charts.ts';
 import { writeEntries } from './disk.ts';
-import { entriesFrom, lastLogIndex, lastLogTerm, requestsWithoutEntry, termAt } from './log.ts';
-import { highestOnMajority, quorumFor, serversAtLeast } from './majority.ts';
+import { entriesFrom, entryAt, lastLogIndex, lastLogTerm, requestsWithoutEntry, termAt } from './log.ts';
+import { highestOnMajority, majoritySets, quorumFor, serversAtLeast } from './majority.ts';
 import { asksForChange, holdBackChanges, inheritChange } from './members.ts';
-import type { Appended, Entry, RaftMessageOf } from './messages.ts';
+import { type Appended, digestOf, type Entry, type RaftMessageOf } from './messages.ts';
+import { explainAppend, explainCommitRule } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import { type RaftState, type Turn, unanswered } from './state.ts';
 import { checksQuorum, noteAnswer } from './thesis/check-quorum.ts';
@@ -36,6 +38,7 @@ export function startLeading(turn: Turn): Done {
     silence: none,
     reads: [],
     confirmed: none,
+    oldOnMajority: 0,
   };
   inheritChange(turn);
   // New entries announce the leader as well as a heartbeat does.
@@ -75,7 +78,8 @@ export function appendCommands(turn: Turn, repeated: Request | null = null): boo
   const index = lastLogIndex(state) + 1;
   const entries = requests.map((request): Entry => ({ term, request }));
   writeEntries(turn, index, entries);
-  cite(turn, 'append', { self: ctx.self, slot: index, entries: entries.length, term });
+  const because = { self: ctx.self, slot: index, entries: entries.length, term };
+  cite(turn, 'append', because, () => explainAppend(state, turn.state, index));
   replicateToAll(turn);
   // In a cluster of one, the own log is a majority.
   recheck(turn, 'commit');
@@ -197,8 +201,22 @@ export function advanceCommitIndex(turn: Turn): Done {
   if (N <= state.commitIndex) return;
   let isOwn = termAt(state, N) === state.currentTerm;
   if (isPlanted(ctx, 'old-term-counted')) isOwn = true;
-  if (!isOwn) return cite(turn, 'old-term', { self: ctx.self, slot: N, term: state.currentTerm });
-  const { needed } = quorumFor(turn, serversAtLeast(stored, N));
-  cite(turn, 'committed', { self: ctx.self, slot: N, needed });
+  const holders = serversAtLeast(stored, N);
+  const explain = () => explainCommitRule({ state, ctx }, N, holders, isOwn);
+  if (!isOwn) return citeOldTerm(turn, N, explain);
+  const { needed } = quorumFor(turn, holders);
+  const joint = majoritySets(turn).length === 2 && { case: 'joint' };
+  cite(turn, 'committed', { self: ctx.self, slot: N, needed, ...joint }, explain);
   raiseCommitIndex(turn, N);
+}
+
+/** Every answer to a heartbeat repeats this test, so the caption tells it only the first time. */
+function citeOldTerm(turn: Turn, slot: Slot, explain: Explain): Done {
+  const { state, ctx } = turn;
+  const because = { self: ctx.self, slot, term: state.currentTerm };
+  const entry = entryAt(state, slot);
+  if (slot <= state.oldOnMajority || entry === undefined) return cite(turn, 'old-term', because, explain);
+  turn.state = { ...state, oldOnMajority: slot };
+  const first = { case: 'first', digest: digestOf(entry), oldTerm: entry.term };
+  cite(turn, 'old-term', { ...because, ...first }, explain);
 }

@@ -9,7 +9,7 @@ import { isPlanted } from './rules.ts';
 const noBugs: ReadonlySet<string> = new Set();
 
 /** The sets of members that must each give a majority, with its size. */
-function majoritySets(server: Server): readonly (readonly [members: Members, needed: number])[] {
+export function majoritySets(server: Server): readonly (readonly [members: Members, needed: number])[] {
   const ctx = { bugs: server.ctx.bugs ?? noBugs };
   const configuration = configurationOf(server);
   const { joint } = configuration;

@@ -17,6 +17,17 @@ export const narration: ProtocolNarration = {
     kind: 'step',
     says: '{who} {votes|vote} for R{from} in term {term}.',
     why: 'A replica has one vote in each term.',
+    refusals: {
+      'log-behind': {
+        says: '{who} {refuses|refuse} to vote for {sender}, whose log is behind {its|their} own.',
+        why: 'A candidate with an older log might lack an entry that is already committed.',
+        isKey: true,
+      },
+      'voted-already': {
+        says: '{who} {refuses|refuse} to vote for {sender}, because {it has|they have} already voted.',
+        why: 'A replica has only one vote in term {term}.',
+      },
+    },
   },
   elected: {
     kind: 'takeover',
@@ -36,11 +47,47 @@ export const narration: ProtocolNarration = {
     kind: 'step',
     says: '{who} {stores|store} the entries of R{from} up to slot {slot}.',
     why: 'An entry counts only when the leader has committed it.',
+    cases: {
+      overwritten: {
+        kind: 'step',
+        says: '{who} {overwrites|overwrite} {lost} in slot {conflict} with the entry of the leader R{from}.',
+        why: 'They conflict: the old entry is from term {oldTerm} and the new one from term {newTerm}.',
+        isKey: true,
+      },
+      cut: {
+        kind: 'step',
+        says: '{who} {deletes|delete} the entries after slot {slot}, although none of them conflicts.',
+        isKey: true,
+      },
+    },
+    refusals: {
+      'log-gap': {
+        says: '{who} {tells|tell} {sender} that {its log does|their logs do} not match at slot {slot}.',
+        why: 'A follower takes new entries only if it has the entry before them, so the leader must go back.',
+      },
+    },
+  },
+  'old-term': {
+    cases: {
+      first: {
+        kind: 'quorum',
+        says: 'A majority stores {digest} in slot {slot}, but the leader {who} may not commit it yet.',
+        why: 'That entry of term {oldTerm} is safe only once a majority has an entry of term {term}.',
+        isKey: true,
+      },
+    },
   },
   committed: {
     kind: 'decision',
     says: '{who} {commits|commit} {value}.',
     why: 'That part of the log is now stored by {needed:replica}, which is enough.',
+    cases: {
+      joint: {
+        kind: 'decision',
+        says: '{who} {commits|commit} {value}.',
+        why: 'A majority of the old members stores that part of the log, and so does a majority of the new.',
+      },
+    },
   },
   'follow-commit': {
     kind: 'decision',

@@ -8,6 +8,7 @@ import { signalRole } from './charts.ts';
 import { writeTermAndVote } from './disk.ts';
 import { lastLogIndex, lastLogTerm } from './log.ts';
 import type { RequestVote, Vote } from './messages.ts';
+import { explainOlderLog, explainVote, explainVotedAlready } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import type { Place, Turn } from './state.ts';
 import { checksQuorum, refusesForLeader } from './thesis/check-quorum.ts';
@@ -17,23 +18,24 @@ export function onRequestVote(turn: Turn, message: RequestVote, candidateId: Rep
     const { currentTerm } = turn.state;
     send<Vote>(turn, candidateId, { type: 'VOTE', term: currentTerm, granted: voteGranted, trial: false });
   };
-  if (checksQuorum(turn.ctx) && refusesForLeader(turn, message)) return;
+  if (checksQuorum(turn.ctx) && refusesForLeader(turn, message, candidateId)) return;
   adoptHigherTerm(turn, message.term);
   // Step 1.
   if (refusesStaleTerm(turn, message)) return reply(false);
   // Step 2.
   if (!canGrantVote(turn, message, candidateId)) return reply(false);
-  grantVote(turn, candidateId);
+  grantVote(turn, message, candidateId);
   reply(true);
 }
 
 /** Step 2: the candidate's log is up to date, and votedFor is null or the candidate. */
 function canGrantVote(turn: Turn, message: RequestVote, candidateId: ReplicaId): boolean {
-  if (refusesOlderLog(turn, message)) return false;
+  if (refusesOlderLog(turn, message, candidateId)) return false;
   const { currentTerm, votedFor, leaderId } = turn.state;
   // The same candidate gets the vote again, because the network may deliver its request twice.
   if (votedFor === null || votedFor === candidateId) return true;
-  refuse(turn, 'voted-already', { term: currentTerm, votedFor, leader: leaderId });
+  const because = { term: currentTerm, votedFor, leader: leaderId };
+  refuse(turn, 'voted-already', because, () => explainVotedAlready(turn.state, candidateId));
   return false;
 }
 
@@ -41,11 +43,13 @@ function canGrantVote(turn: Turn, message: RequestVote, candidateId: ReplicaId):
  * §5.4.1: true, with a refusal in the trace, if the candidate's log is less up to date than this one. Every
  * majority has a server with all committed entries, and that server refuses a candidate that lacks one.
  */
-export function refusesOlderLog(turn: Turn, { lastSlot, lastTerm }: RequestVote): boolean {
+export function refusesOlderLog(turn: Turn, message: RequestVote, candidateId: ReplicaId): boolean {
+  const { lastSlot, lastTerm } = message;
   const own = { slot: lastLogIndex(turn.state), term: lastLogTerm(turn.state) };
   if (isUpToDate({ slot: lastSlot, term: lastTerm }, own)) return false;
   if (isPlanted(turn.ctx, 'any-candidate')) return false;
-  refuse(turn, 'log-behind', { lastSlot, lastTerm, ...own });
+  const explain = () => explainOlderLog(turn.state, message, candidateId);
+  refuse(turn, 'log-behind', { lastSlot, lastTerm, ...own }, explain);
   return true;
 }
 
@@ -55,9 +59,11 @@ export function isUpToDate(last: Place, than: Place): boolean {
 }
 
 /** A vote restarts the election timer (Followers, rule 2), which gives the candidate time to win. */
-function grantVote(turn: Turn, candidateId: ReplicaId): Done {
-  const { currentTerm } = turn.state;
+function grantVote(turn: Turn, message: RequestVote, candidateId: ReplicaId): Done {
+  const { state } = turn;
+  const { currentTerm } = state;
   writeTermAndVote(turn, currentTerm, candidateId);
   signalRole(turn, 'heard');
-  cite(turn, 'vote', { self: turn.ctx.self, from: candidateId, term: currentTerm });
+  const because = { self: turn.ctx.self, from: candidateId, term: currentTerm };
+  cite(turn, 'vote', because, () => explainVote(state, message, candidateId));
 }

@@ -62,6 +62,8 @@ export interface RaftState extends ClientRecords {
   readonly leaderId: ReplicaId | null;
   /** Who gave this candidate its vote, or this pre-candidate its pre-vote. */
   readonly votes: readonly ReplicaId[];
+  /** The last entry of an old term that this leader has found on a majority. Only the caption needs it. */
+  readonly oldOnMajority: Slot;
   /** The state machine has not answered yet. False between inputs. */
   readonly isApplying: boolean;
 }
@@ -106,6 +108,7 @@ export const initialState: RaftState = {
   mode: roleChart.start({ election: 1, heartbeat: 1, lease: 1 }).state,
   leaderId: null,
   votes: [],
+  oldOnMajority: 0,
   isApplying: false,
   replies: {},
   waiting: [],

@@ -19,6 +19,8 @@ export interface Settings {
   readonly replicas?: number;
   readonly weights?: readonly number[];
   readonly bugs?: readonly string[];
+  /** The replica gives its reasons. */
+  readonly explains?: true;
   readonly own?: Readonly<Record<string, OwnValue>>;
 }
 
@@ -64,6 +66,7 @@ export class LoneReplica<S> {
         own: ownValues(this.manifest.options ?? {}, own),
       },
       bugs: new Set(bugs),
+      explains: this.settings.explains,
       draw: () => 0.5,
       verify: authenticator.verify,
       verifySnapshot: () => null,

@@ -1,5 +1,6 @@
 /** Each rule reports the test that it made, with the values that decided. */
 import { describe, expect, it } from 'vitest';
+import { findReason } from '../../../../test/support/replicas/reasons.ts';
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import type { Effect } from '../../../core/kernel/effect.ts';
 import { nullDigest } from '../messages.ts';
@@ -28,12 +29,6 @@ function watched(self: number, ...bugs: string[]) {
   return node;
 }
 
-/** The blanks and the parts of the first citation or refusal with this name. */
-function find(effects: readonly Effect[], name: string) {
-  const effect = effects.find(({ rule, why }) => rule === `pbft/${name}` || why === name);
-  return { because: effect?.because, parts: effect?.reason?.parts };
-}
-
 function execute(node, message): readonly Effect[] {
   give(node, 0, message);
   give(node, 3, prepare(3, message));
@@ -43,7 +38,7 @@ function execute(node, message): readonly Effect[] {
 
 describe('normal operation', () => {
   it('a follower accepts a proposal of the leader for a free slot', () => {
-    expect(find(give(watched(2), 0, proposalOfA), 'pre-prepared').parts).toMatchObject([
+    expect(findReason(give(watched(2), 0, proposalOfA), 'pre-prepared').parts).toMatchObject([
       { left: { text: 'R0' }, relation: '=', right: { text: 'R0' } },
       { before: { value: null }, after: { value: A } },
     ]);
@@ -55,17 +50,17 @@ describe('normal operation', () => {
   ])('prepared counts the leader once, with the bugs %j', (bugs, voter, voters, needed) => {
     const node = watched(2, ...bugs);
     give(node, 0, proposalOfA);
-    const { parts } = find(give(node, voter, prepare(voter, proposalOfA)), 'prepared');
+    const { parts } = findReason(give(node, voter, prepare(voter, proposalOfA)), 'prepared');
     expect(parts).toMatchObject([{ form: 'count', value: A, voters, needed }]);
   });
 
   it('prepared shows the threshold that a planted bug has left', () => {
-    const { parts } = find(give(watched(2, 'short-prepare-quorum'), 0, proposalOfA), 'prepared');
+    const { parts } = findReason(give(watched(2, 'short-prepare-quorum'), 0, proposalOfA), 'prepared');
     expect(parts).toMatchObject([{ voters: [0, 2], needed: 2 }]);
   });
 
   it('committed counts the matching COMMITs', () => {
-    const { parts } = find(execute(watched(2), proposalOfA), 'committed');
+    const { parts } = findReason(execute(watched(2), proposalOfA), 'committed');
     expect(parts).toMatchObject([{ form: 'count', value: A, voters: [0, 2, 3], needed: 3 }]);
   });
 
@@ -75,17 +70,17 @@ describe('normal operation', () => {
   ])('a %s for A does not match the accepted B', (rule, vote) => {
     const node = watched(3);
     give(node, 0, proposalOfB);
-    expect(find(give(node, 2, vote(2, proposalOfA)), rule)).toMatchObject({
+    expect(findReason(give(node, 2, vote(2, proposalOfA)), rule)).toMatchObject({
       because: { case: 'mismatch' },
       parts: [{ left: { value: A }, relation: '≠', right: { value: B } }],
     });
-    expect(find(give(node, 1, vote(1, proposalOfB)), rule).parts).toBeUndefined();
+    expect(findReason(give(node, 1, vote(1, proposalOfB)), rule).parts).toBeUndefined();
   });
 
   it('a second proposal is compared with the first', () => {
     const node = watched(3);
     give(node, 0, proposalOfA);
-    expect(find(give(node, 0, proposalOfB), 'conflicting-proposal').parts).toMatchObject([
+    expect(findReason(give(node, 0, proposalOfB), 'conflicting-proposal').parts).toMatchObject([
       { left: { value: A }, relation: '≠', right: { value: B } },
     ]);
   });
@@ -93,7 +88,7 @@ describe('normal operation', () => {
   it('a repeated request is compared with the last executed one', () => {
     const node = watched(2);
     execute(node, proposalOfA);
-    expect(find(give(node, 'c0', request), 'reply-again').parts).toMatchObject([
+    expect(findReason(give(node, 'c0', request), 'reply-again').parts).toMatchObject([
       {
         left: { value: requestDigest(request), text: 'request 1' },
         relation: '=',
@@ -101,7 +96,7 @@ describe('normal operation', () => {
       },
     ]);
     execute(node, prePrepare(0, 2, signedRequest(0, 2)));
-    expect(find(give(node, 'c0', request), 'stale-request').parts).toMatchObject([
+    expect(findReason(give(node, 'c0', request), 'stale-request').parts).toMatchObject([
       { left: { text: 'request 1' }, relation: '<', right: { text: 'request 2' } },
     ]);
   });
@@ -111,7 +106,7 @@ describe('normal operation', () => {
     for (const slot of [1, 2, 3, 4]) execute(node, prePrepare(0, slot, signedRequest(0, slot)));
     const [{ digest }] = checkpointProof(4);
     const proof = { type: 'CHECKPOINT-CERTIFICATE', slot: 4, digest, checkpoints: checkpointProof(4) };
-    expect(find(give(node, 0, proof), 'diverged').parts).toMatchObject([
+    expect(findReason(give(node, 0, proof), 'diverged').parts).toMatchObject([
       { voters: [0, 1, 2], needed: 3 },
       { relation: '≠' },
     ]);
@@ -125,11 +120,11 @@ describe('leaving a view', () => {
     const node = watched(2);
     give(node, 0, proposalOfA);
     give(node, 3, prepare(3, proposalOfA));
-    expect(find(feed(node, { kind: 'timer', timer: 'request' }), 'request-timeout')).toMatchObject({
+    expect(findReason(feed(node, { kind: 'timer', timer: 'request' }), 'request-timeout')).toMatchObject({
       because: { case: 'prepared', digest: A },
       parts: [{ form: 'timeout', waited: 400_000 }, toView1],
     });
-    expect(find(give(node, 3, commit(3, proposalOfA)), 'stale-view').parts).toMatchObject([
+    expect(findReason(give(node, 3, commit(3, proposalOfA)), 'stale-view').parts).toMatchObject([
       { left: { text: 'view 0' }, relation: '<', right: { text: 'view 1' } },
     ]);
   });
@@ -137,12 +132,11 @@ describe('leaving a view', () => {
   it('a replica joins f + 1 others, and then waits in vain for the NEW-VIEW', () => {
     const node = watched(0);
     give(node, 2, viewChange(2));
-    const { parts } = find(give(node, 3, viewChange(3)), 'join');
+    const { parts } = findReason(give(node, 3, viewChange(3)), 'join');
     expect(parts).toMatchObject([{ voters: [2, 3], needed: 2 }, toView1]);
-    expect(find(feed(node, { kind: 'timer', timer: 'new-view' }), 'new-view-timeout').parts).toMatchObject([
-      { form: 'timeout', waited: 400_000 },
-      { after: { text: 'view 2' } },
-    ]);
+    expect(
+      findReason(feed(node, { kind: 'timer', timer: 'new-view' }), 'new-view-timeout').parts,
+    ).toMatchObject([{ form: 'timeout', waited: 400_000 }, { after: { text: 'view 2' } }]);
   });
 });
 
@@ -151,7 +145,7 @@ describe('the new view', () => {
   function lead(ofR0, ofR3, ...bugs: string[]) {
     const node = watched(2, ...bugs);
     give(node, 0, viewChange(0, { view: 2, prepared: ofR0 }));
-    return find(give(node, 3, viewChange(3, { view: 2, prepared: ofR3 })), 'send-new-view');
+    return findReason(give(node, 3, viewChange(3, { view: 2, prepared: ofR3 })), 'send-new-view');
   }
   const nothingFrom = (from: number) => ({ from, value: null });
 
@@ -189,7 +183,7 @@ describe('the new view', () => {
   const proposing = (digest: string) => newView({ changes, proposals: [proposal(1, 1, digest)] });
 
   it('a follower checks the same reports', () => {
-    expect(find(give(watched(3), 1, proposing(A)), 'new-view').parts).toMatchObject([
+    expect(findReason(give(watched(3), 1, proposing(A)), 'new-view').parts).toMatchObject([
       { reports: [{ from: 0, value: A }, nothingFrom(1), nothingFrom(2)], chosen: A },
     ]);
   });
@@ -200,7 +194,7 @@ describe('the new view', () => {
     ['new-view-wrong-proposals', newView({ changes }), null, []],
     ['new-view', proposing(B), B, ['new-view-unchecked']],
   ])('%s compares the proposal with the reports', (name, message, value, bugs) => {
-    expect(find(give(watched(3, ...bugs), 1, message), name).parts).toMatchObject([
+    expect(findReason(give(watched(3, ...bugs), 1, message), name).parts).toMatchObject([
       { chosen: A },
       { left: { value }, relation: '≠', right: { value: A } },
     ]);
@@ -208,6 +202,6 @@ describe('the new view', () => {
 
   it('a follower counts too few reports', () => {
     const effects = give(watched(3), 1, newView({ changes: changes.slice(1) }));
-    expect(find(effects, 'new-view-too-small').parts).toMatchObject([{ voters: [1, 2], needed: 3 }]);
+    expect(findReason(effects, 'new-view-too-small').parts).toMatchObject([{ voters: [1, 2], needed: 3 }]);
   });
 });

@@ -23,6 +23,8 @@ export interface Settings {
   readonly replicas?: number;
   readonly weights?: readonly number[];
   readonly bugs?: readonly string[];
+  /** The replica gives its reasons. */
+  readonly explains?: true;
   readonly own?: Readonly<Record<string, OwnValue>>;
   readonly checkpointInterval?: number;
 }
@@ -70,6 +72,7 @@ export function contextOf(self: ReplicaId, settings: Settings = {}): StepContext
       own: ownValues(ownOptions, own),
     },
     bugs: new Set(bugs),
+    explains: settings.explains,
     draw: () => 0.5,
     sign: (digest) => authenticator.sign(self, digest),
     verify: authenticator.verify,

@@ -8,6 +8,7 @@ import { isLoyal, roleOf, signalRole } from '../charts.ts';
 import { highestOnMajority } from '../majority.ts';
 import type { Server } from '../members.ts';
 import type { RequestVote } from '../messages.ts';
+import { explainLeaderHeard, explainUnheard } from '../reasons.ts';
 import { cite, refuse } from '../rules.ts';
 import type { Turn } from '../state.ts';
 
@@ -43,7 +44,9 @@ export function stepsDownUnheard(turn: Turn): boolean {
     turn.state = { ...state, silence };
     return false;
   }
-  cite(turn, 'unheard', { self: ctx.self, term: state.currentTerm, beats });
+  cite(turn, 'unheard', { self: ctx.self, term: state.currentTerm, beats }, () =>
+    explainUnheard(state.currentTerm),
+  );
   turn.state = { ...state, leaderId: null };
   signalRole(turn, 'deposed');
   return true;
@@ -59,11 +62,11 @@ export function noteAnswer(turn: Turn, follower: ReplicaId): Done {
  * True, with a refusal in the trace, if this server still hears a leader. That ends T after the leader's
  * last message if the server has a timer for that, and otherwise with the own election timeout.
  */
-export function refusesForLeader(turn: Turn, { term }: RequestVote): boolean {
+export function refusesForLeader(turn: Turn, { term }: RequestVote, from: ReplicaId): boolean {
   const { state, ctx } = turn;
   const { currentTerm, votedFor, leaderId: leader } = state;
   if (leader === null || term <= currentTerm) return false;
   if (timesBaseline(ctx) && roleOf(state) !== 'leader' && !isLoyal(state)) return false;
-  refuse(turn, 'leader-heard', { term, votedFor, leader });
+  refuse(turn, 'leader-heard', { term, votedFor, leader }, () => explainLeaderHeard(state, from));
   return true;
 }

@@ -3,25 +3,34 @@
  * timeout, and depose a good leader when it returns. So it first asks whether it could win. Neither the
  * question nor a yes changes anybody's term, vote or timer.
  */
-import { broadcast, type Done, type ReplicaId, recheck, send, type View } from '../../kit/index.ts';
+import {
+  broadcast,
+  type Done,
+  type Explain,
+  type ReplicaId,
+  recheck,
+  send,
+  type View,
+} from '../../kit/index.ts';
 import { adoptHigherTerm, refusesStaleTerm } from '../all-servers.ts';
 import { startElection } from '../candidate.ts';
 import { roleOf } from '../charts.ts';
 import { lastLogIndex, lastLogTerm } from '../log.ts';
 import { isMajority } from '../majority.ts';
 import type { RequestVote, Vote } from '../messages.ts';
+import { explainPreVotes, explainVote } from '../reasons.ts';
 import { refusesOlderLog } from '../request-vote.ts';
 import { cite } from '../rules.ts';
 import type { Turn } from '../state.ts';
 import { refusesForLeader } from './check-quorum.ts';
 
 /** Asks about the next term without entering it. */
-export function startPreVote(turn: Turn): Done {
+export function startPreVote(turn: Turn, explain: Explain): Done {
   const { self } = turn.ctx;
   const term = turn.state.currentTerm + 1;
   const last = { lastSlot: lastLogIndex(turn.state), lastTerm: lastLogTerm(turn.state) };
   turn.state = { ...turn.state, votes: [self] };
-  cite(turn, 'pre-campaign', { self, term, slot: last.lastSlot, lastTerm: last.lastTerm });
+  cite(turn, 'pre-campaign', { self, term, slot: last.lastSlot, lastTerm: last.lastTerm }, explain);
   broadcast<RequestVote>(turn, { type: 'REQUEST-VOTE', term, ...last, trial: true });
   recheck(turn, 'pre-votes');
 }
@@ -30,8 +39,9 @@ export function startPreVote(turn: Turn): Done {
 export function onRequestPreVote(turn: Turn, message: RequestVote, from: ReplicaId): Done {
   const reply = (granted: boolean, term: View): Done =>
     send<Vote>(turn, from, { type: 'VOTE', term, granted, trial: true });
-  if (!canGrantPreVote(turn, message)) return reply(false, turn.state.currentTerm);
-  cite(turn, 'pre-vote', { self: turn.ctx.self, from, term: message.term });
+  if (!canGrantPreVote(turn, message, from)) return reply(false, turn.state.currentTerm);
+  const because = { self: turn.ctx.self, from, term: message.term };
+  cite(turn, 'pre-vote', because, () => explainVote(turn.state, message, from));
   reply(true, message.term);
 }
 
@@ -39,9 +49,9 @@ export function onRequestPreVote(turn: Turn, message: RequestVote, from: Replica
  * The term is new, the log is up to date, and this server hears no leader either. `votedFor` does not matter,
  * because it belongs to an earlier term than the one that is asked about.
  */
-function canGrantPreVote(turn: Turn, message: RequestVote): boolean {
+function canGrantPreVote(turn: Turn, message: RequestVote, from: ReplicaId): boolean {
   if (message.term <= turn.state.currentTerm) return false;
-  return !refusesOlderLog(turn, message) && !refusesForLeader(turn, message);
+  return !refusesOlderLog(turn, message, from) && !refusesForLeader(turn, message, from);
 }
 
 export function onPreVote(turn: Turn, message: Vote, voter: ReplicaId): Done {
@@ -60,5 +70,6 @@ export function onPreVote(turn: Turn, message: Vote, voter: ReplicaId): Done {
 
 /** The pre-votes of a majority start the election. */
 export function countPreVotes(turn: Turn): Done {
-  if (isMajority(turn, turn.state.votes)) startElection(turn);
+  const { state, ctx } = turn;
+  if (isMajority(turn, state.votes)) startElection(turn, () => explainPreVotes({ state, ctx }));
 }
