@@ -49,6 +49,10 @@ export const limits = {
   instantsPerRoundBack: 200,
   /** The narrator reads a run in sections of this many events, or of 2n² if that is more. */
   eventsPerSection: 2_000,
+  /** The narrator follows the messages that a scenario drops or delays, if there are at most this many. */
+  followedMessages: 4,
+  /** The most facts or replicas that the narrator examines for one kind of reason to draw. */
+  reasonsTried: 16,
   /** The most rounds of resends and waiting that one Deliver passes over in the sandbox. */
   routineRounds: 24,
   /** The most branches of one session, the open one included. A further branch removes the oldest. */

@@ -6,6 +6,7 @@ import { confirmClaim } from '../../src/assembly/situation/confirm.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { decodeLink } from '../../src/core/scenario/links/encoding.ts';
 import { printSituation } from '../../src/core/situation/text.ts';
+import { createEngine } from '../../src/engine/engine.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 
 const protocols = packs.filter((pack) => pack.situations).map(({ definition }) => definition.id);
@@ -20,6 +21,13 @@ describe.each(protocols)('%s', async (protocol) => {
     const { answer, run, marks } = (await askSituation(situation)).value.report.reachable;
     expect(answer).not.toBe('unknown');
     expect(answer === 'yes' ? run.to : marks.clash.length).toBeGreaterThan(0);
+  });
+
+  it('says at the end of the run that the situation is reached', async () => {
+    const situation = await parse(solver.form.examples[0].text);
+    const { session, to } = (await askSituation(situation)).value.report.reachable.run;
+    const { frame } = await createEngine().open({ kind: 'json', value: session }, 'inline', to);
+    expect(frame.caption).toEqual({ from: to, text: session.session.scenario.captions.at(-1).say });
   });
 
   it('a claim whose script is missing, idle or refused is not a yes', async () => {

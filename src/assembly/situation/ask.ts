@@ -21,6 +21,9 @@ export interface AskedSituation {
   answer(id: string): Promise<SituationAnswer>;
 }
 
+const ARRIVAL =
+  'The replicas are now in the situation that you set up. The board shows what each of them holds.';
+
 export async function loadSolver(protocol: string): Promise<Checked<Solver>> {
   await loadPack(protocol);
   const pack = loaded.packs.find(({ definition }) => definition.id === protocol);
@@ -52,7 +55,7 @@ export async function askSituation(
   if ('expected' in solution)
     return { ...refuse(formatMistake(solution, situation, solver.value)), place: solution.place };
   const { notes, facts } = solution;
-  const reachable = await confirmClaim(situation, solution.reachable);
+  const reachable = await confirmClaim(situation, solution.reachable, ARRIVAL);
   const questions = reachable.answer === 'no' ? [] : solution.questions;
   return accept({
     report: { reachable, notes, facts, questions: questions.map(({ solve: _solve, ...asked }) => asked) },

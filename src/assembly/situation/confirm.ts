@@ -8,11 +8,16 @@ import { type Claim, ROUND_MS, type RunScript } from '../../core/situation/solve
 import { known } from '../on-demand/known.ts';
 import { Driver, ScriptFailure } from './driver.ts';
 
-export async function confirmClaim(situation: Situation, claim: Claim<unknown>): Promise<SituationAnswer> {
+/** @param lastCaption what the run says at its end; absent: only what its script says */
+export async function confirmClaim(
+  situation: Situation,
+  claim: Claim<unknown>,
+  lastCaption?: string,
+): Promise<SituationAnswer> {
   const { script, ...explanation } = claim;
   try {
     if (script === undefined) throw new ScriptFailure('we found no run that leads here');
-    return { ...explanation, run: await recordRun(situation, script) };
+    return { ...explanation, run: await recordRun(situation, script, lastCaption) };
   } catch (error) {
     if (!(error instanceof ScriptFailure)) throw error;
     if (claim.answer !== 'yes') return explanation;
@@ -25,6 +30,7 @@ export async function confirmClaim(situation: Situation, claim: Claim<unknown>):
 async function recordRun(
   { protocol, rows, bugs }: Situation,
   script: RunScript<unknown>,
+  lastCaption: string | undefined,
 ): Promise<SituationRun> {
   const setup = {
     version: 1,
@@ -37,6 +43,7 @@ async function recordRun(
   };
   const driver = await Driver.create(toScenario(setup));
   script.play(driver);
+  if (lastCaption !== undefined) driver.sayAtEnd(lastCaption);
   const ms = Math.floor(driver.now / 1000) + 1;
   const scenario = toScenario({
     ...setup,

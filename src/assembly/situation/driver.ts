@@ -62,6 +62,15 @@ export class Driver implements RunDriver<unknown> {
     this.caption = text;
   }
 
+  /** Gives the run's last command this caption, if the run ends in that instant and that command has none yet. */
+  sayAtEnd(text: string): void {
+    const last = this.events.findLast((event) => event.kind === 'command');
+    if (last === undefined || last.at !== this.events.at(-1)?.at) return;
+    const on = last.command.do;
+    const times = this.commands.slice(this.captioned).filter((command) => command.do === on).length;
+    if (times > 0) this.captions.push({ on, ...(times > 1 && { times }), say: text });
+  }
+
   inFlight(): readonly Envelope[] {
     const { agenda, held } = this.assembly.engine.state;
     return [...held, ...agenda.items().filter((item): item is Envelope => 'dueAt' in item)];

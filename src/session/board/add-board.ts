@@ -18,7 +18,8 @@ export function addBoard(run: PageRun, frame: Frame, buildBoard: BoardBuilder = 
   const blocks = board.kind === 'tree' || board.kind === 'graph' ? board.blocks : [];
   const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
   const letters = valueLetters(frame, (digest) => drawn.get(digest) ?? letterOf(source, digest));
-  return { ...frame, replicas: withTriggers(source), board, letters };
+  const small = source.smallLetters.size > 0 && { smallLetters: Object.fromEntries(source.smallLetters) };
+  return { ...frame, replicas: withTriggers(source), board, letters, ...small };
 }
 
 /** The board of a protocol that shows a log or a table. */

@@ -78,6 +78,8 @@ export interface Frame {
   readonly board?: Board;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */
   readonly letters?: Readonly<Record<Digest, string>>;
+  /** By digest: the small letters that the board of a local view gives its values. */
+  readonly smallLetters?: Readonly<Record<Digest, string>>;
   /** The names that the scenario gives to values, in place of letters. */
   readonly valueNames?: readonly string[];
   /** What the narrator tells about the delivery that led here. Absent if only the ring is shown. */

@@ -21,11 +21,14 @@ export const FACT_KINDS = [
   'answer',
   'step',
   'leader',
+  'late',
+  'spared',
   'sent',
   'request',
   'received',
   'lost',
   'retry',
+  'missed',
 ] as const;
 
 export type FactKind = (typeof FACT_KINDS)[number];
@@ -34,7 +37,7 @@ export interface Fact {
   readonly kind: FactKind;
   /** The index of its event. If several replicas did the same, it is the first of their events. */
   readonly event: number;
-  /** Who did it. For `leader`, who leads; for `lost`, who sent the message. */
+  /** Who did it. For `leader`, who leads; for `lost`, the sender; for a dropped message, the receiver. */
   readonly who: readonly Endpoint[];
   /**
    * An `essential` fact is always told. A `minor` one ranks below the others. So does a `routine` one, and
@@ -43,6 +46,11 @@ export interface Fact {
   readonly weight?: 'essential' | 'minor' | 'routine';
   /** The message that was sent, received, refused or lost. */
   readonly message?: MessageSummary;
+  /**
+   * A message that a command has dropped or delayed is first `missed`. Then it comes `late`, perhaps as a copy,
+   * or its receiver is `spared` the wait and goes on without it. All these facts have its id.
+   */
+  readonly messageId?: string;
   /** The other ends of that message, or the voters of a quorum. */
   readonly others?: readonly Endpoint[];
   /** The values that it is about; null for an empty one. */

@@ -38,7 +38,10 @@ export interface MissingMessage {
   readonly cause?: MissingCause;
 }
 
-/** `other`: the sender has voted for something else. `unsent`: it has not sent the message yet. */
+/**
+ * `other`: the sender has voted for something else. `uncounted`: its message has arrived, but was refused or
+ * forgotten. `unsent`: it has not sent the message yet.
+ */
 export type MissingCause =
   | 'dropped'
   | 'delayed'
@@ -48,5 +51,6 @@ export type MissingCause =
   | 'paused'
   | 'withheld'
   | 'other'
+  | 'uncounted'
   | 'in-flight'
   | 'unsent';

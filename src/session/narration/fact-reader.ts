@@ -10,6 +10,7 @@ import type { Fact } from '../frames/narration.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
 import { markAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { MissedMessages } from './missed-messages.ts';
 import {
   citesOf,
   isOrdering,
@@ -28,6 +29,7 @@ export class FactReader {
   /** What has happened since the last answer to a client. */
   private readonly seen = new Set<string>();
   private readonly refusedLies = new Set<string>();
+  private readonly missed: MissedMessages;
   private view: FirstView;
   private decidedSlot = 0;
   /** The time of the last timeout that was news. */
@@ -36,6 +38,7 @@ export class FactReader {
   /** @param start the index of the first event that it will read */
   constructor(run: PageRun, start: number) {
     this.run = run;
+    this.missed = new MissedMessages(run);
     const mark = run.recording.log.marks.findLast(
       ({ cursor, leaders }) => cursor <= start && leaders?.length,
     );
@@ -50,10 +53,11 @@ export class FactReader {
       ...this.ownFacts(event),
       ...[...lost].flatMap(([why, copies]) => (why === null ? [] : this.losses(event, copies, why))),
     ];
-    return facts.map((fact) => {
-      const weight = this.weigh(fact);
+    const weighed = facts.map((fact) => {
+      const weight = fact.isKey && fact.kind !== 'decision' ? undefined : this.weigh(fact);
       return weight === undefined ? fact : { ...fact, weight };
     });
+    return [...weighed, ...this.missed.read(event, facts)];
   }
 
   private ownFacts(event: TraceEvent): readonly Fact[] {

@@ -5,12 +5,11 @@
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact, Narration } from '../frames/narration.ts';
-import type { ShownReason } from '../frames/reason.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
-import { factReason } from './reasons/fact-reason.ts';
+import { mainReason } from './reasons/choose.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
 import { findReplicaNews, type ReplicaNews } from './replica-news.ts';
 import {
@@ -23,6 +22,7 @@ import {
   waitingWords,
 } from './sentences/causes.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
+import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
 import { alarmWords, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
@@ -40,15 +40,8 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const [top] = telling.ranked;
   const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
-  const reason = firstReason(told.facts, telling);
+  const reason = mainReason(told.facts, telling);
   return { ...told, ...alarm, ...(reason && { reason }) };
-}
-
-/** Why this replica last acted. */
-export function replicaReason(run: PageRun, frame: Frame, replica: ReplicaId): ShownReason | null {
-  const telling = createTelling(run, frame);
-  const own = telling.earlier.filter(({ who }) => who.includes(replica));
-  return firstReason(own.toReversed(), telling) ?? null;
 }
 
 /** Which of this replica's own steps the caption tells. */
@@ -56,28 +49,23 @@ export function replicaNews(run: PageRun, frame: Frame, replica: ReplicaId): Rep
   return findReplicaNews(createTelling(run, frame), narrate(run, frame).facts, replica);
 }
 
-function firstReason(facts: readonly Fact[], telling: Telling): ShownReason | undefined {
-  for (const fact of facts) {
-    const reason = factReason(fact, telling);
-    if (reason !== undefined) return reason;
-  }
-  return undefined;
-}
-
-function createTelling(run: PageRun, frame: Frame): Telling {
+export function createTelling(run: PageRun, frame: Frame): Telling {
   const { cursor, viewer, replicas } = frame;
   const earlier = viewer === undefined ? factsBefore(run, cursor) : localFacts(run, frame, viewer);
   const start = viewer === undefined ? deliveryStart(run, cursor) : 0;
   const absent = replicas.filter(isAbsent).map(({ id }) => id);
-  const current = earlier.filter(({ event }) => event >= start);
+  // The caption of a command tells itself which message it has caught.
+  const current = earlier.filter(({ kind, event }) => event >= start && kind !== 'missed');
   const ranked = rankFacts(current, run.assembly.manifest, absent);
   return { run, frame, start, ranked, earlier };
 }
 
 function tellWaiting(telling: Telling): Narration {
   const trouble = quorumTrouble(telling) || leaderTrouble(telling);
-  const sentences = [trouble, waitingWords(telling) || 'Nothing new has happened.', unstableWords(telling)];
-  return { facts: [], sentences: sentences.filter(Boolean) };
+  const missed = missedMessageFact(telling);
+  const waits = missed ? factWords(missed, telling) : waitingWords(telling) || 'Nothing new has happened.';
+  const sentences = [trouble, waits, unstableWords(telling)];
+  return { facts: missed ? [missed] : [], sentences: sentences.filter(Boolean) };
 }
 
 function tell(top: Fact, telling: Telling): Narration {
@@ -97,6 +85,7 @@ function tell(top: Fact, telling: Telling): Narration {
   const isHopeless = top.kind === 'timeout' && needsElection(frame);
   if (isHopeless || top.weight === 'routine') add(quorumTrouble(telling));
   add(top, true);
+  if (top.isKey) add(factCause(top, telling), true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');
@@ -106,11 +95,13 @@ function tell(top: Fact, telling: Telling): Narration {
     if ((fact.isKey || fact.weight === 'essential') && !isTold(fact)) add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
+  add(missedMessageFact(telling), true);
   const essential = sentences.length;
   if (ranked.some(({ kind }) => kind === 'decision')) add(differingHashes(frame), true);
   for (const cause of listCauses(top, telling))
     if (headline === 1 && sentences.length === essential) add(cause);
   sentences.splice(headline, 0, ...sentences.splice(essential));
+  add(absenceWords(top, telling));
   return { facts, sentences };
 }
 
@@ -146,6 +137,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     others.find(isLoss),
     others.find(isAbsentLeader),
     first('takeover', 'timeout'),
+    top.kind === 'timeout' && top.weight === 'routine' && others.find(({ kind }) => kind === 'refusal'),
     top.kind !== 'answer' && others.find(isAlike),
     top.kind === 'lost' && others.find(({ kind }) => kind === 'received'),
     factCause(top, telling),

@@ -21,33 +21,34 @@ export function rankFacts(
     const replaces = kind === 'leader' && (hasTimeout || others.some((id) => absent.includes(id)));
     return replaces && !isPending ? 'takeover' : kind;
   };
-  const rank = (fact: Fact): number => {
-    // Only a violation comes before a key event.
-    const tier = fact.isKey || fact.kind === 'violation' ? 0 : Math.max(1, WEIGHTS.indexOf(fact.weight));
-    return tier * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
-  };
+  const rank = (fact: Fact): number => tierOf(fact) * FACT_KINDS.length + FACT_KINDS.indexOf(ranksAs(fact));
   return joined.sort((a, b) => rank(a) - rank(b) || b.who.length - a.who.length);
 }
 
-/** Facts have the same key if one sentence is true of them all. */
-function sameKey(fact: Fact, manifest: Manifest): string {
-  const { kind, code, message, values, slot, timer, because = {}, event } = fact;
+/** Only a violation comes before a key event. A timeout that follows others still matters more than a loss. */
+function tierOf({ kind, weight, isKey }: Fact): number {
+  if (isKey || kind === 'violation') return 0;
+  return Math.max(1, WEIGHTS.indexOf(kind === 'timeout' && weight === 'routine' ? 'minor' : weight));
+}
+
+/** Facts have the same key if they follow the same rule for the same value, so one sentence is true of all. */
+export function sameKey(fact: Fact, manifest: Manifest): string {
+  const { kind, code, message, messageId, values, slot, timer, because = {}, event } = fact;
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))
     return `${kind} ${event} ${message?.type} ${code}`;
   if (kind === 'retry') return `${kind} ${fact.others}`;
+  const view = because[manifest.viewWord ?? 'view'];
+  const common = [kind, code, message && messageKey(message), messageId, timer, view];
   const words = narrationOf(manifest, code, because);
-  if (words === undefined || kind === 'decision')
-    return [kind, code, message && messageKey(message), values, slot, timer].join(' ');
+  if (words === undefined || kind === 'decision') return [...common, because.case, values, slot].join(' ');
   const { says, why = '' } = words;
-  const sends = message && messageKey(message);
-  const blanks = Object.entries({ value: [values, slot], sends, sender: `${fact.others}`, ...because });
-  const inHeadline = blanks.filter(([name]) => says.includes(`{${name}`));
+  const blanks = { value: [values, slot], sender: `${fact.others}`, ...because };
   // A cause may speak of one replica by name, or list the voters that one of them has heard.
-  const inCause = why.includes('{self}')
-    ? []
-    : blanks.filter(([name, blank]) => why.includes(`{${name}`) && !Array.isArray(blank));
-  const round = because[manifest.viewWord ?? 'view'];
-  return [code, because.case, because.digest, because.slot, round, inHeadline, inCause].join(' ');
+  const isInCause = (name: string): boolean =>
+    why.includes(`{${name}`) && !why.includes('{self}') && !Array.isArray(because[name]);
+  const said = Object.entries(blanks).filter(([name]) => says.includes(`{${name}`) || isInCause(name));
+  const subject = [because.case, because.digest, because.block, because.value, because.slot];
+  return [...common, ...subject, said].join(' ');
 }
 
 function join(same: readonly [Fact, ...Fact[]]): Fact {

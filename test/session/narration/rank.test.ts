@@ -21,6 +21,7 @@ describe('two replicas share a sentence', () => {
     ['unless they send in other views', { message: { ...vote, view: 2 } }, [[0], [1]]],
     ['unless their rules concern other views', { because: { ...because, view: 2 } }, [[0], [1]]],
     ['unless their rules concern other values', { because: { ...because, digest: 'b' } }, [[0], [1]]],
+    ['unless they are other cases of the rule', { because: { ...because, case: 'late' } }, [[0], [1]]],
     ['unless their causes differ', { because: { ...because, timer: 'view' } }, [[0], [1]]],
   ])('%s', (_, change, groups) => {
     const second = { ...first, event: 1, who: [1], ...change };

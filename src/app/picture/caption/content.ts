@@ -54,7 +54,7 @@ function generalAt(frame: Frame, info: RunInfo, stopped: StopReason | null): Cap
   const isResting = isStill(frame, info, stopped);
   const rest = isResting ? whyAtRest(frame) : null;
   if (rest !== null) return { kind: 'rests', rest, act };
-  const isEssential = at > 0 && narration?.facts.some(({ weight }) => weight === 'essential');
+  const isEssential = at > 0 && narration?.facts.some(({ weight, isKey }) => isKey || weight === 'essential');
   if (act !== null && !isEssential) return { kind: 'act', sentence: act };
   if (at === 0 && !narration?.facts.some(({ kind }) => kind === 'timeout')) return { kind: 'start' };
   const isTelling = isEssential || (hasNews(frame) && narration?.facts[0]?.kind !== 'answer');

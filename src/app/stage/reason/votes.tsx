@@ -47,6 +47,7 @@ const CAUSE_ICONS: Readonly<Record<MissingCause, LucideIcon>> = {
   withheld: VenetianMask,
   other: EqualNot,
   'in-flight': Send,
+  uncounted: Hourglass,
   unsent: Hourglass,
 };
 

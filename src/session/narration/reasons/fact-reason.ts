@@ -1,25 +1,69 @@
 /** Finds the reason that a replica gave for a fact. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Operand, Reason } from '../../../core/kernel/shown/reason.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason } from '../../frames/reason.ts';
-import type { Telling } from '../sentences/facts.ts';
+import { factCause } from '../sentences/causes.ts';
+import { factWords, fillFact, type Telling } from '../sentences/facts.ts';
+import { groupName } from '../text/replicas.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
 
-/** Undefined if the step recorded none. A fact that comes from no single rule gets the step's last reason. */
+/** Undefined if the fact's step recorded none. */
 export function factReason(fact: Fact, telling: Telling): ShownReason | undefined {
-  const event = telling.run.recording.glance(fact.event);
-  if (event?.kind !== 'replica' || !fact.who.includes(event.replica)) return undefined;
-  const reasons = recordedReasons(telling.run, event);
-  const reason = fact.effect === undefined ? reasons.findLast(Boolean) : reasons[fact.effect];
-  if (reason === undefined) return undefined;
-  const { replica, index } = event;
-  const shown = {
-    replica,
-    alike: fact.who.map(Number).filter((id) => id !== replica),
-    event: index,
-    isEarlier: index < telling.start,
-    parts: reason.parts,
-    outcome: `R${replica} ${reason.outcome}`,
+  const event = findStep(fact, telling);
+  const reason =
+    event && (fact.kind === 'equivocation' ? twoVersions(fact) : readReason(fact, event, telling));
+  if (event === undefined || reason === undefined) return undefined;
+  const outcome = `R${event.replica} ${reason.outcome}`;
+  return nameValues({ ...describeStep(fact, event, telling), parts: reason.parts, outcome }, telling);
+}
+
+/** For a step without a recorded reason: the sentence of its rule or its refusal, if it has one. */
+export function factSentence(fact: Fact, telling: Telling): ShownReason | undefined {
+  const event = findStep(fact, telling);
+  if (event === undefined || fact.code === undefined) return undefined;
+  const rule = telling.run.assembly.manifest.rules[fact.code]?.sentence;
+  const outcome =
+    rule === undefined || fact.kind === 'lie'
+      ? `${factWords(fact, telling)} ${factCause(fact, telling)}`.trim()
+      : fillFact(rule, fact, telling);
+  return { ...describeStep(fact, event, telling), parts: [], outcome, names: {} };
+}
+
+/** The step in which a replica of the fact acted itself. A loss or a change of leader has none. */
+function findStep({ kind, event: index, who }: Fact, { run }: Telling): ReplicaEvent | undefined {
+  const event = run.recording.glance(index);
+  const isOwn = !['lost', 'leader', 'violation', 'late', 'spared', 'missed'].includes(kind);
+  return isOwn && event?.kind === 'replica' && who.includes(event.replica) ? event : undefined;
+}
+
+function describeStep(
+  { who }: Fact,
+  { replica, index }: ReplicaEvent,
+  { start }: Telling,
+): Pick<ShownReason, 'replica' | 'alike' | 'event' | 'isEarlier'> {
+  const alike = who.filter((id): id is ReplicaId => typeof id === 'number' && id !== replica);
+  return { replica, alike: alike.sort((a, b) => a - b), event: index, isEarlier: index < start };
+}
+
+/** A protocol without words has no rule behind most of its facts, so the step's last reason counts. */
+function readReason({ effect }: Fact, event: ReplicaEvent, { run }: Telling): Reason | undefined {
+  const hasWords = run.assembly.manifest.narration !== undefined;
+  if (hasWords && effect === undefined) return undefined;
+  const reasons = recordedReasons(run, event);
+  return reasons[effect ?? -1] ?? (hasWords ? undefined : reasons.findLast(Boolean));
+}
+
+/** A liar gives no reason. What it has sent shows the lie. */
+function twoVersions({ values = [], groups = [], message }: Fact): Reason {
+  const version = (at: number): Operand => ({
+    label: `To ${groupName(groups[at] ?? [])}`,
+    value: values[at] ?? null,
+  });
+  return {
+    parts: [{ form: 'comparison', left: version(0), relation: '≠', right: version(1) }],
+    outcome: `lies in its ${message?.type}`,
   };
-  return nameValues(shown, telling);
 }

@@ -4,14 +4,17 @@ import type { ShownReason } from '../../frames/reason.ts';
 import { frameAt } from '../../local-view/shown.ts';
 import { type Call, defineCall } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
-import { replicaReason } from '../narrate.ts';
+import { createTelling } from '../narrate.ts';
+import { replicaReason } from './choose.ts';
 
 type Question = [cursor: number, replica: ReplicaId];
 
 export const reasonService = (session: OpenSession): { reasonOf: Call<Question, ShownReason | null> } => ({
   reasonOf: defineCall<Question, ShownReason | null>({
-    full: (cursor, replica) =>
-      replicaReason(session.run, frameAt(session, session.within(cursor), false), replica),
+    full: (cursor, replica) => {
+      const frame = frameAt(session, session.within(cursor), false);
+      return replicaReason(replica, createTelling(session.run, frame)) ?? null;
+    },
     // If the viewer is the hidden liar, its reasons would reveal that.
     local: (view, full, _cursor, replica) => (view.replica === replica && !view.hidesLiar ? full() : null),
   }),

@@ -52,6 +52,9 @@ export function factCause(fact: Fact, telling: Telling): string {
     case 'retry':
       return fact.others ? 'An answer is guaranteed only to a client that asks all replicas.' : '';
     case 'received':
+    case 'missed':
+    case 'late':
+    case 'spared':
       return '';
     default:
       return sendingCause(fact, telling);

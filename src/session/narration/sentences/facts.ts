@@ -80,12 +80,12 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
 /** The letter that ring and board show. A local view knows only the letters that are in its frame. */
 export function letterOf(digest: Digest | null, { run, frame }: Telling): string | null {
   if (digest === null) return null;
-  const { board, letters, viewer, contested, cursor } = frame;
+  const { board, letters, smallLetters, viewer, contested, cursor } = frame;
   const block = board && 'blocks' in board ? board.blocks.find(({ id }) => id === digest) : undefined;
   const known =
     viewer === undefined
       ? run.recording.log.values.letterAt(digest, cursor)
-      : contested.find((value) => value.digest === digest)?.letter;
+      : (contested.find((value) => value.digest === digest)?.letter ?? smallLetters?.[digest]);
   return block?.letter || letters?.[digest] || known || null;
 }
 
@@ -159,9 +159,22 @@ function generalWords(fact: Fact, telling: Telling): string {
       return `{who} {receives|receive} ${arrivalWords(fact, telling)}.`;
     case 'lost':
       return lossWords(fact, frame);
+    case 'missed':
+    case 'late':
+    case 'spared':
+      return missedWords(fact, telling);
     case 'retry':
       return `${client} still {has|have} no answer, so {it asks|they ask} ${asked}again.`;
   }
+}
+
+/** What has become of a message that a command dropped or delayed. */
+function missedWords(fact: Fact, telling: Telling): string {
+  const message = arrivalWords(fact, telling);
+  if (fact.code === 'resent') return `{who} now gets ${message}, which makes up for the missing one.`;
+  if (fact.kind === 'late') return `${message} reaches {who} only now, because it was delayed.`;
+  if (fact.kind === 'spared') return `{who} goes on without ${message}, which was ${fact.code}.`;
+  return `{who} still lacks ${message}, because it was ${fact.code}.`;
 }
 
 /** Several senders are named only for a single receiver, because each may have heard other ones. */

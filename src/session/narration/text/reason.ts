@@ -34,6 +34,7 @@ const CAUSES: Readonly<Record<MissingCause, string>> = {
   withheld: 'message withheld',
   other: 'voted differently',
   'in-flight': 'on its way',
+  uncounted: 'not counted',
   unsent: 'not sent yet',
 };
 

@@ -1,0 +1,109 @@
+/**
+ * Follows each message that a command has dropped or delayed, until the message or a copy of it arrives, or
+ * its receiver goes on without it.
+ */
+import type { MessageSummary } from '../../core/kernel/present.ts';
+import { type CommandEvent, type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
+import { cachedSummary } from '../frames/frame-of.ts';
+import type { Fact, FactKind } from '../frames/narration.ts';
+import { receivedMessage } from '../history/taken-in.ts';
+import { limits } from '../limits.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { messageKey, styleOf } from './replica-facts.ts';
+
+/** A fact of kind `missed`. Its `who` is the receiver, and `others` is the sender. */
+interface Missed extends Fact {
+  readonly message: MessageSummary;
+  readonly messageId: string;
+}
+
+/** What shows that a replica or a client has gone on. */
+const PROGRESS: readonly FactKind[] = ['decision', 'restored', 'takeover', 'timeout', 'quorum', 'answer'];
+
+export class MissedMessages {
+  private readonly run: PageRun;
+  private open: Missed[] = [];
+
+  constructor(run: PageRun) {
+    this.run = run;
+  }
+
+  /** @param facts the other facts of this event */
+  read(event: TraceEvent, facts: readonly Fact[]): readonly Fact[] {
+    if (event.kind === 'command') return this.begin(event);
+    const ended = this.open.flatMap((missed) => this.findEnd(missed, event, facts) ?? []);
+    this.open = this.open.filter(({ messageId }) => ended.every((end) => end.messageId !== messageId));
+    return ended;
+  }
+
+  private begin({ command, refused, index }: CommandEvent): readonly Fact[] {
+    if (refused !== null || (command.do !== 'drop' && command.do !== 'delay')) return [];
+    const { recording, assembly } = this.run;
+    const messageId = command.message;
+    if (!isFollowed(messageId, this.run)) return [];
+    const envelope = recording.pictureAt(index).flights.get(messageId);
+    if (envelope === undefined) return [];
+    const missed: Missed = {
+      kind: 'missed',
+      weight: 'routine',
+      event: index,
+      who: [envelope.to],
+      others: [envelope.from],
+      message: cachedSummary(envelope.message, assembly.manifest),
+      messageId,
+      code: command.do === 'drop' ? 'dropped' : 'delayed',
+    };
+    this.open = [...this.open.filter((other) => other.messageId !== messageId), missed];
+    return [missed];
+  }
+
+  private findEnd(missed: Missed, event: TraceEvent, facts: readonly Fact[]): Fact | undefined {
+    const { weight: _weight, ...about } = missed;
+    const envelope = receivedMessage(event);
+    const isOriginal = envelope !== null && envelopeId(envelope) === missed.messageId;
+    if (event.kind === 'lost')
+      return isOriginal ? { ...missed, kind: 'spared', event: event.index } : undefined;
+    if (isOriginal) return { ...about, kind: 'late', event: event.index };
+    if (envelope !== null && this.replaces(envelope, missed))
+      return { ...about, kind: 'late', event: event.index, others: [envelope.from], code: 'resent' };
+    // A delayed message is followed until it arrives, even if nobody needs it any more.
+    const isOver = missed.code === 'dropped' && facts.some((fact) => goesOnWithout(fact, missed));
+    return isOver ? { ...about, kind: 'spared', event: event.index } : undefined;
+  }
+
+  /** Anybody can pass on a proposal, but a vote is replaced only by the same voter's. */
+  private replaces({ from, to, message }: Envelope, missed: Missed): boolean {
+    const { manifest } = this.run.assembly;
+    const summary = cachedSummary(message, manifest);
+    if (!missed.who.includes(to) || messageKey(summary) !== messageKey(missed.message)) return false;
+    return missed.others?.includes(from) || styleOf(manifest, summary)?.hue === 'proposal';
+  }
+}
+
+/**
+ * A partition or a rule also catches the messages in flight, and that fault is followed as a whole. A scenario
+ * that steers many messages by hand tells its own story.
+ */
+function isFollowed(messageId: string, { session }: PageRun): boolean {
+  const own = session.interventions.findLast((act) => 'message' in act && act.message === messageId);
+  if (own !== undefined) return own.joins !== true;
+  return (
+    session.scenario.commands.filter((command) => 'message' in command).length <= limits.followedMessages
+  );
+}
+
+/** The `missed` facts among these whose message is still missing, the latest first. */
+export function listStillMissed(facts: readonly Fact[]): readonly Fact[] {
+  const latest = new Map(facts.flatMap((fact) => (fact.messageId ? [[fact.messageId, fact] as const] : [])));
+  return [...latest.values()].filter(({ kind }) => kind === 'missed').reverse();
+}
+
+/** True if the receiver acts on the message's value, or makes progress in its slot, or decides a later one. */
+function goesOnWithout({ kind, who, slot, values = [], because = {} }: Fact, missed: Missed): boolean {
+  const { digest, slot: needed } = missed.message;
+  if (!who.some((end) => missed.who.includes(end))) return false;
+  if (kind === 'step') return digest !== null && [...values, ...Object.values(because)].includes(digest);
+  if (!PROGRESS.includes(kind)) return false;
+  if (slot === undefined || needed === null) return true;
+  return kind === 'decision' || kind === 'restored' ? slot >= needed : slot === needed;
+}

@@ -1,0 +1,79 @@
+/** Chooses the one reason that the stage draws: after a move, and after a click on a replica. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Fact } from '../../frames/narration.ts';
+import type { ShownReason, Wait } from '../../frames/reason.ts';
+import { limits } from '../../limits.ts';
+import { rankFacts, sameKey } from '../rank.ts';
+import type { Telling } from '../sentences/facts.ts';
+import { factReason, factSentence } from './fact-reason.ts';
+import { findWait, isBlocked, showWait } from './wait.ts';
+
+/**
+ * The reason of the first told fact that has one. If none has, it is a wait that a fault causes, or the reason
+ * of other news, or any wait of a replica that has just heard something.
+ */
+export function mainReason(told: readonly Fact[], telling: Telling): ShownReason | undefined {
+  const { ranked } = telling;
+  // The sentence about a new leader also tells what that leader does.
+  const spoken = told.flatMap((fact) =>
+    fact.kind === 'leader' ? ranked.filter(({ who }) => `${who}` === `${fact.who}`) : fact,
+  );
+  const news = ranked.filter(({ weight }) => weight !== 'routine');
+  const listeners = told.filter(({ kind }) => kind === 'received').flatMap(({ who }) => who.map(Number));
+  return (
+    findFirst(spoken, (fact) => factReason(fact, telling)) ??
+    blockedReason(told, telling) ??
+    findFirst(news, (fact) => factReason(fact, telling)) ??
+    findFirst(listeners, (replica) => waitReason(replica, telling))
+  );
+}
+
+/** What the replica has done in this delivery, or else what it waits for, or else what it did last. */
+export function replicaReason(replica: ReplicaId, telling: Telling): ShownReason | undefined {
+  const { run, frame, earlier, ranked, start } = telling;
+  const { manifest } = run.assembly;
+  if (frame.replicas[replica]?.status === 'crashed') return undefined;
+  const own = earlier.filter(({ who }) => who.includes(replica));
+  const current = own.filter(({ event }) => event >= start);
+  const withAlike = (fact: Fact): Fact => {
+    const joined = ranked.find((other) => sameKey(other, manifest) === sameKey(fact, manifest));
+    return { ...fact, who: joined?.who ?? fact.who };
+  };
+  const acts = rankFacts(current, manifest, []);
+  const past = own.filter(({ event, weight }) => event < start && weight !== 'minor').reverse();
+  return (
+    findFirst(acts, (fact) => factReason(withAlike(fact), telling)) ??
+    findFirst(acts, (fact) => factSentence(fact, telling)) ??
+    waitReason(replica, telling) ??
+    findFirst(past, (fact) => factReason(fact, telling) ?? factSentence(fact, telling))
+  );
+}
+
+/** The replicas that the caption names come first. */
+function blockedReason(told: readonly Fact[], telling: Telling): ShownReason | undefined {
+  const named = told.flatMap(({ who }) => who);
+  const honest = telling.frame.replicas.filter(({ behaviour }) => behaviour === 'honest').map(({ id }) => id);
+  const candidates = honest.toSorted((a, b) => Number(named.includes(b)) - Number(named.includes(a)));
+  return findFirst(candidates, (replica) => waitReason(replica, telling, isBlocked));
+}
+
+function waitReason(
+  replica: ReplicaId,
+  telling: Telling,
+  isWanted: (wait: Wait) => boolean = () => true,
+): ShownReason | undefined {
+  const wait = findWait(replica, telling);
+  return wait && isWanted(wait) ? showWait(replica, wait, telling) : undefined;
+}
+
+/** Each try repeats a step or searches the trace, so their number is limited. */
+function findFirst<Item>(
+  items: readonly Item[],
+  find: (item: Item) => ShownReason | undefined,
+): ShownReason | undefined {
+  for (const item of items.slice(0, limits.reasonsTried)) {
+    const reason = find(item);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}

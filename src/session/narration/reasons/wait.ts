@@ -1,0 +1,124 @@
+/**
+ * Draws up what a replica waits for. What it has and needs comes from its protocol. Why a message is missing
+ * comes from the trace, so a local view leaves that out.
+ */
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
+import type { Votes, Waiting } from '../../../core/kernel/shown/waiting.ts';
+import { type Envelope, envelopeId } from '../../../core/kernel/trace.ts';
+import { pluralOf } from '../../../core/text/names.ts';
+import { cachedSummary } from '../../frames/frame-of.ts';
+import type { MissingCause, ShownReason, Wait } from '../../frames/reason.ts';
+import { limits } from '../../limits.ts';
+import type { Telling } from '../sentences/facts.ts';
+import { nameValues } from './name-values.ts';
+
+/** The causes that are no fault. */
+const HARMLESS: readonly (MissingCause | undefined)[] = ['in-flight', 'unsent', 'uncounted', undefined];
+
+/** Undefined unless the replica waits for votes or for one message. */
+export function findWait(replica: ReplicaId, telling: Telling): Wait | undefined {
+  const { replicas, viewer } = telling.frame;
+  const { glyph, waiting } = replicas[replica] ?? {};
+  if (!glyph || !waiting || !('needs' in waiting || 'message' in waiting)) return undefined;
+  const type = 'needs' in waiting ? waiting.type : waiting.message;
+  const sentBy = (sender: ReplicaId): Envelope | undefined =>
+    findSent(sender, replica, type, waiting, telling);
+  const describe = (senders: readonly ReplicaId[], value?: Digest): Wait['missing'] =>
+    senders.map((from) =>
+      viewer === undefined
+        ? { from, cause: findCause(from, replica, sentBy(from), value, telling) }
+        : { from },
+    );
+  if ('message' in waiting) {
+    if (waiting.of === replica) return undefined;
+    return { form: 'wait', label: type, voters: [], needed: 1, missing: describe([waiting.of]) };
+  }
+  const { weights, proposal, needs, subject } = waiting;
+  const voters = [...new Set([...(proposal ? [proposal.from] : []), ...waiting.from])].sort((a, b) => a - b);
+  const absent = replicas.map(({ id }) => id).filter((id) => !voters.includes(id) && weights?.[id] !== 0);
+  const value = [subject.value, subject.block].find(isDigest) ?? findCountedValue(waiting, glyph);
+  return {
+    form: 'wait',
+    label: pluralOf(type),
+    ...(value !== undefined && { value }),
+    ...(weights && { weights }),
+    voters,
+    needed: needs,
+    missing: describe(absent, value),
+  };
+}
+
+/** True if the wait cannot end without a message that a fault keeps away. */
+export function isBlocked(wait: Wait): boolean {
+  const coming = wait.missing.filter(({ cause }) => HARMLESS.includes(cause)).map(({ from }) => from);
+  return weightOf(wait, [...wait.voters, ...coming]) < wait.needed;
+}
+
+export function showWait(replica: ReplicaId, wait: Wait, telling: Telling): ShownReason {
+  const has = `has ${weightOf(wait, wait.voters) || 'none'} of ${wait.needed}, so it waits`;
+  const outcome = `R${replica} ${wait.needed === 1 ? 'waits for it' : has}`;
+  return nameValues({ replica, alike: [], event: null, isEarlier: false, parts: [wait], outcome }, telling);
+}
+
+/** The value of the row of seats that shows these votes on the stage. */
+function findCountedValue({ subject, type }: Waiting & Votes, glyph: ReplicaGlyph): Digest | undefined {
+  const open = glyph.slots.find(({ slot }) => slot === subject.slot);
+  const ring = open?.rings.find(({ label }) => label === type);
+  if (ring === undefined || ring.answer !== undefined) return undefined;
+  return ring.value ?? open?.digest ?? undefined;
+}
+
+/** The sender's latest message of the kind that is awaited. */
+function findSent(
+  sender: ReplicaId,
+  receiver: ReplicaId,
+  type: string,
+  { subject }: Waiting,
+  { run, frame }: Telling,
+): Envelope | undefined {
+  const { manifest } = run.assembly;
+  const view = subject[manifest.viewWord ?? 'view'] ?? frame.replicas[receiver]?.glyph?.view;
+  const isAwaited = ({ to, message }: Envelope): boolean => {
+    if (to !== receiver) return false;
+    const summary = cachedSummary(message, manifest);
+    const isOfSlot = summary.slot === null || subject.slot === undefined || summary.slot === subject.slot;
+    return summary.type === type && isOfSlot && (summary.view === null || summary.view === view);
+  };
+  const first = Math.max(0, frame.cursor - Math.max(limits.eventsPerSection, 2 * frame.replicas.length ** 2));
+  for (let index = frame.cursor - 1; index >= first; index--) {
+    if (!run.recording.log.index.isAt(index, sender)) continue;
+    const found = run.recording.glance(index)?.sent.findLast(isAwaited);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function findCause(
+  sender: ReplicaId,
+  receiver: ReplicaId,
+  sent: Envelope | undefined,
+  value: Digest | undefined,
+  { run, frame }: Telling,
+): MissingCause {
+  const isCut = frame.cuts.some(([from, to]) => from === sender && to === receiver);
+  if (sent === undefined) {
+    const { status, behaviour } = frame.replicas[sender] ?? {};
+    if (status === 'crashed' || status === 'paused') return status;
+    if (behaviour === 'silent') return 'withheld';
+    return isCut ? 'cut' : 'unsent';
+  }
+  if (sent.lost !== null) return ({ cut: 'cut', loss: 'lost', rule: 'dropped' } as const)[sent.lost];
+  const id = envelopeId(sent);
+  const flight = frame.inFlight.find((candidate) => candidate.id === id);
+  if (flight?.atSender) return 'withheld';
+  if (flight !== undefined) return flight.held || sent.ruleDelay ? 'delayed' : 'in-flight';
+  const wasDropped = run.recording.log.commands
+    .slice()
+    .some(({ index, command }) => index < frame.cursor && command.do === 'drop' && command.message === id);
+  if (wasDropped) return isCut ? 'cut' : 'dropped';
+  const { digest } = cachedSummary(sent.message, run.assembly.manifest);
+  return value !== undefined && digest !== null && digest !== value ? 'other' : 'uncounted';
+}
