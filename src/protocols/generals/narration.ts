@@ -7,6 +7,17 @@ export const narration: ProtocolNarration = {
     kind: 'step',
     says: '{who} {passes|pass} on what {it|they} heard in round {round}.',
     why: 'A missing message counts as {fallback}.',
+    cases: {
+      order: {
+        kind: 'step',
+        says: '{who} {passes|pass} on the order {order}.',
+        why: 'The commander may have told others something else, so the lieutenants compare their orders.',
+      },
+      silence: {
+        kind: 'step',
+        says: '{who} got no order, so {it passes|they pass} on the default, {fallback}.',
+      },
+    },
   },
   majority: {
     kind: 'decision',

@@ -11,8 +11,7 @@ import { attack, commander, retreat } from './messages.ts';
 import { countVotes, defaultOrder, heardAt, lastRound, othersBeside, type Reports } from './reports.ts';
 
 /** After round 1. In later rounds a lieutenant passes on many reports at once. */
-export function relaysOrder(heard: Reports, ctx: StepContext): Reason {
-  const order = heardAt(heard, [commander]);
+export function relaysOrder(order: number | null, ctx: StepContext): Reason {
   const value = digestOfValue(order ?? defaultOrder(ctx));
   if (order === null)
     return {

@@ -92,7 +92,11 @@ function inWords(path: Path, order: number): string {
 function relay(turn: Step): Done {
   const { state, ctx } = turn;
   const because = { self: ctx.self, round: state.round, fallback: orderName(defaultOrder(ctx)) };
-  rules.cite(turn, 'relay', because, state.round === 1 ? () => relaysOrder(state.heard, ctx) : undefined);
+  if (state.round === 1) {
+    const order = heardAt(state.heard, [commander]);
+    const heard = order === null ? { case: 'silence' } : { case: 'order', order: orderName(order) };
+    rules.cite(turn, 'relay', { ...because, ...heard }, () => relaysOrder(order, ctx));
+  } else rules.cite(turn, 'relay', because);
   for (const path of expectedPaths(state.round, ctx)) {
     const report: Oral = { type: 'RELAY', order: heardAt(state.heard, path) ?? defaultOrder(ctx), path };
     for (const to of othersBeside(path, ctx)) send(turn, to, report);
