@@ -53,7 +53,8 @@ function checkThreshold(count: unknown, place: string, replicas: number): string
 }
 
 function describe(expected: string, found: unknown, place: string): string {
-  return `expected ${expected} for ${place}, found ${typeof found === 'function' ? 'a function' : show(found)}`;
+  const shown = typeof found === 'function' ? 'a function' : show(found);
+  return `expected ${expected} for ${place}, found ${shown}`;
 }
 
 function must(expected: string, isRight: (value: unknown) => boolean): Check {
