@@ -19,7 +19,7 @@ import { lazyPart } from '../widgets/lazy-part.tsx';
 import { minimalText } from '../widgets/least-text.ts';
 import { Loading } from '../widgets/loading.tsx';
 import { useTextSpacing } from '../widgets/text-spacing.ts';
-import { useSize } from '../widgets/use-size.ts';
+import { type Size, useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Footer } from './foot.tsx';
 import { useGestures } from './gestures/gestures.ts';
@@ -40,6 +40,10 @@ import './stage.css';
 /** Messages beyond this number can be reached in the table. */
 const MESSAGES_WALKED = 200;
 
+/** A narrow stage has no room beside its ring. If it is high enough, it keeps a place for bubbles below. */
+const DOCK_BELOW_WIDTH = 440;
+const DOCK_FROM_HEIGHT = 250;
+
 const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage');
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
@@ -59,7 +63,8 @@ export function Stage(props: StageProps) {
   const size = useSize(box);
   // A lesson needs the whole height for its ring, and seldom shows a bubble.
   const isInLesson = useUi((state) => state.focus !== null);
-  const wantsDock = useGestures().editable === true && !isInLesson;
+  const hasDock =
+    useGestures().editable === true && !isInLesson && size !== null && needsDock(size, box.current);
   // The words are fitted again when the spacing changes.
   useTextSpacing();
   // The clock of the rounds takes the place of a client.
@@ -71,19 +76,29 @@ export function Stage(props: StageProps) {
       size === null || replicas === 0
         ? null
         : {
-            ...stageLayout(replicas, clients, size.width, size.height, minimalText(box.current), wantsDock),
+            ...stageLayout(replicas, clients, size.width, size.height, minimalText(box.current), hasDock),
             neighbours: JSON.parse(graph) ?? undefined,
           },
-    [size, replicas, clients, graph, wantsDock],
+    [size, replicas, clients, graph, hasDock],
   );
   return (
-    <section className="stage" ref={box} aria-label="Stage" data-figure="Stage">
+    <section
+      className={hasDock ? 'stage has-dock' : 'stage'}
+      ref={box}
+      aria-label="Stage"
+      data-figure="Stage"
+    >
       {isLoading && <Loading />}
       {frame !== null && info !== null && layout !== null && (
         <Drawn {...{ frame, info, layout }} {...props} />
       )}
     </section>
   );
+}
+
+/** A list of rules below the stage moves into the dock, so the height is that of both together. */
+function needsDock({ width }: Size, stage: HTMLElement | null): boolean {
+  return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= DOCK_FROM_HEIGHT;
 }
 
 function useShownFrame(): Frame | null {

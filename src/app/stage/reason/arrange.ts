@@ -5,6 +5,7 @@ import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Block } from './blocks.tsx';
 import { drawReason, PADDING } from './content.tsx';
+import { DENSITIES } from './pieces.tsx';
 import { placeBubble, pointerTip } from './place.ts';
 import { type BubbleScene, surroundingsOf } from './surroundings.ts';
 
@@ -16,7 +17,7 @@ export interface Bubble {
 }
 
 /** The widths at which the lines of a bubble may break, the usual one first. */
-const WIDTHS = [250, 340, 200, 160];
+const WIDTHS = [240, 290, 380, 200, 150];
 
 /** Where the whole reason has no room, its last parts are left out. Null if even the outcome has none. */
 export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble | null {
@@ -27,9 +28,10 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble |
   const colourOf = (name: string | undefined) => valueColour(frame, name);
   for (let count = reason.parts.length; count >= 0; count -= 1) {
     const shown = { ...reason, parts: reason.parts.slice(0, count) };
-    const contents = widths.flatMap((width) =>
-      [false, true].map((isFlat) => drawReason(shown, { width, isFlat, names: reason.names, colourOf })),
+    const layouts = DENSITIES.flatMap((density) =>
+      widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf })),
     );
+    const contents = layouts.filter(isFirstOfItsSize);
     const place = placeBubble(contents, around);
     const content = place && contents[place.choice];
     if (!place || !content) continue;
@@ -37,4 +39,8 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble |
     return { content, box: place.box, tip };
   }
   return null;
+}
+
+function isFirstOfItsSize({ width, height }: Block, index: number, all: readonly Block[]): boolean {
+  return all.findIndex((other) => other.width === width && other.height === height) === index;
 }

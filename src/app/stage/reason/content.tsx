@@ -9,7 +9,7 @@ import { drawChange, drawComparison } from './operands.tsx';
 import { type BubbleStyle, icon, word, words } from './pieces.tsx';
 import { drawCount, drawReports, drawWait } from './votes.tsx';
 
-export const PADDING = { x: 10, y: 7 } as const;
+export const PADDING = { x: 10, y: 6 } as const;
 const BETWEEN_PARTS = 18;
 /** The room that the icon before a line of text takes. */
 const INDENT = 22;
@@ -20,7 +20,11 @@ export function drawReason(reason: ShownReason, style: BubbleStyle): Block {
   const outcome = appearing(drawOutcome(reason, style), parts.length);
   const width = Math.max(outcome.width, ...lines.map((line) => line.width));
   const rule = parts.length > 0 && block(width, 1, <path className="reason-rule" d={`M0 0.5h${width}`} />);
-  return padded(column([...lines, rule, outcome], { gap: style.isFlat ? 3 : 5 }), PADDING.x, PADDING.y);
+  return padded(
+    column([...lines, rule, outcome], { gap: style.density === 'roomy' ? 5 : 3 }),
+    PADDING.x,
+    PADDING.y,
+  );
 }
 
 function drawPart(part: ShownPart, style: BubbleStyle): Block {
@@ -41,10 +45,14 @@ function drawPart(part: ShownPart, style: BubbleStyle): Block {
 }
 
 function drawTimeout({ label, waited }: Timeout, style: BubbleStyle): Block {
-  const clock = icon(AlarmClock, 24);
+  const isFlat = style.density === 'flat';
+  const clock = icon(AlarmClock, isFlat ? 18 : 24);
   const text = words(label, 'plain', { ...style, width: style.width - clock.width - 6 }, 'start');
   const time = waited !== undefined && word(waitedWords(waited), 'muted');
-  return row([clock, column([text, time], { align: 'start' })], 6);
+  return row(
+    [clock, flow([text, time], isFlat ? style.width - clock.width - 6 : 0, 4, { align: 'start' })],
+    6,
+  );
 }
 
 function drawOutcome({ parts, outcome, alike, isEarlier }: ShownReason, style: BubbleStyle): Block {

@@ -2,7 +2,7 @@
 import { Lock, MoveRight } from 'lucide-react';
 import type { Change, Comparison, Operand, ShownEntry } from '../../../core/kernel/shown/reason.ts';
 import { type Block, column, padded, row } from './blocks.tsx';
-import { type BubbleStyle, CHIP, icon, valueChip, word, words } from './pieces.tsx';
+import { type BubbleStyle, CHIP, icon, labelled, valueChip, word, words } from './pieces.tsx';
 
 const GAP = 9;
 const SIGN_SIZE = 20;
@@ -34,10 +34,11 @@ function joinSides(left: Block, sign: Block, right: Block, style: BubbleStyle): 
 
 function drawOperand(operand: Operand, style: BubbleStyle, isPast = false): Block {
   const { label, value, text, log, isLock, note } = operand;
+  const isRoomy = style.density === 'roomy';
   const content = row(
     [
       isLock && icon(Lock),
-      value !== undefined && valueChip(value, style.isFlat ? CHIP.medium : CHIP.large, style),
+      value !== undefined && valueChip(value, isRoomy ? CHIP.large : CHIP.medium, style),
       log && drawLog(log, style),
       text !== undefined && padded(words(text, 'strong', style), 6, 4, 'reason-band'),
     ],
@@ -48,8 +49,8 @@ function drawOperand(operand: Operand, style: BubbleStyle, isPast = false): Bloc
   const body = isPast && !isEmpty ? strikeThrough(content) : content;
   const title = label !== undefined && words(label, 'muted', style);
   const remark = note !== undefined && words(note, isPast ? 'muted' : 'plain', style);
-  const line = style.isFlat ? row([body, remark], 5) : body;
-  return column([title, line, !style.isFlat && remark], { gap: 2, anchor: line });
+  const noted = isRoomy ? column([body, remark], { gap: 2, anchor: body }) : row([body, remark], 5);
+  return labelled(title, noted, style);
 }
 
 function drawLog(log: readonly ShownEntry[], style: BubbleStyle): Block {

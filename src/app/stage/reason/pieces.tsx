@@ -7,14 +7,18 @@ import { TEXT } from '../../widgets/geometry/geometry.ts';
 import { addedWidth } from '../../widgets/text-spacing.ts';
 import { estimateWidth } from '../glyphs/lines.ts';
 import { VoteSeat } from '../glyphs/seats.tsx';
-import { type Block, block, column, row } from './blocks.tsx';
+import { measureWidth } from '../messages/word-places.ts';
+import { type Block, block, column, type OptionalBlock, row } from './blocks.tsx';
+
+/** To save height, a `low` bubble has its notes beside the things, and a `flat` one its labels too. */
+export const DENSITIES = ['roomy', 'low', 'flat'] as const;
+export type Density = (typeof DENSITIES)[number];
 
 /** What the parts of one bubble have in common. */
 export interface BubbleStyle {
   /** The width at which lines break. */
   readonly width: number;
-  /** True saves height: the note of an operand stands beside it, and not below it. */
-  readonly isFlat: boolean;
+  readonly density: Density;
   /** By digest, as in `ShownReason`. */
   readonly names: Readonly<Record<Digest, string>>;
   readonly colourOf: (name: string | undefined) => ValueColour;
@@ -26,7 +30,9 @@ export const CHIP = { large: 26, medium: 20, small: 16 } as const;
 const SEAT_PITCH = 21;
 const LINE_HEIGHT = 15;
 const SPACE = 3.4;
-const BOLD_WIDENS = 1.04;
+const BOLD_WIDENS = 1.02;
+/** Measures words. Tests have no canvas, and estimate them. */
+const pen = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
 
 /** One line of plain text. */
 export function word(text: string, tone: Tone, size = TEXT): Block {
@@ -64,7 +70,15 @@ function markedLine(line: string, tone: Tone, style: BubbleStyle): Block {
 
 function textWidth(text: string, tone: Tone, size: number): number {
   const scale = (size / TEXT) * (tone === 'strong' ? BOLD_WIDENS : 1);
-  return estimateWidth(text) * scale + addedWidth(text, size);
+  const width = pen === null ? estimateWidth(text) : measureWidth(pen, text);
+  return width * scale + addedWidth(text, size);
+}
+
+/** A label stands above its thing. In a flat bubble it stands before it, if the line has room. */
+export function labelled(label: OptionalBlock, thing: Block, style: BubbleStyle): Block {
+  const line = row([label, thing], 6);
+  const isBeside = style.density === 'flat' && line.width <= style.width;
+  return isBeside ? line : column([label, thing], { gap: 2, anchor: thing });
 }
 
 /** A value without a name gets a blank chip. */

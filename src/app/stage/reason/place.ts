@@ -36,7 +36,7 @@ export const FORBIDDEN = Number.POSITIVE_INFINITY;
 const PITCH = 5;
 /** The shortest pointer that is easy to see. */
 const POINTER_LENGTH = 6;
-const COST = { laterSize: 5, crossedReplica: 300, offCentre: 0.05 } as const;
+const COST = { laterSize: 3, crossedReplica: 300, nearerReplica: 40, offCentre: 0.05 } as const;
 
 /**
  * @param sizes the same bubble in several layouts, the best first
@@ -50,7 +50,7 @@ export function placeBubble(sizes: readonly Size[], around: Surroundings): Bubbl
       let cost = choice * COST.laterSize + distanceCost(box, around);
       if (cost >= least || around.replicas.some((at) => gapTo(box, at) < around.reach)) continue;
       for (const obstacle of around.obstacles) if (intersects(box, obstacle.box)) cost += obstacle.cost;
-      if (cost < least && pointerCrossesReplica(box, around)) cost += COST.crossedReplica;
+      if (cost < least) cost += pointerCost(box, around);
       if (cost >= least) continue;
       best = { choice, box };
       least = cost;
@@ -80,14 +80,18 @@ function distanceCost(box: Box, { room, speaker, fixedAt, reach }: Surroundings)
   return Math.abs(gapTo(box, speaker) - reach - POINTER_LENGTH) + COST.offCentre * offCentre;
 }
 
-function pointerCrossesReplica(box: Box, { speaker, replicas, reach }: Surroundings): boolean {
-  if (speaker === null) return false;
+/** A bubble in a free place should not seem to belong to another replica. */
+function pointerCost(box: Box, { speaker, fixedAt, replicas, reach }: Surroundings): number {
+  if (speaker === null || fixedAt !== null) return 0;
+  const others = replicas.filter((at) => at !== speaker);
   const start = nearestPoint(box, speaker);
-  return [0.2, 0.4, 0.6].some((share) => {
+  const isCrossing = [0.2, 0.4, 0.6].some((share) => {
     const x = start.x + share * (speaker.x - start.x);
     const y = start.y + share * (speaker.y - start.y);
-    return replicas.some((at) => at !== speaker && Math.hypot(at.x - x, at.y - y) < reach - POINTER_LENGTH);
+    return others.some((at) => Math.hypot(at.x - x, at.y - y) < reach - POINTER_LENGTH);
   });
+  if (isCrossing) return COST.crossedReplica;
+  return others.some((at) => 2 * gapTo(box, at) < gapTo(box, speaker)) ? COST.nearerReplica : 0;
 }
 
 /** The point at `distance` from the speaker's middle, on the way to the bubble. */

@@ -50,7 +50,8 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
     if (key === 'Escape' && !isInDialog) closeReason();
   });
   const offset = 0.4 * layout.level.glyph;
-  const badged = bubble === null || layout.replicas.length >= MATRIX_FROM ? [] : reason.alike;
+  const places = bubble === null || layout.replicas.length >= MATRIX_FROM ? [] : layout.replicas;
+  const speaker = places[reason.replica];
   return (
     <svg
       className="stage-svg stage-reason"
@@ -63,9 +64,12 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
           {bubble.content.node}
         </BubbleFrame>
       )}
-      {layout.replicas.map(
+      {bubble && !bubble.tip && speaker && (
+        <circle className="reason-speaker" cx={speaker.x} cy={speaker.y} r={layout.level.glyph / 2 + 1} />
+      )}
+      {places.map(
         ({ x, y }, id) =>
-          badged.includes(id) && <SharedBadge key={`${x} ${y}`} x={x + offset} y={y + offset} />,
+          reason.alike.includes(id) && <SharedBadge key={`${x} ${y}`} x={x + offset} y={y + offset} />,
       )}
     </svg>
   );

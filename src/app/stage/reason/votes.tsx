@@ -29,7 +29,17 @@ import { formatCount } from '../../format/names.ts';
 import { ThresholdBar } from '../glyphs/seats.tsx';
 import { MAX_SEATS } from '../glyphs/votes.ts';
 import { type Block, block, column, flow, padded, row } from './blocks.tsx';
-import { type BubbleStyle, CHIP, colourOfValue, icon, seats, valueChip, word, words } from './pieces.tsx';
+import {
+  type BubbleStyle,
+  CHIP,
+  colourOfValue,
+  icon,
+  labelled,
+  seats,
+  valueChip,
+  word,
+  words,
+} from './pieces.tsx';
 
 const BAR = { width: 84, height: 12 } as const;
 /** Further reports are only counted. */
@@ -59,7 +69,7 @@ export function drawCount(count: VoteCount | Wait, style: BubbleStyle): Block {
     5,
   );
   const tally = flow([votes, word(tallyWords(count), 'plain')], style.width, 6);
-  return column([title, tally], { gap: 2, anchor: tally });
+  return labelled(title, tally, style);
 }
 
 /** Weighted votes and long rows become a bar, as they do beside a replica. */
@@ -103,7 +113,7 @@ export function drawReports(reports: Reports, style: BubbleStyle): Block {
   const rows = shown.map((group) => drawReport(group, chosen !== null && group.value === chosen, rowStyle));
   const rest = folded.length > 0 && word(`and ${formatCount(folded.length, 'other report')}`, 'muted');
   const list = column([...rows, rest], { gap: 2, align: 'start' });
-  return column([words(label, 'muted', style), row([list, result], 4)], { gap: 2 });
+  return labelled(words(label, 'muted', style), row([list, result], 4), style);
 }
 
 function drawReport(group: ReportGroup, isChosen: boolean, style: BubbleStyle): Block {

@@ -74,8 +74,7 @@ const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
 const CLIENT_ROWS_FROM = [270, 300] as const;
 
-/** The height of the dock, and the stages that get one: narrower and higher than this. */
-const DOCK = { height: 88, maxWidth: 440, minHeight: 250 } as const;
+const DOCK_HEIGHT = 88;
 
 /** @param width in CSS px, as are `height` and `minText` */
 export function stageLayout(
@@ -84,7 +83,7 @@ export function stageLayout(
   width: number,
   height: number,
   minText = 0,
-  wantsDock = false,
+  hasDock = false,
 ): Layout {
   // A large box enlarges the figure and its words instead of adding empty space.
   const [wide, high] = replicas <= 5 ? [540, 330] : replicas < CROWD_FROM ? [600, 400] : [640, 520];
@@ -92,8 +91,7 @@ export function stageLayout(
   const [w, h] = [width / zoom, height / zoom];
   const footTop = h - EDGE - LEADING * (replicas >= CROWD_FROM ? 2 : 1);
   const foot = { left: EDGE, top: footTop, right: w - EDGE, bottom: h - EDGE };
-  const hasDock = wantsDock && w < DOCK.maxWidth && h >= DOCK.minHeight;
-  const dock = hasDock ? { ...foot, top: foot.bottom - DOCK.height } : undefined;
+  const dock = hasDock ? { ...foot, top: foot.bottom - DOCK_HEIGHT } : undefined;
   const room = { ...foot, top: EDGE, bottom: (dock ?? foot).top };
   const level = detailLevel(replicas, Math.min(w, room.bottom) / 2);
   const rows = Math.min(
