@@ -76,6 +76,18 @@ export function caption(page: Page): Locator {
   return page.getByRole('region', { name: 'Caption' });
 }
 
+/** The bubble of a reason on the stage. Its name says what it shows. */
+export function bubble(page: Page): Locator {
+  return page.getByRole('img', { name: /^The reason of R/ });
+}
+
+/** Waits for the bubble, and closes it so that all labels and messages are drawn. */
+export async function closeBubble(page: Page): Promise<void> {
+  await expect(bubble(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(bubble(page)).toHaveCount(0);
+}
+
 /** The indicators that show a violation. */
 export function verdict(page: Page): Locator {
   return page.locator('.indicator.status-violated');

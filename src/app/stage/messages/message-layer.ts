@@ -88,6 +88,7 @@ export function createMessageLayer({ canvas, loop, view, onHover }: LayerOptions
     clear(pen, scene.layout);
     const held = hold(scene, performance.now());
     drawAll(pen, placement, fates, scene, scene.palette, held);
+    if (scene.bubble) erase(pen, scene.bubble.box);
     if (held.messages.size + held.arcs.size > 0) loop.invalidate();
     if (pointer !== null) hover();
   }
@@ -201,6 +202,10 @@ function clear(pen: CanvasRenderingContext2D, { width, height, zoom }: MessageSc
   sizeTo(pen.canvas, width * scale, height * scale);
   pen.setTransform(scale, 0, 0, scale, 0, 0);
   pen.clearRect(0, 0, width, height);
+}
+
+function erase(pen: CanvasRenderingContext2D, { left, top, right, bottom }: Box): void {
+  pen.clearRect(left, top, right - left, bottom - top);
 }
 
 function isSameLayout(a: LayerView, b: LayerView): boolean {

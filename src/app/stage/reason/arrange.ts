@@ -31,7 +31,7 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble |
     const layouts = DENSITIES.flatMap((density) =>
       widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf })),
     );
-    const contents = layouts.filter(isFirstOfItsSize);
+    const contents = layouts.filter(isWorthTrying);
     const place = placeBubble(contents, around);
     const content = place && contents[place.choice];
     if (!place || !content) continue;
@@ -41,6 +41,7 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble |
   return null;
 }
 
-function isFirstOfItsSize({ width, height }: Block, index: number, all: readonly Block[]): boolean {
-  return all.findIndex((other) => other.width === width && other.height === height) === index;
+/** Wherever a layout has room, an earlier one that is no larger has room too. */
+function isWorthTrying({ width, height }: Block, index: number, all: readonly Block[]): boolean {
+  return !all.slice(0, index).some((earlier) => earlier.width <= width && earlier.height <= height);
 }

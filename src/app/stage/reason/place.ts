@@ -33,7 +33,7 @@ export interface BubblePlace {
 
 export const FORBIDDEN = Number.POSITIVE_INFINITY;
 /** The pitch of the grid that is searched. */
-const PITCH = 5;
+const PITCH = 6;
 /** The shortest pointer that is easy to see. */
 const POINTER_LENGTH = 6;
 const COST = { laterSize: 3, crossedReplica: 300, nearerReplica: 40, offCentre: 0.05 } as const;
@@ -46,6 +46,7 @@ export function placeBubble(sizes: readonly Size[], around: Surroundings): Bubbl
   let best: BubblePlace | null = null;
   let least = FORBIDDEN;
   for (const [choice, size] of sizes.entries()) {
+    if (choice * COST.laterSize >= least) break;
     for (const box of candidates(size, around)) {
       let cost = choice * COST.laterSize + distanceCost(box, around);
       if (cost >= least || around.replicas.some((at) => gapTo(box, at) < around.reach)) continue;

@@ -6,6 +6,7 @@ import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { actsAsLeader } from '../glyphs/roles.ts';
+import { fateMarks } from '../messages/fates.ts';
 import { createWalker, type DisplayTime, positionOnPath } from '../messages/message-path.ts';
 import { FORBIDDEN, type Obstacle, type Surroundings } from './place.ts';
 
@@ -78,5 +79,10 @@ function messageObstacles(scene: BubbleScene): Obstacle[] {
       cost: focus?.marks[markKey.message(flight.id)] ? FORBIDDEN : cost,
     };
   };
-  return frame.inFlight.length > MAX_AVOIDED ? [] : frame.inFlight.map(obstacleOf);
+  // The sign of a refused or lost message is often what the reason is about.
+  const fates = fateMarks(scene, Number.POSITIVE_INFINITY).map((at) => ({
+    box: boxAround(at, MARK_REACH),
+    cost: 2 * COST.message,
+  }));
+  return [...fates, ...(frame.inFlight.length > MAX_AVOIDED ? [] : frame.inFlight.map(obstacleOf))];
 }

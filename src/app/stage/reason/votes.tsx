@@ -112,8 +112,12 @@ export function drawReports(reports: Reports, style: BubbleStyle): Block {
   const rowStyle = { ...style, width: style.width - (result ? result.width + 4 : 0) - 10 };
   const rows = shown.map((group) => drawReport(group, chosen !== null && group.value === chosen, rowStyle));
   const rest = folded.length > 0 && word(`and ${formatCount(folded.length, 'other report')}`, 'muted');
+  const title = words(label, 'muted', style);
+  // In a flat bubble the chosen report comes last, so that the arrow follows it.
+  if (style.density === 'flat')
+    return flow([title, ...rows.slice(1), rest, row([rows[0], result], 4)], style.width, 4, { gap: 2 });
   const list = column([...rows, rest], { gap: 2, align: 'start' });
-  return labelled(words(label, 'muted', style), row([list, result], 4), style);
+  return labelled(title, row([list, result], 4), style);
 }
 
 function drawReport(group: ReportGroup, isChosen: boolean, style: BubbleStyle): Block {

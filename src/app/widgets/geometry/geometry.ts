@@ -74,7 +74,7 @@ const CLIENT_WORDS = [76, 268] as const;
 /** The least sides of a stage on which these words have a second and a third line. */
 const CLIENT_ROWS_FROM = [270, 300] as const;
 
-const DOCK_HEIGHT = 88;
+const DOCK_HEIGHT = 92;
 
 /** @param width in CSS px, as are `height` and `minText` */
 export function stageLayout(

@@ -131,7 +131,9 @@ function describePart(part: ShownPart, names: Names): string[] {
 
 /** "a lock on A (Its lock, round 0)" */
 function describeOperand({ label, value, text, log, isLock, note }: Operand, names: Names): string {
-  const entries = log?.map((entry) => withRemarks(valueName(entry.value, names), [entry.note]));
+  const entries = log?.map((entry) =>
+    [valueName(entry.value, names), entry.note].filter(Boolean).join(' at '),
+  );
   const content = [
     value !== undefined && valueName(value, names),
     entries && (entries.join(', ') || 'an empty log'),

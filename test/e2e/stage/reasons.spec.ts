@@ -1,0 +1,79 @@
+/** The bubble of a reason: when it opens and closes, and that it leaves the stage readable. */
+import { expect, type Page } from '@playwright/test';
+import { areas, expectNoAxeViolations } from '../support/axe.ts';
+import { inspect, save } from '../support/figures.ts';
+import { clickOn, resize, smallestText, stillBox } from '../support/geometry.ts';
+import { journey, test } from '../support/journey.ts';
+import { openPage } from '../support/open.ts';
+import { bubble, closeBubble, restartWith, round, textOf, useTool } from '../support/page.ts';
+
+test(
+  'reasons',
+  journey({
+    'a Deliver shows the quorum in a bubble, in place of the seats beside the replicas': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await expect(bubble(page)).toHaveCount(0);
+      for (let count = 0; count < 3; count += 1) await round(page);
+      await expect(bubble(page)).toHaveAccessibleName(/PREPARE.* for A: 3 of 3/);
+      await expect(page.locator('.replica-figure .vote-seat')).toHaveCount(0);
+      await expectNoAxeViolations(areas(page, 'stage'));
+    },
+    'a saved figure has the bubble': async (page) => {
+      const seen = await inspect(page, await textOf(await save(page, 'Stage', 'SVG')));
+      expect(seen).toMatchObject({ valid: true, referring: [], foreign: [] });
+      expect(seen.words).toContain('3 of 3');
+      await page.keyboard.press('Escape');
+    },
+    'a click shows the reason of that replica, and a click on the empty stage closes it': async (page) => {
+      await clickOn(page, 2);
+      await expect(bubble(page)).toHaveAccessibleName(/^The reason of R2/);
+      const { x, y, height } = await stillBox(page.locator('.stage'));
+      await page.mouse.click(x + 5, y + height - 5);
+      await expect(bubble(page)).toHaveCount(0);
+      await expect(page.locator('.replica-figure .vote-seat')).toHaveCount(12);
+    },
+    'the next Deliver shows its own reason again, except while a tool is active': async (page) => {
+      await round(page);
+      const teller = await page.evaluate(() => quorumscope.store.getState().frame.narration.reason.replica);
+      await expect(bubble(page)).toHaveAccessibleName(new RegExp(`^The reason of R${teller}`));
+      await useTool(page, 'Crash');
+      await expect(bubble(page)).toHaveCount(0);
+      await page.keyboard.press('Escape');
+      await closeBubble(page);
+    },
+    'the bubble covers no replica, label or button, and moves no replica': async (page) => {
+      for (const replicas of ['4', '7', '16']) {
+        await openPage(page, '#/pbft/first-light');
+        await resize(page, 1366, 650);
+        await restartWith(page, { 'Replicas (n)': replicas });
+        await expect(page.locator('.stage [data-replica]')).toHaveCount(Number(replicas));
+        for (let count = 0; count < 3; count += 1) await round(page);
+        for (const [width, height] of [
+          [1366, 650],
+          [390, 664],
+        ]) {
+          await resize(page, width, height);
+          await clickOn(page, 1);
+          await expect(page.locator('.reason-rule')).toBeAttached();
+          await expect.poll(() => coveredByBubble(page)).toEqual([]);
+          expect(await smallestText(page.locator('.stage'))).toBeGreaterThanOrEqual(12);
+          const before = await stillBox(page.locator('[data-replica="2"] .ground'));
+          await closeBubble(page);
+          expect(await stillBox(page.locator('[data-replica="2"] .ground'))).toEqual(before);
+        }
+      }
+    },
+  }),
+);
+
+function coveredByBubble(page: Page): Promise<string[]> {
+  return page.locator('.stage').evaluate((stage) => {
+    const frame = stage.querySelector('.reason-frame').getBoundingClientRect();
+    const parts = [...stage.querySelectorAll('.ground, .crown, .label text, .fault-overlay button')];
+    const covered = parts.filter((part) => {
+      const { left, top, right, bottom } = part.getBoundingClientRect();
+      return left < frame.right && frame.left < right && top < frame.bottom && frame.top < bottom;
+    });
+    return covered.map((part) => part.outerHTML);
+  });
+}
