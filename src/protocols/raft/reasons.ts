@@ -195,7 +195,11 @@ export function explainCommitRule(
   const terms = compareTerms('The entry', termAt(state, slot) ?? 0, state);
   const parts = [...countMajorities(turn, holders, label, value), terms];
   if (!commits) return { parts, outcome: `may not commit ${name} yet` };
-  return { parts, outcome: `commits ${name}${terms.relation === '=' ? '' : ', although its term is old'}` };
+  if (terms.relation !== '=') return { parts, outcome: `commits ${name}, although its term is old` };
+  return {
+    parts,
+    outcome: `commits ${name}${slot > state.commitIndex + 1 ? ' and everything before it' : ''}`,
+  };
 }
 
 /** One count, or during joint consensus one for the old members and one for the new. */

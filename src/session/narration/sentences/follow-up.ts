@@ -1,7 +1,9 @@
 /** Follows a fault through the later captions, until it has no effect any more. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
 import { listStillMissed } from '../missed-messages.ts';
 import { about } from '../text/replicas.ts';
 import type { Telling } from './facts.ts';
@@ -13,7 +15,8 @@ export function missedMessageFact({ ranked, earlier, start }: Telling): Fact | u
 }
 
 /** What a replica that is down, paused, cut off or behind means for a quorum or a decision of the others. */
-export function absenceWords(top: Fact, { frame, earlier }: Telling): string {
+export function absenceWords(top: Fact, telling: Telling): string {
+  const { frame, earlier } = telling;
   if (frame.viewer !== undefined || frame.faulty.work !== undefined) return '';
   if (top.kind !== 'quorum' && top.kind !== 'decision') return '';
   const others = frame.replicas.filter(({ id }) => !top.who.includes(id));
@@ -21,7 +24,19 @@ export function absenceWords(top: Fact, { frame, earlier }: Telling): string {
   if (first === undefined) return behindWords(others, top, earlier);
   const absence = absenceOf(first, frame);
   const who = others.filter((replica) => absenceOf(replica, frame) === absence).map(({ id }) => id);
+  if (goesOnWithoutLeader(top, who, telling))
+    return about(who, 'The leader {who} is down, but the others are a quorum without it.');
   return about(who, `Meanwhile, ${absence}.`);
+}
+
+/** True if only the crashed leader is absent, and the replicas of the fact are a quorum by themselves. */
+function goesOnWithoutLeader({ who }: Fact, absent: readonly ReplicaId[], { run, frame }: Telling): boolean {
+  const acting = frame.replicas.filter(({ id }) => who.includes(id));
+  const isLeader = (id: ReplicaId): boolean => acting.every(({ glyph }) => glyph?.leaders.includes(id));
+  const isLostLeader = (id: ReplicaId): boolean => frame.replicas[id]?.status === 'crashed' && isLeader(id);
+  const members = membersAtCursor(run, frame.cursor).now;
+  const weight = weightOf(members, who.map(Number));
+  return absent.length === 1 && absent.every(isLostLeader) && weight >= members.quorum;
 }
 
 function absenceOf({ id, status, away, behaviour }: ReplicaFrame, { rules = [] }: Frame): string {
