@@ -9,7 +9,7 @@ import { narrated } from '../../support/app/narrated.ts';
 import { fixtures } from '../../support/fixtures.ts';
 import { Audit } from '../../support/narration/audit.ts';
 import { checkFacts, checkRun } from '../../support/narration/check.ts';
-import { drawRun, KINDS_OF_RUN } from '../../support/narration/runs.ts';
+import { drawRun, KINDS_OF_RUN, listWantedCircumstances } from '../../support/narration/runs.ts';
 import { protocolIds } from '../../support/runs/budget.ts';
 
 const seeds = [...Array(Number(process.env['RUNS'] ?? KINDS_OF_RUN)).keys()];
@@ -32,7 +32,15 @@ describe.each(protocolIds)('%s', (id) => {
     }
     if (process.env['RUNS']) console.info(id, Object.fromEntries(audit.counts));
     expect(audit.listFalsehoods()).toEqual([]);
-    expect(keyEventNames.filter((name) => audit.countOf(`key event: ${name}`) === 0)).toEqual([]);
+    const wanted = [
+      ...keyEventNames.map((name) => `key event: ${name}`),
+      ...listWantedCircumstances(id).map((name) => `runs with ${name}`),
+      'caption: rule',
+      'has a reason: decision',
+      'drawn: the replica gave this reason',
+      'reasons in a local view',
+    ];
+    expect(wanted.filter((name) => audit.countOf(name) === 0)).toEqual([]);
   });
 
   it('has true facts without words of its own', async () => {

@@ -66,7 +66,7 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
   for (const sentence of sentences) {
     const where = `@${frame.cursor} “${sentence}” in “${sentences.join(' ')}”`;
     const readings = recognise(sentence, run.assembly.manifest).filter(
-      ({ isHeadline, row }) => isHeadline || subjects.has(row),
+      ({ position, row }) => position === 0 || subjects.has(row),
     );
     const [reading] = readings;
     const continued = reading && (subjectOf(reading, delivery) ?? subjects.get(reading.row));
@@ -84,7 +84,7 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
         `unread: ${sentence.replace(new RegExp(GROUP, 'g'), 'R').replace(/\d+|\ue000.*?\ue000|“.*”|[A-Z-]{3,}/g, '#')}`,
       );
     for (const found of readings)
-      if (found.isHeadline) subjects.set(found.row, subjectOf(found, delivery) ?? subject);
+      if (found.position === 0) subjects.set(found.row, subjectOf(found, delivery) ?? subject);
     previous = subject;
   }
 }
@@ -115,7 +115,7 @@ function judgeRule(
   );
   const isTrueOfReplica = (id: ReplicaId) => readings.some((reading) => isTrueOf(reading, id, delivery));
   const [first] = readings;
-  if (first.isHeadline) return [replicas.every(isTrueOfReplica)];
+  if (first.position === 0) return [replicas.every(isTrueOfReplica)];
   // A cause continues the latest headline of its rule. A list of voters is the one that one replica has heard.
   const latest = readings.map((reading) => subjectOf(reading, delivery) ?? subjects.get(reading.row));
   const listsVoters = first.filled.some(([blank, words]) => blank !== 'who' && /^R\d/.test(words));

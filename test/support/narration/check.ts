@@ -8,6 +8,7 @@ import { checkKeyEvents } from './key-events.ts';
 import { Knowledge } from './knowledge.ts';
 import { splitSentences } from './reading.ts';
 import { checkRepetition, repeat } from './recorded-reasons.ts';
+import { listCircumstances } from './runs.ts';
 import { checkShownReason } from './shown-reasons.ts';
 import { readSteps } from './steps.ts';
 
@@ -28,6 +29,8 @@ export function readDeliveries({ run, captions }: NarratedRun): readonly Deliver
 
 export async function checkRun(narrated: NarratedRun, audit: Audit): Promise<void> {
   const deliveries = readDeliveries(narrated);
+  audit.count('runs');
+  for (const name of listCircumstances(narrated)) audit.count(`runs with ${name}`);
   checkCaptions(narrated, deliveries, audit);
   checkFacts(narrated, audit);
   await checkReasons(narrated, deliveries, audit);

@@ -3,8 +3,8 @@ import type { Digest } from '../../../src/core/kernel/ids.ts';
 import { fixtures } from '../fixtures.ts';
 import type { Audit } from './audit.ts';
 import type { Delivery } from './captions.ts';
-import { mentions, nameOnStage, readNames } from './reading.ts';
-import { isTrueOf, recognise, rowOf } from './rule-sentences.ts';
+import { mentions, nameOnStage, readNames, splitSentences } from './reading.ts';
+import { recognise, rowOf, tellsCite } from './rule-sentences.ts';
 import { ruleName } from './steps.ts';
 
 /** Something that a replica did in one step, and that its protocol exists for. */
@@ -26,7 +26,7 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
   for (const step of delivery.steps.filter(({ isHonest, isStart }) => isHonest && !isStart)) {
     const { replica, index } = step;
     const where = (name: string) => `@${frame.cursor} ${name} at R${replica} in event ${index}: “${caption}”`;
-    for (const event of fixtures[manifest.id].narration.keyEvents(step)) {
+    for (const event of fixtures[manifest.id].narration.keyEvents(step, delivery.knowledge)) {
       const isTold = shown.some(
         (sentence, at) =>
           mentions(sentence, replica, run) && tells(`${sentence} ${shown[at + 1] ?? ''}`, event, delivery),
@@ -37,13 +37,12 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
     for (const cite of step.cites) {
       const row = rowOf(manifest, cite);
       if (!row?.isKey) continue;
-      const isTold = shown.some(
-        (sentence) =>
-          mentions(sentence, replica, run) &&
-          recognise(sentence, manifest).some(
-            (found) => found.row === row && isTrueOf(found, replica, delivery),
-          ),
-      );
+      // A rule's cause assumes all other rules, so a run with a planted bug may leave it out.
+      const wanted = splitSentences([row.says, run.assembly.plan.bugs.length > 0 ? '' : (row.why ?? '')]);
+      const told = shown
+        .flatMap((sentence) => recognise(sentence, manifest).filter(({ position }) => position > 0 || mentions(sentence, replica, run)))
+        .filter((found) => tellsCite(found, cite, step, delivery));
+      const isTold = wanted.every((_, position) => told.some((found) => found.position === position));
       audit.claim('key rule is told', isTold, where(ruleName(cite)));
     }
   }

@@ -3,13 +3,13 @@ import type { Digest } from '../../../src/core/kernel/ids.ts';
 import type { Weighed } from '../../../src/core/kernel/members.ts';
 import type { ProtocolOptions } from '../../../src/core/kernel/options.ts';
 import type { KeyEvent } from './key-events.ts';
-import type { Statement } from './knowledge.ts';
+import type { Knowledge, Statement } from './knowledge.ts';
 import type { Step } from './steps.ts';
 import type { Wanted } from './votes.ts';
 
 export interface NarrationFixtures<State = unknown> {
   /** Finds the key events of an honest step in its states, messages and effects. It reads no citation. */
-  keyEvents(step: Step<State>): readonly KeyEvent[];
+  keyEvents(step: Step<State>, knowledge: Knowledge): readonly KeyEvent[];
   /** The names of its key events. Each must occur in the runs. */
   readonly keyEventNames: readonly string[];
   /** Scenarios of the catalogue with key events that few random runs have. */

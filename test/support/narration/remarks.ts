@@ -1,6 +1,9 @@
 /** Checks the sentences that tell a cause: what a liar has sent, what was lost, and who is down. */
+import { envelopeId } from '../../../src/core/kernel/trace.ts';
 import type { Delivery } from './captions.ts';
+import { type Fate, listFates } from './fates.ts';
 import { areValues, GROUP, readGroup, VALUES } from './reading.ts';
+import { NIL } from './steps.ts';
 
 interface Remark {
   readonly name: string;
@@ -9,6 +12,8 @@ interface Remark {
 }
 
 const TYPE = '(?<type>[A-Z][A-Z-]{2,})s?';
+
+const MESSAGE = `[Tt]he ${TYPE}(?: for (?<value>${VALUES}|nil))?(?: with “\\w+”)? from R(?<from>\\d+)`;
 
 const REMARKS: readonly Remark[] = [
   {
@@ -33,18 +38,38 @@ const REMARKS: readonly Remark[] = [
   {
     name: 'lost message',
     pattern: new RegExp(`^The ${TYPE} from R(?<from>\\d+) is lost on its way to (?<to>${GROUP})`),
-    isTrue({ type, from, to }, { run, steps, frame }) {
-      const lostLater = run.recording
-        .slice(0, frame.cursor)
-        .flatMap((event) => (event.kind === 'lost' ? event.envelope : []));
-      const lost = [
-        ...steps.flatMap(({ event }) => event.sent).filter((copy) => copy.lost),
-        ...lostLater,
-      ].filter(
-        (copy) => copy.from === Number(from) && run.assembly.manifest.summary(copy.message).type === type,
-      );
-      return readGroup(to, run).every((id) => lost.some((copy) => copy.to === id));
+    isTrue: (words, delivery) =>
+      readGroup(words.to, delivery.run).every((to) =>
+        listMeant({ ...words, to }, delivery).some(
+          ({ state }) => state !== 'arrived' && state !== 'in-flight',
+        ),
+      ),
+  },
+  {
+    name: 'message still missing',
+    pattern: new RegExp(`^R(?<to>\\d+) still lacks ${MESSAGE}, because it was (?<fault>dropped|delayed)`),
+    isTrue(words, delivery) {
+      const heard = delivery.knowledge.heard(Number(words.to), Number(words.from), delivery.frame.cursor - 1);
+      const hasCome = ({ envelope }: Fate) => heard.some(({ message }) => message === envelope.message);
+      return listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && !hasCome(fate));
     },
+  },
+  {
+    name: 'message never needed',
+    pattern: new RegExp(`^R(?<to>\\d+) goes on without ${MESSAGE}, which was (?<fault>dropped|delayed)`),
+    isTrue: (words, delivery) =>
+      listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && fate.state !== 'arrived'),
+  },
+  {
+    name: 'late arrival',
+    pattern: new RegExp(`^${MESSAGE} reaches R(?<to>\\d+) only now`),
+    isTrue: (words, delivery) =>
+      listMeant(words, delivery).some((fate) => fate.isDelayed && arrivesNow(fate, delivery)),
+  },
+  {
+    name: 'arrival of a copy',
+    pattern: new RegExp(`^R(?<to>\\d+) now gets ${MESSAGE}`),
+    isTrue: (words, delivery) => listMeant(words, delivery).some((fate) => arrivesNow(fate, delivery)),
   },
   {
     name: 'trigger',
@@ -56,7 +81,7 @@ const REMARKS: readonly Remark[] = [
   },
   {
     name: 'down',
-    pattern: new RegExp(`(?:^|leader, |because )(?<group>${GROUP}),? (?:is|are) down`),
+    pattern: new RegExp(`(?:^|leader, |because |Meanwhile, )(?<group>${GROUP}),? (?:is|are) (?:still )?down`),
     isTrue({ group }, { run, frame, from }) {
       const isDown = (id: number, cursor: number) => run.recording.stateAt(id, cursor) === null;
       const cursors = Array.from({ length: frame.cursor - from + 1 }, (_, offset) => from + offset);
@@ -70,4 +95,21 @@ export function judgeRemarks(sentence: string, delivery: Delivery) {
     const found = pattern.exec(sentence);
     return found === null ? [] : { name, isTrue: isTrue(found.groups, delivery) };
   });
+}
+
+/** The messages that the words may mean. */
+function listMeant({ type, value, from, to }, { run, frame }: Delivery): readonly Fate[] {
+  const isFor = ({ digest }: Fate) =>
+    value === undefined || (value === 'nil' ? digest === NIL : areValues(value, [digest], frame, run));
+  return listFates(run, frame.cursor, Number(from), Number(to)).filter(
+    (fate) => fate.type === type && isFor(fate),
+  );
+}
+
+function hasFault({ state, isDelayed }: Fate, fault: string): boolean {
+  return fault === 'dropped' ? state === 'dropped' : isDelayed;
+}
+
+function arrivesNow({ envelope }: Fate, { steps }: Delivery): boolean {
+  return steps.some(({ received }) => received && envelopeId(received.envelope) === envelopeId(envelope));
 }

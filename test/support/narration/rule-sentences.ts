@@ -16,7 +16,8 @@ type Cite = Extract<Effect, { kind: 'cite' | 'refuse' }>;
 /** One sentence of a rule, or of one case of a rule. */
 interface Wording {
   readonly row: object;
-  readonly isHeadline: boolean;
+  /** Its place among the sentences of the rule. The first is the headline. */
+  readonly position: number;
   readonly pattern: RegExp;
   /** The blanks in the order of the pattern's groups. */
   readonly blanks: readonly string[];
@@ -49,9 +50,9 @@ function listWordings({ narration }: Manifest): readonly Wording[] {
   if (!wordings.has(narration)) {
     const all = Object.values(narration).flatMap((main) =>
       [main, ...Object.values(main.cases ?? {}), ...Object.values(main.refusals ?? {})].flatMap((row) =>
-        splitSentences([row.says ?? '', row.why ?? '']).map((template, index) => ({
+        splitSentences([row.says ?? '', row.why ?? '']).map((template, position) => ({
           row,
-          isHeadline: index === 0,
+          position,
           ...toPattern(template),
         })),
       ),
@@ -91,14 +92,14 @@ export function subjectOf({ filled }: RuleSentence, { run }: Delivery): readonly
 }
 
 export function isTrueOf(sentence: RuleSentence, replica: ReplicaId, delivery: Delivery): boolean {
-  const { manifest } = delivery.run.assembly;
-  return delivery
-    .stepsOf(replica)
-    .some((step) =>
-      step.cites
-        .filter((cite) => rowOf(manifest, cite) === sentence.row)
-        .some((cite) => sentence.filled.every(([blank, words]) => fits(blank, words, cite, step, delivery))),
-    );
+  return delivery.stepsOf(replica).some((step) => step.cites.some((cite) => tellsCite(sentence, cite, step, delivery)));
+}
+
+export function tellsCite(sentence: RuleSentence, cite: Cite, step: Step, delivery: Delivery): boolean {
+  return (
+    rowOf(delivery.run.assembly.manifest, cite) === sentence.row &&
+    sentence.filled.every(([blank, words]) => fits(blank, words, cite, step, delivery))
+  );
 }
 
 function fits(blank: string, words: string, cite: Cite, step: Step, delivery: Delivery): boolean {

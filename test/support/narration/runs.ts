@@ -7,6 +7,8 @@ import { drawMembersScenario } from '../../../src/explore/swarm/draw/draw-member
 import { createRng, type Rng } from '../../../src/explore/swarm/draw/rng.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { drawnFor } from '../explanations/drawn.ts';
+import { fixtures } from '../fixtures.ts';
+import type { NarratedRun } from './check.ts';
 
 export interface RandomRun {
   readonly scenario: Scenario;
@@ -32,6 +34,36 @@ export function drawRun(protocol: string, seed: number): RandomRun {
   return KINDS[seed % KINDS.length](protocol, seed);
 }
 
+/** What has really happened in the part of a run that was narrated. */
+export function listCircumstances({ run, captions }: NarratedRun): readonly string[] {
+  const end = captions.at(-1).to;
+  const { faults, members } = run.recording.log.standingAt(end);
+  const happened = {
+    'a liar': faults.lied.length > 0,
+    'a rule that catches a message': run.recording
+      .slice(0, end)
+      .some(({ sent }) => sent.some(({ rules }) => rules)),
+    'unequal weights': members.history.some(({ weights }) => weights.some((weight) => weight > 1)),
+    'a change of members': members.history.length > 1,
+    'a planted bug': run.assembly.plan.bugs.length > 0,
+    'an act of the user': run.session.interventions.length > 0,
+  };
+  return Object.keys(happened).filter((name) => happened[name]);
+}
+
+/** The circumstances that the runs of a protocol must include. */
+export function listWantedCircumstances(protocol: string): readonly string[] {
+  const { members } = protocols[protocol].cluster;
+  return [
+    'a liar',
+    'a rule that catches a message',
+    'a planted bug',
+    'an act of the user',
+    ...(members ? ['a change of members'] : []),
+    ...(members?.weighted ? ['unequal weights'] : []),
+  ];
+}
+
 function drawCalm(protocol: string, seed: number): Scenario {
   const drawn = drawScenario(seed, { protocol, liars: false, small: true }, known.protocols[protocol]);
   const commands = drawn.commands.filter((command) => command.do === 'submit');
@@ -53,7 +85,7 @@ function drawLiars(protocol: string, seed: number): Scenario {
 
 function drawMembers(protocol: string, seed: number): Scenario {
   const rules = known.protocols[protocol];
-  if (rules.cluster.members === undefined) return drawLiars(protocol, seed);
+  if (rules.cluster.members === undefined) return withOwnOptions(drawLiars(protocol, seed), seed);
   return drawMembersScenario(seed, { protocol, liars: rules.cluster.model === 'byzantine' }, rules);
 }
 
@@ -80,6 +112,15 @@ function drawLostVotes(protocol: string, seed: number): Scenario {
     { atMs: cutAt + rng.whole('heal', 500, 2000), do: 'heal' },
   ];
   return { ...calm, commands: inOrder([...calm.commands, ...commands]) };
+}
+
+function withOwnOptions(scenario: Scenario, seed: number): Scenario {
+  const { protocol } = scenario;
+  const own = createRng(seed).pick('variant', fixtures[protocol.id].variants ?? [{}]);
+  return {
+    ...scenario,
+    protocol: { ...protocol, options: { ...protocol.options, own: { ...protocol.options.own, ...own } } },
+  };
 }
 
 function withPlantedBug(scenario: Scenario, seed: number): Scenario {

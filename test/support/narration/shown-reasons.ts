@@ -20,7 +20,7 @@ export function checkShownReason(reason: ShownReason, delivery: Delivery, audit:
       ? judgeLocal(reason, frame, knowledge)
       : { 'the names are those on the stage': Object.entries(reason.names).every(hasName) },
     reason.event === null ? {} : judgeStep(reason, delivery),
-    ...waits.map((wait) => judgeWait(wait, reason, delivery, knowledge)),
+    ...waits.map((wait) => judgeWait(wait, reason.replica, delivery)),
   ];
   audit.count(isLocal ? 'reasons in a local view' : 'drawn reasons');
   const where = `@${frame.cursor}${isLocal ? ' local' : ''} ${JSON.stringify(reason)}`;

@@ -18,7 +18,7 @@ export function weigh({ weights }: Pick<VoteCount, 'weights'>, replicas: readonl
   return replicas.reduce((sum, id) => sum + (weights?.[id] ?? 1), 0);
 }
 
-function readLabel({ label, value }: Pick<VoteCount, 'label' | 'value'>, { run }: Step): Wanted {
+export function readLabel({ label, value }: Pick<VoteCount, 'label' | 'value'>, { run }: Step): Wanted {
   const { messages, variants = [] } = run.assembly.manifest;
   const words = label.toUpperCase().split(/[ ,]+/);
   const style = [...messages, ...variants].find(

@@ -1,20 +1,78 @@
 /** Checks a drawn wait: who has voted, who is missing, and what has become of each missing message. */
-import type { ShownReason, Wait } from '../../../src/session/frames/reason.ts';
+import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
+import type { MissingMessage, Wait } from '../../../src/session/frames/reason.ts';
 import type { Claims } from '../explanations/oracle.ts';
+import { World } from '../explanations/world.ts';
 import type { Delivery } from './captions.ts';
-import type { Knowledge } from './knowledge.ts';
-import { hasVoted, weigh } from './votes.ts';
+import { type Fate, listFates } from './fates.ts';
+import { hasVoted, readLabel, weigh } from './votes.ts';
 
-export function judgeWait(
-  wait: Wait,
-  { replica }: ShownReason,
-  delivery: Delivery,
-  knowledge: Knowledge,
-): Claims {
+export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): Claims {
+  const { run, frame, knowledge } = delivery;
+  const { voters, missing, needed } = wait;
   const last = delivery.past.findLast((step) => step.replica === replica);
-  return {
-    'a wait is below its threshold': weigh(wait, wait.voters) < wait.needed,
-    'the voters of a wait have voted': wait.voters.every((voter) => hasVoted(voter, wait, last, knowledge)),
-    'no voter is missing': wait.missing.every(({ from }) => !wait.voters.includes(from)),
+  const named = [...voters, ...missing.map(({ from }) => from)];
+  const members = frame.replicas.filter(({ id }) => weigh(wait, [id]) > 0);
+  const isOneMessage = needed === 1 && voters.length === 0;
+  const world = new World([]);
+  for (const event of run.recording.slice(0, frame.cursor)) world.observe(event);
+  const { type } = readLabel(wait, last);
+  const causes = missing
+    .filter(({ cause }) => cause !== undefined)
+    .map((entry) => ({ ...entry, fates: listAwaited(type, entry.from, replica, delivery) }));
+  const claims = {
+    'a wait is below its threshold': weigh(wait, voters) < needed,
+    'the voters of a wait have voted': voters.every((voter) => hasVoted(voter, wait, last, knowledge)),
+    'each member has voted or is missing':
+      new Set(named).size === named.length && (isOneMessage || members.every(({ id }) => named.includes(id))),
   };
+  for (const { fates, ...entry } of causes) {
+    const claim = `a missing message is ${entry.cause}`;
+    claims[claim] = (claims[claim] ?? true) && isCause(entry, replica, wait, fates, world);
+  }
+  return claims;
+}
+
+/** The explanations' oracles check the subject of a wait, so it can say here which messages are meant. */
+function listAwaited(
+  type: string,
+  from: ReplicaId,
+  to: ReplicaId,
+  { run, frame }: Delivery,
+): readonly Fate[] {
+  const { waiting, glyph } = frame.replicas[to];
+  const { slot, [run.assembly.manifest.viewWord ?? 'view']: view = glyph.view } = waiting.subject;
+  return listFates(run, frame.cursor, from, to).filter(
+    (fate) =>
+      fate.type === type && (fate.view ?? view) === view && (fate.slot ?? slot) === (slot ?? fate.slot),
+  );
+}
+
+function isCause(
+  { from, cause }: MissingMessage,
+  to: ReplicaId,
+  wait: Wait,
+  fates: readonly Fate[],
+  world: World,
+) {
+  const has = (...states: readonly Fate['state'][]) => fates.some(({ state }) => states.includes(state));
+  switch (cause) {
+    case 'crashed':
+    case 'paused':
+      return world.status.get(from) === cause;
+    case 'cut':
+      return has('cut') || world.isCut(from, to);
+    case 'withheld':
+      return has('withheld') || (world.lies.get(from) ?? 'honest') !== 'honest';
+    case 'delayed':
+      return fates.some(({ state, isDelayed }) => state === 'in-flight' && isDelayed);
+    case 'other':
+      return fates.some(({ digest }) => digest !== wait.value);
+    case 'uncounted':
+      return has('arrived', 'missed');
+    case 'unsent':
+      return fates.length === 0;
+    default:
+      return has(cause);
+  }
 }

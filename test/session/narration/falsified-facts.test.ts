@@ -1,4 +1,4 @@
-/** The checks of the random runs notice a caption or a reason that has been falsified. */
+/** The checks of the random runs notice facts that have been falsified, and captions that leave one out. */
 import { describe, expect, it } from 'vitest';
 import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
