@@ -4,7 +4,7 @@
  */
 import type { Frame } from '../../src/session/frames/frame.ts';
 import type { Fact } from '../../src/session/frames/narration.ts';
-import { narrationOf } from '../../src/session/narration/replica-facts.ts';
+
 import type { PageRun } from '../../src/session/run/page-run.ts';
 
 /** One Deliver, with the caption after it. */
@@ -71,7 +71,7 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
     }
     case 'refusal': {
       // A protocol's own words for a refusal may join messages of several types.
-      const hasWords = narrationOf(manifest, fact.code) !== undefined;
+      const hasWords = Object.values(manifest.narration ?? {}).some(({ refusals }) => refusals?.[fact.code]);
       const isRefused = (envelope) => (hasWords ? fact.others.includes(envelope?.from) : isFrom(envelope));
       return own.some((e) =>
         e.effects.some(({ why, kept }) => why === fact.code && (kept || isRefused(e.input.envelope))),

@@ -1,5 +1,5 @@
 /** What the checks of captions and reasons must know of a protocol. Each pack says it in its fixtures. */
-import type { Digest } from '../../../src/core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Weighed } from '../../../src/core/kernel/members.ts';
 import type { ProtocolOptions } from '../../../src/core/kernel/options.ts';
 import type { KeyEvent } from './key-events.ts';
@@ -15,13 +15,15 @@ export interface NarrationFixtures<State = unknown> {
   /** Scenarios of the catalogue with key events that few random runs have. */
   readonly rare?: readonly string[];
   /** By rule: the thresholds that are not the quorum. `*` stands for all other rules. */
-  thresholds?(size: ClusterSize): Readonly<Record<string, number | readonly number[]>>;
-  /** The rules that show a count because it has failed. */
+  thresholds?(size: ClusterSize, label: string): Readonly<Record<string, number | readonly number[]>>;
+  /** The rules that show a count because it has failed. "rule: ECHOs" means only a count with this label. */
   readonly shortCounts?: readonly string[];
+  /** Replaces the comparison of type, view and digest, where a vote is no message of its own. */
+  isVote?(statement: Statement, wanted: Wanted, step: Step<State>, knowledge: Knowledge): boolean;
   /** True if a statement counts as such a vote, although its type, view or digest is another one. */
   countsAs?(statement: Statement, wanted: Wanted, step: Step<State>): boolean;
   /** True if these statements of one replica report the value. Absent: one of them must name it. */
-  hasReported?(statements: readonly Statement[], value: Digest | null, step: Step<State>): boolean;
+  hasReported?(author: ReplicaId, value: Digest | null, statements: readonly Statement[], step: Step<State>): boolean;
   /** A replica counts its own vote without sending it. */
   readonly keepsOwnVote?: true;
   /** The digest of an entry without a request, which every replica knows. */

@@ -57,7 +57,7 @@ function judgeCount(count: VoteCount, occasion: Occasion): Claims {
   const { plan } = step.run.assembly;
   const { shortCounts = [] } = fixturesOf(step);
   const mayFail =
-    voters.length === 0 || shortCounts.includes(rule) || parts.some(({ form }) => form === 'timeout');
+    voters.length === 0 || shortCounts.some((short) => [rule, `${rule}: ${count.label.split(' ')[0]}`].includes(short)) || parts.some(({ form }) => form === 'timeout');
   return {
     'nobody counts twice': new Set(voters).size === voters.length,
     'every voter has voted so': voters.every((voter) => hasVoted(voter, count, step, knowledge)),
@@ -82,8 +82,7 @@ function areWeights(count: VoteCount, weights: readonly number[]): boolean {
   return weights.every((weight, id) => weight === (count.weights?.[id] ?? 1));
 }
 
-export function listThresholds(
-  count: Pick<VoteCount, 'weights'>,
+function listThresholds(count: VoteCount,
   step: Step,
   rule: string,
 ): readonly number[] {
@@ -92,7 +91,7 @@ export function listThresholds(
   const total = weigh(count, [...Array(plan.replicas).keys()]);
   const faults = count.weights === undefined ? plan.faults : cluster.faultsOf(total);
   const quorum = cluster.quorum(total, faults);
-  const own = fixturesOf(step).thresholds?.({ total, faults, quorum, options: plan.options }) ?? {};
+  const own = fixturesOf(step).thresholds?.({ total, faults, quorum, options: plan.options }, count.label) ?? {};
   return [own[rule] ?? own['*'] ?? quorum].flat();
 }
 
@@ -100,7 +99,7 @@ function judgeReports({ reports, chosen }: Reports, { step, knowledge }: Occasio
   const heard = (author: ReplicaId) => knowledge.heard(step.replica, author, step.index);
   const hasNamed = (author: ReplicaId, value: Digest | null) =>
     author === step.replica ||
-    (fixturesOf(step).hasReported?.(heard(author), value, step) ??
+    (fixturesOf(step).hasReported?.(author, value, heard(author), step) ??
       heard(author).some(
         ({ values }) => value === null || value === fixturesOf(step).emptyValue || values.has(value),
       ));

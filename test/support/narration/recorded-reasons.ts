@@ -38,17 +38,20 @@ export function checkRepetition(step: Step, effects: readonly Effect[], knowledg
         );
     }
   }
+  const { needsNoReason } = fixtures[step.run.assembly.manifest.id].narration;
+  const hasReason = explained.length > 0;
   for (const act of listActs(step)) {
-    const rules = step.effects('cite').map(ruleName);
-    audit.claim(`has a reason: ${act}`, explained.length > 0, `${where} [${rules}]`);
+    if (!hasReason && needsNoReason?.(act, step)) audit.count(`makes no test: ${act}`);
+    else audit.claim(`has a reason: ${act}`, hasReason, `${where} [${step.cites.map(ruleName)}]`);
   }
 }
 
 /** What the step does that needs a reason, by its messages, its effects and the change of its state. */
 function listActs(step: Step): readonly string[] {
   const { run, event, sent, commits } = step;
-  if (event.effects.length === 0) return [];
-  const { idleTimers, idleTypes, id } = run.assembly.manifest;
+  // A replica that starts has nothing to test yet.
+  if (event.effects.length === 0 || event.input.kind === 'start') return [];
+  const { idleTimers, idleTypes } = run.assembly.manifest;
   const [before, after] = step.glyphs;
   const fresh = sent.filter(({ envelope, type }) => !envelope.resend && !idleTypes.includes(type));
   const isVote = ({ type, envelope: { message } }) =>
@@ -58,9 +61,8 @@ function listActs(step: Step): readonly string[] {
     vote: fresh.some(isVote),
     lock: after.lock !== undefined && !isDeepStrictEqual(before.lock, after.lock),
     decision: commits.length > 0,
-    timeout: isTimer && (fresh.length > 0 || before.view !== after.view),
+    timeout: isTimer && (fresh.some(({ type }) => hueOf(run, type) !== 'neutral') || before.view !== after.view),
     'change of view': before.view !== after.view,
   };
-  const { needsNoReason } = fixtures[id].narration;
-  return Object.keys(acts).filter((act) => acts[act] && !needsNoReason?.(act, step));
+  return Object.keys(acts).filter((act) => acts[act]);
 }

@@ -102,7 +102,7 @@ function drawLostVotes(protocol: string, seed: number): Scenario {
   const cutAt = rng.whole('cut', 50, 1200);
   const commands: ScenarioCommand[] = [
     {
-      atMs: rng.pick('begin', [0, 0, 100]),
+      atMs: protocols[protocol].spec?.values ? 0 : rng.pick('begin', [0, 0, 100]),
       do: 'drop-all',
       type: first,
       to: rng.shuffled('to', all.length).slice(rng.whole('spared', 0, 2)),

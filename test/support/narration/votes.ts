@@ -24,11 +24,11 @@ export function readLabel({ label, value }: Pick<VoteCount, 'label' | 'value'>, 
   const style = [...messages, ...variants].find(
     ({ type }) => words.includes(type) || words.includes(`${type}S`),
   );
-  const view = /\b(?:view|round|term|epoch|height|ballot) (\d+)/.exec(label)?.[1];
+  const view = /\b(?:view|round|term|epoch|height|ballot) (\d+)/i.exec(label)?.[1];
   return { label, type: style?.type, view: view && Number(view), value: /\bnil\b/.test(label) ? NIL : value };
 }
 
-export function isVote({ type, view, digest }: Statement, wanted: Wanted): boolean {
+function isPlainVote({ type, view, digest }: Statement, wanted: Wanted): boolean {
   return (
     type === (wanted.type ?? type) && view === (wanted.view ?? view) && digest === (wanted.value ?? digest)
   );
@@ -42,10 +42,10 @@ export function hasVoted(
   knowledge: Knowledge,
   index = step.index,
 ): boolean {
-  const { countsAs, keepsOwnVote } = fixtures[step.run.assembly.manifest.id].narration;
+  const { isVote = isPlainVote, countsAs, keepsOwnVote } = fixtures[step.run.assembly.manifest.id].narration;
   if (voter === step.replica && keepsOwnVote) return true;
   const wanted = readLabel(count, step);
   return knowledge
     .heard(step.replica, voter, index)
-    .some((statement) => isVote(statement, wanted) || countsAs?.(statement, wanted, step));
+    .some((statement) => isVote(statement, wanted, step, knowledge) || countsAs?.(statement, wanted, step));
 }
