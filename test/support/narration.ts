@@ -2,6 +2,7 @@
  * Compares what the narrator tells with the raw trace. It uses none of the narrator's code: the leaders come
  * from the replicas' states, and everything else from the events and the verdicts.
  */
+import { envelopeId } from '../../src/core/kernel/trace.ts';
 import type { Frame } from '../../src/session/frames/frame.ts';
 import type { Fact } from '../../src/session/frames/narration.ts';
 
@@ -83,6 +84,15 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
       return events
         .flatMap((e) => (e.kind === 'lost' ? e.envelope : e.sent.filter((c) => c.lost)))
         .some(isTo);
+    case 'missed':
+    case 'late':
+    case 'spared': {
+      const isFault = ({ command }) =>
+        ['drop', 'delay'].includes(command?.do) && command.message === fact.messageId;
+      const isMeant = (envelope) =>
+        envelopeId(envelope) === fact.messageId && envelope.to === who && matches(envelope);
+      return past.some(isFault) && past.some(({ sent }) => sent.some(isMeant));
+    }
     case 'request':
     case 'retry':
       return own.some(({ action }) => action.kind === (fact.kind === 'retry' ? 'retried' : 'submitted'));
@@ -100,7 +110,8 @@ function happened(run: PageRun, { from, to }: Told, fact: Fact, who): boolean {
 export function findInventions(run: PageRun, captions: readonly Told[]): string[] {
   return captions.flatMap((told) => {
     const untrue = told.facts.filter((fact) => {
-      const isInside = fact.event >= told.from && fact.event < told.to;
+      // A message that is still missing was dropped or delayed in an earlier delivery.
+      const isInside = (fact.event >= told.from || fact.kind === 'missed') && fact.event < told.to;
       return (
         !isInside || (fact.who.length ? fact.who : [null]).some((who) => !happened(run, told, fact, who))
       );

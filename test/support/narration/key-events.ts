@@ -37,10 +37,18 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
     for (const cite of step.cites) {
       const row = rowOf(manifest, cite);
       if (!row?.isKey) continue;
-      // A rule's cause assumes all other rules, so a run with a planted bug may leave it out.
-      const wanted = splitSentences([row.says, run.assembly.plan.bugs.length > 0 ? '' : (row.why ?? '')]);
+      // The headline is followed by its cause. That cause assumes all rules, so a planted bug suppresses it.
+      const isHeadline = recognise(shown[0], manifest).some((found) =>
+        tellsCite(found, cite, step, delivery),
+      );
+      const needsCause = isHeadline && run.assembly.plan.bugs.length === 0;
+      const wanted = splitSentences([row.says, needsCause ? (row.why ?? '') : '']);
       const told = shown
-        .flatMap((sentence) => recognise(sentence, manifest).filter(({ position }) => position > 0 || mentions(sentence, replica, run)))
+        .flatMap((sentence) =>
+          recognise(sentence, manifest).filter(
+            ({ position }) => position > 0 || mentions(sentence, replica, run),
+          ),
+        )
         .filter((found) => tellsCite(found, cite, step, delivery));
       const isTold = wanted.every((_, position) => told.some((found) => found.position === position));
       audit.claim('key rule is told', isTold, where(ruleName(cite)));

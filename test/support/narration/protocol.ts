@@ -23,7 +23,12 @@ export interface NarrationFixtures<State = unknown> {
   /** True if a statement counts as such a vote, although its type, view or digest is another one. */
   countsAs?(statement: Statement, wanted: Wanted, step: Step<State>): boolean;
   /** True if these statements of one replica report the value. Absent: one of them must name it. */
-  hasReported?(author: ReplicaId, value: Digest | null, statements: readonly Statement[], step: Step<State>): boolean;
+  hasReported?(
+    author: ReplicaId,
+    value: Digest | null,
+    statements: readonly Statement[],
+    step: Step<State>,
+  ): boolean;
   /** A replica counts its own vote without sending it. */
   readonly keepsOwnVote?: true;
   /** The digest of an entry without a request, which every replica knows. */

@@ -57,7 +57,9 @@ function judgeCount(count: VoteCount, occasion: Occasion): Claims {
   const { plan } = step.run.assembly;
   const { shortCounts = [] } = fixturesOf(step);
   const mayFail =
-    voters.length === 0 || shortCounts.some((short) => [rule, `${rule}: ${count.label.split(' ')[0]}`].includes(short)) || parts.some(({ form }) => form === 'timeout');
+    voters.length === 0 ||
+    shortCounts.some((short) => [rule, `${rule}: ${count.label.split(' ')[0]}`].includes(short)) ||
+    parts.some(({ form }) => form === 'timeout');
   return {
     'nobody counts twice': new Set(voters).size === voters.length,
     'every voter has voted so': voters.every((voter) => hasVoted(voter, count, step, knowledge)),
@@ -82,16 +84,14 @@ function areWeights(count: VoteCount, weights: readonly number[]): boolean {
   return weights.every((weight, id) => weight === (count.weights?.[id] ?? 1));
 }
 
-function listThresholds(count: VoteCount,
-  step: Step,
-  rule: string,
-): readonly number[] {
+function listThresholds(count: VoteCount, step: Step, rule: string): readonly number[] {
   const { manifest, plan } = step.run.assembly;
   const cluster = clusterWith(manifest, plan.options.own);
   const total = weigh(count, [...Array(plan.replicas).keys()]);
   const faults = count.weights === undefined ? plan.faults : cluster.faultsOf(total);
   const quorum = cluster.quorum(total, faults);
-  const own = fixturesOf(step).thresholds?.({ total, faults, quorum, options: plan.options }, count.label) ?? {};
+  const own =
+    fixturesOf(step).thresholds?.({ total, faults, quorum, options: plan.options }, count.label) ?? {};
   return [own[rule] ?? own['*'] ?? quorum].flat();
 }
 

@@ -61,7 +61,8 @@ function listActs(step: Step): readonly string[] {
     vote: fresh.some(isVote),
     lock: after.lock !== undefined && !isDeepStrictEqual(before.lock, after.lock),
     decision: commits.length > 0,
-    timeout: isTimer && (fresh.some(({ type }) => hueOf(run, type) !== 'neutral') || before.view !== after.view),
+    timeout:
+      isTimer && (fresh.some(({ type }) => hueOf(run, type) !== 'neutral') || before.view !== after.view),
     'change of view': before.view !== after.view,
   };
   return Object.keys(acts).filter((act) => acts[act]);

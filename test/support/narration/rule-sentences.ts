@@ -92,7 +92,9 @@ export function subjectOf({ filled }: RuleSentence, { run }: Delivery): readonly
 }
 
 export function isTrueOf(sentence: RuleSentence, replica: ReplicaId, delivery: Delivery): boolean {
-  return delivery.stepsOf(replica).some((step) => step.cites.some((cite) => tellsCite(sentence, cite, step, delivery)));
+  return delivery
+    .stepsOf(replica)
+    .some((step) => step.cites.some((cite) => tellsCite(sentence, cite, step, delivery)));
 }
 
 export function tellsCite(sentence: RuleSentence, cite: Cite, step: Step, delivery: Delivery): boolean {

@@ -1,11 +1,12 @@
 /** Checks that a reason on the stage is one that its replica gave, with the right names and companions. */
+import type { Operand } from '../../../src/core/kernel/shown/reason.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import type { ShownReason } from '../../../src/session/frames/reason.ts';
 import type { Claims } from '../explanations/oracle.ts';
 import type { Audit } from './audit.ts';
 import type { Delivery } from './captions.ts';
 import type { Knowledge } from './knowledge.ts';
-import { MARK, nameOnStage, VALUES } from './reading.ts';
+import { MARK, nameOnStage, readGroup, VALUES } from './reading.ts';
 import { type Explained, repeat } from './recorded-reasons.ts';
 import { ruleName, type Step } from './steps.ts';
 import { judgeWait } from './waits.ts';
@@ -35,6 +36,7 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
   const step = delivery.past.find(({ index }) => index === reason.event);
   if (step?.replica !== reason.replica) return { 'the step is the replica’s': false };
   if (reason.parts.length === 0) return { 'the step is the replica’s': true };
+  if (!step.isHonest && / lies in /.test(reason.outcome)) return judgeLie(reason, delivery);
   const given = listExplained(step).find(({ reason: { parts, outcome } }) =>
     isShownAs({ parts, outcome: `R${step.replica} ${outcome}` }, reason, delivery),
   );
@@ -52,6 +54,19 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
       'it says whether the step is an earlier one': reason.isEarlier !== delivery.steps.includes(step),
     }),
   };
+}
+
+/** A liar gives no reason. The stage shows two values, each with the replicas that it was sent to. */
+function judgeLie(
+  { replica, parts: [{ left, right }], outcome }: ShownReason,
+  { past, run }: Delivery,
+): Claims {
+  const sent = past.filter((step) => step.replica === replica).flatMap((step) => step.sent);
+  const wasSent = ({ label, value }: Operand) =>
+    readGroup(label.replace('To ', ''), run).every((to) =>
+      sent.some(({ peer, digest, type }) => peer === to && digest === value && outcome.endsWith(` ${type}`)),
+    );
+  return { 'the liar has sent both values': left.value !== right.value && wasSent(left) && wasSent(right) };
 }
 
 /** The rule, and what the replica does by it. */

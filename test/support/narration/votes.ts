@@ -43,7 +43,8 @@ export function hasVoted(
   index = step.index,
 ): boolean {
   const { isVote = isPlainVote, countsAs, keepsOwnVote } = fixtures[step.run.assembly.manifest.id].narration;
-  if (voter === step.replica && keepsOwnVote) return true;
+  // A liar may count a vote that it withholds.
+  if (voter === step.replica && (keepsOwnVote || !step.isHonest)) return true;
   const wanted = readLabel(count, step);
   return knowledge
     .heard(step.replica, voter, index)

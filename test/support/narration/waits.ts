@@ -44,7 +44,9 @@ function listAwaited(
   const { slot, [run.assembly.manifest.viewWord ?? 'view']: view = glyph.view } = waiting.subject;
   return listFates(run, frame.cursor, from, to).filter(
     (fate) =>
-      fate.type === type && (fate.view ?? view) === view && (fate.slot ?? slot) === (slot ?? fate.slot),
+      fate.type === type &&
+      (fate.view ?? view) === view &&
+      (slot === undefined || (fate.slot ?? slot) === slot),
   );
 }
 
