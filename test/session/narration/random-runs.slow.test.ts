@@ -26,9 +26,10 @@ describe.each(protocolIds)('%s', (id) => {
       audit.source = `seed ${seed}`;
       await checkRun(await narrated(scenario, PRESSES, true, act), audit);
     }
-    for (const name of rare) {
-      audit.source = name;
-      await checkRun(await narrated(findSource(name, known), PRESSES), audit);
+    for (const given of rare) {
+ const scenario = typeof given === 'string' ? findSource(given, known) : given;
+ audit.source = scenario.id;
+ await checkRun(await narrated(scenario, PRESSES), audit);
     }
     if (process.env['RUNS']) console.info(id, Object.fromEntries(audit.counts));
     expect(audit.listFalsehoods()).toEqual([]);

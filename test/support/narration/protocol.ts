@@ -12,8 +12,8 @@ export interface NarrationFixtures<State = unknown> {
   keyEvents(step: Step<State>, knowledge: Knowledge): readonly KeyEvent[];
   /** The names of its key events. Each must occur in the runs. */
   readonly keyEventNames: readonly string[];
-  /** Scenarios of the catalogue with key events that few random runs have. */
-  readonly rare?: readonly string[];
+  /** Scenarios with key events that few random runs have: ids, or what a file would hold. */
+  readonly rare?: readonly (string | { readonly id: string })[];
   /** By rule: the thresholds that are not the quorum. `*` stands for all other rules. */
   thresholds?(size: ClusterSize, label: string): Readonly<Record<string, number | readonly number[]>>;
   /** The rules that show a count because it has failed. "rule: ECHOs" means only a count with this label. */

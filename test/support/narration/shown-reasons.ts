@@ -1,4 +1,5 @@
 /** Checks that a reason on the stage is one that its replica gave, with the right names and companions. */
+import type { Effect } from '../../../src/core/kernel/effect.ts';
 import type { Operand } from '../../../src/core/kernel/shown/reason.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import type { ShownReason } from '../../../src/session/frames/reason.ts';
@@ -42,10 +43,9 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
   );
   const didAlike = (replica: number) =>
     (reason.isEarlier ? delivery.past : delivery.steps)
-      .filter(
-        (other) => other.replica === replica && other.event.effects.some(({ kind }) => kind === given.kind),
-      )
-      .some((other) => listExplained(other).some((effect) => deedOf(effect) === deedOf(given)));
+      .filter((other) => other.replica === replica && other.cites.some((cite) => ruleName(cite) === ruleName(given)))
+      .flatMap((other) => repeat(other) ?? other.cites)
+      .some((effect) => isSameDeed(effect, given));
   return {
     'the step is the replica’s': true,
     'the replica gave this reason': given !== undefined,
@@ -69,9 +69,11 @@ function judgeLie(
   return { 'the liar has sent both values': left.value !== right.value && wasSent(left) && wasSent(right) };
 }
 
-/** The rule, and what the replica does by it. */
-function deedOf(effect: Explained): string {
-  return `${ruleName(effect)} ${effect.reason.outcome}`;
+/** The same rule with the same outcome. If the other replica gave no reason, the cited values must be equal. */
+function isSameDeed(effect: Effect, given: Explained): boolean {
+  if (effect.kind !== given.kind || ruleName(effect) !== ruleName(given)) return false;
+  if (effect.reason !== undefined) return effect.reason.outcome === given.reason.outcome;
+  return ['value', 'digest', 'slot'].every((blank) => effect.because[blank] === given.because[blank]);
 }
 
 /** True if all data are equal, and each text differs only by the names that replace its digests. */

@@ -10,6 +10,7 @@ export interface Wanted {
   /** Undefined if the label names no type of message. */
   readonly type: string | undefined;
   readonly view: number | undefined;
+  readonly slot: number | undefined;
   readonly value: string | undefined;
   readonly label: string;
 }
@@ -24,12 +25,14 @@ export function readLabel({ label, value }: Pick<VoteCount, 'label' | 'value'>, 
   const style = [...messages, ...variants].find(
     ({ type }) => words.includes(type) || words.includes(`${type}S`),
   );
+  const slot = /\bslot (\d+)/.exec(label)?.[1];
   const view = /\b(?:view|round|term|epoch|height|ballot) (\d+)/i.exec(label)?.[1];
-  return { label, type: style?.type, view: view && Number(view), value: /\bnil\b/.test(label) ? NIL : value };
+  return { label, type: style?.type, view: view && Number(view),
+ slot: slot && Number(slot), value: /\bnil\b/.test(label) ? NIL : value };
 }
 
-function isPlainVote({ type, view, digest }: Statement, wanted: Wanted): boolean {
-  return (
+function isPlainVote({ type, view, slot, digest }: Statement, wanted: Wanted): boolean {
+  return ((slot === null || slot === (wanted.slot ?? slot)) &&
     type === (wanted.type ?? type) && view === (wanted.view ?? view) && digest === (wanted.value ?? digest)
   );
 }

@@ -17,12 +17,14 @@ export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): C
   const world = new World([]);
   for (const event of run.recording.slice(0, frame.cursor)) world.observe(event);
   const { type } = readLabel(wait, last);
+  const { subject } = frame.replicas[replica].waiting;
+  const awaited = { ...wait, label: `${wait.label} of ${Object.entries(subject).flat().join(' ')}` };
   const causes = missing
     .filter(({ cause }) => cause !== undefined)
     .map((entry) => ({ ...entry, fates: listAwaited(type, entry.from, replica, delivery) }));
   const claims = {
     'a wait is below its threshold': weigh(wait, voters) < needed,
-    'the voters of a wait have voted': voters.every((voter) => hasVoted(voter, wait, last, knowledge)),
+    'the voters of a wait have voted': voters.every((voter) => hasVoted(voter, awaited, last, knowledge)),
     'each member has voted or is missing':
       new Set(named).size === named.length && (isOneMessage || members.every(({ id }) => named.includes(id))),
   };
