@@ -58,9 +58,14 @@ export function stakeOf({ stakes }: Casper, voters?: readonly ReplicaId[]): numb
   return (voters?.map((id) => stakes[id] ?? 0) ?? stakes).reduce((sum, stake) => sum + stake, 0);
 }
 
-export function isSupermajority(casper: Casper, { voters }: Link, setup: Pick<Setup, 'bugs'>): boolean {
+/** The stake that justifies a checkpoint. */
+export function stakeNeeded(casper: Casper, setup: Pick<Setup, 'bugs'>): number {
   const total = stakeOf(casper);
-  return stakeOf(casper, voters) >= (isPlanted(setup, 'half-justifies') ? total / 2 : twoThirds(total));
+  return isPlanted(setup, 'half-justifies') ? total / 2 : twoThirds(total);
+}
+
+export function isSupermajority(casper: Casper, { voters }: Link, setup: Pick<Setup, 'bugs'>): boolean {
+  return stakeOf(casper, voters) >= stakeNeeded(casper, setup);
 }
 
 /** What the end of its epoch makes of a chain's votes. The first two epochs end without any effect. */

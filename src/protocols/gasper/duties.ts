@@ -15,8 +15,9 @@ import {
 import { addsStake, advanceToSlot, linkFor } from './casper.ts';
 import { adoptStore, chooseHead } from './chain.ts';
 import { findInLineage } from './lineage.ts';
-import { ATTEST, BLOCK, maxPayload } from './messages.ts';
+import { ATTEST, BLOCK, blockDigest, maxPayload } from './messages.ts';
 import { attestsIn, epochOf, leaderOf, leftOfThird, slotAt } from './options.ts';
+import { abstains, attests, proposes } from './reasons.ts';
 import { applyVotes, fetchChain, takeBlock, takeVote } from './receive.ts';
 import { cite, isPlanted } from './rules.ts';
 import { chart, type GasperState, readSetup, type Signed, type Turn } from './state.ts';
@@ -62,7 +63,9 @@ function propose(turn: Turn): Done {
   const payload = notInChain(state).slice(0, maxPayload);
   const block = sign(ctx, BLOCK, { slot, parent: tip.digest, votes, payload });
   remember(turn, { slot });
-  cite(turn, 'propose', { self: ctx.self, view: slot, parent: tip.view, requests: payload.length });
+  cite(turn, 'propose', { self: ctx.self, view: slot, parent: tip.view, requests: payload.length }, () =>
+    proposes(state, blockDigest(block)),
+  );
   broadcast(turn, block);
   takeBlock(turn, block);
 }
@@ -78,6 +81,9 @@ export function notInChain({ lineage, tip, lastExec, waiting }: GasperState): re
   return waiting.map(({ request }) => request).filter((request) => !held.has(nameOf(request)));
 }
 
+/** A link spans this many epochs when two in a row have ended without a justified checkpoint. */
+const stalledSpan = 3;
+
 /** Its last link is on disk, so it never signs one that could get it slashed. */
 function attest(turn: Turn): Done {
   readClock(turn);
@@ -86,14 +92,18 @@ function attest(turn: Turn): Done {
   const { slot, signed } = state;
   if (!attestsIn(slot, ctx.self)) return;
   const head = atPlace(state.tree, state.tip);
-  const { source: from, target: to } = advanceToSlot(head.casper, head.digest, slot, readSetup(ctx)).links[1];
+  const setup = readSetup(ctx);
+  const casper = advanceToSlot(head.casper, head.digest, slot, setup);
+  const { source: from, target: to } = casper.links[1];
   const link = { source: from.epoch, target: to.epoch };
   if (link.target <= signed.target || link.source < signed.source)
-    return cite(turn, 'abstain', { self: ctx.self, ...link });
+    return cite(turn, 'abstain', { self: ctx.self, ...link }, () => abstains(link, signed));
   const blocks = { head: head.digest, sourceBlock: from.digest, targetBlock: to.digest };
   const vote = sign(ctx, ATTEST, { slot, ...link, ...blocks });
   remember(turn, link);
-  cite(turn, 'attest', { self: ctx.self, view: head.view, ...link });
+  const hasStalled = link.target - link.source === stalledSpan;
+  const because = { self: ctx.self, view: head.view, ...link, ...(hasStalled && { case: 'stalled' }) };
+  cite(turn, 'attest', because, () => attests(state, head, casper, setup));
   broadcast(turn, vote);
   takeVote(turn, vote);
 }

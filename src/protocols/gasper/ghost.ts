@@ -27,6 +27,16 @@ export function computeSupport(
   return support;
 }
 
+/** The stake whose latest vote is for this block or for a descendant. */
+export function weighBlock<B extends Kin>(lineage: Lineage<B>, support: Support, block: B): number {
+  let weight = 0;
+  for (const [digest, stake] of support) {
+    const target = findInLineage(lineage, digest);
+    if (target !== null && chainContains(lineage, target, block)) weight += stake;
+  }
+  return weight;
+}
+
 /**
  * The paper steps from `start` to the heaviest child that leads to a viable leaf. Only forks decide that. So
  * we compare whole chains at their fork, and visit no block in between. The higher digest wins a tie.
@@ -38,15 +48,10 @@ export function ghost<B extends Kin>(
   isViable: (leaf: B) => boolean,
 ): B {
   const voted = [...support.keys()].flatMap((digest) => findInLineage(lineage, digest) ?? []);
-  const weightOf = (block: B): number =>
-    voted.reduce(
-      (sum, target) => sum + (chainContains(lineage, target, block) ? (support.get(target.digest) ?? 0) : 0),
-      0,
-    );
   const better = (first: B, second: B): B => {
     const [a, b] = findFork(lineage, first, second) ?? [];
     if (a === undefined || b === undefined) return first.length > second.length ? first : second;
-    const lead = weightOf(a) - weightOf(b);
+    const lead = weighBlock(lineage, support, a) - weighBlock(lineage, support, b);
     return lead > 0 || (lead === 0 && a.digest > b.digest) ? first : second;
   };
   const bestAfter = (block: B, among: readonly B[], counts = (_: B) => true): B | null => {

@@ -11,6 +11,7 @@ import {
   voteText,
 } from './messages.ts';
 import { epochOf } from './options.ts';
+import { slashes } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import type { Turn } from './state.ts';
 import { withSlashed } from './store.ts';
@@ -53,7 +54,7 @@ export function slashIfConflicting(
   turn.state = { ...withSlashed(state, signer), evidence };
   const message = { type: 'EVIDENCE', first, second } as const;
   persist(turn, `evidence/${signer}`, message);
-  cite(turn, offence, { signer, ...offenceDetails(first, second) });
+  cite(turn, offence, { signer, ...offenceDetails(first, second) }, () => slashes(first, second));
   broadcast<GasperMessage>(turn, message);
   recheck(turn, 'head');
 }

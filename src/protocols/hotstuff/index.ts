@@ -10,6 +10,7 @@ import {
 } from '../kit/index.ts';
 import { modeChart } from './charts.ts';
 import { narration } from './narration.ts';
+import { explainVote } from './reasons.ts';
 import { isPlanted, rules } from './rules.ts';
 import { evidence, properties } from './verdicts.ts';
 
@@ -19,6 +20,7 @@ import { evidence, properties } from './verdicts.ts';
  */
 export const safety: ChainSafety = {
   depth: 3,
+  explainVote,
 
   /** safeNode: the block extends the lock, or its certificate is newer than the lock. */
   refusesVote({ voted, timedOut, lock }, { view, parentView, proposal }, ctx) {

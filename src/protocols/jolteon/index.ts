@@ -3,6 +3,7 @@
 import { type ChainSafety, certifiedChain, defineProtocol, parentOf, refusal } from '../kit/index.ts';
 import { modeChart } from './charts.ts';
 import { narration } from './narration.ts';
+import { explainVote } from './reasons.ts';
 import { isPlanted, rules } from './rules.ts';
 import { evidence, properties } from './verdicts.ts';
 
@@ -13,6 +14,7 @@ import { evidence, properties } from './verdicts.ts';
 const safety: ChainSafety = {
   depth: 2,
   showsTimeouts: true,
+  explainVote,
 
   /** The block's certificate is that of the view before, or as high as all that its TC names. */
   refusesVote({ voted, timedOut }, { view, parentView: found, proposal }, ctx) {

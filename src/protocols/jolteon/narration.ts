@@ -1,31 +1,24 @@
 /** What the caption says when a rule of Jolteon fires. */
-import type { ProtocolNarration } from '../kit/index.ts';
+import { certifiedNarration, type ProtocolNarration } from '../kit/index.ts';
 
 export const narration: ProtocolNarration = {
+  ...certifiedNarration,
   vote: {
-    kind: 'step',
-    says: '{who} {votes|vote} for {digest} in view {view}.',
-    why: 'Votes go only to R{to}, which leads the next view.',
-  },
-  certified: {
-    kind: 'quorum',
-    says: '{who} {has|have} a quorum certificate for {digest} from view {view}.',
-    why: '{signers} voted for it.',
-  },
-  timeout: {
-    kind: 'timeout',
-    says: '{who} {times|time} out in view {view}.',
-    why: 'No certificate came in time, so {it sends|they send} TIMEOUT.',
-  },
-  join: {
-    kind: 'step',
-    says: '{who} {gives|give} up on view {view} too.',
-    why: '{signers} have timed out, which is more than the f that may lie.',
-  },
-  'timed-out': {
-    kind: 'quorum',
-    says: '{who} {has|have} a quorum of TIMEOUTs for view {view}.',
-    why: 'They form a timeout certificate, so view {next} begins.',
+    ...certifiedNarration.vote,
+    refusals: {
+      'gap-unproved': {
+        isKey: true,
+        says: '{who} {refuses|refuse} {value}, because it builds on an old certificate.',
+        why: 'Only a timeout certificate allows a leader to pass over a view, and the proposal has none.',
+      },
+      'below-timeouts': {
+        isKey: true,
+        says: '{who} {refuses|refuse} {value}, because it builds on an old certificate.',
+        why:
+          'The TIMEOUTs in the proposal name a newer one, of view {high}, ' +
+          'so a committed block could be lost.',
+      },
+    },
   },
   commit: {
     kind: 'decision',

@@ -178,7 +178,15 @@ export { membersText } from './members/view.ts';
 export { answerFetch, answerStatus, type Report } from './chain/catch-up.ts';
 export { type Chain, type ChainState, emptyChain, notInChain } from './chain/chain.ts';
 export { executeFinal, finalise, onApplied } from './chain/execution.ts';
+export {
+  aboutLeftBehind,
+  blocksAfterFork,
+  blockToName,
+  findPassedOver,
+  isOnChain,
+} from './chain/forks.ts';
 export { askAgain, connect, fetchBlock, keepOrphan, placedParent } from './chain/orphans.ts';
+export { compareRow, nameBlock, showBlock, showBlocks, showChain, withLeftBehind } from './chain/reasons.ts';
 export { chainRules } from './chain/rules.ts';
 export {
   atPlace,
@@ -201,6 +209,8 @@ export { treeView } from './chain/tree-view.ts';
 
 export { type PacemakerTimers, pacemakerChart } from './certified/chart.ts';
 export { certifiedChain } from './certified/define.ts';
+export { certifiedNarration } from './certified/narration.ts';
+export { explainClosedView, showCertificate, showLock, showProposal } from './certified/reasons.ts';
 export { certifiedListings, certifiedRules } from './certified/rules.ts';
 export type { CertifiedBlock, CertifiedState, ChainSafety } from './certified/state.ts';
 

@@ -4,9 +4,13 @@
  */
 import {
   type Applied,
+  aboutLeftBehind,
   at,
   atPlace,
   blockAt,
+  blocksAfterFork,
+  blocksOf,
+  blockToName,
   type Chain,
   chainAbove,
   connect,
@@ -22,6 +26,7 @@ import {
   onApplied,
   persist,
   placeOf,
+  type Request,
   recheck,
   takeKept,
   withBlock,
@@ -30,6 +35,7 @@ import {
 import { dropExecuted, keepEarlier } from './mempool.ts';
 import { type Block, blockDigest } from './messages.ts';
 import { mine } from './mining.ts';
+import { adopts, confirms, keepsOwnChain, undoes } from './reasons.ts';
 import { cite, refuse, rules } from './rules.ts';
 import { type BlockState, confirmationsOf, type NakamotoState, type Recheck, type Turn } from './state.ts';
 
@@ -74,10 +80,19 @@ function adoptIfLonger(turn: Turn, { view, digest }: Pick<BlockState, 'view' | '
     return takeKept(turn, chain.messageOf(block), () =>
       refuse(turn, 'wrong-height', { height: view, length }),
     );
-  const { tip } = turn.state;
-  if (length <= tip.length) return cite(turn, 'beside', { self, digest, height: view, length: tip.length });
-  turn.state = { ...turn.state, tip: placeOf(block) };
-  cite(turn, 'longest', { self, digest, length });
+  const { state } = turn;
+  const { tree, tip } = state;
+  const own = atPlace(tree, tip);
+  if (length <= tip.length) {
+    // If a longer chain has come in the same step, the switch to it is the news.
+    const willSwitch = blocksOf(tree, tip.length + 1).some((other) => other.length > tip.length);
+    const startsFork = !willSwitch && blocksAfterFork(tree, block, own).length === 1;
+    const because = { self, digest, height: view, length: tip.length, ...(startsFork && { case: 'fork' }) };
+    return cite(turn, 'beside', because, () => keepsOwnChain(state, block));
+  }
+  turn.state = { ...state, tip: placeOf(block) };
+  const left = blockToName(blocksAfterFork(tree, own, block));
+  cite(turn, 'longest', { self, digest, length, ...aboutLeftBehind(left) }, () => adopts(state, block, left));
   // Several blocks can find their place in one step. Only the chain that is longest after all of them counts.
   recheck(turn, 'confirm');
 }
@@ -92,7 +107,9 @@ function confirm(turn: Turn): Done {
   if (head === undefined) return;
   const shared = commonHeight(turn.state, head);
   if (shared < turn.state.final.length) undo(turn, shared);
-  cite(turn, 'confirmed', { self, height, length: tip.length, needed });
+  cite(turn, 'confirmed', { self, height, length: tip.length, needed }, () =>
+    confirms(turn.state, head, needed),
+  );
   const { orphans } = turn.state;
   finalise(chain, turn, head);
   // A chain with blocks before this one can still become the longest, so none of them is given up.
@@ -113,9 +130,15 @@ function undo(turn: Turn, slot: number): Done {
   const { tree, chain: own } = state;
   const saved = at(state.saved, slot);
   invariant(saved !== undefined, `expected the state after slot ${slot}`);
-  const gone = membersOf(own).slice(slot);
+  const gone = membersOf(own)
+    .slice(slot)
+    .map((place) => atPlace(tree, place));
   const last = at(own, slot - 1) ?? placeOf(tree.genesis);
-  cite(turn, 'undone', { self: turn.ctx.self, slot, blocks: gone.length });
+  const lost = findLostPayment(state, gone, slot);
+  const special = lost && { case: 'payment', left: lost.digest };
+  cite(turn, 'undone', { self: turn.ctx.self, slot, blocks: gone.length, ...special }, () =>
+    undoes(state, gone, lost),
+  );
   turn.effects.push({ kind: 'restore', slot, snapshot: saved.snapshot });
   turn.state = {
     ...state,
@@ -127,10 +150,22 @@ function undo(turn: Turn, slot: number): Done {
     replies: saved.replies,
   };
   persist(turn, 'final', { height: last.view, digest: last.digest, length: last.length });
-  keepEarlier(
-    turn,
-    gone.flatMap((place) => atPlace(tree, place).proposal?.payload ?? []),
-  );
+  keepEarlier(turn, gone.flatMap(paymentsOf));
+}
+
+/** The first of these blocks with a payment that the longest chain lacks after the slot of their fork. */
+function findLostPayment(
+  { tree, tip }: NakamotoState,
+  gone: readonly BlockState[],
+  slot: number,
+): BlockState | undefined {
+  const nameOf = ({ client, timestamp }: Request): string => `${client} ${timestamp}`;
+  const kept = new Set(chainAbove(tree, atPlace(tree, tip), slot).flatMap(paymentsOf).map(nameOf));
+  return gone.find((block) => paymentsOf(block).some((request) => !kept.has(nameOf(request))));
+}
+
+function paymentsOf({ proposal }: BlockState): readonly Request[] {
+  return proposal?.payload ?? [];
 }
 
 /** Also the answer to a `restore`, and to the empty execution that shows the state before the first block. */

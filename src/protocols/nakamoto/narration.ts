@@ -9,18 +9,43 @@ export const narration: ProtocolNarration = {
   },
   longest: {
     kind: 'step',
-    says: '{who} {adopts|adopt} the chain that ends at height {length}.',
+    says: '{who} {adopts|adopt} the chain that ends in {digest} at height {length}.',
     why: 'It is the longest chain that {it knows|they know}.',
+    cases: {
+      abandons: {
+        kind: 'quorum',
+        isKey: true,
+        says: '{who} {gives|give} up {left} at height {leftView} and {switches|switch} to the other chain.',
+        why: 'With {length:block}, that chain is now longer than {its|their} own.',
+      },
+    },
   },
   beside: {
     kind: 'step',
     says: '{who} {sees|see} a rival block at height {height}.',
     why: 'Its chain is not longer, so {it does|they do} not switch.',
+    cases: {
+      fork: {
+        kind: 'step',
+        isKey: true,
+        says: '{who} {sees|see} that the chain has forked, because {digest} is a rival at height {height}.',
+        why: 'A miner stays on the chain that it saw first until another one is longer.',
+      },
+    },
   },
   undone: {
     kind: 'takeover',
-    says: '{who} {switches|switch} to a longer chain and {undoes|undo} {blocks:block}.',
-    why: 'Payments that the new chain lacks are no longer confirmed.',
+    isKey: true,
+    says: '{who} {undoes|undo} {blocks:block} that {it|they} had confirmed.',
+    why: 'A longer chain has replaced that part, but no payment is missing from it.',
+    cases: {
+      payment: {
+        kind: 'takeover',
+        isKey: true,
+        says: '{who} {takes|take} back the payment in {left}, although {it|they} had confirmed it.',
+        why: 'A longer chain has replaced that block, and does not contain the payment.',
+      },
+    },
   },
   hides: {
     kind: 'proposal',

@@ -24,6 +24,7 @@ import { chain, onAnswer, onRecheck, takeBlock } from './chain.ts';
 import { keepEarlier, passOn, takeRequest } from './mempool.ts';
 import { type Block, blockDigest, hasWork, messages, type NakamotoMessage } from './messages.ts';
 import { clock, mine, nextBlock, overtime } from './mining.ts';
+import { mines } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import { initialState, type NakamotoState, type Recheck, type Turn } from './state.ts';
 
@@ -72,7 +73,10 @@ function find(turn: Turn): Done {
   const { self } = turn.ctx;
   const block = nextBlock(turn);
   const { height, nonce, payload } = block;
-  cite(turn, 'found', { self, digest: blockDigest(block), height, nonce, requests: payload.length });
+  const digest = blockDigest(block);
+  cite(turn, 'found', { self, digest, height, nonce, requests: payload.length }, () =>
+    mines(turn.state, digest),
+  );
   takeBlock(turn, block, self);
   broadcast(turn, block);
   mine(turn);
@@ -99,6 +103,7 @@ function recover(turn: Turn, stable: Stable): Done {
   const rank = (block: Block): number => 2 * block.height + (afterFinal.has(blockDigest(block)) ? 0 : 1);
   for (const block of blocks.sort((a, b) => rank(a) - rank(b))) takeBlock(turn, block, turn.ctx.self);
   settle(turn, onRecheck);
+  forgetCases(turn);
   const { tree, tip } = turn.state;
   const longest = new Set(chainAbove(tree, atPlace(tree, tip), 0).map(({ proposal }) => proposal));
   keepEarlier(
@@ -106,6 +111,15 @@ function recover(turn: Turn, stable: Stable): Done {
     blocks.flatMap((block) => (longest.has(block) ? [] : block.payload)),
   );
   tell(turn);
+}
+
+/** A restart goes through old blocks again. Their forks are no news for the caption. */
+function forgetCases({ effects }: Turn): Done {
+  for (const [index, effect] of effects.entries()) {
+    if (effect.kind !== 'cite') continue;
+    const { case: _case, ...because } = effect.because;
+    effects[index] = { ...effect, because };
+  }
 }
 
 function validateMessage(message: NakamotoMessage, ctx: StepContext): Refusal | null {

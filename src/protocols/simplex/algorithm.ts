@@ -1,18 +1,31 @@
 /** What a replica signs in one height: steps 1 to 4 of Chan and Pass 2023, §2.1. */
 
 import {
+  aboutLeftBehind,
   blocksOf,
   broadcast,
   type Done,
+  findPassedOver,
   notInChain,
   persist,
   recheck,
   runActions,
   sign,
+  withLeftBehind,
 } from '../kit/index.ts';
 import { certificateMessages, certify, heightOf, whatIsMissing } from './certificates.ts';
 import { onCertificate, watchRequests } from './log.ts';
-import { type Certificate, type Counted, FINALIZE, PROPOSE, type Propose, SKIP, VOTE } from './messages.ts';
+import {
+  blockDigest,
+  type Certificate,
+  type Counted,
+  FINALIZE,
+  PROPOSE,
+  type Propose,
+  SKIP,
+  VOTE,
+} from './messages.ts';
+import { leaves, proposes, timesOut, votes } from './reasons.ts';
 import { sendAgain, sendStatus } from './recovery.ts';
 import { cite, isPlanted } from './rules.ts';
 import { batchSize, chart, countAt, isCertified, leaderOf, type SimplexState, type Turn } from './state.ts';
@@ -34,8 +47,14 @@ export function propose(turn: Turn): Done {
   if (waiting.length === 0 || state.lastExec < state.final.length) return;
   const payload = notInChain(state, tip).slice(0, batchSize(ctx));
   if (payload.length === 0 && mayBecomeFinal(state)) return;
-  cite(turn, 'propose', { self: ctx.self, height, parent: tip.view, requests: payload.length });
-  say(turn, sign(ctx, PROPOSE, { height, parent: tip.digest, payload }));
+  const proposal = sign(ctx, PROPOSE, { height, parent: tip.digest, payload });
+  const digest = blockDigest(proposal);
+  const left = findPassedOver(tree, tip.view, height);
+  const because = { self: ctx.self, height, digest, parent: tip.view, requests: payload.length };
+  cite(turn, 'propose', { ...because, ...aboutLeftBehind(left, payload) }, () =>
+    withLeftBehind(proposes(turn, digest), { view: height, digest }, left, 'height'),
+  );
+  say(turn, proposal);
 }
 
 /**
@@ -50,7 +69,7 @@ function mayBecomeFinal(state: SimplexState): boolean {
 function skip(turn: Turn): Done {
   const { state, ctx } = turn;
   if (state.mode.phase.vote === 'cast' && isPlanted(ctx, 'no-skip-after-vote')) return;
-  cite(turn, 'skip', { self: ctx.self, height: state.height });
+  cite(turn, 'skip', { self: ctx.self, height: state.height }, () => timesOut(turn));
   say(turn, sign(ctx, SKIP, { height: state.height }));
 }
 
@@ -62,7 +81,15 @@ export function vote(turn: Turn): Done {
   if (block === undefined || state.mode.phase.vote === 'cast' || whatIsMissing(state, block, ctx) !== null)
     return;
   chart.signal(turn, 'voted');
-  cite(turn, 'vote', { self: ctx.self, height, digest: block.digest });
+  // The leader has said with its proposal what it leaves behind.
+  const isOwn = block.proposal?.replica === ctx.self;
+  const left = isOwn ? undefined : findPassedOver(state.tree, block.parentView, height);
+  cite(
+    turn,
+    'vote',
+    { self: ctx.self, height, digest: block.digest, ...aboutLeftBehind(left, block.proposal?.payload) },
+    () => withLeftBehind(votes(turn, block), block, left, 'height'),
+  );
   say(turn, sign(ctx, VOTE, { height, digest: block.digest }));
 }
 
@@ -86,13 +113,13 @@ function leave(turn: Turn, wasInIt: boolean): Done {
   if (!wasInIt && height <= final.view) return;
   if (actions.length > 0) runActions(turn, actions, chartActions);
   else if (isPlanted(ctx, 'finalize-after-skip')) say(turn, sign(ctx, FINALIZE, { height }));
-  else cite(turn, 'too-late', { self: ctx.self, height });
+  else cite(turn, 'too-late', { self: ctx.self, height }, () => leaves(turn, height, false));
 }
 
 /** The replica has just left a height in time. */
 function sendFinalize(turn: Turn): Done {
   const height = turn.state.height - 1;
-  cite(turn, 'finalize', { self: turn.ctx.self, height });
+  cite(turn, 'finalize', { self: turn.ctx.self, height }, () => leaves(turn, height, true));
   say(turn, sign(turn.ctx, FINALIZE, { height }));
 }
 

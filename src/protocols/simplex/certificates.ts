@@ -17,7 +17,6 @@ import {
   type StepContext,
   votesFor,
 } from '../kit/index.ts';
-import { votesNeeded } from './log.ts';
 import {
   type Cert,
   type Certificate,
@@ -26,6 +25,7 @@ import {
   type Height,
   maxCertificates,
 } from './messages.ts';
+import { finalises, notarises, skips } from './reasons.ts';
 import { cite, isPlanted, rules } from './rules.ts';
 import {
   type Block,
@@ -37,6 +37,7 @@ import {
   storeVotes,
   type Turn,
   votesAt,
+  votesNeeded,
 } from './state.ts';
 
 /**
@@ -107,7 +108,8 @@ function keep(
   const [height, signers] = [heightOf(certificate), certificate.votes.map(({ replica }) => replica)];
   const needed = votesNeeded(rule === 'skipped' ? 'SKIP' : 'VOTE', turn.ctx);
   persist(turn, `${rule}/${height}/${digest}`, certificate);
-  cite(turn, rule, { height, signers, needed, ...(rule === 'notarised' && { digest }) });
+  if (rule === 'skipped') cite(turn, rule, { height, signers, needed }, () => skips(turn, height));
+  else cite(turn, rule, { height, signers, needed, digest }, () => notarises(turn, height, digest));
   return certificate;
 }
 
@@ -150,5 +152,6 @@ function tryFinal(turn: Turn, block: Block): Done {
   if (count < quorumOf(turn.ctx) && !isPlanted(turn.ctx, 'notarised-final')) return;
   storeVotes(turn, height, { isFinalized: true });
   persist(turn, `finalized/${height}`, certificateOf(turn.state, height, 'FINALIZE'));
-  if (finalise(createChain(turn.state), turn, block) > 0) cite(turn, 'final', { height, digest, count });
+  if (finalise(createChain(turn.state), turn, block) > 0)
+    cite(turn, 'final', { height, digest, count }, () => finalises(turn, block));
 }

@@ -9,19 +9,13 @@ import {
   keepWaiting,
   type Request,
   recheck,
-  type StepContext,
   voteOf,
   votesFor,
-  weakQuorum,
 } from '../kit/index.ts';
 import { blockDigest, type Certificate, type Counted, digestOf, type Propose } from './messages.ts';
-import { cite, isPlanted, refuse } from './rules.ts';
-import { chart, hasSigned, quorumOf, storeBlock, storeVotes, type Turn, votesAt } from './state.ts';
-
-/** The votes of this type that make a certificate. */
-export function votesNeeded(type: Counted['type'], ctx: StepContext): number {
-  return type === 'SKIP' && isPlanted(ctx, 'weak-skip-quorum') ? weakQuorum(ctx.faults) : quorumOf(ctx);
-}
+import { refusesSecondProposal } from './reasons.ts';
+import { cite, refuse } from './rules.ts';
+import { chart, hasSigned, storeBlock, storeVotes, type Turn, votesAt, votesNeeded } from './state.ts';
 
 export function addRequest(turn: Turn, request: Request): Done {
   if (!keepWaiting(turn, request, turn.state.height)) return;
@@ -38,13 +32,16 @@ export function watchRequests(turn: Turn): Done {
 export function onPropose(turn: Turn, proposal: Propose): boolean {
   const { height, replica: leader } = proposal;
   if (blockAt(turn.state.tree, height, blockDigest(proposal)) !== null) return false;
-  const first = blocksOf(turn.state.tree, height)[0]?.proposal;
-  if (first == null) addBlock(turn, proposal);
-  else {
-    keepEvidence(turn, first, proposal);
-    refuse(turn, 'second-proposal', { height, leader });
+  const [first] = blocksOf(turn.state.tree, height);
+  if (first?.proposal == null) {
+    addBlock(turn, proposal);
+    return true;
   }
-  return first == null;
+  keepEvidence(turn, first.proposal, proposal);
+  refuse(turn, 'second-proposal', { height, leader }, () =>
+    refusesSecondProposal(first, blockDigest(proposal)),
+  );
+  return false;
 }
 
 /** Counts only the first vote of each type, signer and height. Another one needs a certificate. */

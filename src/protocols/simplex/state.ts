@@ -23,11 +23,13 @@ import {
   type TurnOf,
   twoThirds,
   waitingTime,
+  weakQuorum,
   withBlock,
   withMember,
 } from '../kit/index.ts';
 import { heightChart } from './charts.ts';
 import { type Counted, genesisDigest, type Height, maxPayload, type Propose } from './messages.ts';
+import { isPlanted } from './rules.ts';
 
 export const ownOptions = {
   deltaMs: {
@@ -133,6 +135,11 @@ export function hasSigned(
 /** One quorum serves for all three certificates. */
 export function quorumOf({ replicas }: Pick<StepContext, 'replicas'>): number {
   return twoThirds(replicas);
+}
+
+/** The votes of this type that make a certificate. */
+export function votesNeeded(type: Counted['type'], ctx: StepContext): number {
+  return type === 'SKIP' && isPlanted(ctx, 'weak-skip-quorum') ? weakQuorum(ctx.faults) : quorumOf(ctx);
 }
 
 export function leaderOf(height: Height, { replicas }: Pick<StepContext, 'replicas'>): ReplicaId {

@@ -16,7 +16,7 @@ import {
 } from '../kit/index.ts';
 import { advance, chartActions, propose, vote } from './algorithm.ts';
 import { createChain, whatIsMissing } from './certificates.ts';
-import { addRequest, onCertificate, onPropose, onVote, votesNeeded, watchRequests } from './log.ts';
+import { addRequest, onCertificate, onPropose, onVote, watchRequests } from './log.ts';
 import {
   blockDigest,
   type Certificate,
@@ -26,6 +26,7 @@ import {
   type Propose,
   type SimplexMessage,
 } from './messages.ts';
+import { awaitsParent, awaitsSkipCertificate } from './reasons.ts';
 import { onRecover, onStatus } from './recovery.ts';
 import { cite, rules } from './rules.ts';
 import {
@@ -37,6 +38,7 @@ import {
   type Recheck,
   type SimplexState,
   type Turn,
+  votesNeeded,
 } from './state.ts';
 
 export const steps: Steps<SimplexMessage, SimplexState, Recheck> = {
@@ -92,8 +94,9 @@ function explainNoVote(turn: Turn, height: Height): Done {
   const [block] = blocksOf(turn.state.tree, height);
   const lack = block && height >= turn.state.height ? whatIsMissing(turn.state, block, turn.ctx) : null;
   if (block === undefined || lack === null) return;
-  if (lack === 'parent') cite(turn, 'no-parent', { digest: block.digest, height });
-  else cite(turn, 'gap', { digest: block.digest, gap: lack });
+  if (lack === 'parent')
+    cite(turn, 'no-parent', { digest: block.digest, height }, () => awaitsParent(turn, block));
+  else cite(turn, 'gap', { digest: block.digest, gap: lack }, () => awaitsSkipCertificate(turn, block));
 }
 
 function validateMessage(message: SimplexMessage, ctx: StepContext, inspect: Inspect): Refusal | null {

@@ -18,6 +18,7 @@ import {
 } from '../kit/index.ts';
 import { chain } from './blocks.ts';
 import type { Epoch } from './messages.ts';
+import { finalises, notarises } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import {
   type BlockState,
@@ -52,7 +53,9 @@ function extendNotarisedChain(turn: Turn, block: BlockState): Done {
   const votes = votesOf(block);
   persist(turn, `notarised/${digest}`, { proposal, votes });
   const signers = votes.map(({ replica }) => replica);
-  cite(turn, 'notarised', { epoch, digest, slot, signers, needed: quorumOf(turn.ctx) });
+  cite(turn, 'notarised', { epoch, digest, slot, signers, needed: quorumOf(turn.ctx) }, () =>
+    notarises(block, turn.ctx),
+  );
   if (isBetterTip(turn.state.tip, block)) turn.state = { ...turn.state, tip: placeOf(block) };
   tryFinalise(turn, block);
   checkNotarisedChain(turn.state, block);
@@ -83,7 +86,10 @@ function tryFinalise(turn: Turn, third: BlockState): Done {
   if (!isFinal) return;
   const blocks = finalise(chain, turn, head);
   const { view: epoch, digest, length: slot } = head;
-  if (blocks > 0) cite(turn, 'final', { epoch, digest, slot, blocks, last: third.view });
+  if (blocks === 0) return;
+  cite(turn, 'final', { epoch, digest, slot, blocks, last: third.view }, () =>
+    finalises(first === null ? [second, third] : [first, second, third], head, ctx),
+  );
 }
 
 // No number of liars, no lost disk and no planted bug can break the two invariants below.

@@ -1,6 +1,7 @@
 /** Streamlet's steps: which handler takes which input, and what is checked before. */
 
 import {
+  aboutLeftBehind,
   answerFetch,
   answerStatus,
   blockAt,
@@ -8,6 +9,7 @@ import {
   type Done,
   type Endpoint,
   executeFinal,
+  findPassedOver,
   type Inspect,
   judgeRequest,
   notInChain,
@@ -19,6 +21,7 @@ import {
   type StepContext,
   type Steps,
   sign,
+  withLeftBehind,
 } from '../kit/index.ts';
 import { addProposal, addVote, addWaiting, chain } from './blocks.ts';
 import { epochAt, fireClock, isBusy, startClock, watchWork } from './clock.ts';
@@ -34,6 +37,7 @@ import {
   type Vote,
 } from './messages.ts';
 import { batchSize, leaderOf } from './options.ts';
+import { proposes } from './reasons.ts';
 import { askForParents, onRecover, watchStatus } from './recovery.ts';
 import { cite, rules } from './rules.ts';
 import { initialState, quorumOf, type Recheck, type StreamletState, type Turn } from './state.ts';
@@ -173,7 +177,12 @@ function propose(turn: Turn): Done {
   const proposal = sign(turn.ctx, proposeType, { epoch, parent: tip.digest, payload });
   const { length } = tip;
   const parent = blockName(tip.digest);
-  cite(turn, 'propose', { self, epoch, parent, slot: length + 1, length, requests: payload.length });
+  const digest = blockDigest(proposal);
+  const left = findPassedOver(turn.state.tree, tip.view, epoch);
+  const because = { self, epoch, digest, parent, slot: length + 1, length, requests: payload.length };
+  cite(turn, 'propose', { ...because, ...aboutLeftBehind(left, payload) }, () =>
+    withLeftBehind(proposes(turn.state, digest), { view: epoch, digest }, left, 'epoch'),
+  );
   broadcast(turn, proposal);
   addProposal(turn, proposal, 'own', self);
 }

@@ -2,18 +2,22 @@
  * The voting rule (Chan and Shi 2020, §2). A replica that does not vote for a block reports the reason.
  */
 import {
+  aboutLeftBehind,
   blocksOf,
   broadcast,
   type Done,
+  findPassedOver,
   hasReplica,
   parentOf,
   persist,
   type StepContext,
   sign,
+  withLeftBehind,
 } from '../kit/index.ts';
 import { addVote } from './blocks.ts';
 import { epochAt, isDuring } from './clock.ts';
 import { vote as voteType } from './messages.ts';
+import { awaitsNotarisation, isLate, refusesSecondProposal, refusesShorterChain, votes } from './reasons.ts';
 import { cite, isPlanted, refuse } from './rules.ts';
 import type { BlockState, StreamletState, Turn } from './state.ts';
 
@@ -37,8 +41,12 @@ function whyNoVote(state: StreamletState, block: BlockState, ctx: StepContext): 
   const parent = parentOf(state.tree, block);
   if (parent === null || block.length === 0) return 'in-the-air';
   if (!parent.chained) return 'not-yet';
-  const longest = Math.max(state.tip.length, state.voted.length);
-  return parent.length < longest && !isPlanted(ctx, 'any-parent') ? 'not-longest' : null;
+  return parent.length < longestKnown(state) && !isPlanted(ctx, 'any-parent') ? 'not-longest' : null;
+}
+
+/** The length of the longest notarised chain that the replica has seen, also before a restart. */
+function longestKnown({ tip, voted }: StreamletState): number {
+  return Math.max(tip.length, voted.length);
 }
 
 export function tryVote(turn: Turn): Done {
@@ -59,13 +67,21 @@ function candidates({ state, ctx }: Turn): readonly BlockState[] {
  * Writes the vote to disk before sending it. After a crash, the replica then neither votes twice in this
  * epoch nor votes for a shorter chain.
  */
-function castVote(turn: Turn, { view: epoch, digest }: BlockState): Done {
+function castVote(turn: Turn, block: BlockState): Done {
   const { state, ctx } = turn;
-  const length = Math.max(state.tip.length, state.voted.length);
+  const { view: epoch, digest, parentView, proposal } = block;
+  const length = longestKnown(state);
   const voted = { epoch: Math.max(epoch, state.voted.epoch), length };
   turn.state = { ...state, voted };
   persist(turn, 'voted', voted);
-  cite(turn, 'vote', { self: ctx.self, epoch, digest, length });
+  // The leader has said with its proposal what it leaves behind.
+  const left = proposal?.replica === ctx.self ? undefined : findPassedOver(state.tree, parentView, epoch);
+  cite(
+    turn,
+    'vote',
+    { self: ctx.self, epoch, digest, length, ...aboutLeftBehind(left, proposal?.payload) },
+    () => withLeftBehind(votes(state, block, length), block, left, 'epoch'),
+  );
   const vote = sign(ctx, voteType, { epoch, digest });
   broadcast(turn, vote);
   addVote(turn, vote, 'own');
@@ -73,13 +89,26 @@ function castVote(turn: Turn, { view: epoch, digest }: BlockState): Done {
 
 /** Explains why a new proposal gets no vote now. */
 export function explainNoVote(turn: Turn, block: BlockState): Done {
+  const { state, ctx } = turn;
   const { view: epoch, digest, proposal } = block;
-  const why = whyNoVote(turn.state, block, turn.ctx);
-  if (why === null || why === 'voted') return;
-  if (why === 'not-longest') {
-    const found = parentOf(turn.state.tree, block)?.length ?? 0;
-    return refuse(turn, 'not-longest', { epoch, found, longest: turn.state.tip.length });
+  const why = whyNoVote(state, block, ctx);
+  const now = epochAt(ctx, ctx.now);
+  switch (why) {
+    case 'not-longest': {
+      const found = parentOf(state.tree, block)?.length ?? 0;
+      return refuse(turn, why, { epoch, found, longest: state.tip.length }, () =>
+        refusesShorterChain(state, block, longestKnown(state)),
+      );
+    }
+    case 'not-first':
+      return refuse(turn, 'second-proposal', { epoch, leader: proposal?.replica ?? 0 }, () =>
+        refusesSecondProposal(state, block),
+      );
+    case 'late':
+      return cite(turn, why, { epoch, digest, now }, () => isLate(block, now));
+    case 'not-yet':
+      return cite(turn, why, { epoch, digest, now }, () => awaitsNotarisation(turn, block));
+    case 'in-the-air':
+      return cite(turn, why, { epoch, digest, now });
   }
-  if (why === 'not-first') return refuse(turn, 'second-proposal', { epoch, leader: proposal?.replica ?? 0 });
-  return cite(turn, why, { epoch, digest, now: epochAt(turn.ctx, turn.ctx.now) });
 }

@@ -11,7 +11,7 @@ import type { Problem } from '../open/call.ts';
 import type { LocalView } from '../open/open-session.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { absentWords } from './text/absent.ts';
-import { effectWords } from './text/inspected.ts';
+import { effectWords, withoutHousekeeping } from './text/inspected.ts';
 import { type RuleInspection, whyRule } from './why-rule.ts';
 
 export interface EventInspection {
@@ -40,7 +40,9 @@ export function inspectEvent(run: PageRun, index: number): EventInspection | Pro
     rules,
     refusal,
     isKept: isMessage && rules.length === 0 && refusal === null,
-    effects: effects.flatMap((effect) => effectWords(effect, run.assembly.manifest) ?? []),
+    effects: withoutHousekeeping(effects).flatMap(
+      (effect) => effectWords(effect, run.assembly.manifest) ?? [],
+    ),
     causes: findCauses(run, event.cause),
     consequences: findConsequences(run, event),
   };

@@ -73,11 +73,27 @@ export class FactReader {
         if (!this.isLiar(event.replica, event.index)) return [...facts, ...this.leaders(event)];
         // What a liar believes does not matter. Only what it sends does.
         const lies = this.lies(event);
-        const isOpen = lies.length === 0 && event.sent.length > 0;
+        // A block that a liar mines is news even if it sends it to nobody.
+        const mayMine = this.run.assembly.manifest.cluster.work && event.input.kind === 'timer';
+        const isOpen = lies.length === 0 && (event.sent.length > 0 || mayMine);
         const shown = facts.filter(({ kind }) => isOpen && ['proposal', 'takeover', 'sent'].includes(kind));
-        return [...lies, ...shown, ...this.leaders(event)];
+        return [...lies, ...shown.map((fact) => this.asSent(fact, event)), ...this.leaders(event)];
       }
     }
+  }
+
+  /** If a liar proposes another value than its rule has chosen, neither the rule nor its reason is told. */
+  private asSent(fact: Fact, event: ReplicaEvent): Fact {
+    const { manifest } = this.run.assembly;
+    const cite = event.effects[fact.effect ?? -1];
+    const chosen = cite?.kind === 'cite' ? cite.because.digest : undefined;
+    const proposals = listSendings(manifest, event.sent).filter(
+      ({ message }) => styleOf(manifest, message)?.hue === 'proposal',
+    );
+    const [sent] = proposals;
+    if (chosen === undefined || sent === undefined) return fact;
+    if (proposals.some(({ message }) => message.digest === chosen)) return fact;
+    return { kind: 'proposal', event: fact.event, who: fact.who, ...sent };
   }
 
   private weigh({ kind, weight, who, others = [], message, code, slot = 0, event }: Fact): Fact['weight'] {

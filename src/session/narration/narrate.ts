@@ -23,6 +23,7 @@ import {
 } from './sentences/causes.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
+import { miningWords } from './sentences/mining.ts';
 import { alarmWords, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
@@ -86,6 +87,7 @@ function tell(top: Fact, telling: Telling): Narration {
   if (isHopeless || top.weight === 'routine') add(quorumTrouble(telling));
   add(top, true);
   if (top.isKey) add(factCause(top, telling), true);
+  for (const sentence of miningWords(top, telling)) add(sentence, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;
   const forked = frame.broken?.property === 'agreement' && facts.find(({ code }) => code === 'agreement');

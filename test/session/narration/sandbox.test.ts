@@ -31,7 +31,8 @@ describe.each(firstScenarios)('%s', (id) => {
       await page.play(1);
     } while (crashed !== undefined && leaderOf(page) === undefined && way.length < 9);
     expect(way.length).toBeLessThanOrEqual(5);
-    if (crashed !== undefined) expect(page.caption().words).toMatch(RegExp(`^R${leaderOf(page)} .*lead`));
+    if (crashed !== undefined)
+      expect(page.caption().words).toMatch(RegExp(`(^|\\. )R${leaderOf(page)} .*lead`));
     for (const { cursor, narration } of way.reverse()) {
       await page.press(page.engine.move(page.now().frame.cursor, { ...DELIVER, back: true }));
       expect([page.now().frame.cursor, page.now().frame.narration]).toEqual([cursor, narration]);

@@ -12,7 +12,7 @@ const NAME = `${MARK}[^${MARK}]*${MARK}`;
 export const GROUP = String.raw`(?:[Aa]ll replicas|R\d+ to R\d+|R\d+(?:(?:, R\d+)* and (?:R\d+|\d+ others))?)`;
 
 /** "A", "A, B and C", "A and 4 more values", or the words for a value that has no name. */
-export const VALUES = String.raw`(?:${NAME}(?:(?:, ${NAME})* and (?:${NAME}|\d+ more values))?|no value|an? (?:value|empty block|no-op|block))`;
+export const VALUES = String.raw`(?:${NAME}(?:(?:, ${NAME})* and (?:${NAME}|\d+ more values))?|no value|(?:an?|another) (?:value|empty block|no-op|block))`;
 
 export function splitSentences(texts: readonly string[]): readonly string[] {
   return texts.flatMap((text) => text.split(/(?<=[.!?]”?) (?=[A-Z{“\ue000])/)).filter(Boolean);
@@ -46,6 +46,7 @@ export function readNames(text: string): readonly string[] {
 export function nameOnStage(digest: Digest | null | undefined, frame: Frame, run: PageRun): string | null {
   if (!digest) return null;
   const block = frame.board?.blocks?.find(({ id }) => id === digest);
+  if (block?.form && block.form !== 'empty' && !block.payment) return block.letter ?? null;
   return block?.letter || frame.letters?.[digest] || run.recording.log.values.letterAt(digest, frame.cursor);
 }
 

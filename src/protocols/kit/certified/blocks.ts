@@ -7,12 +7,14 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Chain } from '../chain/chain.ts';
 import { finalise } from '../chain/execution.ts';
+import { isOnChain } from '../chain/forks.ts';
 import { type FetchBlock, keepOrphan } from '../chain/orphans.ts';
 import { blockAt, blocksOf, type Place, parentOf, placeOf, withBlock } from '../chain/tree.ts';
 import { keepReply, keepWaiting, sendReply } from '../clients/requests.ts';
 import { broadcast, type Done, persist, recheck } from '../steps/turn.ts';
 import { type Block, blockDigest, certifiedBy, type Propose, type QC } from './messages.ts';
 import { enterView } from './pacemaker.ts';
+import { certifies, commits, locks } from './reasons.ts';
 import {
   type CertifiedBlock,
   type CertifiedParts,
@@ -74,7 +76,9 @@ export function takeQC(parts: CertifiedParts, turn: CertifiedTurn, qc: QC, alone
   const known = blockAt(turn.state.tree, view, digest);
   if (known?.qc != null) return;
   const block = storeBlock(turn, { ...(known ?? { ...genesis, view, digest }), qc });
-  parts.rules.cite(turn, 'certified', { view, digest, signers: signersOf(qc), needed: quorumOf(turn.ctx) });
+  const special = isPlaced(block) && findNewLock(parts, turn, block) !== null && { case: 'locks' };
+  const because = { view, digest, signers: signersOf(qc), needed: quorumOf(turn.ctx), ...special };
+  parts.rules.cite(turn, 'certified', because, () => certifies(block, turn.ctx));
   if (isPlaced(block)) keepBlock(parts, turn, block);
   else if (block.proposal === null && alone) broadcast<FetchBlock>(turn, { type: 'FETCH-BLOCK', digest });
   enterView(parts, turn, view + 1, []);
@@ -131,11 +135,7 @@ function keepBlock(parts: CertifiedParts, turn: CertifiedTurn, block: CertifiedB
   recheck(turn, 'act');
   if (block.qc === null) return;
   if (block.view > turn.state.tip.view) turn.state = { ...turn.state, tip: placeOf(block) };
-  const lock = safety.locks?.(turn.state.tree, block, ctx) ?? null;
-  if (lock !== null && lock.view > turn.state.lock.view) {
-    promise(turn, { lock: placeOf(lock) });
-    rules.cite(turn, 'lock', { self: ctx.self, view: lock.view, digest: lock.digest, last: block.view });
-  }
+  moveLock(parts, turn, block);
   const head = safety.commits(turn.state.tree, block, ctx);
   if (head === null || head.view === 0) return;
   const blocks = finalise(chainOf(parts), turn, head);
@@ -143,5 +143,33 @@ function keepBlock(parts: CertifiedParts, turn: CertifiedTurn, block: CertifiedB
   promise(turn, { proof: placeOf(block) });
   turn.state = { ...turn.state, inVain: 0 };
   const { view, digest, length: slot } = head;
-  rules.cite(turn, 'commit', { view, digest, slot, blocks, last: block.view });
+  rules.cite(turn, 'commit', { view, digest, slot, blocks, last: block.view }, () =>
+    commits(turn, { head, last: block, blocks, depth: safety.depth }),
+  );
+}
+
+/** The block to which the certificate of this one moves the lock; null if the lock stays. */
+function findNewLock(
+  { safety }: CertifiedParts,
+  { state, ctx }: CertifiedTurn,
+  block: CertifiedBlock,
+): CertifiedBlock | null {
+  const lock = safety.locks?.(state.tree, block, ctx) ?? null;
+  return lock !== null && lock.view > state.lock.view ? lock : null;
+}
+
+function moveLock(parts: CertifiedParts, turn: CertifiedTurn, block: CertifiedBlock): Done {
+  const lock = findNewLock(parts, turn, block);
+  if (lock === null) return;
+  const { tree, lock: before } = turn.state;
+  promise(turn, { lock: placeOf(lock) });
+  const because = {
+    self: turn.ctx.self,
+    view: lock.view,
+    digest: lock.digest,
+    last: block.view,
+    certified: block.digest,
+    ...(!isOnChain(tree, before, lock) && { case: 'other-branch', locked: before.digest }),
+  };
+  parts.rules.cite(turn, 'lock', because, () => locks(before, lock, block, turn.ctx));
 }

@@ -5,6 +5,7 @@
 import type { ReplicaId, TimerName, TimeUs, View } from '../../../core/kernel/ids.ts';
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { weakQuorum } from '../../../core/kernel/quorum.ts';
+import type { Explain } from '../../../core/kernel/shown/reason.ts';
 import { askAgain } from '../chain/orphans.ts';
 import { sign } from '../messages/signing.ts';
 import { driverOf, runActions } from '../steps/mode.ts';
@@ -18,11 +19,13 @@ import {
   type TimeoutCertificate,
   timeout,
 } from './messages.ts';
+import { joins, leavesView, timesOut } from './reasons.ts';
 import {
   type CertifiedParts,
   type CertifiedState,
   type CertifiedTurn,
   highBlock,
+  leaderOf,
   promise,
   quorumOf,
   signersOf,
@@ -73,7 +76,7 @@ export function enterView(
 export function onTimer(parts: CertifiedParts, turn: CertifiedTurn, timer: TimerName): Done {
   if (!['view', 'again', 'status'].includes(timer)) return;
   runActions(turn, chartOf(parts).fire(turn, timer), {
-    giveUp: () => giveUp(parts, turn, 'timeout', {}),
+    giveUp: () => timeOut(parts, turn),
     repeat() {
       const { view, tc } = turn.state;
       if (tc.length > 0) repeat(turn, timeoutCertificate(turn.state));
@@ -105,15 +108,24 @@ function ownTimeout(turn: CertifiedTurn): Timeout {
   return own;
 }
 
+/** A replica that has voted waits for the next leader, so the leader of its own view may be blameless. */
+function timeOut(parts: CertifiedParts, turn: CertifiedTurn): Done {
+  const { view, voted } = turn.state;
+  const to = leaderOf(view + 1, turn.ctx);
+  const because = voted >= view && to !== turn.ctx.self ? { case: 'voted', to } : {};
+  giveUp(parts, turn, 'timeout', because, () => timesOut(turn));
+}
+
 function giveUp(
   { rules }: CertifiedParts,
   turn: CertifiedTurn,
   rule: 'timeout' | 'join',
   because: object,
+  explain: Explain,
 ): Done {
   promise(turn, { timedOut: turn.state.view });
   const own = ownTimeout(turn);
-  rules.cite(turn, rule, { self: turn.ctx.self, view: own.view, high: own.high, ...because });
+  rules.cite(turn, rule, { self: turn.ctx.self, view: own.view, high: own.high, ...because }, explain);
   broadcast(turn, own);
 }
 
@@ -134,8 +146,9 @@ const withoutQC = remembered((message: Timeout): Timeout => ({ ...message, justi
 export function countTimeouts(parts: CertifiedParts, turn: CertifiedTurn, view: View): Done {
   const { state, ctx } = turn;
   const others = timeoutsOf(state, view);
-  if (view === state.view && state.timedOut < view && others.length >= weakQuorum(ctx.faults))
-    giveUp(parts, turn, 'join', { signers: signersOf(others) });
+  const needed = weakQuorum(ctx.faults);
+  if (view === state.view && state.timedOut < view && others.length >= needed)
+    giveUp(parts, turn, 'join', { signers: signersOf(others) }, () => joins(view, others, needed));
   const all = timeoutsOf(turn.state, view);
   if (all.length >= quorumOf(ctx)) takeTC(parts, turn, all.slice(0, quorumOf(ctx)).map(withoutQC));
 }
@@ -145,7 +158,9 @@ export function takeTC(parts: CertifiedParts, turn: CertifiedTurn, tc: readonly 
   const [view, high] = [tc[0]?.view ?? 0, highestQcView(tc)];
   if (view < turn.state.view || high > certifiedBy(turn.state.highQC).view) return;
   const needed = quorumOf(turn.ctx);
-  parts.rules.cite(turn, 'timed-out', { view, next: view + 1, high, signers: signersOf(tc), needed });
+  parts.rules.cite(turn, 'timed-out', { view, next: view + 1, high, signers: signersOf(tc), needed }, () =>
+    leavesView(view, tc, needed),
+  );
   enterView(parts, turn, view + 1, tc);
   broadcast(turn, timeoutCertificate(turn.state));
 }

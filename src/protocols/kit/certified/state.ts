@@ -1,6 +1,7 @@
 /** The state of a replica in a certified chain, and what its steps ask of the protocol. */
 import type { StepContext } from '../../../core/kernel/context.ts';
 import type { ClientId, ReplicaId, View } from '../../../core/kernel/ids.ts';
+import type { Reason } from '../../../core/kernel/shown/reason.ts';
 import type { EvidenceRules } from '../../../core/kernel/verdicts/evidence.ts';
 import type { Chart, ChartState } from '../../../core/replica/chart-runner.ts';
 import { type ChainState, emptyChain } from '../chain/chain.ts';
@@ -66,6 +67,8 @@ export interface CertifiedState extends ChainState<CertifiedBlock>, Promised {
 export interface ChainSafety {
   /** Why the replica does not vote for this block of its view; null if it votes. */
   refusesVote(state: CertifiedState, block: CertifiedBlock, ctx: StepContext): Refusal | null;
+  /** The test of `refusesVote`, for the stage. It gets the code of the refusal, or null for a vote. */
+  explainVote?(state: CertifiedState, block: CertifiedBlock, refused: string | null): Reason;
   /** The block on which the certificate of this one locks a replica. Absent: there are no locks. */
   locks?(tree: BlockTree<CertifiedBlock>, block: CertifiedBlock, ctx: StepContext): CertifiedBlock | null;
   /** The block that the certificate of this one commits; null if there is none. */

@@ -29,7 +29,7 @@ import { hasValue } from '../../frames/letters.ts';
 import { taskOf } from '../../frames/task.ts';
 import { reasonWords } from '../../frames/text/explain.ts';
 import { markValue } from '../../narration/text/values.ts';
-import { effectWords } from './inspected.ts';
+import { effectWords, withoutHousekeeping } from './inspected.ts';
 
 /** A rule that fired, or the reason for a refusal. */
 export interface StepRule {
@@ -170,7 +170,7 @@ function nameBlocks(sentence: string, { places }: StepWording): string {
 /** "R1 commits A in slot 1 and sends REPLY to c0." A liar's messages need not be those of the rule. */
 export function effectSentence(event: ReplicaEvent, isLying: boolean, wording: StepWording): string {
   const { manifest } = wording;
-  const changes = event.effects.flatMap((effect) =>
+  const changes = withoutHousekeeping(event.effects).flatMap((effect) =>
     ['execute', 'rollback', 'restore', 'stable'].includes(effect.kind)
       ? (effectWords(effect, manifest) ?? [])
       : [],

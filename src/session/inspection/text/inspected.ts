@@ -11,6 +11,19 @@ import { endpointName, timerName } from '../../../core/text/names.ts';
 import type { MessageFate } from '../../frames/message-fate.ts';
 import { taskOf } from '../../frames/task.ts';
 
+/**
+ * The effects that concern a reader. An execution of slot 0 and its rollback only show a replica the state
+ * before the first request.
+ */
+export function withoutHousekeeping(effects: readonly Effect[]): readonly Effect[] {
+  const readsFirstState = (effect: Effect | undefined): boolean =>
+    effect?.kind === 'execute' && effect.slot === 0;
+  return effects.filter(
+    (effect, at) =>
+      !readsFirstState(effect) && !(effect.kind === 'rollback' && readsFirstState(effects[at - 1])),
+  );
+}
+
 /** "broadcasts PREPARE v0 n1"; null for an effect that is told elsewhere. */
 export function effectWords(effect: Effect, manifest: Manifest): string | null {
   const summary = (message: Message): Text => manifest.summary(message).text;

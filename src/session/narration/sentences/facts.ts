@@ -82,6 +82,9 @@ export function letterOf(digest: Digest | null, { run, frame }: Telling): string
   if (digest === null) return null;
   const { board, letters, smallLetters, viewer, contested, cursor } = frame;
   const block = board && 'blocks' in board ? board.blocks.find(({ id }) => id === digest) : undefined;
+  // A tree leaves out the letter of an empty block that has no rival in sight.
+  const isEmptyBlock = block && 'form' in block && block.form !== 'empty' && block.payment === undefined;
+  if (isEmptyBlock) return block.letter ?? null;
   const known =
     viewer === undefined
       ? run.recording.log.values.letterAt(digest, cursor)
@@ -191,9 +194,12 @@ export function versionWords(
   [proposes, sends]: readonly [string, string],
 ): string {
   const isProposal = styleOf(telling.run.assembly.manifest, message)?.hue === 'proposal';
-  const [first, ...rest] = values
-    .slice(0, VALUES_NAMED)
-    .map((digest, at) => `${valueNames([digest], telling)} to ${groupName(groups[at] ?? [])}`);
+  const names = values.slice(0, VALUES_NAMED).map((digest) => valueNames([digest], telling));
+  const [first, ...rest] = names.map((name, at) => {
+    // Two values without a letter have the same name.
+    const distinct = names.indexOf(name) < at ? name.replace(/^an? /, 'another ') : name;
+    return `${distinct} to ${groupName(groups[at] ?? [])}`;
+  });
   const verb = isProposal ? proposes : `${sends} ${message?.type} for`;
   return `${verb} ${first}, but ${joinWithAnd(rest)}`;
 }

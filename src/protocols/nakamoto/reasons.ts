@@ -1,0 +1,81 @@
+/** A miner's tests as the stage draws them. Each gets the state before its rule has changed it. */
+import {
+  atPlace,
+  chainAbove,
+  type Digest,
+  nameBlock,
+  type Reason,
+  showBlock,
+  showBlocks,
+  showChain,
+} from '../kit/index.ts';
+import type { BlockState, NakamotoState } from './state.ts';
+
+export function mines({ tree, tip }: NakamotoState, digest: Digest): Reason {
+  const left = showBlock('Its new block', { view: tip.length + 1, digest }, 'height');
+  const right = showChain('Its longest chain', tree, atPlace(tree, tip));
+  return {
+    parts: [{ form: 'comparison', left, relation: 'extends', right }],
+    outcome: `finds the work for ${digest}`,
+  };
+}
+
+/** @param left one of the blocks that the longer chain lacks, if there are any */
+export function adopts(
+  { tree, tip }: NakamotoState,
+  block: BlockState,
+  left: BlockState | undefined,
+): Reason {
+  const longer = showChain(left ? 'The other chain' : 'With the new block', tree, block);
+  const own = showChain('Its chain so far', tree, atPlace(tree, tip));
+  return {
+    parts: [{ form: 'comparison', left: longer, relation: '>', right: own }],
+    outcome: left ? `switches and gives up ${nameBlock(left, 'height')}` : 'adopts the longer chain',
+  };
+}
+
+export function keepsOwnChain({ tree, tip }: NakamotoState, block: BlockState): Reason {
+  const isTie = block.length === tip.length;
+  const left = showChain('The other chain', tree, block);
+  const right = showChain('Its own chain', tree, atPlace(tree, tip));
+  return {
+    parts: [{ form: 'comparison', left, relation: isTie ? '≤' : '<', right }],
+    outcome: isTie ? 'keeps the chain that it saw first' : 'keeps its longer chain',
+  };
+}
+
+export function confirms({ tree, tip }: NakamotoState, head: BlockState, needed: number): Reason {
+  const blocks = chainAbove(tree, atPlace(tree, tip), head.length - 1);
+  const left = {
+    label: `From height ${head.length} on`,
+    log: showBlocks(blocks),
+    note: blocksText(blocks.length),
+  };
+  return {
+    parts: [
+      { form: 'comparison', left, relation: '≥', right: { label: 'Needed', text: blocksText(needed) } },
+    ],
+    outcome: `confirms ${nameBlock(head, 'height')}`,
+  };
+}
+
+/**
+ * @param gone the confirmed blocks that the longest chain lacks
+ * @param lost the first of them with a payment that this chain lacks too
+ */
+export function undoes(
+  { tree, tip }: NakamotoState,
+  gone: readonly BlockState[],
+  lost: BlockState | undefined,
+): Reason {
+  const before = { label: 'Was confirmed', log: showBlocks(gone) };
+  const after = showChain('Now the longest', tree, atPlace(tree, tip));
+  return {
+    parts: [{ form: 'change', before, after }],
+    outcome: lost ? `takes back the payment in ${lost.digest}` : `undoes ${blocksText(gone.length)}`,
+  };
+}
+
+function blocksText(count: number): string {
+  return count === 1 ? '1 block' : `${count} blocks`;
+}

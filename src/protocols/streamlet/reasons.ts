@@ -1,0 +1,117 @@
+/** Streamlet's tests as the stage draws them. Each gets the state and the blocks that its rule read. */
+import {
+  atPlace,
+  blocksOf,
+  type Comparison,
+  compareRow,
+  type Digest,
+  nameBlock,
+  type Operand,
+  parentOf,
+  type Reason,
+  type StepContext,
+  showBlock,
+  showChain,
+  type VoteCount,
+} from '../kit/index.ts';
+import type { Epoch } from './messages.ts';
+import { type BlockState, quorumOf, type StreamletState, type Turn, votesOf } from './state.ts';
+
+export function proposes({ tree, tip, epoch }: StreamletState, digest: Digest): Reason {
+  const left = showBlock('Its new block', { view: epoch, digest }, 'epoch');
+  const right = showChain('Longest notarised chain', tree, atPlace(tree, tip));
+  return { parts: [{ form: 'comparison', left, relation: 'extends', right }], outcome: `proposes ${digest}` };
+}
+
+/** @param longest the length of the longest notarised chain that the replica has seen */
+export function votes(state: StreamletState, block: BlockState, longest: number): Reason {
+  const { tree, epoch } = state;
+  const parent = parentOf(tree, block) ?? tree.genesis;
+  const outcome = `votes for ${block.digest}`;
+  if (parent.length < longest)
+    return { parts: [compareLengths(state, block, longest)], outcome: `${outcome} all the same` };
+  const right = showChain('Longest notarised chain', tree, parent);
+  const extension = { form: 'comparison', left: showProposal(block), relation: 'extends', right } as const;
+  if (block.view < epoch)
+    return { parts: [extension, compareEpochs(block, epoch)], outcome: `${outcome}, although it is late` };
+  return { parts: [extension], outcome };
+}
+
+export function refusesShorterChain(state: StreamletState, block: BlockState, longest: number): Reason {
+  return { parts: [compareLengths(state, block, longest)], outcome: `refuses ${block.digest}` };
+}
+
+export function refusesSecondProposal({ tree }: StreamletState, block: BlockState): Reason {
+  const first = blocksOf(tree, block.view).find(({ proposal }) => proposal !== null) ?? block;
+  const right = showBlock('Its first proposal', first, 'epoch');
+  return {
+    parts: [{ form: 'comparison', left: showProposal(block), relation: '≠', right }],
+    outcome: `does not vote for ${block.digest}`,
+  };
+}
+
+export function isLate(block: BlockState, now: Epoch): Reason {
+  return { parts: [compareEpochs(block, now)], outcome: `does not vote for ${block.digest}` };
+}
+
+/** Shows the votes of the oldest block below this one that the replica does not know to be notarised. */
+export function awaitsNotarisation({ state: { tree }, ctx }: Turn, block: BlockState): Reason {
+  let lacking = block;
+  for (let below = parentOf(tree, block); below !== null && !below.chained; below = parentOf(tree, below))
+    lacking = below;
+  const right = showBlock('Not notarised', lacking, 'epoch');
+  return {
+    parts: [
+      { form: 'comparison', left: showProposal(block), relation: 'extends', right },
+      countVotes(lacking, ctx),
+    ],
+    outcome: `does not vote for ${block.digest} yet`,
+  };
+}
+
+export function notarises(block: BlockState, ctx: StepContext): Reason {
+  return { parts: [countVotes(block, ctx)], outcome: `notarises ${block.digest}` };
+}
+
+/** @param row the blocks that the rule has looked at, oldest first */
+export function finalises(row: readonly BlockState[], head: BlockState, ctx: StepContext): Reason {
+  const comparison = compareRow('Notarised, by epoch', row, 3);
+  const outcome = `finalises up to ${nameBlock(head, 'epoch')}`;
+  return {
+    parts: [countVotes(head, ctx), comparison],
+    outcome: comparison.relation === '=' ? outcome : `${outcome} all the same`,
+  };
+}
+
+function showProposal(block: BlockState): Operand {
+  return showBlock(`R${block.proposal?.replica} proposes`, block, 'epoch');
+}
+
+/** After a restart, a replica may remember only the length of the longest chain. */
+function compareLengths({ tree, tip }: StreamletState, block: BlockState, longest: number): Comparison {
+  const label = 'Longest notarised chain';
+  return {
+    form: 'comparison',
+    left: showChain('The proposal builds on', tree, parentOf(tree, block) ?? tree.genesis),
+    relation: '<',
+    right:
+      tip.length === longest
+        ? showChain(label, tree, atPlace(tree, tip))
+        : { label, text: `length ${longest}` },
+  };
+}
+
+function compareEpochs({ view, digest }: BlockState, now: Epoch): Comparison {
+  const left = { label: 'The proposal', value: digest, text: `epoch ${view}` };
+  return { form: 'comparison', left, relation: '<', right: { label: 'Now', text: `epoch ${now}` } };
+}
+
+function countVotes(block: BlockState, ctx: StepContext): VoteCount {
+  return {
+    form: 'count',
+    label: `VOTEs in epoch ${block.view}`,
+    value: block.digest,
+    voters: votesOf(block).map(({ replica }) => replica),
+    needed: quorumOf(ctx),
+  };
+}
