@@ -51,7 +51,7 @@ export const narration: ProtocolNarration = {
       overwritten: {
         kind: 'step',
         says: '{who} {overwrites|overwrite} {lost} in slot {conflict} with the entry of the leader R{from}.',
-        why: 'They conflict: the old entry is from term {oldTerm} and the new one from term {newTerm}.',
+        why: 'The old entry of term {oldTerm} conflicts with the leader’s entry of term {newTerm}.',
         isKey: true,
       },
       cut: {

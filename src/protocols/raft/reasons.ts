@@ -127,7 +127,6 @@ export function explainStore(
   message: AppendEntries,
   leader: ReplicaId,
 ): Reason {
-  const change = logChange(before, after, first);
   const conflict = findConflict(before, after, first);
   if (conflict !== undefined) {
     const { slot, old, fresh } = conflict;
@@ -138,8 +137,13 @@ export function explainStore(
       outcome: `overwrites ${nameEntry(old)} with the leader’s entry`,
     };
   }
-  if (lastLogIndex(after) < lastLogIndex(before))
-    return { parts: [change], outcome: 'cuts its log, although nothing conflicts' };
+  const last = lastLogIndex(after);
+  if (last < lastLogIndex(before))
+    return {
+      parts: [logChange(before, after, last + 1)],
+      outcome: 'cuts its log, although nothing conflicts',
+    };
+  const change = logChange(before, after, first);
   // At the beginning of the log there is no entry to check.
   const check = message.prevSlot > before.base.slot ? [checkConsistency(before, message, leader)] : [];
   return { parts: [...check, change], outcome: `stores ${nameEntries(entriesFrom(after, first))}` };
@@ -273,16 +277,14 @@ function nextTerm(term: View): Change {
   return { form: 'change', before: { text: `term ${term}` }, after: { text: `term ${term + 1}` } };
 }
 
-/** Both logs begin at the same slot, and include the first slot that was written. */
+/** The stage strikes out the whole `before`, so the entries that stay are left out. */
 function logChange(before: RaftState, after: RaftState, first: Slot): Change {
-  const last = Math.max(lastLogIndex(before), lastLogIndex(after));
-  const from = Math.max(after.base.slot + 1, Math.min(first, last - ENTRIES_SHOWN + 1));
-  const operand = (state: RaftState, label: string): Operand => {
-    const log = entriesFrom(state, from).slice(0, ENTRIES_SHOWN).map(showEntry);
-    const note = from > 1 && { note: `from slot ${from}` };
-    return { label, ...(log.length === 0 ? { value: null } : { log }), ...note };
+  const operand = (state: RaftState): Operand => {
+    const log = entriesFrom(state, first).slice(0, ENTRIES_SHOWN).map(showEntry);
+    const label = `${log.length > 1 ? 'From slot' : 'Slot'} ${first}`;
+    return log.length === 0 ? { label, value: null, note: 'empty' } : { label, log };
   };
-  return { form: 'change', before: operand(before, 'Its log before'), after: operand(after, 'Its log now') };
+  return { form: 'change', before: operand(before), after: operand(after) };
 }
 
 function showEntry(entry: Entry): ShownEntry {
@@ -290,7 +292,8 @@ function showEntry(entry: Entry): ShownEntry {
 }
 
 function entryOperand(entry: Entry): Operand {
-  return { value: entry.request && digestOf(entry), text: `term ${entry.term}` };
+  const text = `term ${entry.term}`;
+  return entry.request === null ? { text, note: 'no-op' } : { value: digestOf(entry), text };
 }
 
 function nameEntry(entry: Entry): string {

@@ -82,7 +82,7 @@ describe('a follower that has A in slot 1 and B in slot 2, both of term 1', () =
   it('stores an entry after one that matches', () => {
     const { because, parts } = findReason(append(2, 1, [entryOf(3, 2)]), 'store');
     expect(because.case).toBeUndefined();
-    expect(parts).toMatchObject([{ relation: '=' }, { before: logOf(A, B), after: logOf(A, B, C) }]);
+    expect(parts).toMatchObject([{ relation: '=' }, { before: { value: null }, after: logOf(C) }]);
   });
 
   it('overwrites an entry that conflicts', () => {
@@ -90,7 +90,7 @@ describe('a follower that has A in slot 1 and B in slot 2, both of term 1', () =
       because: { case: 'overwritten', conflict: 2, lost: B, oldTerm: 1, newTerm: 3 },
       parts: [
         { left: { value: C }, relation: '≠', right: { value: B } },
-        { before: logOf(A, B), after: logOf(A, C) },
+        { before: logOf(B), after: logOf(C) },
       ],
     });
   });
@@ -98,7 +98,7 @@ describe('a follower that has A in slot 1 and B in slot 2, both of term 1', () =
   it('shows what a planted bug cuts off without a conflict', () => {
     expect(findReason(append(0, 0, [entryOf(1, 0)], ['always-truncate']), 'store')).toMatchObject({
       because: { case: 'cut' },
-      parts: [{ before: logOf(A, B), after: logOf(A) }],
+      parts: [{ before: logOf(B), after: { value: null } }],
     });
   });
 });
