@@ -7,6 +7,7 @@ import type { Claims } from '../explanations/oracle.ts';
 import type { Audit } from './audit.ts';
 import type { Delivery } from './captions.ts';
 import type { Knowledge } from './knowledge.ts';
+import { judgeQuorums } from './quorums.ts';
 import { MARK, nameOnStage, readGroup, VALUES } from './reading.ts';
 import { type Explained, repeat } from './recorded-reasons.ts';
 import { ruleName, type Step } from './steps.ts';
@@ -16,6 +17,7 @@ export function checkShownReason(reason: ShownReason, delivery: Delivery, audit:
   const { frame, run, knowledge } = delivery;
   const isLocal = frame.viewer !== undefined;
   const waits = reason.parts.filter(({ form }) => form === 'wait');
+  const groups = [...reason.parts, ...(reason.quorums?.parts ?? [])].filter(({ form }) => form === 'quorums');
   const hasName = ([digest, name]) => name === (nameOnStage(digest, frame, run) ?? '');
   const claims = [
     isLocal
@@ -23,6 +25,7 @@ export function checkShownReason(reason: ShownReason, delivery: Delivery, audit:
       : { 'the names are those on the stage': Object.entries(reason.names).every(hasName) },
     reason.event === null ? {} : judgeStep(reason, delivery),
     ...waits.map((wait) => judgeWait(wait, reason.replica, delivery)),
+    ...groups.map((part) => judgeQuorums(part, delivery)),
   ];
   audit.count(isLocal ? 'reasons in a local view' : 'drawn reasons');
   const where = `@${frame.cursor}${isLocal ? ' local' : ''} ${JSON.stringify(reason)}`;

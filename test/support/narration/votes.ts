@@ -5,6 +5,8 @@ import { fixtures } from '../fixtures.ts';
 import type { Knowledge, Statement } from './knowledge.ts';
 import { NIL, type Step } from './steps.ts';
 
+type Labelled = Pick<VoteCount, 'label' | 'value'>;
+
 /** What the label and the value of a count say about its votes. */
 export interface Wanted {
   /** Undefined if the label names no type of message. */
@@ -19,7 +21,7 @@ export function weigh({ weights }: Pick<VoteCount, 'weights'>, replicas: readonl
   return replicas.reduce((sum, id) => sum + (weights?.[id] ?? 1), 0);
 }
 
-export function readLabel({ label, value }: Pick<VoteCount, 'label' | 'value'>, { run }: Step): Wanted {
+export function readLabel({ label, value }: Labelled, { run }: Step): Wanted {
   const { messages, variants = [] } = run.assembly.manifest;
   const words = label.toUpperCase().split(/[ ,]+/);
   const style = [...messages, ...variants].find(
@@ -37,19 +39,19 @@ function isPlainVote({ type, view, slot, digest }: Statement, wanted: Wanted): b
   );
 }
 
-/** True if such a vote of `voter` had reached the replica of the step by the end of that step. */
-export function hasVoted(
-  voter: ReplicaId,
-  count: Pick<VoteCount, 'label' | 'value'>,
-  step: Step,
-  knowledge: Knowledge,
-  index = step.index,
-): boolean {
-  const { isVote = isPlainVote, countsAs, keepsOwnVote } = fixtures[step.run.assembly.manifest.id].narration;
+/** True if the replica of the step may count `voter` by the end of that step. */
+export function hasVoted(voter: ReplicaId, count: Labelled, step: Step, knowledge: Knowledge): boolean {
+  const { keepsOwnVote } = fixtures[step.run.assembly.manifest.id].narration;
   // A liar may count a vote that it withholds.
-  if (voter === step.replica && (keepsOwnVote || !step.isHonest)) return true;
+  const needsNoMessage = voter === step.replica && (keepsOwnVote || !step.isHonest);
+  return needsNoMessage || hasHeardVote(voter, count, step, knowledge);
+}
+
+/** True if the replica of the step has received or sent such a vote of `voter` by the end of that step. */
+export function hasHeardVote(voter: ReplicaId, count: Labelled, step: Step, knowledge: Knowledge): boolean {
+  const { isVote = isPlainVote, countsAs } = fixtures[step.run.assembly.manifest.id].narration;
   const wanted = readLabel(count, step);
   return knowledge
-    .heard(step.replica, voter, index)
+    .heard(step.replica, voter, step.index)
     .some((statement) => isVote(statement, wanted, step, knowledge) || countsAs?.(statement, wanted, step));
 }
