@@ -34,7 +34,7 @@ export interface Wait extends Weighed {
 
 export interface MissingMessage {
   readonly from: ReplicaId;
-  /** Absent in a local view, because the replica cannot know it. */
+  /** Absent if it is unknown. In a local view it always is. */
   readonly cause?: MissingCause;
 }
 

@@ -23,6 +23,8 @@ const PROGRESS: readonly FactKind[] = ['decision', 'restored', 'takeover', 'time
 export class MissedMessages {
   private readonly run: PageRun;
   private open: Missed[] = [];
+  /** By the id of a missed message, if it is signed. */
+  private readonly signatures = new Map<string, string>();
 
   constructor(run: PageRun) {
     this.run = run;
@@ -43,6 +45,8 @@ export class MissedMessages {
     if (!isFollowed(messageId, this.run)) return [];
     const envelope = recording.pictureAt(index).flights.get(messageId);
     if (envelope === undefined) return [];
+    const signature: unknown = Reflect.get(envelope.message, 'signature');
+    if (typeof signature === 'string') this.signatures.set(messageId, signature);
     const missed: Missed = {
       kind: 'missed',
       weight: 'routine',
@@ -66,9 +70,17 @@ export class MissedMessages {
     if (isOriginal) return { ...about, kind: 'late', event: event.index };
     if (envelope !== null && this.replaces(envelope, missed))
       return { ...about, kind: 'late', event: event.index, others: [envelope.from], code: 'resent' };
+    if (envelope !== null && missed.who.includes(envelope.to) && this.carries(envelope, missed))
+      return { ...about, kind: 'late', event: event.index, code: 'carried' };
     // A delayed message is followed until it arrives, even if nobody needs it any more.
     const isOver = missed.code === 'dropped' && facts.some((fact) => goesOnWithout(fact, missed));
     return isOver ? { ...about, kind: 'spared', event: event.index } : undefined;
+  }
+
+  /** A signed message can also arrive inside another one, such as a certificate, a block or an echo. */
+  private carries({ message }: Envelope, { messageId }: Missed): boolean {
+    const signature = this.signatures.get(messageId);
+    return signature !== undefined && JSON.stringify(message).includes(signature);
   }
 
   /** Anybody can pass on a proposal, but a vote is replaced only by the same voter's. */

@@ -68,6 +68,7 @@ describe('a false caption', () => {
     ['message never needed', `R1 goes on without the PREPARE for ${A} from R2, which was dropped.`],
     ['late arrival', `The PREPARE for ${A} from R2 reaches R1 only now, because it was delayed.`],
     ['arrival of a copy', 'R1 now gets the NEW-VIEW from R2, which makes up for the missing one.'],
+    ['message passed on', 'R1 now has the NEW-VIEW from R2, because another message has passed it on.'],
     ['trigger', 'R1 has just received the NEW-VIEW from R2.'],
     ['down', 'Meanwhile, R2 is still down.'],
     ['receives', 'R1 receives the NEW-VIEW from R2.'],

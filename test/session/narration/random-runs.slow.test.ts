@@ -27,9 +27,9 @@ describe.each(protocolIds)('%s', (id) => {
       await checkRun(await narrated(scenario, PRESSES, true, act), audit);
     }
     for (const given of rare) {
- const scenario = typeof given === 'string' ? findSource(given, known) : given;
- audit.source = scenario.id;
- await checkRun(await narrated(scenario, PRESSES), audit);
+      const scenario = typeof given === 'string' ? findSource(given, known) : given;
+      audit.source = scenario.id;
+      await checkRun(await narrated(scenario, PRESSES), audit);
     }
     if (process.env['RUNS']) console.info(id, Object.fromEntries(audit.counts));
     expect(audit.listFalsehoods()).toEqual([]);

@@ -19,7 +19,9 @@ export function judgeQuorums({ first, second, shared, liars }: TwoQuorums, deliv
   return {
     'the members of both quorums have voted so': haveVoted(first, delivery) && haveVoted(second, delivery),
     // A planted bug may make do with fewer.
-    ...(run.assembly.plan.bugs.length === 0 && { 'both groups are quorums': isQuorum(first) && isQuorum(second) }),
+    ...(run.assembly.plan.bugs.length === 0 && {
+      'both groups are quorums': isQuorum(first) && isQuorum(second),
+    }),
     'the overlap is right': `${shared.toSorted()}` === `${inBoth.toSorted()}`,
     'only liars are marked as liars': liars.every((id) => mayBeNamed.includes(id)),
   };
@@ -29,7 +31,8 @@ export function judgeQuorums({ first, second, shared, liars }: TwoQuorums, deliv
 function haveVoted(group: QuorumGroup, { run, frame, past, knowledge }: Delivery): boolean {
   const holders = frame.viewer === undefined ? frame.replicas.map(({ id }) => id) : [frame.viewer];
   const lastSteps = holders.flatMap((id) => past.findLast(({ replica }) => replica === id) ?? []);
-  const isSeen = (member: ReplicaId) => lastSteps.some((step) => hasHeardVote(member, group, step, knowledge));
+  const isSeen = (member: ReplicaId) =>
+    lastSteps.some((step) => hasHeardVote(member, group, step, knowledge));
   const unseen = group.members.filter((member) => !isSeen(member));
   // The replica that collects the votes may not have sent its own.
   return unseen.length <= (fixtures[run.assembly.manifest.id].narration.keepsOwnVote ? 1 : 0);

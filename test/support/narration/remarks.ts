@@ -48,11 +48,8 @@ const REMARKS: readonly Remark[] = [
   {
     name: 'message still missing',
     pattern: new RegExp(`^R(?<to>\\d+) still lacks ${MESSAGE}, because it was (?<fault>dropped|delayed)`),
-    isTrue(words, delivery) {
-      const heard = delivery.knowledge.heard(Number(words.to), Number(words.from), delivery.frame.cursor - 1);
-      const hasCome = ({ envelope }: Fate) => heard.some(({ message }) => message === envelope.message);
-      return listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && !hasCome(fate));
-    },
+    isTrue: (words, delivery) =>
+      listMeant(words, delivery).some((fate) => hasFault(fate, words.fault) && !hasReached(fate, delivery)),
   },
   {
     name: 'message never needed',
@@ -70,6 +67,11 @@ const REMARKS: readonly Remark[] = [
     name: 'arrival of a copy',
     pattern: new RegExp(`^R(?<to>\\d+) now gets ${MESSAGE}`),
     isTrue: (words, delivery) => listMeant(words, delivery).some((fate) => arrivesNow(fate, delivery)),
+  },
+  {
+    name: 'message passed on',
+    pattern: new RegExp(`^R(?<to>\\d+) now has ${MESSAGE}`),
+    isTrue: (words, delivery) => listMeant(words, delivery).some((fate) => hasReached(fate, delivery)),
   },
   {
     name: 'trigger',
@@ -112,4 +114,10 @@ function hasFault({ state, isDelayed }: Fate, fault: string): boolean {
 
 function arrivesNow({ envelope }: Fate, { steps }: Delivery): boolean {
   return steps.some(({ received }) => received && envelopeId(received.envelope) === envelopeId(envelope));
+}
+
+/** Directly, or inside another message. */
+function hasReached({ envelope }: Fate, { knowledge, frame }: Delivery): boolean {
+  const heard = knowledge.heard(envelope.to, envelope.from, frame.cursor - 1);
+  return heard.some(({ message }) => message === envelope.message);
 }

@@ -1,12 +1,12 @@
 /** Checks that a reason on the stage is one that its replica gave, with the right names and companions. */
 import type { Effect } from '../../../src/core/kernel/effect.ts';
 import type { Operand } from '../../../src/core/kernel/shown/reason.ts';
-import type { Frame } from '../../../src/session/frames/frame.ts';
+
 import type { ShownReason } from '../../../src/session/frames/reason.ts';
 import type { Claims } from '../explanations/oracle.ts';
 import type { Audit } from './audit.ts';
 import type { Delivery } from './captions.ts';
-import type { Knowledge } from './knowledge.ts';
+
 import { judgeQuorums } from './quorums.ts';
 import { MARK, nameOnStage, readGroup, VALUES } from './reading.ts';
 import { type Explained, repeat } from './recorded-reasons.ts';
@@ -14,14 +14,14 @@ import { ruleName, type Step } from './steps.ts';
 import { judgeWait } from './waits.ts';
 
 export function checkShownReason(reason: ShownReason, delivery: Delivery, audit: Audit) {
-  const { frame, run, knowledge } = delivery;
+  const { frame, run } = delivery;
   const isLocal = frame.viewer !== undefined;
   const waits = reason.parts.filter(({ form }) => form === 'wait');
   const groups = [...reason.parts, ...(reason.quorums?.parts ?? [])].filter(({ form }) => form === 'quorums');
   const hasName = ([digest, name]) => name === (nameOnStage(digest, frame, run) ?? '');
   const claims = [
     isLocal
-      ? judgeLocal(reason, frame, knowledge)
+      ? judgeLocal(reason, delivery)
       : { 'the names are those on the stage': Object.entries(reason.names).every(hasName) },
     reason.event === null ? {} : judgeStep(reason, delivery),
     ...waits.map((wait) => judgeWait(wait, reason.replica, delivery)),
@@ -46,7 +46,10 @@ function judgeStep(reason: ShownReason, delivery: Delivery): Claims {
   );
   const didAlike = (replica: number) =>
     (reason.isEarlier ? delivery.past : delivery.steps)
-      .filter((other) => other.replica === replica && other.cites.some((cite) => ruleName(cite) === ruleName(given)))
+      .filter(
+        (other) =>
+          other.replica === replica && other.cites.some((cite) => ruleName(cite) === ruleName(given)),
+      )
       .flatMap((other) => repeat(other) ?? other.cites)
       .some((effect) => isSameDeed(effect, given));
   return {
@@ -98,14 +101,17 @@ function patternOf(text: string, { frame, run }: Delivery): RegExp {
   return new RegExp(`^${quoted}$`);
 }
 
-function judgeLocal(reason: ShownReason, { viewer, cursor }: Frame, knowledge: Knowledge): Claims {
+function judgeLocal(reason: ShownReason, { frame, knowledge }: Delivery): Claims {
+  const { viewer, cursor, replicas } = frame;
+  // A liar also knows the values that it has made and never sent.
+  const isLiar = replicas[viewer].behaviour !== 'honest';
   const missing = reason.parts.flatMap((part) => part.missing ?? []);
   const waited = reason.parts.flatMap(({ form, value }) => (form === 'wait' && value ? value : []));
   return {
     'a local view shows only its own reasons': reason.replica === viewer && reason.alike.length === 0,
     'a local view names no cause': missing.every(({ cause }) => cause === undefined),
-    'a local view names only values that have arrived': waited.every((value) =>
-      knowledge.knowsValue(viewer, value, cursor - 1),
+    'a local view names only values that have arrived': waited.every(
+      (value) => isLiar || knowledge.knowsValue(viewer, value, cursor - 1),
     ),
   };
 }

@@ -29,13 +29,21 @@ export function readLabel({ label, value }: Labelled, { run }: Step): Wanted {
   );
   const slot = /\bslot (\d+)/.exec(label)?.[1];
   const view = /\b(?:view|round|term|epoch|height|ballot) (\d+)/i.exec(label)?.[1];
-  return { label, type: style?.type, view: view && Number(view),
- slot: slot && Number(slot), value: /\bnil\b/.test(label) ? NIL : value };
+  return {
+    label,
+    type: style?.type,
+    view: view && Number(view),
+    slot: slot && Number(slot),
+    value: /\bnil\b/.test(label) ? NIL : value,
+  };
 }
 
 function isPlainVote({ type, view, slot, digest }: Statement, wanted: Wanted): boolean {
-  return ((slot === null || slot === (wanted.slot ?? slot)) &&
-    type === (wanted.type ?? type) && view === (wanted.view ?? view) && digest === (wanted.value ?? digest)
+  return (
+    (slot === null || slot === (wanted.slot ?? slot)) &&
+    type === (wanted.type ?? type) &&
+    view === (wanted.view ?? view) &&
+    digest === (wanted.value ?? digest)
   );
 }
 

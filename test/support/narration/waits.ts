@@ -3,9 +3,11 @@ import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { MissingMessage, Wait } from '../../../src/session/frames/reason.ts';
 import type { Claims } from '../explanations/oracle.ts';
 import { World } from '../explanations/world.ts';
+import { fixtures } from '../fixtures.ts';
 import type { Delivery } from './captions.ts';
 import { type Fate, listFates } from './fates.ts';
-import { hasVoted, readLabel, weigh } from './votes.ts';
+import type { Step } from './steps.ts';
+import { hasVoted, readLabel, type Wanted, weigh } from './votes.ts';
 
 export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): Claims {
   const { run, frame, knowledge } = delivery;
@@ -16,12 +18,11 @@ export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): C
   const isOneMessage = needed === 1 && voters.length === 0;
   const world = new World([]);
   for (const event of run.recording.slice(0, frame.cursor)) world.observe(event);
-  const { type } = readLabel(wait, last);
   const { subject } = frame.replicas[replica].waiting;
   const awaited = { ...wait, label: `${wait.label} of ${Object.entries(subject).flat().join(' ')}` };
   const causes = missing
     .filter(({ cause }) => cause !== undefined)
-    .map((entry) => ({ ...entry, fates: listAwaited(type, entry.from, replica, delivery) }));
+    .map((entry) => ({ ...entry, fates: listAwaited(readLabel(awaited, last), entry.from, last, delivery) }));
   const claims = {
     'a wait is below its threshold': weigh(wait, voters) < needed,
     'the voters of a wait have voted': voters.every((voter) => hasVoted(voter, awaited, last, knowledge)),
@@ -35,20 +36,17 @@ export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): C
   return claims;
 }
 
-/** The explanations' oracles check the subject of a wait, so it can say here which messages are meant. */
-function listAwaited(
-  type: string,
-  from: ReplicaId,
-  to: ReplicaId,
-  { run, frame }: Delivery,
-): readonly Fate[] {
-  const { waiting, glyph } = frame.replicas[to];
-  const { slot, [run.assembly.manifest.viewWord ?? 'view']: view = glyph.view } = waiting.subject;
-  return listFates(run, frame.cursor, from, to).filter(
-    (fate) =>
-      fate.type === type &&
-      (fate.view ?? view) === view &&
-      (slot === undefined || (fate.slot ?? slot) === slot),
+/** The messages that are for the awaited place, or that would count as the awaited vote. */
+function listAwaited(wanted: Wanted, from: ReplicaId, step: Step, { run, frame }: Delivery): readonly Fate[] {
+  const { id, viewWord = 'view' } = run.assembly.manifest;
+  const { waiting, glyph } = frame.replicas[step.replica];
+  const { slot, [viewWord]: view = glyph.view } = waiting.subject;
+  const isInPlace = (fate: Fate) =>
+    (fate.view ?? view) === view && (slot === undefined || (fate.slot ?? slot) === slot);
+  const wouldCount = (fate: Fate) =>
+    fixtures[id].narration.countsAs?.({ ...fate, message: fate.envelope.message }, wanted, step);
+  return listFates(run, frame.cursor, from, step.replica).filter(
+    (fate) => fate.type === wanted.type && (isInPlace(fate) || wouldCount(fate)),
   );
 }
 
@@ -71,7 +69,7 @@ function isCause(
     case 'delayed':
       return fates.some(({ state, isDelayed }) => state === 'in-flight' && isDelayed);
     case 'other':
-      return fates.some(({ digest }) => digest !== wait.value);
+      return fates.some(({ digest, hollow }) => hollow || (digest !== null && digest !== wait.value));
     case 'uncounted':
       return has('arrived', 'missed');
     case 'unsent':

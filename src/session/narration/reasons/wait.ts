@@ -18,20 +18,24 @@ import { nameValues } from './name-values.ts';
 /** The causes that are no fault. */
 const HARMLESS: readonly (MissingCause | undefined)[] = ['in-flight', 'unsent', 'uncounted', undefined];
 
-/** Undefined unless the replica waits for votes or for one message. */
+/** Undefined unless the replica waits for votes or for one message. Nobody owes a miner a block. */
 export function findWait(replica: ReplicaId, telling: Telling): Wait | undefined {
   const { replicas, viewer } = telling.frame;
   const { glyph, waiting } = replicas[replica] ?? {};
+  const { cluster, viewWord } = telling.run.assembly.manifest;
+  if (cluster.work) return undefined;
   if (!glyph || !waiting || !('needs' in waiting || 'message' in waiting)) return undefined;
   const type = 'needs' in waiting ? waiting.type : waiting.message;
   const sentBy = (sender: ReplicaId): Envelope | undefined =>
     findSent(sender, replica, type, waiting, telling);
+  // A message names its view and its slot. If the wait is for an epoch of many views, its fate is unknown.
+  const isTraceable = waiting.subject.epoch === undefined || viewWord === 'epoch';
   const describe = (senders: readonly ReplicaId[], value?: Digest): Wait['missing'] =>
-    senders.map((from) =>
-      viewer === undefined
-        ? { from, cause: findCause(from, replica, sentBy(from), value, telling) }
-        : { from },
-    );
+    senders.map((from) => {
+      if (viewer !== undefined) return { from };
+      const cause = findCause(from, replica, isTraceable ? sentBy(from) : undefined, value, telling);
+      return isTraceable || cause !== 'unsent' ? { from, cause } : { from };
+    });
   if ('message' in waiting) {
     if (waiting.of === replica) return undefined;
     return { form: 'wait', label: type, voters: [], needed: 1, missing: describe([waiting.of]) };
@@ -84,7 +88,10 @@ function findSent(
   const isAwaited = ({ to, message }: Envelope): boolean => {
     if (to !== receiver) return false;
     const summary = cachedSummary(message, manifest);
-    const isOfSlot = summary.slot === null || subject.slot === undefined || summary.slot === subject.slot;
+    const slot = summary.slot ?? subject.slot;
+    // An acknowledgement that names no value covers all slots up to its own.
+    const covers = summary.digest === null && Number(slot) > Number(subject.slot);
+    const isOfSlot = subject.slot === undefined || slot === subject.slot || covers;
     return summary.type === type && isOfSlot && (summary.view === null || summary.view === view);
   };
   const first = Math.max(0, frame.cursor - Math.max(limits.eventsPerSection, 2 * frame.replicas.length ** 2));
@@ -119,6 +126,7 @@ function findCause(
     .slice()
     .some(({ index, command }) => index < frame.cursor && command.do === 'drop' && command.message === id);
   if (wasDropped) return isCut ? 'cut' : 'dropped';
-  const { digest } = cachedSummary(sent.message, run.assembly.manifest);
-  return value !== undefined && digest !== null && digest !== value ? 'other' : 'uncounted';
+  const { digest, answer } = cachedSummary(sent.message, run.assembly.manifest);
+  const isOther = value === undefined || digest === null ? answer !== undefined : digest !== value;
+  return isOther ? 'other' : 'uncounted';
 }

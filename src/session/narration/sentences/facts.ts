@@ -175,6 +175,7 @@ function generalWords(fact: Fact, telling: Telling): string {
 function missedWords(fact: Fact, telling: Telling): string {
   const message = arrivalWords(fact, telling);
   if (fact.code === 'resent') return `{who} now gets ${message}, which makes up for the missing one.`;
+  if (fact.code === 'carried') return `{who} now has ${message}, because another message has passed it on.`;
   if (fact.kind === 'late') return `${message} reaches {who} only now, because it was delayed.`;
   if (fact.kind === 'spared') return `{who} goes on without ${message}, which was ${fact.code}.`;
   return `{who} still lacks ${message}, because it was ${fact.code}.`;
