@@ -209,6 +209,27 @@ describe('a false drawing', () => {
     expect(listFalseInWait(change)).toContain(`drawn: ${claim}`);
   });
 
+  const commits = { label: 'COMMITs in view 0', members: [0, 1, 2] };
+  const quorums = {
+    form: 'quorums',
+    first: commits,
+    second: { label: 'VIEW-CHANGEs', members: [1, 2, 3] },
+    shared: [1, 2],
+    liars: [],
+  };
+
+  it.each([
+    [{}, []],
+    [{ first: { ...commits, value: OTHER } }, ['the members of both quorums have voted so']],
+    [{ first: { ...commits, members: [1, 2] } }, ['both groups are quorums']],
+    [{ shared: [1] }, ['the overlap is right']],
+    [{ liars: [1] }, ['only liars are marked as liars']],
+  ])('is judged rightly if two quorums get %j', (change, claims) => {
+    const reason = { replica: 1, alike: [], event: null, parts: [{ ...quorums, ...change }], names: {} };
+    const found = listFalse((last, audit) => checkShownReason(reason, last, audit), deliveries.slice(-1));
+    expect(found).toEqual(claims.map((claim) => `drawn: ${claim}`));
+  });
+
   it('is noticed if a local view shows what its replica cannot know', () => {
     expect(listFalseInWait({}, 1)).toEqual([]);
     expect(listFalseInWait({ value: OTHER, missing: [{ from: 2, cause: 'dropped' }] }, 3)).toEqual(

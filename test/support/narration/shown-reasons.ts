@@ -101,10 +101,10 @@ function patternOf(text: string, { frame, run }: Delivery): RegExp {
   return new RegExp(`^${quoted}$`);
 }
 
-function judgeLocal(reason: ShownReason, { frame, knowledge }: Delivery): Claims {
-  const { viewer, cursor, replicas } = frame;
+function judgeLocal(reason: ShownReason, { frame, past, knowledge }: Delivery): Claims {
+  const { viewer, cursor } = frame;
   // A liar also knows the values that it has made and never sent.
-  const isLiar = replicas[viewer].behaviour !== 'honest';
+  const isLiar = past.some((step) => step.replica === viewer && !step.isHonest);
   const missing = reason.parts.flatMap((part) => part.missing ?? []);
   const waited = reason.parts.flatMap(({ form, value }) => (form === 'wait' && value ? value : []));
   return {

@@ -12,6 +12,7 @@ import { hasVoted, readLabel, type Wanted, weigh } from './votes.ts';
 export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): Claims {
   const { run, frame, knowledge } = delivery;
   const { voters, missing, needed } = wait;
+  if (!frame.replicas[replica].waiting) return { 'the replica waits': false };
   const last = delivery.past.findLast((step) => step.replica === replica);
   const named = [...voters, ...missing.map(({ from }) => from)];
   const members = frame.replicas.filter(({ id }) => weigh(wait, [id]) > 0);
