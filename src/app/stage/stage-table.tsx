@@ -191,13 +191,15 @@ function MessageRow({ flight, frame, fate }: MessageRowProps) {
   );
 }
 
-/** The value that a message is about, and those inside it. A digest may also be that of a request or a state. */
+/** The value that a message is about, and those inside it. */
 function valueText(summary: MessageSummary, frame: Frame): string {
-  const { digest, hollow, forNone } = summary;
+  const { type, digest, hollow, forNone } = summary;
   const letters = carriedLetters(frame, summary);
   const carried = letters.length === 0 ? null : `carries ${joinWithAnd(letters)}`;
   if (digest === null) return carried ?? 'none';
-  const own = nameValue(digest, frame) ?? (hollow || forNone ? 'none' : `hash ${shortDigest(digest)}`);
+  // A request has no letter until a leader proposes it, and a checkpoint has the digest of a state.
+  const unnamed = hollow || forNone || type === 'REQUEST' ? 'none' : `hash ${shortDigest(digest)}`;
+  const own = nameValue(digest, frame) ?? unnamed;
   return carried === null ? own : `${own}, ${carried}`;
 }
 

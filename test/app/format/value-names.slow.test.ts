@@ -3,9 +3,10 @@ import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { describeMessage } from '../../../src/app/format/value-names.ts';
 import { TableTwin } from '../../../src/app/stage/stage-table.tsx';
+import { groupBy } from '../../../src/core/kernel/maps/group-by.ts';
+import { createEngine } from '../../../src/engine/engine.ts';
 import { markup, textOf } from '../../support/app/render.ts';
 import { page } from '../../support/app/speech.ts';
-import { examplesOf } from '../../support/fixtures.ts';
 
 it('a value keeps its letter after the only replica that holds it has crashed', async () => {
   const { actions, round, store } = await page('first-light');
@@ -19,7 +20,11 @@ it('a value keeps its letter after the only replica that holds it has crashed', 
   expect(name()).toMatch(/\bA\b/);
 });
 
-it.each([...examplesOf('calm'), ...examplesOf('lie')])('%s names every value and block', async (id) => {
+const catalogue = await createEngine().catalogue();
+const byProtocol = groupBy(catalogue, ({ protocol }) => protocol);
+const examples = [...byProtocol.values()].flatMap((entries) => entries.slice(0, 2).map(({ id }) => id));
+
+it.each(examples)('%s names every value and block', async (id) => {
   const { round, store } = await page(id);
   const unnamed = new Set<string>();
   for (let count = 0; count < 10; count += 1) {
@@ -28,7 +33,7 @@ it.each([...examplesOf('calm'), ...examplesOf('lie')])('%s names every value and
     const messages = frame.inFlight.map(({ summary }) => describeMessage(summary.text, frame));
     const tables = textOf(await markup(createElement(TableTwin), { frame, info }));
     for (const text of [...messages, tables])
-      for (const [found] of text.matchAll(/.{0,40}((value|block) [0-9a-f]{4}\b|unnamed).{0,20}/gi))
+      for (const [found] of text.matchAll(/.{0,40}((value|block|hash) [0-9a-f]{4}\b|unnamed).{0,20}/gi))
         unnamed.add(found);
   }
   expect([...unnamed]).toEqual([]);

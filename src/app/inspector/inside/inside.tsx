@@ -107,7 +107,7 @@ function Chart({ live, isLabelled, ...drawing }: ChartProps): ReactNode {
           {conditions && (
             <>
               {hasStayed ? <RotateCw /> : <MoveRight />} {conditions}
-              {hasStayed && ', so the state stays'}
+              {hasStayed && ' (same state)'}
             </>
           )}
         </p>

@@ -2,8 +2,10 @@
  * What the replica executed last, and the ways to the next command and to the next one that matters. A
  * refusal names what was missing, and the end of the run says whether everybody was paid.
  */
+
 import { ChevronLeft, ChevronRight, ChevronsRight } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useDetailLive } from '../../../../app/stage/announcement-level.ts';
 import { useActions, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { isAllDone } from '../../../../app/store/playback/move-shown.ts';
 import { Button, LinkButton } from '../../../../app/widgets/button.tsx';
@@ -55,12 +57,13 @@ interface OutcomeProps extends Omit<LastCommandProps, 'replica'> {
 
 function Outcome({ market, isEnd, onTab }: OutcomeProps) {
   const { last, accounts } = market;
-  if (last === null) return <p aria-live="polite">This replica has not executed any commands yet.</p>;
+  const live = useDetailLive();
+  if (last === null) return <p aria-live={live}>This replica has not executed any commands yet.</p>;
   const kind = last.row?.kind ?? '';
   const checked = accounts.find(({ account }) => account === last.row?.['account']);
   const more = tabs[kind === 'check' && checked?.status === 'liquidated' ? 'liquidated' : kind];
   return (
-    <p aria-live="polite">
+    <p aria-live={live}>
       {commandWords(last, market)} <strong>{resultWords(last, accounts)}</strong>{' '}
       {more !== undefined && last.refused === null && (
         <LinkButton onClick={() => onTab(more[0])}>{more[1]}</LinkButton>
