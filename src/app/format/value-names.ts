@@ -1,10 +1,11 @@
 /** Gives a value or a block the name that the picture shows, so that nobody has to read or hear a hash. */
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { Text } from '../../core/kernel/message-template.ts';
-import { formatText } from '../../core/text/fill.ts';
+import type { Waiting } from '../../core/kernel/shown/waiting.ts';
+import { formatText, type NameOf } from '../../core/text/fill.ts';
+import { waitingWords } from '../../core/text/waiting.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import { listValues } from '../../session/frames/letters.ts';
-import { shortDigest } from './names.ts';
 
 /** "A (25 USD to account 2)". Undefined if the frame knows neither its letter nor its payment. */
 export function nameValue(digest: Digest, frame: Frame): string | undefined {
@@ -21,24 +22,20 @@ export function nameValue(digest: Digest, frame: Frame): string | undefined {
 
 /** "PREPARE view 0, slot 3, A (25 USD to account 2)" */
 export function describeMessage(text: Text, frame: Frame): string {
-  return formatText(text, (digest, kind) => {
-    if (kind !== 'value' && kind !== 'block') return nameValue(digest, frame);
-    return nameValue(digest, frame) ?? `an unnamed ${kind}`;
-  });
+  return formatText(text, createNamer(frame));
 }
 
-/** Puts the names of the frame's values and blocks in place of their hashes, such as "value 9f2c". */
-export function withValueNames(sentence: string, frame: Frame): string {
-  const digests = [
-    ...Object.keys({ ...frame.letters, ...frame.payments }),
-    ...frame.contested.map(({ digest }) => digest),
-    ...listBlocks(frame).map(({ id }) => id),
-  ];
-  return sentence.replace(/\b(?:(value|block) )?([0-9a-f]{4})\b/g, (found, kind?: string, start?: string) => {
-    const digest = digests.find((known) => shortDigest(known) === start);
-    const name = digest === undefined ? undefined : nameValue(digest, frame);
-    return name ?? (kind === undefined ? found : `an unnamed ${kind}`);
-  });
+/** "slot 3 of A needs 3 COMMITs, has 2: from R1 and R3" */
+export function describeWaiting(waiting: Waiting, frame: Frame): string {
+  return waitingWords(waiting, createNamer(frame));
+}
+
+/** Other digests, such as that of a state, keep their digits, which the picture shows too. */
+function createNamer(frame: Frame): NameOf {
+  return (digest, kind) => {
+    const unnamed = kind === 'value' || kind === 'block' ? `an unnamed ${kind}` : undefined;
+    return nameValue(digest, frame) ?? unnamed;
+  };
 }
 
 function listBlocks({ board }: Frame): readonly { readonly id: Digest; readonly letter?: string | null }[] {

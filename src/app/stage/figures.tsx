@@ -3,13 +3,12 @@
 import type { ReplicaGlyph } from '../../core/kernel/present.ts';
 import { weightWords } from '../../core/text/member-changes.ts';
 import { endpointNames } from '../../core/text/names.ts';
-import { waitingWords } from '../../core/text/waiting.ts';
 import { visibleRings } from '../../session/frames/focus.ts';
 import type { ReplicaFrame } from '../../session/frames/frame.ts';
 import { markKey } from '../../session/frames/step-focus.ts';
 import { countWords, phaseWord, viewName } from '../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../session/local-view/text/heard.ts';
-import { withValueNames } from '../format/value-names.ts';
+import { describeWaiting } from '../format/value-names.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
@@ -94,7 +93,7 @@ function describeReplica(replica: ReplicaFrame, telling: LabelContext, mark: Roo
     seatWords(shownVotes(replica, telling)),
     hasTimedOut(replica) && 'timed out',
     timer !== null && `${timer.word} timer runs`,
-    waiting !== null && withValueNames(waitingWords(waiting), frame),
+    waiting !== null && describeWaiting(waiting, frame),
     isBlamed(replica, frame) && 'violated guarantee',
   ];
   return parts.filter((part) => typeof part === 'string' && part !== '').join(', ');

@@ -14,7 +14,7 @@ import { countText, phaseWord } from '../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../session/local-view/text/heard.ts';
 import { BoardTable } from '../board/board-table.tsx';
 import { endpointName, inMs, shortDigest } from '../format/names.ts';
-import { nameValue, withValueNames } from '../format/value-names.ts';
+import { describeWaiting, nameValue } from '../format/value-names.ts';
 import { carriedLetters } from '../format/values.ts';
 import { CsvButton, type DataTable } from '../parts/export/csv-button.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
@@ -103,9 +103,7 @@ function ReplicaRow({ frame, replica, slot, mark }: ReplicaRowProps) {
         {mark?.kind === 'behind' && `, ${mark.slots} behind`}
       </td>
       <td>
-        {heard !== undefined
-          ? none
-          : replica.waiting !== null && withValueNames(waitingWords(replica.waiting), frame)}
+        {heard !== undefined ? none : replica.waiting !== null && describeWaiting(replica.waiting, frame)}
       </td>
     </tr>
   );

@@ -2,14 +2,15 @@
 import type { ReplicaId } from '../kernel/ids.ts';
 import { weightOf } from '../kernel/members.ts';
 import type { Subject, Votes, Waiting } from '../kernel/shown/waiting.ts';
+import type { NameOf } from './fill.ts';
 import { endpointNames, pluralOf, shortDigest } from './names.ts';
 
 /** "slot 3 needs 3 COMMITs, has 2: from R1 and R3" */
-export function waitingWords(waiting: Waiting): string {
+export function waitingWords(waiting: Waiting, nameOf?: NameOf): string {
   const { before, onlyLearns } = waiting;
   const parts = [
-    [waitingShort(waiting), ...describeDetails(waiting)].join(': '),
-    ...(before === undefined ? [] : [`${subjectWords(before)} has to wait for that`]),
+    [waitingShort(waiting, nameOf), ...describeDetails(waiting)].join(': '),
+    ...(before === undefined ? [] : [`${subjectWords(before, nameOf)} has to wait for that`]),
     ...(onlyLearns === true ? ['until then it only learns what others decide'] : []),
   ];
   return parts.join('; ');
@@ -21,13 +22,13 @@ export function replicaWaits(replica: ReplicaId, waiting: Waiting): string {
 }
 
 /** "slot 3 needs 3 COMMITs, has 2" */
-export function waitingShort(waiting: Waiting): string {
-  return waitingLines(waiting).join(' ');
+export function waitingShort(waiting: Waiting, nameOf?: NameOf): string {
+  return waitingLines(waiting, nameOf).join(' ');
 }
 
 /** The same in its parts: "slot 3 needs", "3 COMMITs,", "has 2". */
-export function waitingLines(waiting: Waiting): readonly string[] {
-  return [`${subjectWords(waiting.subject)} needs`, ...describeNeeds(waiting)];
+export function waitingLines(waiting: Waiting, nameOf?: NameOf): readonly string[] {
+  return [`${subjectWords(waiting.subject, nameOf)} needs`, ...describeNeeds(waiting)];
 }
 
 function describeNeeds(waiting: Waiting): readonly string[] {
@@ -62,11 +63,16 @@ function describeDetails(waiting: Waiting): readonly string[] {
 }
 
 /** "slot 3", "block 9f2c of epoch 3", "request 6 of c0". An empty subject is the replica itself. */
-export function subjectWords(subject: Subject): string {
-  return Object.entries(subject).map(subjectPart).join(' of ') || 'it';
+export function subjectWords(subject: Subject, nameOf?: NameOf): string {
+  return (
+    Object.entries(subject)
+      .map((part) => subjectPart(part, nameOf))
+      .join(' of ') || 'it'
+  );
 }
 
-function subjectPart([word, value]: readonly [string, number | string]): string {
+function subjectPart([word, value]: readonly [string, number | string], nameOf?: NameOf): string {
   if (word === 'client') return String(value);
-  return `${word} ${typeof value === 'string' ? shortDigest(value) : value}`;
+  if (typeof value === 'number') return `${word} ${value}`;
+  return nameOf?.(value, word) ?? `${word} ${shortDigest(value)}`;
 }

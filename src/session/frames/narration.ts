@@ -79,6 +79,8 @@ export interface Narration {
   readonly sentences: readonly string[];
   /** The same for the violation that raised the latest alarm, also if that was in an earlier delivery. */
   readonly alarm?: readonly string[];
+  /** The sentence of the frame's `line`, with the names of values in place of their hashes. */
+  readonly lastEvent?: string;
   /** The most important reason of this delivery, which the stage draws. Absent: none was recorded. */
   readonly reason?: ShownReason;
 }

@@ -23,6 +23,7 @@ import {
 } from './sentences/causes.ts';
 import { factWords, type Telling } from './sentences/facts.ts';
 import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
+import { lastEventWords } from './sentences/last-event.ts';
 import { miningWords } from './sentences/mining.ts';
 import { alarmWords, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
@@ -42,7 +43,8 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
   const reason = mainReason(told.facts, telling);
-  return { ...told, ...alarm, ...(reason && { reason }) };
+  const lastEvent = lastEventWords(telling);
+  return { ...told, ...alarm, ...(lastEvent && { lastEvent }), ...(reason && { reason }) };
 }
 
 /** Which of this replica's own steps the caption tells. */

@@ -9,7 +9,6 @@ import { describeState } from '../../../session/frames/text/state.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
 import type { Moved } from '../../../session/open/call.ts';
 import { stopWords } from '../../../session/playback/text/stops.ts';
-import { withValueNames } from '../../format/value-names.ts';
 import type { AnnouncementLevel } from '../../stage/announcement-level.ts';
 import { timeToRead } from '../../store/playback/caption-pause.ts';
 import { runKey } from '../../store/state/run-key.ts';
@@ -100,7 +99,7 @@ function narratedText({ frame }: Moved): string {
 }
 
 function eventText({ frame }: Moved): string {
-  return withValueNames(frame.line?.sentence ?? '', frame);
+  return withoutMarks(frame.narration?.lastEvent ?? frame.line?.sentence ?? '');
 }
 
 /** Why a move has not found what it looked for. The caption itself says when a run rests or is over. */

@@ -4,12 +4,11 @@
  */
 
 import { type MouseEvent, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
-import { waitingWords } from '../../../core/text/waiting.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { formatFlights } from '../../../session/frames/text/flights.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName } from '../../format/names.ts';
-import { describeMessage, withValueNames } from '../../format/value-names.ts';
+import { describeMessage, describeWaiting } from '../../format/value-names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { usePalette } from '../../store/hooks/use-theme.ts';
 import type { Selection } from '../../store/state/selection.ts';
@@ -147,7 +146,7 @@ function tooltipText(
   if (cell === null) return '';
   const replica = frame.replicas[cell.from];
   if (cell.from === cell.to) {
-    const waits = replica?.waiting == null ? '' : `, ${withValueNames(waitingWords(replica.waiting), frame)}`;
+    const waits = replica?.waiting == null ? '' : `, ${describeWaiting(replica.waiting, frame)}`;
     return `${endpointName(cell.from)}: ${replica === undefined ? '' : describeRole(replica)}${waits}`;
   }
   const flight = newest.get(linkNumber(cell.from, cell.to));

@@ -42,6 +42,8 @@ export interface Wording {
   /** What a command has changed in a message; null if it has changed none. */
   readonly alterationOf?: (event: CommandEvent) => string | null;
   readonly readReceipt: Application['readReceipt'];
+  /** Absent: values and blocks are named by the first digits of their digests. */
+  readonly nameOf?: NameOf;
 }
 
 /** A lie that only gets other parameters has not ended. */
@@ -87,7 +89,8 @@ export function explainEvent(event: TraceEvent, wording: Wording): FeedLine {
     case 'lost': {
       const { envelope, relay } = event;
       const { text } = wording.manifest.summary(envelope.message);
-      const reaches = `${sentWords(envelope.from, text)} reaches ${endpointName(relay ?? envelope.to)}`;
+      const sent = sentWords(envelope.from, text, wording.nameOf);
+      const reaches = `${sent} reaches ${endpointName(relay ?? envelope.to)}`;
       const why = relay === undefined ? 'is down' : `cannot pass it on to ${endpointName(envelope.to)}`;
       const sentence = `${reaches}, which ${why}: it is lost.`;
       const message = envelopeId(envelope);
@@ -119,7 +122,7 @@ function replicaLine(event: ReplicaEvent, wording: Wording): Line {
     .flatMap((effect) => {
       if (effect.kind === 'refuse') return refusedWords(event, effect, wording);
       return effect.kind === 'cite'
-        ? fill(wording.manifest.rules[effect.rule]?.sentence ?? '', effect.because)
+        ? fill(wording.manifest.rules[effect.rule]?.sentence ?? '', effect.because, wording.nameOf)
         : [];
     })
     .join(' ');
@@ -136,9 +139,10 @@ function refusedWords(event: ReplicaEvent, refusal: Refuse, wording: Wording): s
   const { manifest } = wording;
   const { kept } = refusal;
   const message = kept
-    ? `a message that it had kept, ${formatText(manifest.summary(kept).text)}`
+    ? `a message that it had kept, ${formatText(manifest.summary(kept).text, wording.nameOf)}`
     : what(event, wording);
-  return `R${event.replica} refused ${message}: ${withFullStop(reasonWords(refusal, manifest))}`;
+  const reason = reasonWords(refusal, manifest, wording.nameOf);
+  return `R${event.replica} refused ${message}: ${withFullStop(reason)}`;
 }
 
 const milestones: ReadonlySet<Effect['kind']> = new Set(['commit', 'execute', 'restore', 'stable']);
@@ -179,7 +183,11 @@ const MAX_NAMED = 6;
 function what({ input }: ReplicaEvent, wording: Wording): string {
   switch (input.kind) {
     case 'message':
-      return sentWords(input.envelope.from, wording.manifest.summary(input.envelope.message).text);
+      return sentWords(
+        input.envelope.from,
+        wording.manifest.summary(input.envelope.message).text,
+        wording.nameOf,
+      );
     case 'timer':
       return `its ${timerName(input.timer)}`;
     default:
@@ -193,8 +201,9 @@ export function withSeparators(note: string): string {
 }
 
 /** "R3’s COMMIT view 0, slot 1". A text that ends with its sender, "REQUEST 6 of c0", names it only once. */
-export function sentWords(from: Endpoint, text: Text): string {
-  const [words, sender] = [formatText(text), endpointName(from)];
+export function sentWords(from: Endpoint, text: Text, nameOf?: NameOf): string {
+  const words = formatText(text, nameOf);
+  const sender = endpointName(from);
   const own = ` of ${sender}`;
   return `${sender}’s ${words.endsWith(own) ? words.slice(0, -own.length) : words}`;
 }

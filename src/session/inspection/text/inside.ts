@@ -28,7 +28,7 @@ import type { ReplicaFrame } from '../../frames/frame.ts';
 import { hasValue } from '../../frames/letters.ts';
 import { taskOf } from '../../frames/task.ts';
 import { reasonWords } from '../../frames/text/explain.ts';
-import { markValue } from '../../narration/text/values.ts';
+import { markValue, nameBlocks } from '../../narration/text/values.ts';
 import { effectWords, withoutHousekeeping } from './inspected.ts';
 
 /** A rule that fired, or the reason for a refusal. */
@@ -139,32 +139,16 @@ export function stepRule(
       isRefusal: false,
       ...(isMismatch && { isMismatch }),
       source,
-      text: wholeSentence(nameBlocks(fill(whole, reason.because, withChips), wording)),
+      text: wholeSentence(nameBlocks(fill(whole, reason.because, withChips), wording.places)),
     };
   }
   const { why, because, kept } = reason;
   const rule = manifest.refusalRules?.[`${because.type} ${why}`] ?? manifest.refusalRules?.[why];
   const subject = kept === undefined ? 'It' : `An earlier ${messageName(kept, wording)}`;
   const text = wholeSentence(
-    `${subject} is refused: ${nameBlocks(reasonWords(reason, manifest, withChips), wording)}`,
+    `${subject} is refused: ${nameBlocks(reasonWords(reason, manifest, withChips), wording.places)}`,
   );
   return { id: why, isRefusal: true, source: manifest.rules[rule ?? '']?.source ?? '', text };
-}
-
-/**
- * The board shows no digests, so a block without a letter is named by its place. "block 9f2c" becomes
- * "the block of epoch 4", or only "the block" if the sentence names that place anyway.
- */
-function nameBlocks(sentence: string, { places }: StepWording): string {
-  return sentence.replace(/block ([\da-f]{4})\b/gi, (words, digits: string) => {
-    const place = places.get(digits);
-    if (place === undefined) return words;
-    const isNamed = sentence
-      .split(` ${place}`)
-      .slice(1)
-      .some((rest) => !/^\d/.test(rest));
-    return `${words.startsWith('B') ? 'The' : 'the'} block${isNamed ? '' : ` of ${place}`}`;
-  });
 }
 
 /** "R1 commits A in slot 1 and sends REPLY to c0." A liar's messages need not be those of the rule. */
