@@ -1,12 +1,13 @@
 /**
  * Tendermint on the page: the panel that sets voting powers, changes members and turns the replicas of an
- * operator.
+ * operator, and the reason of a lock.
  */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { journey, test } from '../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../test/e2e/support/open.ts';
-import { replica, side } from '../../../../test/e2e/support/page.ts';
+import { caption, openFile, replica, round, side } from '../../../../test/e2e/support/page.ts';
 
 test(
   'members',
@@ -69,6 +70,17 @@ test(
       await dialog.getByRole('button', { name: 'Use this column' }).click();
       await expect(panel.getByLabel('Operator of R0')).toHaveValue('A');
       await expect(panel.getByLabel('Votes of R0')).toHaveValue('7');
+    },
+    'a lock that refuses is told and drawn': async (page) => {
+      await openPage(page, '#/tendermint/tendermint-first');
+      const scenario = readFileSync(new URL('fixtures/two-locks.json', import.meta.url), 'utf8');
+      await openFile(page, 'two-locks.json', scenario);
+      await expect(replica(page, 3)).toHaveAccessibleName(/li(ar|es)/);
+      for (let press = 0; press < 11; press++) await round(page);
+      await expect(caption(page)).toContainText(/R0 is locked on X/);
+      await expect(page.locator('.stage-reason')).toHaveAccessibleName(
+        /lock.*R0 prevotes nil|R0 prevotes nil.*lock/,
+      );
     },
   }),
 );
