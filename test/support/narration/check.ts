@@ -70,7 +70,9 @@ async function checkReasons({ run, engine }: NarratedRun, deliveries: readonly D
   for (const [press, delivery] of deliveries.entries()) {
     const { cursor, narration } = delivery.frame;
     check(narration?.reason, delivery);
-    if (press % CLICK_EVERY !== CLICK_EVERY - 1) continue;
+    // A protocol with one decision has often made it before the fifth Deliver.
+    const isEarly = press < CLICK_EVERY && delivery.frame.task !== undefined;
+    if (!isEarly && press % CLICK_EVERY !== CLICK_EVERY - 1) continue;
     for (const replica of replicas) check(await engine.reasonOf(cursor, replica), delivery);
     const frame = await engine.setLocalView(press % replicas.length, cursor);
     check(frame.narration?.reason, { ...delivery, frame });
