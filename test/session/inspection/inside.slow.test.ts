@@ -133,8 +133,9 @@ it('opens on a refusal that the caption tells, also if a timer has fired since',
   for (let count = 0; count < 12; count += 1) {
     const { frame } = good(await engine.move(cursor, { kind: 'round', skipsRoutine: true }));
     cursor = frame.cursor;
-    const [fact] = frame.narration.facts;
-    for (const replica of fact?.kind === 'refusal' ? fact.who : []) {
+    for (const replica of frame.replicas.keys()) {
+      const fact = frame.narration.facts.find(({ who }) => who.includes(replica));
+      if (fact?.kind !== 'refusal') continue;
       const { steps, mainStep } = await inside(replica, cursor);
       const { rules, mainRule } = steps[mainStep];
       expect(rules[mainRule]).toMatchObject({ id: fact.code, isRefusal: true });
