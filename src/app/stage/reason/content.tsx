@@ -10,20 +10,27 @@ import { type BubbleStyle, icon, word, words } from './pieces.tsx';
 import { drawCount, drawReports, drawWait } from './votes.tsx';
 
 export const PADDING = { x: 10, y: 6 } as const;
-const BETWEEN_PARTS = 18;
+const BESIDE_RULE = 9;
 /** The room that the icon before a line of text takes. */
 const INDENT = 22;
 
 export function drawReason(reason: ShownReason, style: BubbleStyle): Block {
   const parts = reason.parts.map((part, index) => appearing(drawPart(part, style), index));
-  const lines = breakLines(parts, style.width, BETWEEN_PARTS).map((line) => row(line, BETWEEN_PARTS));
-  const outcome = appearing(drawOutcome(reason, style), parts.length);
-  const width = Math.max(outcome.width, ...lines.map((line) => line.width));
-  const rule = parts.length > 0 && block(width, 1, <path className="reason-rule" d={`M0 0.5h${width}`} />);
-  return padded(
-    column([...lines, rule, outcome], { gap: style.density === 'roomy' ? 5 : 3 }),
-    PADDING.x,
-    PADDING.y,
+  const partLines = breakLines(parts, style.width, 2 * BESIDE_RULE).map(joinParts);
+  const lines = [...partLines, appearing(drawOutcome(reason, style), parts.length)];
+  const width = Math.max(...lines.map((line) => line.width));
+  const rule = block(width, 0, <path className="reason-rule" d={`M0 0h${width}`} />);
+  const ruled = lines.flatMap((line, index) => [index > 0 && rule, line]);
+  return padded(column(ruled, { gap: style.density === 'roomy' ? 6 : 3.5 }), PADDING.x, PADDING.y);
+}
+
+/** Parts that share a line, with an upright rule between them. */
+function joinParts(parts: readonly Block[]): Block {
+  const { height, middle } = row(parts);
+  const rule = { width: 0, height, middle, node: <path className="reason-rule" d={`M0 0v${height}`} /> };
+  return row(
+    parts.flatMap((part, index) => [index > 0 && rule, part]),
+    BESIDE_RULE,
   );
 }
 

@@ -4,6 +4,11 @@ import type { Change, Comparison, Operand, ShownEntry } from '../../../core/kern
 import { type Block, column, padded, row } from './blocks.tsx';
 import { type BubbleStyle, CHIP, icon, labelled, valueChip, word, words } from './pieces.tsx';
 
+interface Side extends Operand {
+  /** True for the before of a change. */
+  readonly isPast?: true;
+}
+
 const GAP = 9;
 const SIGN_SIZE = 20;
 
@@ -12,28 +17,27 @@ export function drawComparison({ left, relation, right }: Comparison, style: Bub
     relation.length === 1
       ? word(relation, 'strong', SIGN_SIZE)
       : words(relation, 'strong', { ...style, width: 56 });
-  const side = styleOfSide(sign, style);
-  return joinSides(drawOperand(left, side), sign, drawOperand(right, side), style);
+  return joinSides(left, sign, right, style);
 }
 
 export function drawChange({ before, after }: Change, style: BubbleStyle): Block {
-  const arrow = icon(MoveRight, SIGN_SIZE);
-  const side = styleOfSide(arrow, style);
-  return joinSides(drawOperand(before, side, true), arrow, drawOperand(after, side), style);
-}
-
-function styleOfSide(sign: Block, style: BubbleStyle): BubbleStyle {
-  return { ...style, width: (style.width - sign.width) / 2 - GAP };
+  return joinSides({ ...before, isPast: true }, icon(MoveRight, SIGN_SIZE), after, style);
 }
 
 /** Sides that are too wide for one line, such as two logs, stand above each other. */
-function joinSides(left: Block, sign: Block, right: Block, style: BubbleStyle): Block {
-  const beside = row([left, sign, right], GAP);
-  return beside.width <= style.width ? beside : column([left, row([sign, right], GAP)], { gap: 3 });
+function joinSides(left: Side, sign: Block, right: Side, style: BubbleStyle): Block {
+  const isFlat = style.density === 'flat';
+  const sideStyle = isFlat ? style : { ...style, width: (style.width - sign.width) / 2 - GAP };
+  const first = drawOperand(left, sideStyle);
+  const second = drawOperand(right, sideStyle);
+  const line = row([first, sign, second], GAP);
+  if (line.width <= style.width) return line;
+  if (isFlat) return joinSides(left, sign, right, { ...style, density: 'low' });
+  return column([first, row([sign, second], GAP)], { gap: 3 });
 }
 
-function drawOperand(operand: Operand, style: BubbleStyle, isPast = false): Block {
-  const { label, value, text, log, isLock, note } = operand;
+function drawOperand(side: Side, style: BubbleStyle): Block {
+  const { label, value, text, log, isLock, note, isPast } = side;
   const isRoomy = style.density === 'roomy';
   const content = row(
     [

@@ -36,7 +36,13 @@ export const FORBIDDEN = Number.POSITIVE_INFINITY;
 const PITCH = 6;
 /** The shortest pointer that is easy to see. */
 const POINTER_LENGTH = 6;
-const COST = { laterSize: 3, crossedReplica: 300, nearerReplica: 40, offCentre: 0.05 } as const;
+const COST = {
+  laterSize: 3,
+  crossedReplica: 300,
+  nearerReplica: 40,
+  offCentre: 0.05,
+  offFixedPlace: 10,
+} as const;
 
 /**
  * @param sizes the same bubble in several layouts, the best first
@@ -73,7 +79,7 @@ function candidates({ width, height }: Size, { room, fixedAt }: Surroundings): B
 function distanceCost(box: Box, { room, speaker, fixedAt, reach }: Surroundings): number {
   if (fixedAt !== null) {
     const goal = boxWithin(room, fixedAt, box.right - box.left, box.bottom - box.top);
-    return Math.abs(box.left - goal.left) + Math.abs(box.top - goal.top);
+    return COST.offFixedPlace * (Math.abs(box.left - goal.left) + Math.abs(box.top - goal.top));
   }
   if (speaker === null) return 0;
   const offCentre =

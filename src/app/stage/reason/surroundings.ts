@@ -19,9 +19,9 @@ export interface BubbleScene extends DisplayTime {
   readonly focus: StepFocus | null;
 }
 
-const COST = { message: 22, label: 3, faultLabel: 25, clientLabel: 20, foot: 8 } as const;
-/** More messages than this are everywhere, so no place would avoid them. */
-const MAX_AVOIDED = 150;
+const COST = { message: 30, links: 30, label: 3, faultLabel: 25, clientLabel: 20, foot: 8 } as const;
+/** Of more messages than this, a sample is avoided. */
+const MAX_AVOIDED = 100;
 /** The room of a message's mark with its arrowhead. */
 const MARK_REACH = 14;
 const CROWN_REACH = 11;
@@ -40,15 +40,16 @@ export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surround
     room,
     replicas: layout.replicas,
     reach: level.glyph / 2 + HALO,
-    obstacles: [...fixed, ...figureObstacles(scene), ...(level.crowd ? [] : messageObstacles(scene))],
+    obstacles: [...fixed, ...figureObstacles(scene), ...messageObstacles(scene)],
     speaker: dock ? null : (layout.replicas[speaker] ?? null),
     fixedAt: dockMiddle ?? (level.crowd ? centre : null),
   };
 }
 
-/** Crowns, labels, clients, and the lines below the ring. */
+/** The lines below the ring, the links in its middle, crowns, labels and clients. */
 function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
   const obstacles: Obstacle[] = layout.dock ? [] : [{ box: layout.foot, cost: COST.foot }];
+  obstacles.push({ box: boxAround(layout.centre, layout.radii.y / 3), cost: COST.links });
   for (const replica of frame.replicas) {
     const { x, y } = layout.replicas[replica.id] ?? layout.centre;
     const crown = boxAround({ x, y: y - layout.level.glyph / 2 - HALO }, CROWN_REACH);
@@ -84,5 +85,7 @@ function messageObstacles(scene: BubbleScene): Obstacle[] {
     box: boxAround(at, MARK_REACH),
     cost: 2 * COST.message,
   }));
-  return [...fates, ...(frame.inFlight.length > MAX_AVOIDED ? [] : frame.inFlight.map(obstacleOf))];
+  const stride = Math.ceil(frame.inFlight.length / MAX_AVOIDED);
+  const sample = frame.inFlight.filter((_, index) => index % stride === 0);
+  return [...fates, ...sample.map(obstacleOf)];
 }
