@@ -1,8 +1,10 @@
 /** Chooses among several layouts of a reason the one that has the best place on the stage. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ShownReason } from '../../../session/frames/reason.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
+import { actsAsLeader } from '../glyphs/roles.ts';
 import type { Block } from './blocks.tsx';
 import { drawReason, PADDING } from './content.tsx';
 import { DENSITIES } from './pieces.tsx';
@@ -18,6 +20,7 @@ export interface Bubble {
 
 /** The widths at which the lines of a bubble may break, the usual one first. */
 const WIDTHS = [240, 290, 380, 200, 150];
+const CROWN = { halfWidth: 12, height: 20 } as const;
 
 /** Where the whole reason has no room, its last parts are left out. Null if even the outcome has none. */
 export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble | null {
@@ -35,10 +38,20 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble |
     const place = placeBubble(contents, around);
     const content = place && contents[place.choice];
     if (!place || !content) continue;
-    const tip = around.speaker && pointerTip(place.box, around.speaker, layout.level.glyph / 2 + 3);
+    const tip = around.speaker && tipAtReplica(place.box, around.speaker, reason.replica, scene);
     return { content, box: place.box, tip };
   }
   return null;
+}
+
+/** A pointer from above ends at the crown of a leader. */
+function tipAtReplica(box: Box, at: Point, id: ReplicaId, { frame, layout }: BubbleScene): Point {
+  const { glyph, crowd } = layout.level;
+  const replica = frame.replicas[id];
+  const tip = pointerTip(box, at, glyph / 2 + 3);
+  const meetsCrown =
+    replica && actsAsLeader(replica) && tip.y < at.y && Math.abs(tip.x - at.x) < CROWN.halfWidth;
+  return meetsCrown && !crowd ? pointerTip(box, at, glyph / 2 + CROWN.height) : tip;
 }
 
 /** Wherever a layout has room, an earlier one that is no larger has room too. */

@@ -2,7 +2,7 @@
 import { Lock, MoveRight } from 'lucide-react';
 import type { Change, Comparison, Operand, ShownEntry } from '../../../core/kernel/shown/reason.ts';
 import { type Block, column, padded, row } from './blocks.tsx';
-import { type BubbleStyle, CHIP, icon, labelled, valueChip, word, words } from './pieces.tsx';
+import { type BubbleStyle, CHIP, chip, icon, labelled, valueChip, word, words } from './pieces.tsx';
 
 interface Side extends Operand {
   /** True for the before of a change. */
@@ -60,10 +60,10 @@ function drawOperand(side: Side, style: BubbleStyle): Block {
 function drawLog(log: readonly ShownEntry[], style: BubbleStyle): Block {
   if (log.length === 0) return padded(word('empty', 'muted'), 6, 3, 'reason-empty');
   const entries = log.map(({ value, note }) => {
-    const entry = valueChip(value, CHIP.medium, style);
+    const entry = value === null ? chip('', 'neutral', CHIP.medium) : valueChip(value, CHIP.medium, style);
     return column([entry, note !== undefined && word(note, 'muted')], { anchor: entry });
   });
-  return row(entries, 3);
+  return row(entries, 6);
 }
 
 function strikeThrough(past: Block): Block {

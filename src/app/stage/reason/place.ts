@@ -98,7 +98,7 @@ function pointerCost(box: Box, { speaker, fixedAt, replicas, reach }: Surroundin
     return others.some((at) => Math.hypot(at.x - x, at.y - y) < reach - POINTER_LENGTH);
   });
   if (isCrossing) return COST.crossedReplica;
-  return others.some((at) => 2 * gapTo(box, at) < gapTo(box, speaker)) ? COST.nearerReplica : 0;
+  return others.some((at) => 1.5 * gapTo(box, at) < gapTo(box, speaker)) ? COST.nearerReplica : 0;
 }
 
 /** The point at `distance` from the speaker's middle, on the way to the bubble. */

@@ -44,11 +44,15 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
     onPlaced(bubble && { box: bubble.box, replica: reason.replica, alike: reason.alike });
     return () => onPlaced(null);
   }, [bubble, reason, onPlaced]);
-  useWindowEvent('keydown', ({ key, target }) => {
-    // In a menu or a dialog, Escape closes only that.
-    const isInDialog = target instanceof Element && target.closest('dialog, [role=dialog]') !== null;
-    if (key === 'Escape' && !isInDialog) closeReason();
-  });
+  useWindowEvent(
+    'keydown',
+    ({ key, target }) => {
+      // In a menu or a dialog, Escape closes only that.
+      const isInDialog = target instanceof Element && target.closest('dialog, [role=dialog]') !== null;
+      if (key === 'Escape' && !isInDialog) closeReason();
+    },
+    true,
+  );
   const offset = 0.4 * layout.level.glyph;
   const places = bubble === null || layout.replicas.length >= MATRIX_FROM ? [] : layout.replicas;
   const speaker = places[reason.replica];

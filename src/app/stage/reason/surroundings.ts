@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
-import { type Box, boxAround } from '../../widgets/geometry/boxes.ts';
+import { type Box, boxAround, boxWithin } from '../../widgets/geometry/boxes.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { actsAsLeader } from '../glyphs/roles.ts';
@@ -24,7 +24,8 @@ const COST = { message: 30, links: 30, label: 3, faultLabel: 25, clientLabel: 20
 const MAX_AVOIDED = 100;
 /** The room of a message's mark with its arrowhead. */
 const MARK_REACH = 14;
-const CROWN_REACH = 11;
+/** The room of a crown, and of a pointer above it. */
+const CROWN_REACH = 14;
 
 export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surroundings {
   const { layout, taken } = scene;
@@ -49,10 +50,11 @@ export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surround
 /** The lines below the ring, the links in its middle, crowns, labels and clients. */
 function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
   const obstacles: Obstacle[] = layout.dock ? [] : [{ box: layout.foot, cost: COST.foot }];
-  obstacles.push({ box: boxAround(layout.centre, layout.radii.y / 3), cost: COST.links });
+  const middle = boxWithin({ ...layout.foot, top: 0 }, layout.centre, layout.radii.x, layout.radii.y / 2);
+  obstacles.push({ box: middle, cost: COST.links });
   for (const replica of frame.replicas) {
     const { x, y } = layout.replicas[replica.id] ?? layout.centre;
-    const crown = boxAround({ x, y: y - layout.level.glyph / 2 - HALO }, CROWN_REACH);
+    const crown = boxAround({ x, y: y - layout.level.glyph / 2 - HALO - 6 }, CROWN_REACH);
     if (actsAsLeader(replica)) obstacles.push({ box: crown, cost: FORBIDDEN });
     const label = layout.labels[replica.id];
     const isFaulty = replica.status !== 'up' || replica.behaviour !== 'honest';

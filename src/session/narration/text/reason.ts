@@ -96,7 +96,7 @@ export function groupReports({ reports, chosen }: Reports): ReportGroup[] {
 export function describeReason({ replica, parts, outcome, alike, isEarlier, names }: ShownReason): string {
   const sentences = [
     ...parts.flatMap((part) => describePart(part, names)),
-    parts.length > 0 ? `So ${outcome}` : outcome,
+    outcome,
     ...(alike.length > 0 ? [`The same holds for ${groupName(alike)}`] : []),
   ];
   const text = sentences
