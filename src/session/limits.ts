@@ -69,6 +69,9 @@ export const limits = {
   changeSearch: 20_000,
   /** How far back the search for a replica's received and sent messages goes, in events. */
   heardSearch: 20_000,
+  /** How far back the search for an earlier quorum goes, in events, and the most steps that it repeats. */
+  quorumSearch: 5_000,
+  quorumSteps: 100,
   /** The most events of the extra run that checks the scenario's expected end. */
   eventsToEnd: 50_000,
   /** How far ahead the search for a replica's next message goes, in events. */

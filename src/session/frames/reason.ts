@@ -1,4 +1,4 @@
-/** A replica's reason as the stage draws it. The protocol's forms are joined by one more, a wait. */
+/** A replica's reason as the stage draws it. The protocol's forms are joined by a wait and by two quorums. */
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { Weighed } from '../../core/kernel/members.ts';
 import type { ReasonPart } from '../../core/kernel/shown/reason.ts';
@@ -17,9 +17,31 @@ export interface ShownReason {
   readonly outcome: string;
   /** By digest: the letter or name of each value in the parts. Empty for a value that has none. */
   readonly names: Readonly<Record<Digest, string>>;
+  /** The two quorums behind a change of leader or of a lock. The stage shows them on request. */
+  readonly quorums?: ShownReason;
 }
 
-export type ShownPart = ReasonPart | Wait;
+export type ShownPart = ReasonPart | Wait | TwoQuorums;
+
+/** Two groups of replicas and their overlap. The first is the earlier one. */
+export interface TwoQuorums {
+  readonly form: 'quorums';
+  readonly first: QuorumGroup;
+  readonly second: QuorumGroup;
+  readonly shared: readonly ReplicaId[];
+  /** The members that have lied. Empty in a local view. */
+  readonly liars: readonly ReplicaId[];
+}
+
+export interface QuorumGroup {
+  /** "COMMITs in view 0" */
+  readonly label: string;
+  /** The value that the group has backed. Absent: it has backed a new leader. */
+  readonly value?: Digest;
+  readonly members: readonly ReplicaId[];
+  /** The weight of its members together. Absent: each has one vote. */
+  readonly votes?: number;
+}
 
 /** What a replica has, and what it still needs. */
 export interface Wait extends Weighed {

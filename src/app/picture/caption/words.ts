@@ -15,7 +15,6 @@ import { waitingShort } from '../../../core/text/waiting.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import { decisionWords } from '../../../session/frames/text/decisions.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
-import { nameOfProperty } from '../../../session/frames/text/properties.ts';
 import { spokenBroken } from '../../../session/frames/text/verdicts.ts';
 import { faultWords, needsElection } from '../../../session/narration/text/replicas.ts';
 import { withoutMarks } from '../../../session/narration/text/values.ts';
@@ -151,7 +150,7 @@ function doneWords(frame: Frame): readonly string[] {
 
 /** A violation that a user of the system would notice has an alarm, and never gets here. */
 function verdictWords({ violated, task, faulty }: Frame): string {
-  if (violated !== undefined) return `Agreement holds, but “${nameOfProperty(violated).title}” is violated.`;
+  if (violated !== undefined) return 'Agreement holds, but a step of its proof has failed. The tab Verdicts shows which one.';
   if (task === undefined || faulty.now.length <= faulty.limit) return 'No guarantee is violated.';
   return 'No guarantee is violated, but none applies with more than f faults.';
 }

@@ -2,44 +2,55 @@
 import { isDigest } from '../../../core/kernel/form.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { fill } from '../../../core/text/fill.ts';
-import { joinWithAnd, plural, wholeSentence } from '../../../core/text/names.ts';
+import { wholeSentence } from '../../../core/text/names.ts';
 import type { Broken } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
-import { nameOfProperty } from '../../frames/text/properties.ts';
 import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
+import { alarmHeadline } from '../../history/text/alarms.ts';
+import { forkQuorums, type Violation } from '../reasons/two-quorums.ts';
 import { markValue } from '../text/values.ts';
 import { quorumTrouble, waitingWords } from './causes.ts';
 import { letterOf, type Telling, valueNames } from './facts.ts';
+import { forkOutcome } from './quorums.ts';
+
+/** The names of properties belong to the tab Verdicts, so a caption has this for one without a headline. */
+const PLAIN_HEADLINE = 'A guarantee is violated';
 
 export function alarmWords(broken: Broken, telling: Telling): readonly string[] {
-  const { frame } = telling;
-  const { title, faults } = brokenWords(broken, frame);
+  const { faults } = brokenWords(broken, telling.frame);
   // The evidence of a stall lists every replica and link, which is too much for a caption.
   const isStall = broken.kind === 'eventually' && broken.template === undefined;
   const stall = isStall && (quorumTrouble(telling) || waitingWords(telling, broken.replicas));
   return [
-    `${title}.`,
+    `${broken.headline ?? PLAIN_HEADLINE}.`,
     stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
+    overlapWords(broken, telling),
     faults ?? '',
   ].filter(Boolean);
 }
 
-/** Tells the violation that raised the alarm, or else the first one, and names the others. */
+/** The violation that raised the alarm, or else the first one. The others follow from it, and are not told. */
+export function mainViolation(facts: readonly Fact[], { run, frame }: Telling): Broken | Verdict | undefined {
+  const codes = facts.filter(({ kind }) => kind === 'violation').map(({ code }) => code);
+  if (codes.length === 0) return undefined;
+  if (codes.includes(frame.broken?.property)) return frame.broken;
+  return run.assembly.engine.state.monitor.verdicts(() => null).find(({ property }) => property === codes[0]);
+}
+
 export function violationWords(violations: readonly Fact[], telling: Telling): readonly string[] {
-  const { broken } = telling.frame;
-  const main = violations.find(({ code }) => code === broken?.property) ?? violations[0];
+  const main = mainViolation(violations, telling);
   if (main === undefined) return [];
-  const titleOf = ({ code = '' }: Fact): string => `“${nameOfProperty(code).title}”`;
-  const others = violations.filter((fact) => fact !== main).map(titleOf);
-  const more =
-    others.length > 0 ? [`${joinWithAnd(others)} ${plural(others.length, 'fails', 'fail')} too.`] : [];
-  if (broken && broken.property === main.code) return [...alarmWords(broken, telling), ...more];
-  const evidence = telling.run.assembly.engine.state.monitor
-    .verdicts(() => null)
-    .filter(({ property }) => property === main.code)
-    .map((verdict) => evidenceWords(verdict, verdict.slot ?? null, telling));
-  // Before the first alarm, only steps of the proof can have failed.
-  return [`The ${broken ? 'guarantee' : 'invariant'} ${titleOf(main)} is violated.`, ...evidence, ...more];
+  if ('faulty' in main) return alarmWords(main, telling);
+  const { spec, viewWord } = telling.run.assembly.manifest;
+  const slot = main.slot ?? null;
+  const headline = alarmHeadline(main, slot, spec, viewWord) ?? PLAIN_HEADLINE;
+  return [`${headline}.`, evidenceWords(main, slot, telling), overlapWords(main, telling)].filter(Boolean);
+}
+
+/** Empty unless two quorums have backed the two values. */
+function overlapWords(violation: Violation, { run }: Telling): string {
+  const quorums = forkQuorums(run, violation);
+  return quorums === undefined ? '' : `${forkOutcome(quorums)}.`;
 }
 
 /** The headline has named the slot. Empty unless two replicas executed values with different names. */

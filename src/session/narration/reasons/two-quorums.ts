@@ -1,0 +1,190 @@
+/**
+ * Finds the two quorums whose overlap explains a moment: those of a fork, those before and after a change of
+ * leader, and those of an old lock and of the value that opens it.
+ */
+import { isDigest } from '../../../core/kernel/form.ts';
+import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { weightOf } from '../../../core/kernel/members.ts';
+import type { Operand, ReasonPart, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
+import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
+import type { QuorumGroup, ShownPart, ShownReason, TwoQuorums } from '../../frames/reason.ts';
+import { limits } from '../../limits.ts';
+import { membersAtCursor } from '../../run/members-at.ts';
+import type { PageRun } from '../../run/page-run.ts';
+import { citesOf, narrationOf } from '../replica-facts.ts';
+import type { Telling } from '../sentences/facts.ts';
+import { forkOutcome, type Handover, handoverOutcome, lockOutcome } from '../sentences/quorums.ts';
+import { nameValues } from './name-values.ts';
+import { recordedReasons } from './recorded.ts';
+import { acceptedQuorums, createGroup, findQuorum, quorumsBefore } from './recorded-quorums.ts';
+
+export type Violation = Pick<Verdict, 'property' | 'replicas' | 'template' | 'event'> & {
+  readonly slot?: Verdict['slot'] | null;
+};
+
+/** Every frame after an alarm asks for its quorums, and finding them repeats steps. */
+const forks = new WeakMap<PageRun, Map<string, TwoQuorums | undefined>>();
+
+/** The quorums that backed the two values of a violation. Undefined if it has no two such quorums. */
+export function forkQuorums(run: PageRun, violation: Violation): TwoQuorums | undefined {
+  const known = forks.get(run) ?? new Map<string, TwoQuorums | undefined>();
+  forks.set(run, known);
+  const key = `${violation.property} ${violation.event}`;
+  if (!known.has(key)) known.set(key, findForkQuorums(run, violation));
+  return known.get(key);
+}
+
+function findForkQuorums(run: PageRun, violation: Violation): TwoQuorums | undefined {
+  const { property, replicas, template, event, slot } = violation;
+  if (event === null) return undefined;
+  const cursor = event + 1;
+  const honest = honestReplicas(run, cursor);
+  const backing = (value: unknown, witnesses: readonly ReplicaId[]) =>
+    findQuorum(quorumsBefore(run, cursor, witnesses), (quorum) => quorum.value === value);
+  const anyBacking = (value: unknown) =>
+    backing(value, honest) ?? acceptedQuorums(run, cursor).find((quorum) => quorum.value === value);
+  const blanks = template?.because ?? {};
+  const named = [...new Set(Object.values(blanks).filter(isDigest))];
+  // A block can also be decided by a quorum for a later block, which takes it along.
+  const deciding = (value: unknown, replica: ReplicaId) =>
+    backing(value, [replica]) ??
+    findQuorum(quorumsBefore(run, cursor, [replica]), ({ decided }) => decided.includes(slot ?? 1)) ??
+    anyBacking(value);
+  const [first, second] =
+    property === 'agreement'
+      ? replicas.map((replica, side) => deciding(side === 0 ? blanks.value : blanks.other, replica))
+      : named.length === 2
+        ? named.map((value) => backing(value, replicas) ?? anyBacking(value))
+        : [];
+  if (first === undefined || second === undefined || first.value === second.value) return undefined;
+  return joinGroups(first, second, liarsAt(run, cursor));
+}
+
+/** A fork is the one reason of its moment. It belongs to no single replica, so it stands at the last one. */
+export function forkReason(violation: Violation, telling: Telling): ShownReason | undefined {
+  const quorums = forkQuorums(telling.run, violation);
+  const replica = violation.replicas.at(-1);
+  if (quorums === undefined || replica === undefined) return undefined;
+  const head = { replica, alike: [], event: violation.event, isEarlier: false };
+  return nameValues({ ...head, parts: [quorums], outcome: forkOutcome(quorums) }, telling);
+}
+
+/** Adds the two quorums behind a step that takes over from an earlier leader, or that opens a lock. */
+export function withQuorums(reason: ShownReason, telling: Telling): ShownReason {
+  const event = reason.event === null ? undefined : telling.run.recording.glance(reason.event);
+  if (event?.kind !== 'replica') return reason;
+  const found = handoverQuorums(event, reason, telling) ?? lockQuorums(event, reason, telling);
+  if (found === undefined) return reason;
+  const { replica, isEarlier } = reason;
+  const head = { replica, alike: [], event: event.index, isEarlier };
+  return { ...reason, quorums: nameValues({ ...head, parts: [found.part], outcome: found.outcome }, telling) };
+}
+
+interface Explained {
+  readonly part: TwoQuorums;
+  readonly outcome: string;
+}
+
+function handoverQuorums(event: ReplicaEvent, reason: ShownReason, telling: Telling): Explained | undefined {
+  const { run, frame } = telling;
+  const heard = findHeard(run, event, reason);
+  if (heard === undefined) return undefined;
+  const reports = heard.form === 'reports' ? heard : undefined;
+  const before = backedBefore(event, reports, telling);
+  if (before?.value === undefined) return undefined;
+  const members = heard.form === 'count' ? heard : membersAtCursor(run, event.index).now;
+  const voters = heard.form === 'count' ? heard.voters : heard.reports.map(({ from }) => from);
+  const liars = frame.viewer === undefined ? liarsAt(run, event.index + 1) : [];
+  const part = joinGroups(before, createGroup(heard.label, voters, members), liars);
+  const handover: Handover = { value: before.value, reports, isHeld: holdsValue(run, event, before.value) };
+  return { part, outcome: handoverOutcome(part, handover) };
+}
+
+/** Whom a new leader has heard: the senders of its reports, or else the voters that elected it. */
+function findHeard(run: PageRun, event: ReplicaEvent, shown: ShownReason): Reports | VoteCount | undefined {
+  const areReports = (part: ShownPart): part is Reports => part.form === 'reports' && part.reports.length > 1;
+  const own = shown.parts.find(areReports);
+  if (own !== undefined) return own;
+  const takeover = citesOf(event).find(
+    ({ rule, because }) => narrationOf(run.assembly.manifest, rule, because)?.kind === 'takeover',
+  );
+  if (takeover === undefined) return undefined;
+  const reasons = recordedReasons(run, event);
+  const elected = reasons[event.effects.indexOf(takeover)]?.parts.find((part) => part.form === 'count');
+  return reasons.flatMap((reason): readonly ReasonPart[] => reason?.parts ?? []).find(areReports) ?? elected;
+}
+
+/** The latest quorum for the value that the reports lead to, or else the latest quorum for any value. */
+function backedBefore(
+  { index, replica }: ReplicaEvent,
+  reports: Reports | undefined,
+  { run, frame }: Telling,
+): QuorumGroup | undefined {
+  const chosen = reports?.chosen ?? null;
+  const isLocal = frame.viewer !== undefined;
+  const witnesses = isLocal ? [replica] : honestReplicas(run, index);
+  const accepted = isLocal ? [] : acceptedQuorums(run, index);
+  const latest = (isWanted: (quorum: QuorumGroup) => boolean) =>
+    accepted.find(isWanted) ?? findQuorum(quorumsBefore(run, index, witnesses), isWanted);
+  if (chosen === null) return latest(() => true);
+  const proven = reports?.reports.find(({ value, signers }) => value === chosen && signers?.length);
+  const members = membersAtCursor(run, index).now;
+  const certified = proven?.signers && { ...createGroup(proven.note, proven.signers, members), value: chosen };
+  return latest(({ value }) => value === chosen) ?? certified;
+}
+
+/** Undefined if the protocol shows no log. */
+function holdsValue(run: PageRun, { replica, index }: ReplicaEvent, value: Digest): boolean | undefined {
+  const { work } = run.recording.log;
+  const end = work.executionsUpTo(index + 1);
+  const executions = work.executions.slice(Math.max(0, end - limits.quorumSearch), end);
+  if (executions.some((done) => done.replica === replica && done.digest === value)) return true;
+  const state = run.recording.stateAt(replica, index + 1);
+  const entries = state && run.assembly.manifest.board?.entries?.(state.protocol, run.contextOf(replica));
+  return entries?.some((entry) => entry.value === value);
+}
+
+/** A chain moves its lock with every block. So this concerns only the events that a protocol calls key. */
+function lockQuorums(event: ReplicaEvent, { parts }: ShownReason, telling: Telling): Explained | undefined {
+  const { run, frame, earlier } = telling;
+  if (!earlier.some((fact) => fact.event === event.index && fact.isKey)) return undefined;
+  const newer = parts.find((part) => part.form === 'count');
+  if (newer?.value === undefined || weightOf(newer, newer.voters) < newer.needed) return undefined;
+  const operands = parts.flatMap((part): readonly Operand[] => {
+    if (part.form === 'comparison') return [part.left, part.right];
+    return part.form === 'change' ? [part.before] : [];
+  });
+  const locked = operands.find(({ isLock, value }) => isLock && value && value !== newer.value)?.value;
+  if (!locked) return undefined;
+  const older = findQuorum(quorumsBefore(run, event.index, [event.replica]), ({ value }) => value === locked);
+  if (older === undefined) return undefined;
+  const liars = frame.viewer === undefined ? liarsAt(run, event.index + 1) : [];
+  const part = joinGroups(older, { ...createGroup(newer.label, newer.voters, newer), value: newer.value }, liars);
+  return { part, outcome: lockOutcome(part) };
+}
+
+function joinGroups(first: QuorumGroup, second: QuorumGroup, liars: readonly ReplicaId[]): TwoQuorums {
+  const shown = ({ label, value, members, votes }: QuorumGroup): QuorumGroup => ({
+    label,
+    members,
+    ...(value !== undefined && { value }),
+    ...(votes !== undefined && { votes }),
+  });
+  return {
+    form: 'quorums',
+    first: shown(first),
+    second: shown(second),
+    shared: first.members.filter((id) => second.members.includes(id)),
+    liars: liars.filter((id) => first.members.includes(id) || second.members.includes(id)),
+  };
+}
+
+function liarsAt(run: PageRun, cursor: number): readonly ReplicaId[] {
+  return run.recording.log.standingAt(cursor)?.faults.lied ?? [];
+}
+
+function honestReplicas(run: PageRun, cursor: number): readonly ReplicaId[] {
+  const liars = liarsAt(run, cursor);
+  return Array.from({ length: run.assembly.plan.replicas }, (_, id) => id).filter((id) => !liars.includes(id));
+}
