@@ -25,7 +25,7 @@ import { factWords, type Telling } from './sentences/facts.ts';
 import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
 import { lastEventWords } from './sentences/last-event.ts';
 import { miningWords } from './sentences/mining.ts';
-import { alarmWords, violationWords } from './sentences/violations.ts';
+import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
 export { deliver } from './deliver.ts';
@@ -42,7 +42,7 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const [top] = telling.ranked;
   const told = top === undefined ? tellWaiting(telling) : tell(top, telling);
   const alarm = frame.broken && { alarm: alarmWords(frame.broken, telling) };
-  const reason = mainReason(told.facts, telling);
+  const reason = violationReason(told.facts, telling) ?? mainReason(told.facts, telling);
   const lastEvent = lastEventWords(telling);
   return { ...told, ...alarm, ...(lastEvent && { lastEvent }), ...(reason && { reason }) };
 }

@@ -16,7 +16,7 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
   'exactly-once': () => 'One request was carried out twice',
   'decide-stable': (at) => `An honest replica changed its decision${at}`,
   'state-root': () => `${TWO} hold different balances`,
-  certificates: (at) => `A decision${at} rests on votes that were never cast`,
+  certificates: (at) => `A decision${at} lacks the honest votes that it needs`,
   'no-equivocation': (at) => `An honest replica voted for two values${at.replace('about', 'in')}`,
   progress: () => 'A request was not answered in time',
   'catch-up': () => 'An honest replica was left behind',

@@ -9,6 +9,7 @@ import { factWords, fillFact, type Telling } from '../sentences/facts.ts';
 import { groupName } from '../text/replicas.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
+import { withQuorums } from './two-quorums.ts';
 
 /** Undefined if the fact's step recorded none. */
 export function factReason(fact: Fact, telling: Telling): ShownReason | undefined {
@@ -17,7 +18,8 @@ export function factReason(fact: Fact, telling: Telling): ShownReason | undefine
     event && (fact.kind === 'equivocation' ? twoVersions(fact) : readReason(fact, event, telling));
   if (event === undefined || reason === undefined) return undefined;
   const outcome = `R${event.replica} ${reason.outcome}`;
-  return nameValues({ ...describeStep(fact, event, telling), parts: reason.parts, outcome }, telling);
+  const shown = { ...describeStep(fact, event, telling), parts: reason.parts, outcome };
+  return withQuorums(nameValues(shown, telling), telling);
 }
 
 /** For a step without a recorded reason: the sentence of its rule or its refusal, if it has one. */

@@ -58,6 +58,8 @@ function findForkQuorums(run: PageRun, violation: Violation): TwoQuorums | undef
         ? named.map((value) => backing(value, replicas) ?? anyBacking(value))
         : [];
   if (first === undefined || second === undefined || first.value === second.value) return undefined;
+  // Any other violation concerns two quorums only if they are of the same phase and view.
+  if (property !== 'agreement' && first.label !== second.label) return undefined;
   return joinGroups(first, second, liarsAt(run, cursor));
 }
 
@@ -97,7 +99,7 @@ function handoverQuorums(event: ReplicaEvent, reason: ShownReason, telling: Tell
   const voters = heard.form === 'count' ? heard.voters : heard.reports.map(({ from }) => from);
   const liars = frame.viewer === undefined ? liarsAt(run, event.index + 1) : [];
   const part = joinGroups(before, createGroup(heard.label, voters, members), liars);
-  const handover: Handover = { value: before.value, reports, isHeld: holdsValue(run, event, before.value) };
+  const handover: Handover = { value: before.value, reports, holding: findHolding(run, event, before.value) };
   return { part, outcome: handoverOutcome(part, handover) };
 }
 
@@ -134,15 +136,15 @@ function backedBefore(
   return latest(({ value }) => value === chosen) ?? certified;
 }
 
-/** Undefined if the protocol shows no log. */
-function holdsValue(run: PageRun, { replica, index }: ReplicaEvent, value: Digest): boolean | undefined {
+function findHolding(run: PageRun, { replica, index }: ReplicaEvent, value: Digest): Handover['holding'] {
   const { work } = run.recording.log;
   const end = work.executionsUpTo(index + 1);
   const executions = work.executions.slice(Math.max(0, end - limits.quorumSearch), end);
-  if (executions.some((done) => done.replica === replica && done.digest === value)) return true;
+  if (executions.some((done) => done.replica === replica && done.digest === value)) return 'executed';
   const state = run.recording.stateAt(replica, index + 1);
   const entries = state && run.assembly.manifest.board?.entries?.(state.protocol, run.contextOf(replica));
-  return entries?.some((entry) => entry.value === value);
+  if (!entries) return 'unknown';
+  return entries.some((entry) => entry.value === value) ? 'holds' : 'lacks';
 }
 
 /** A chain moves its lock with every block. So this concerns only the events that a protocol calls key. */

@@ -3,15 +3,15 @@ import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Reports } from '../../../core/kernel/shown/reason.ts';
 import { plural } from '../../../core/text/names.ts';
 import type { TwoQuorums } from '../../frames/reason.ts';
-import { groupName } from '../text/replicas.ts';
+import { about, groupName } from '../text/replicas.ts';
 
 /** What became of a value when a new leader took over. */
 export interface Handover {
   readonly value: Digest;
   /** Undefined if the leader was elected without reports. */
   readonly reports: Reports | undefined;
-  /** Whether the replica has the value in its log. Undefined if that is not known. */
-  readonly isHeld: boolean | undefined;
+  /** What the replica's own log says about the value. */
+  readonly holding: 'executed' | 'holds' | 'lacks' | 'unknown';
 }
 
 export function forkOutcome(quorums: TwoQuorums): string {
@@ -26,18 +26,20 @@ export function lockOutcome(quorums: TwoQuorums): string {
   return `${inBoth(honest)}: ${plural(honest.length, 'it', 'they')} went on to back ${quorums.second.value}`;
 }
 
-export function handoverOutcome(quorums: TwoQuorums, { value, reports, isHeld }: Handover): string {
+export function handoverOutcome(quorums: TwoQuorums, { value, reports, holding }: Handover): string {
   const honest = honestShared(quorums);
-  const reporters = honest.filter((id) => reports?.reports.some((told) => told.from === id && told.value === value));
-  if (reporters.length > 0)
-    return reports?.chosen === value
-      ? `${inBoth(reporters)}, so the new leader hears of ${value}`
-      : `${inBoth(reporters)}, but the new leader passes over ${value}`;
-  if (honest.length === 0)
-    return isHeld === false ? `${emptyOverlap(quorums)}, and the new leader lacks ${value}` : emptyOverlap(quorums);
-  if (isHeld) return `${inBoth(honest)}, and the new leader holds ${value}`;
-  if (reports) return `${inBoth(honest)}, but ${plural(honest.length, 'does', 'do')} not report ${value}`;
-  return isHeld === false ? `${inBoth(honest)}, but the new leader lacks ${value}` : inBoth(honest);
+  const overlap = honest.length === 0 ? emptyOverlap(quorums) : inBoth(honest);
+  const reporters = reports?.reports.filter((report) => report.value === value).map(({ from }) => from) ?? [];
+  const witnesses = honest.filter((id) => reporters.includes(id));
+  if (reporters.length > 0 && reports?.chosen !== value)
+    return `${overlap}, but the new leader passes over ${value}`;
+  if (witnesses.length > 0) return `${inBoth(witnesses)}, so the new leader hears of ${value}`;
+  if (reporters.length > 0) return `${overlap}. ${about(reporters, '{who} {reports|report}')} ${value}`;
+  if (holding === 'executed') return `${overlap}, and ${value} is already executed`;
+  const joint = honest.length === 0 ? 'and' : 'but';
+  if (reports !== undefined) return `${overlap}, ${joint} nobody reports ${value}`;
+  if (holding === 'lacks') return `${overlap}, ${joint} the new leader lacks ${value}`;
+  return holding === 'holds' ? `${overlap}, and the new leader holds ${value}` : overlap;
 }
 
 function honestShared({ shared, liars }: TwoQuorums): readonly ReplicaId[] {

@@ -5,9 +5,10 @@ import { fill } from '../../../core/text/fill.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { Broken } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
+import type { ShownReason } from '../../frames/reason.ts';
 import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
 import { alarmHeadline } from '../../history/text/alarms.ts';
-import { forkQuorums, type Violation } from '../reasons/two-quorums.ts';
+import { forkQuorums, forkReason, type Violation } from '../reasons/two-quorums.ts';
 import { markValue } from '../text/values.ts';
 import { quorumTrouble, waitingWords } from './causes.ts';
 import { letterOf, type Telling, valueNames } from './facts.ts';
@@ -30,7 +31,7 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
 }
 
 /** The violation that raised the alarm, or else the first one. The others follow from it, and are not told. */
-export function mainViolation(facts: readonly Fact[], { run, frame }: Telling): Broken | Verdict | undefined {
+function mainViolation(facts: readonly Fact[], { run, frame }: Telling): Broken | Verdict | undefined {
   const codes = facts.filter(({ kind }) => kind === 'violation').map(({ code }) => code);
   if (codes.length === 0) return undefined;
   if (codes.includes(frame.broken?.property)) return frame.broken;
@@ -45,6 +46,13 @@ export function violationWords(violations: readonly Fact[], telling: Telling): r
   const slot = main.slot ?? null;
   const headline = alarmHeadline(main, slot, spec, viewWord) ?? PLAIN_HEADLINE;
   return [`${headline}.`, evidenceWords(main, slot, telling), overlapWords(main, telling)].filter(Boolean);
+}
+
+/** The picture of a violation. Like its words, it returns whenever there is no other news. */
+export function violationReason(told: readonly Fact[], telling: Telling): ShownReason | undefined {
+  const hasNews = told.some(({ weight }) => weight === undefined || weight === 'essential');
+  const violation = hasNews ? mainViolation(told, telling) : telling.frame.broken;
+  return violation && forkReason(violation, telling);
 }
 
 /** Empty unless two quorums have backed the two values. */
