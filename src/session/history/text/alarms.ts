@@ -47,7 +47,8 @@ const HEADLINES: Readonly<Record<string, (at: string) => string>> = {
   'stream-key': () => 'A final block has a notarised rival',
   'valid-value': () => 'A leader passes over the value that a quorum backed',
   monotone: () => 'An honest replica went back to an earlier view or slot',
-  'commit-backed': (at) => `Too few honest replicas had prepared what was decided${at.replace('about', 'in')}`,
+  'commit-backed': (at) =>
+    `Too few honest replicas had prepared what was decided${at.replace('about', 'in')}`,
   'checkpoint-agree': () => `${TWO} hold different checkpoints of one slot`,
   watermark: () => 'An honest replica voted for a slot outside its window',
   'longest-rule': () => 'An honest replica voted for a shorter chain than before',

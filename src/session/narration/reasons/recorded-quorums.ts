@@ -51,7 +51,9 @@ export function findQuorum(
 }
 
 function mayHoldQuorum(run: PageRun, event: ReplicaEvent): boolean {
-  const kinds = citesOf(event).map(({ rule, because }) => narrationOf(run.assembly.manifest, rule, because)?.kind);
+  const kinds = citesOf(event).map(
+    ({ rule, because }) => narrationOf(run.assembly.manifest, rule, because)?.kind,
+  );
   return kinds.includes('quorum') || kinds.includes('decision') || decidedSlots(event).length > 0;
 }
 
@@ -80,8 +82,12 @@ function certifiedQuorums(run: PageRun, event: ReplicaEvent): readonly RecordedQ
     const last = votes.findLast(({ digest }) => digest === effect.digest);
     if (last === undefined) return [];
     const signers = votes
-      .filter(({ phase, view, digest }) => phase === last.phase && view === last.view && digest === last.digest)
+      .filter(
+        ({ phase, view, digest }) => phase === last.phase && view === last.view && digest === last.digest,
+      )
       .map(({ signer }) => signer);
+    // A proposal may count as a vote, so fewer signers than a quorum may not be all who decided.
+    if (weightOf(members, [...new Set(signers)]) < members.quorum) return [];
     const label = `${pluralOf(last.phase)} in ${manifest.viewWord ?? 'view'} ${last.view}`;
     return { ...createGroup(label, signers, members), value: last.digest, decided: [effect.slot] };
   });

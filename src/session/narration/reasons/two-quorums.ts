@@ -80,7 +80,10 @@ export function withQuorums(reason: ShownReason, telling: Telling): ShownReason 
   if (found === undefined) return reason;
   const { replica, isEarlier } = reason;
   const head = { replica, alike: [], event: event.index, isEarlier };
-  return { ...reason, quorums: nameValues({ ...head, parts: [found.part], outcome: found.outcome }, telling) };
+  return {
+    ...reason,
+    quorums: nameValues({ ...head, parts: [found.part], outcome: found.outcome }, telling),
+  };
 }
 
 interface Explained {
@@ -132,7 +135,10 @@ function backedBefore(
   if (chosen === null) return latest(() => true);
   const proven = reports?.reports.find(({ value, signers }) => value === chosen && signers?.length);
   const members = membersAtCursor(run, index).now;
-  const certified = proven?.signers && { ...createGroup(proven.note, proven.signers, members), value: chosen };
+  const certified = proven?.signers && {
+    ...createGroup(proven.note, proven.signers, members),
+    value: chosen,
+  };
   return latest(({ value }) => value === chosen) ?? certified;
 }
 
@@ -162,7 +168,11 @@ function lockQuorums(event: ReplicaEvent, { parts }: ShownReason, telling: Telli
   const older = findQuorum(quorumsBefore(run, event.index, [event.replica]), ({ value }) => value === locked);
   if (older === undefined) return undefined;
   const liars = frame.viewer === undefined ? liarsAt(run, event.index + 1) : [];
-  const part = joinGroups(older, { ...createGroup(newer.label, newer.voters, newer), value: newer.value }, liars);
+  const part = joinGroups(
+    older,
+    { ...createGroup(newer.label, newer.voters, newer), value: newer.value },
+    liars,
+  );
   return { part, outcome: lockOutcome(part) };
 }
 
@@ -188,5 +198,7 @@ function liarsAt(run: PageRun, cursor: number): readonly ReplicaId[] {
 
 function honestReplicas(run: PageRun, cursor: number): readonly ReplicaId[] {
   const liars = liarsAt(run, cursor);
-  return Array.from({ length: run.assembly.plan.replicas }, (_, id) => id).filter((id) => !liars.includes(id));
+  return Array.from({ length: run.assembly.plan.replicas }, (_, id) => id).filter(
+    (id) => !liars.includes(id),
+  );
 }
