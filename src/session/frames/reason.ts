@@ -7,7 +7,7 @@ export interface ShownReason {
   readonly replica: ReplicaId;
   /** The other replicas that followed the same rule for the same value in this delivery. */
   readonly alike: readonly ReplicaId[];
-  /** The index of the step. Null for a wait. */
+  /** The index of the step. Null for a wait, and for the quorums of a fork. */
   readonly event: number | null;
   /** True if the step happened before the current delivery. */
   readonly isEarlier: boolean;

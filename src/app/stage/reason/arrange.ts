@@ -23,16 +23,16 @@ const WIDTHS = [240, 290, 380, 200, 150];
 const CROWN = { halfWidth: 12, height: 20 } as const;
 
 /** Where the whole reason has no room, its last parts are left out. Null if even the outcome has none. */
-export function arrangeBubble(reason: ShownReason, scene: BubbleScene): Bubble | null {
+export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: string): Bubble | null {
   const { frame, layout } = scene;
-  const around = surroundingsOf(reason.replica, scene);
+  const around = surroundingsOf(speakerOf(reason), scene);
   const widest = around.room.right - around.room.left - 2 * PADDING.x;
   const widths = layout.dock ? [widest] : WIDTHS.map((width) => Math.min(width, widest));
   const colourOf = (name: string | undefined) => valueColour(frame, name);
   for (let count = reason.parts.length; count >= 0; count -= 1) {
     const shown = { ...reason, parts: reason.parts.slice(0, count) };
     const layouts = DENSITIES.flatMap((density) =>
-      widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf })),
+      widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf }, link)),
     );
     const contents = layouts.filter(isWorthTrying);
     const place = placeBubble(contents, around);
@@ -52,6 +52,11 @@ function tipAtReplica(box: Box, at: Point, id: ReplicaId, { frame, layout }: Bub
   const meetsCrown =
     replica && actsAsLeader(replica) && tip.y < at.y && Math.abs(tip.x - at.x) < CROWN.halfWidth;
   return meetsCrown && !crowd ? pointerTip(box, at, glyph / 2 + CROWN.height) : tip;
+}
+
+/** Two quorums are about several replicas, so their bubble belongs to none. */
+export function speakerOf({ replica, parts }: ShownReason): ReplicaId | null {
+  return parts[0]?.form === 'quorums' ? null : replica;
 }
 
 /** Wherever a layout has room, an earlier one that is no larger has room too. */

@@ -7,6 +7,7 @@ import { type Block, block, breakLines, column, flow, padded, row } from './bloc
 import { BADGE_RADIUS, SharedBadge } from './frame.tsx';
 import { drawChange, drawComparison } from './operands.tsx';
 import { type BubbleStyle, icon, word, words } from './pieces.tsx';
+import { drawQuorums } from './quorums.tsx';
 import { drawCount, drawReports, drawWait } from './votes.tsx';
 
 export const PADDING = { x: 10, y: 6 } as const;
@@ -14,10 +15,11 @@ const BESIDE_RULE = 9;
 /** The room that the icon before a line of text takes. */
 const INDENT = 22;
 
-export function drawReason(reason: ShownReason, style: BubbleStyle): Block {
+/** @param link the text of a link, for which the lower right corner is kept free */
+export function drawReason(reason: ShownReason, style: BubbleStyle, link?: string): Block {
   const parts = reason.parts.map((part, index) => appearing(drawPart(part, style), index));
   const partLines = breakLines(parts, style.width, 2 * BESIDE_RULE).map(joinParts);
-  const lines = [...partLines, appearing(drawOutcome(reason, style), parts.length)];
+  const lines = [...partLines, appearing(drawFoot(reason, style, link), parts.length)];
   const width = Math.max(...lines.map((line) => line.width));
   const rule = block(width, 0, <path className="reason-rule" d={`M0 0h${width}`} />);
   const ruled = lines.flatMap((line, index) => [index > 0 && rule, line]);
@@ -48,6 +50,8 @@ function drawPart(part: ShownPart, style: BubbleStyle): Block {
       return drawTimeout(part, style);
     case 'wait':
       return drawWait(part, style);
+    case 'quorums':
+      return drawQuorums(part, style);
   }
 }
 
@@ -60,6 +64,16 @@ function drawTimeout({ label, waited }: Timeout, style: BubbleStyle): Block {
     [clock, flow([text, time], isFlat ? style.width - clock.width - 6 : 0, 4, { align: 'start' })],
     6,
   );
+}
+
+function drawFoot(reason: ShownReason, style: BubbleStyle, link: string | undefined): Block {
+  if (link === undefined) return drawOutcome(reason, style);
+  const { width, height } = word(link, 'strong');
+  const room = block(width + 10, height + 2);
+  // Below the outcome, the link would make the bubble one line higher.
+  return style.density !== 'roomy' && width < style.width / 2
+    ? row([drawOutcome(reason, { ...style, width: style.width - room.width }), room])
+    : column([drawOutcome(reason, style), room]);
 }
 
 function drawOutcome({ parts, outcome, alike, isEarlier }: ShownReason, style: BubbleStyle): Block {

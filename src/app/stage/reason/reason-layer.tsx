@@ -1,17 +1,19 @@
 /**
- * Lies over the stage, and draws one reason as a bubble. It takes no clicks, so a click on it is a click on
- * the empty stage, which closes it.
+ * Lies over the stage, and draws one reason as a bubble. Only its link to two quorums takes clicks. Any
+ * other click on it is a click on the empty stage, which closes it.
  */
-import { type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import type { ShownReason } from '../../../session/frames/reason.ts';
 import { describeReason } from '../../../session/narration/text/reason.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
+import { LinkButton } from '../../widgets/button.tsx';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { useTextSpacing } from '../../widgets/text-spacing.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import type { OpenBubble } from '../glyphs/quiet.ts';
-import { arrangeBubble } from './arrange.ts';
+import { arrangeBubble, speakerOf } from './arrange.ts';
+import { PADDING } from './content.tsx';
 import { BubbleFrame, SharedBadge } from './frame.tsx';
 import type { BubbleScene } from './surroundings.ts';
 import { useShownReason } from './use-reason.ts';
@@ -28,7 +30,11 @@ export function ReasonLayer(props: ReasonLayerProps): ReactNode {
 }
 
 function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }): ReactNode {
-  const { reason, frame, layout, taken, onPlaced } = props;
+  const { frame, layout, taken, onPlaced } = props;
+  const { quorums } = props.reason;
+  const [showsQuorums, setShowsQuorums] = useState(false);
+  const reason = (showsQuorums && quorums) || props.reason;
+  const link = quorums && (showsQuorums ? 'Back' : 'Show the two quorums');
   const { closeReason } = useActions();
   const time = useUi((state) => state.displayTime);
   // A bubble that the learner asked for may cover what the lesson points at.
@@ -37,8 +43,8 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
   const spacing = useTextSpacing();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the widths of words depend on the spacing.
   const bubble = useMemo(
-    () => arrangeBubble(reason, { frame, layout, taken, focus, time, stepped }),
-    [reason, frame, layout, taken, focus, time, stepped, spacing],
+    () => arrangeBubble(reason, { frame, layout, taken, focus, time, stepped }, link),
+    [reason, link, frame, layout, taken, focus, time, stepped, spacing],
   );
   useLayoutEffect(() => {
     onPlaced(bubble && { box: bubble.box, replica: reason.replica, alike: reason.alike });
@@ -55,8 +61,8 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
   );
   const offset = 0.4 * layout.level.glyph;
   const places = bubble === null || layout.replicas.length >= MATRIX_FROM ? [] : layout.replicas;
-  const speaker = places[reason.replica];
-  return (
+  const speaker = places[speakerOf(reason) ?? -1];
+  const picture = (
     <svg
       className="stage-svg stage-reason"
       viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -76,5 +82,22 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
           reason.alike.includes(id) && <SharedBadge key={`${x} ${y}`} x={x + offset} y={y + offset} />,
       )}
     </svg>
+  );
+  return (
+    <>
+      {picture}
+      {bubble && link && (
+        <LinkButton
+          look="reason-link"
+          style={{
+            left: (bubble.box.right - PADDING.x) * layout.zoom,
+            top: bubble.box.bottom * layout.zoom,
+          }}
+          onClick={() => setShowsQuorums(!showsQuorums)}
+        >
+          {link}
+        </LinkButton>
+      )}
+    </>
   );
 }

@@ -27,7 +27,8 @@ const MARK_REACH = 14;
 /** The room of a crown, and of a pointer above it. */
 const CROWN_REACH = 14;
 
-export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surroundings {
+/** A bubble without a speaker stands in the middle of the ring. */
+export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): Surroundings {
   const { layout, taken } = scene;
   const { foot, dock, level, centre } = layout;
   const room = { ...foot, top: foot.left };
@@ -42,8 +43,8 @@ export function surroundingsOf(speaker: ReplicaId, scene: BubbleScene): Surround
     replicas: layout.replicas,
     reach: level.glyph / 2 + HALO,
     obstacles: [...fixed, ...figureObstacles(scene), ...messageObstacles(scene)],
-    speaker: dock ? null : (layout.replicas[speaker] ?? null),
-    fixedAt: dockMiddle ?? (level.crowd ? centre : null),
+    speaker: dock || speaker === null ? null : (layout.replicas[speaker] ?? null),
+    fixedAt: dockMiddle ?? (level.crowd || speaker === null ? centre : null),
   };
 }
 

@@ -68,7 +68,7 @@ export function forkReason(violation: Violation, telling: Telling): ShownReason 
   const quorums = forkQuorums(telling.run, violation);
   const replica = violation.replicas.at(-1);
   if (quorums === undefined || replica === undefined) return undefined;
-  const head = { replica, alike: [], event: violation.event, isEarlier: false };
+  const head = { replica, alike: [], event: null, isEarlier: false };
   return nameValues({ ...head, parts: [quorums], outcome: forkOutcome(quorums) }, telling);
 }
 

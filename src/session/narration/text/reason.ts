@@ -3,8 +3,16 @@ import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
 import type { Comparison, Operand, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
-import { groupDigits, sentenceCase } from '../../../core/text/names.ts';
-import type { MissingCause, MissingMessage, ShownPart, ShownReason, Wait } from '../../frames/reason.ts';
+import { formatCount, groupDigits, sentenceCase } from '../../../core/text/names.ts';
+import type {
+  MissingCause,
+  MissingMessage,
+  QuorumGroup,
+  ShownPart,
+  ShownReason,
+  TwoQuorums,
+  Wait,
+} from '../../frames/reason.ts';
 import { groupName } from './replicas.ts';
 import { withoutMarks } from './values.ts';
 
@@ -68,6 +76,11 @@ export function waitedWords(waited: TimeUs): string {
   return `within ${inMs(waited)}`;
 }
 
+/** "3 replicas", "weight 7" */
+export function groupSizeWords({ members, votes }: QuorumGroup): string {
+  return votes === undefined ? formatCount(members.length, 'replica') : `weight ${groupDigits(votes)}`;
+}
+
 export function alikeWords(alike: readonly ReplicaId[]): string {
   return `also ${groupName(alike)}`;
 }
@@ -102,6 +115,7 @@ export function describeReason({ replica, parts, outcome, alike, isEarlier, name
   const text = sentences
     .map((sentence) => sentenceCase(withoutMarks(sentence)).replace(/\.?$/, '.'))
     .join(' ');
+  if (parts[0]?.form === 'quorums') return `Two quorums. ${text}`;
   return `The reason of R${replica}${isEarlier ? ', from an earlier step' : ''}. ${text}`;
 }
 
@@ -124,6 +138,8 @@ function describePart(part: ShownPart, names: Names): string[] {
       ];
     case 'reports':
       return describeReports(part, names);
+    case 'quorums':
+      return describeQuorums(part, names);
     case 'timeout':
       return [part.waited === undefined ? part.label : `${part.label} ${waitedWords(part.waited)}`];
   }
@@ -157,6 +173,19 @@ function describeReports(reports: Reports, names: Names): string[] {
   const { label, chosen } = reports;
   const result = chosen === null ? 'They leave the choice free' : `They lead to ${valueName(chosen, names)}`;
   return [`${label}: ${groups.join('; ')}`, result];
+}
+
+function describeQuorums({ first, second, shared, liars }: TwoQuorums, names: Names): string[] {
+  const groups = [first, second].map((group) => {
+    const { label, value, members } = group;
+    const subject = value === undefined ? label : `${label} for ${valueName(value, names)}`;
+    return `${subject}: ${groupSizeWords(group)}, namely ${groupName(members)}`;
+  });
+  return [
+    ...groups,
+    ...(shared.length > 0 ? [`In both: ${groupName(shared)}`] : []),
+    ...(liars.length > 0 ? [`Lying: ${groupName(liars)}`] : []),
+  ];
 }
 
 function withRemarks(text: string, remarks: readonly (string | undefined)[]): string {
