@@ -88,6 +88,27 @@ describe('the place', () => {
     }
   });
 
+  it.each(stages)('with %i replicas in %j, two quorums are whole beside their link', (count, size) => {
+    const all = Array.from({ length: count }, (_, id) => id);
+    const quorum = count - Math.floor((count - 1) / 3);
+    const shared = all.slice(count - quorum, quorum);
+    const part = {
+      form: 'quorums',
+      first: {
+        label: 'PREPARE votes in view 0',
+        value: PARTS.change.after.value,
+        members: all.slice(0, quorum),
+      },
+      second: { label: 'Reports for slot 1', members: all.slice(-quorum) },
+      shared,
+      liars: shared.slice(0, 1),
+    };
+    const reason = reasonWith([part], { outcome: 'R2 is in both, so the new leader hears of A' });
+    const { content, tip } = arrangeBubble(reason, sceneOf(count, size), 'Back');
+    expect(renderToStaticMarkup(<g>{content.node}</g>)).toMatch(/is-first.*reason-shared.*is-second/);
+    expect(tip).toBeNull();
+  });
+
   it('points at its replica', () => {
     const scene = sceneOf(4);
     for (const [replica, { x, y }] of scene.layout.replicas.entries()) {

@@ -41,6 +41,22 @@ test(
       await page.keyboard.press('Escape');
       await closeBubble(page);
     },
+    'a fork shows its two quorums at once': async (page) => {
+      await openPage(page, '#/pbft/fork-two-colluders');
+      await deliverUntil(page, 'fork');
+      await expect(bubble(page)).toHaveAccessibleName(/^Two quorums.*In both: R0 and R1. Lying: R0 and R1/);
+      await expect(page.locator('.reason-shared')).toBeVisible();
+    },
+    'after a change of leader, a link leads to the two quorums': async (page) => {
+      await openPage(page, '#/paxos/paxos-nobody-knows');
+      const link = page.getByRole('button', { name: 'Show the two quorums' });
+      await deliverUntil(page, 'change of leader');
+      await link.click();
+      await expect(bubble(page)).toHaveAccessibleName(/^Two quorums.*In both: R2/);
+      await expectNoAxeViolations(areas(page, 'stage'));
+      await page.locator('.stage').getByRole('button', { name: 'Back' }).click();
+      await expect(link).toBeFocused();
+    },
     'the bubble covers no replica, label or button, and moves no replica': async (page) => {
       for (const replicas of ['4', '7', '16']) {
         await openPage(page, '#/pbft/first-light');
@@ -65,6 +81,17 @@ test(
     },
   }),
 );
+
+/** Delivers until the engine has two quorums to show. */
+function deliverUntil(page: Page, moment: 'fork' | 'change of leader'): Promise<void> {
+  return page.evaluate(async (moment) => {
+    for (let count = 0; count < 40; count += 1) {
+      await quorumscope.store.getState().actions.move({ kind: 'round', skipsRoutine: true });
+      const { reason } = quorumscope.store.getState().frame.narration;
+      if (moment === 'fork' ? reason?.parts[0]?.form === 'quorums' : reason?.quorums) return;
+    }
+  }, moment);
+}
 
 function coveredByBubble(page: Page): Promise<string[]> {
   return page.locator('.stage').evaluate((stage) => {

@@ -72,6 +72,22 @@ it('shows a new leader what was backed before, and a local view only what it kno
   expect(own).toMatchObject({ second: change.second, liars: [] });
 });
 
+it.each([
+  ['paxos-nobody-knows', [0, 2], [1, 2]],
+  ['raft-figure-8', [0, 1, 2], [2, 3, 4]],
+])('%s: the quorum for A and the quorum of the next leader share R2', async (id, first, second) => {
+  const [change] = (await pictures(id, 18)).found;
+  expect(change).toMatchObject({ first: { members: first }, second: { members: second }, shared: [2] });
+  expect(change.reason.names[change.first.value]).toBe('A');
+  expect(change.reason.outcome).toMatch(/^R2 .*A/);
+});
+
+it('gives the weight of each quorum where votes have weights', async () => {
+  const fork = findSource('tendermint-fork', known);
+  const { found } = await pictures({ ...fork, protocol: { ...fork.protocol, weights: [2, 2, 2, 2] } });
+  expect(found.at(-1)).toMatchObject({ first: { votes: 6 }, second: { votes: 6 } });
+});
+
 it('shows nothing for a change of leader before which nothing was backed', async () => {
   const commands = [{ atMs: 0, do: 'crash', replica: 0 }];
   const scenario = {

@@ -15,7 +15,7 @@ const CORNER = 12;
 const SAMPLE = { width: 14, height: 11 } as const;
 const MIN_LABEL_WIDTH = 130;
 /** More replicas than this are only counted. */
-const MAX_SEATS = { roomy: 20, low: 20, flat: 7 } as const;
+const MAX_SEATS = { roomy: 20, low: 20, flat: 5 } as const;
 
 export function drawQuorums(quorums: TwoQuorums, style: BubbleStyle): Block {
   const picture = drawOutlines(quorums, style);

@@ -16,7 +16,7 @@ import { recordedReasons } from './recorded.ts';
 
 export interface RecordedQuorum extends QuorumGroup {
   readonly value: Digest;
-  /** The slots that the replica decided in the same step. */
+  /** The slots that were decided in the step that recorded it. */
   readonly decided: readonly Slot[];
 }
 
@@ -105,12 +105,12 @@ export function acceptedQuorums(run: PageRun, cursor: number): readonly Recorded
   const members = membersAtCursor(run, cursor).now;
   const { viewWord = 'view' } = run.assembly.manifest;
   return [...proposals.values()].toReversed().flatMap((same) => {
-    const [{ view, value }] = same;
+    const [{ slot, view, value }] = same;
     const voters = same.map(({ replica }) => replica);
     const group = createGroup(`Accepted in ${viewWord} ${view}`, voters, members);
     return value === null || weightOf(members, group.members) < members.quorum
       ? []
-      : { ...group, value, decided: [] };
+      : { ...group, value, decided: [slot] };
   });
 }
 

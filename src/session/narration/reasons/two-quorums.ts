@@ -3,7 +3,7 @@
  * leader, and those of an old lock and of the value that opens it.
  */
 import { isDigest } from '../../../core/kernel/form.ts';
-import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Operand, ReasonPart, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
@@ -17,7 +17,13 @@ import type { Telling } from '../sentences/facts.ts';
 import { forkOutcome, type Handover, handoverOutcome, lockOutcome } from '../sentences/quorums.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
-import { acceptedQuorums, createGroup, findQuorum, quorumsBefore } from './recorded-quorums.ts';
+import {
+  acceptedQuorums,
+  createGroup,
+  findQuorum,
+  quorumsBefore,
+  type RecordedQuorum,
+} from './recorded-quorums.ts';
 
 export type Violation = Pick<Verdict, 'property' | 'replicas' | 'template' | 'event'> & {
   readonly slot?: Verdict['slot'] | null;
@@ -97,12 +103,12 @@ function handoverQuorums(event: ReplicaEvent, reason: ShownReason, telling: Tell
   if (heard === undefined) return undefined;
   const reports = heard.form === 'reports' ? heard : undefined;
   const before = backedBefore(event, reports, telling);
-  if (before?.value === undefined) return undefined;
+  if (before === undefined) return undefined;
   const members = heard.form === 'count' ? heard : membersAtCursor(run, event.index).now;
   const voters = heard.form === 'count' ? heard.voters : heard.reports.map(({ from }) => from);
   const liars = frame.viewer === undefined ? liarsAt(run, event.index + 1) : [];
   const part = joinGroups(before, createGroup(heard.label, voters, members), liars);
-  const handover: Handover = { value: before.value, reports, holding: findHolding(run, event, before.value) };
+  const handover: Handover = { value: before.value, reports, holding: findHolding(run, event, before) };
   return { part, outcome: handoverOutcome(part, handover) };
 }
 
@@ -125,12 +131,12 @@ function backedBefore(
   { index, replica }: ReplicaEvent,
   reports: Reports | undefined,
   { run, frame }: Telling,
-): QuorumGroup | undefined {
+): RecordedQuorum | undefined {
   const chosen = reports?.chosen ?? null;
   const isLocal = frame.viewer !== undefined;
   const witnesses = isLocal ? [replica] : honestReplicas(run, index);
   const accepted = isLocal ? [] : acceptedQuorums(run, index);
-  const latest = (isWanted: (quorum: QuorumGroup) => boolean) =>
+  const latest = (isWanted: (quorum: RecordedQuorum) => boolean) =>
     accepted.find(isWanted) ?? findQuorum(quorumsBefore(run, index, witnesses), isWanted);
   if (chosen === null) return latest(() => true);
   const proven = reports?.reports.find(({ value, signers }) => value === chosen && signers?.length);
@@ -138,19 +144,29 @@ function backedBefore(
   const certified = proven?.signers && {
     ...createGroup(proven.note, proven.signers, members),
     value: chosen,
+    decided: [],
   };
   return latest(({ value }) => value === chosen) ?? certified;
 }
 
-function findHolding(run: PageRun, { replica, index }: ReplicaEvent, value: Digest): Handover['holding'] {
+function findHolding(
+  run: PageRun,
+  { replica, index }: ReplicaEvent,
+  { value, decided }: RecordedQuorum,
+): Handover['holding'] {
   const { work } = run.recording.log;
   const end = work.executionsUpTo(index + 1);
   const executions = work.executions.slice(Math.max(0, end - limits.quorumSearch), end);
   if (executions.some((done) => done.replica === replica && done.digest === value)) return 'executed';
   const state = run.recording.stateAt(replica, index + 1);
-  const entries = state && run.assembly.manifest.board?.entries?.(state.protocol, run.contextOf(replica));
-  if (!entries) return 'unknown';
-  return entries.some((entry) => entry.value === value) ? 'holds' : 'lacks';
+  if (state === null) return 'unknown';
+  const { board, glyph } = run.assembly.manifest;
+  const context = run.contextOf(replica);
+  const entries = board?.entries?.(state.protocol, context);
+  if (entries?.some((entry) => entry.value === value)) return 'holds';
+  // A replica that has received a snapshot has no entries for the slots in it.
+  const { executedSlot } = glyph(state.protocol, context);
+  return entries === undefined || decided.some((slot) => slot <= executedSlot) ? 'unknown' : 'lacks';
 }
 
 /** A chain moves its lock with every block. So this concerns only the events that a protocol calls key. */

@@ -35,11 +35,13 @@ export function handoverOutcome(quorums: TwoQuorums, { value, reports, holding }
     return `${overlap}, but the new leader passes over ${value}`;
   if (witnesses.length > 0) return `${inBoth(witnesses)}, so the new leader hears of ${value}`;
   if (reporters.length > 0) return `${overlap}. ${about(reporters, '{who} {reports|report}')} ${value}`;
-  if (holding === 'executed') return `${overlap}, and ${value} is already executed`;
   const joint = honest.length === 0 ? 'and' : 'but';
-  if (reports !== undefined) return `${overlap}, ${joint} nobody reports ${value}`;
+  if (reports !== undefined)
+    return holding === 'executed'
+      ? `${overlap}, and ${value} is already executed`
+      : `${overlap}, ${joint} nobody reports ${value}`;
   if (holding === 'lacks') return `${overlap}, ${joint} the new leader lacks ${value}`;
-  return holding === 'holds' ? `${overlap}, and the new leader holds ${value}` : overlap;
+  return holding === 'unknown' ? overlap : `${overlap}, and the new leader holds ${value}`;
 }
 
 function honestShared({ shared, liars }: TwoQuorums): readonly ReplicaId[] {
