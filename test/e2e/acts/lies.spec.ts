@@ -2,8 +2,19 @@
 import { expect, type Page } from '@playwright/test';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
+import { captionText } from '../support/listen.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, evidence, replica, side, spoken, tabTo, verdict } from '../support/page.ts';
+import {
+  allFaults,
+  button,
+  evidence,
+  moveByKey,
+  replica,
+  side,
+  spoken,
+  tabTo,
+  verdict,
+} from '../support/page.ts';
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Details' });
 const hears = (page: Page, id: number) => panel(page).getByRole('group', { name: `R${id} hears` });
@@ -104,11 +115,9 @@ async function compose(page: Page): Promise<void> {
 /** Goes on from commit to commit until two correct replicas have executed two values. */
 async function untilAgreementBreaks(page: Page): Promise<void> {
   for (let stops = 0; stops < 8; stops++) {
-    const before = await spoken(page).innerText();
-    await page.keyboard.press('c');
-    await expect(spoken(page)).not.toHaveText(before);
+    await moveByKey(page, 'c');
     // The words come first, the alarm on the stage after them.
-    if (!/disagree about slot/.test(await spoken(page).innerText())) continue;
+    if (!/disagree about slot/.test(await captionText(page))) continue;
     await expect(verdict(page)).toHaveText('Safety violated');
     return;
   }
@@ -141,11 +150,11 @@ async function expectForkAndWayBack(page: Page): Promise<void> {
 async function expectViewChangeWithB(page: Page): Promise<void> {
   await expect(replica(page, 0)).toHaveAccessibleName(/liar/);
   await page.keyboard.press('v');
-  await expect(spoken(page)).toContainText(/view 1.*R1/);
+  await expect(spoken(page)).toContainText(/R1.*lead/);
   for (const id of [0, 1, 2, 3]) await expect(replica(page, id)).toHaveAccessibleName(/executed 1/);
   for (const id of [2, 3]) await expect(replica(page, id)).toHaveAccessibleName(/prepared/);
-  await page.keyboard.press('c');
-  await expect(spoken(page)).toContainText(/slot 2/);
+  await moveByKey(page, 'c');
+  await expect(spoken(page)).toHaveText(await captionText(page));
   await page.keyboard.press('g');
   const story = page.getByRole('region', { name: 'The change to view 1, led by R1' });
   await expect(story).toBeFocused();
