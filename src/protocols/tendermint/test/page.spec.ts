@@ -7,7 +7,7 @@ import { expect } from '@playwright/test';
 import { expectNoAxeViolations } from '../../../../test/e2e/support/axe.ts';
 import { journey, test } from '../../../../test/e2e/support/journey.ts';
 import { openPage } from '../../../../test/e2e/support/open.ts';
-import { caption, openFile, replica, round, side } from '../../../../test/e2e/support/page.ts';
+import { caption, cursor, openFile, replica, round, side } from '../../../../test/e2e/support/page.ts';
 
 test(
   'members',
@@ -76,7 +76,9 @@ test(
       const scenario = readFileSync(new URL('fixtures/two-locks.json', import.meta.url), 'utf8');
       await openFile(page, 'two-locks.json', scenario);
       await expect(replica(page, 3)).toHaveAccessibleName(/li(ar|es)/);
-      for (let press = 0; press < 11; press++) await round(page);
+      // The proposal of round 1 arrives in the delivery after this event.
+      const proposed = 64;
+      for (let press = 0; press < 20 && (await cursor(page)) <= proposed; press++) await round(page);
       await expect(caption(page)).toContainText(/R0 is locked on X/);
       await expect(page.locator('.stage-reason')).toHaveAccessibleName(
         /lock.*R0 prevotes nil|R0 prevotes nil.*lock/,
