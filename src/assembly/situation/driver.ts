@@ -62,7 +62,9 @@ export class Driver implements RunDriver<unknown> {
     this.caption = text;
   }
 
-  /** Gives the run's last command this caption, if the run ends in that instant and that command has none yet. */
+  /**
+   * Gives the run's last command this caption, if the run ends in that instant and that command has none yet.
+   */
   sayAtEnd(text: string): void {
     const last = this.events.findLast((event) => event.kind === 'command');
     if (last === undefined || last.at !== this.events.at(-1)?.at) return;

@@ -47,8 +47,8 @@ export interface Fact {
   /** The message that was sent, received, refused or lost. */
   readonly message?: MessageSummary;
   /**
-   * A message that a command has dropped or delayed is first `missed`. Then it comes `late`, perhaps as a copy,
-   * or its receiver is `spared` the wait and goes on without it. All these facts have its id.
+   * A message that a command has dropped or delayed is first `missed`. Then it comes `late`, perhaps as a
+   * copy, or its receiver is `spared` the wait and goes on without it. All these facts have its id.
    */
   readonly messageId?: string;
   /** The other ends of that message, or the voters of a quorum. */

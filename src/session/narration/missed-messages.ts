@@ -93,8 +93,8 @@ export class MissedMessages {
 }
 
 /**
- * A partition or a rule also catches the messages in flight, and that fault is followed as a whole. A scenario
- * that steers many messages by hand tells its own story.
+ * A partition or a rule also catches the messages in flight, and that fault is followed as a whole. A
+ * scenario that steers many messages by hand tells its own story.
  */
 function isFollowed(messageId: string, { session }: PageRun): boolean {
   const own = session.interventions.findLast((act) => 'message' in act && act.message === messageId);
@@ -110,7 +110,9 @@ export function listStillMissed(facts: readonly Fact[]): readonly Fact[] {
   return [...latest.values()].filter(({ kind }) => kind === 'missed').reverse();
 }
 
-/** True if the receiver acts on the message's value, or makes progress in its slot, or decides a later one. */
+/**
+ * True if the receiver acts on the message's value, or makes progress in its slot, or decides a later one.
+ */
 function goesOnWithout({ kind, who, slot, values = [], because = {} }: Fact, missed: Missed): boolean {
   const { digest, slot: needed } = missed.message;
   if (!who.some((end) => missed.who.includes(end))) return false;

@@ -25,13 +25,17 @@ export function rankFacts(
   return joined.sort((a, b) => rank(a) - rank(b) || b.who.length - a.who.length);
 }
 
-/** Only a violation comes before a key event. A timeout that follows others still matters more than a loss. */
+/**
+ * Only a violation comes before a key event. A timeout that follows others still matters more than a loss.
+ */
 function tierOf({ kind, weight, isKey }: Fact): number {
   if (isKey || kind === 'violation') return 0;
   return Math.max(1, WEIGHTS.indexOf(kind === 'timeout' && weight === 'routine' ? 'minor' : weight));
 }
 
-/** Facts have the same key if they follow the same rule for the same value, so one sentence is true of all. */
+/**
+ * Facts have the same key if they follow the same rule for the same value, so one sentence is true of all.
+ */
 export function sameKey(fact: Fact, manifest: Manifest): string {
   const { kind, code, message, messageId, values, slot, timer, because = {}, event } = fact;
   if (['command', 'leader', 'lie', 'equivocation', 'request', 'answer'].includes(kind))

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Quorum, quorumWidth } from '../../../src/app/stage/glyphs/seats.tsx';
 import { seatedVoters, shownVotes } from '../../../src/app/stage/glyphs/votes.ts';
 import { createHold } from '../../../src/app/stage/messages/hold.ts';
-import { HOLD_MS } from '../../../src/app/store/playback/pacing.ts';
+import { HOLD_MS } from '../../../src/app/store/playback/caption-pause.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { textOf } from '../../support/app/render.ts';
 import { framesOf, tellingOf } from '../../support/app/ring-words.ts';

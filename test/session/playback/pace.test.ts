@@ -1,4 +1,6 @@
-/** The pace of a move: how long each event takes on the screen. The lessons' highlights are in test/course. */
+/**
+ * The pace of a move: how long each event takes on the screen. The lessons' highlights are in test/course.
+ */
 import { expect, it } from 'vitest';
 import { computePace, type PaceRequest } from '../../../src/session/playback/pace.ts';
 import { scriptedPart } from '../../support/app/fake-script.ts';

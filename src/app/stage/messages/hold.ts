@@ -4,7 +4,7 @@
  */
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { HOLD_MS } from '../../store/playback/pacing.ts';
+import { HOLD_MS } from '../../store/playback/caption-pause.ts';
 import { runningTimer, shareLeft } from '../glyphs/timers.ts';
 import type { DisplayTime } from './message-path.ts';
 

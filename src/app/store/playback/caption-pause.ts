@@ -3,13 +3,15 @@ import type { FactKind } from '../../../session/frames/narration.ts';
 import type { Loop } from '../../widgets/canvas/loop.ts';
 import { selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { pause } from './move-shown.ts';
-import { HOLD_MS } from './pacing.ts';
+
+/** How long a full row of seats is seen before the replica acts, in ms. Play waits for the stage so long. */
+export const HOLD_MS = 400;
 
 /** At speed 1: the time to look up from the picture, and the time for one word, in ms. */
 const GLANCE_MS = 1000;
 const WORD_MS = 220;
 
-/** In the sandbox, playing also waits for a headline of the narrator that tells one of these. */
+/** In the sandbox, playing also waits for a headline of the narrator that tells a key event, or one of these. */
 const TURNING_POINTS: readonly (FactKind | undefined)[] = [
   'violation',
   'equivocation',
@@ -22,7 +24,9 @@ export function readingTime({ frame, landed, captioned, skipsRoutine, speed }: U
   if (!captioned || frame === null || landed !== frame) return 0;
   const { caption, narration, cursor } = frame;
   if (caption !== undefined) return caption.from === cursor ? timeToRead(caption.text) / speed : 0;
-  return skipsRoutine && TURNING_POINTS.includes(narration?.facts[0]?.kind) ? (2 * GLANCE_MS) / speed : 0;
+  const headline = narration?.facts[0];
+  const isTurningPoint = headline?.isKey || TURNING_POINTS.includes(headline?.kind);
+  return skipsRoutine && isTurningPoint ? (2 * GLANCE_MS) / speed : 0;
 }
 
 /** In ms. */

@@ -9,8 +9,8 @@ import { factReason, factSentence } from './fact-reason.ts';
 import { findWait, isBlocked, showWait } from './wait.ts';
 
 /**
- * The reason of the first told fact that has one. If none has, it is a wait that a fault causes, or the reason
- * of other news, or any wait of a replica that has just heard something.
+ * The reason of the first told fact that has one. If none has, it is a wait that a fault causes, or the
+ * reason of other news, or any wait of a replica that has just heard something.
  */
 export function mainReason(told: readonly Fact[], telling: Telling): ShownReason | undefined {
   const { ranked } = telling;

@@ -63,7 +63,7 @@ export function isBlocked(wait: Wait): boolean {
 
 export function showWait(replica: ReplicaId, wait: Wait, telling: Telling): ShownReason {
   const has = `has ${weightOf(wait, wait.voters) || 'none'} of ${wait.needed}, so it waits`;
-  const outcome = `R${replica} ${wait.needed === 1 ? 'waits for it' : has}`;
+  const outcome = `R${replica} ${wait.needed === 1 ? `waits for the ${wait.label}` : has}`;
   return nameValues({ replica, alike: [], event: null, isEarlier: false, parts: [wait], outcome }, telling);
 }
 
