@@ -5,7 +5,7 @@
 import { envelopeId } from '../../src/core/kernel/trace.ts';
 import type { Frame } from '../../src/session/frames/frame.ts';
 import type { Fact } from '../../src/session/frames/narration.ts';
-
+import { alarmHeadline } from '../../src/session/history/text/alarms.ts';
 import type { PageRun } from '../../src/session/run/page-run.ts';
 
 /** One Deliver, with the caption after it. */
@@ -159,11 +159,17 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
     demand('decision', index, (sentence) => verb.test(sentence) && names(sentence, replica));
   }
-  for (const { property, event } of violations(run)) {
-    const { broken } = run.frame(event + 1);
-    const title = property.replace(/.*\//, '').replaceAll('-', ' ');
-    const words = ((broken?.property === property && broken.headline) || title).toLowerCase();
-    demand('violation', event, (sentence) => sentence.toLowerCase().includes(words));
+  // Of the violations in one delivery, a caption tells one. The tab Verdicts lists them all.
+  const { spec, viewWord } = run.assembly.manifest;
+  for (const { from, to, frame } of captions) {
+    const violated = violations(run).filter(({ event }) => from <= event && event < to);
+    const headlines = violated.map((verdict) =>
+      frame.broken?.property === verdict.property
+        ? frame.broken.headline
+        : alarmHeadline(verdict, verdict.slot ?? null, spec, viewWord),
+    );
+    const isTold = (sentence: string) => headlines.some((headline) => sentence === `${headline}.`);
+    if (violated.length > 0) demand('violation', violated[0].event, isTold);
   }
   return demands;
 }
