@@ -140,7 +140,7 @@ function slotBrackets(
   });
 }
 
-/** Votes of two views do not add up. So a value that is proposed again is counted in the newest view alone. */
+/** Votes of two views do not add up, so a value that is proposed again counts in the newest view alone. */
 function renewedBracket(
   name: string,
   lines: readonly ReplicaCells[],

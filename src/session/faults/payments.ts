@@ -48,8 +48,8 @@ export function immediatePayment(run: PageRun, cursor: number, payer?: number): 
 }
 
 /**
- * A double spend: the same money goes to somebody else. It has the account and the nonce of this transfer, so a
- * ledger executes only one of them.
+ * A double spend: the same money goes to somebody else. It has the account and the nonce of this transfer,
+ * so a ledger executes only one of them.
  */
 export function conflictingPayment(run: PageRun, first: OperationReading): OperationRow {
   const row = withNonce(first);

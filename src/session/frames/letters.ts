@@ -18,7 +18,8 @@ export function hasRunLetters({ viewer, keepsLetters }: Frame): boolean {
 
 /**
  * By digest: the values of locks, open slots and messages, and the inputs. A local view names only its
- * lock, the inputs and what its messages carry, because a run's letters count values that it may never have seen.
+ * lock, the inputs and what its messages carry, because a run's letters count values that it may
+ * never have seen.
  */
 export function valueLetters(
   frame: Frame,

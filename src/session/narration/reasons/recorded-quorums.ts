@@ -72,7 +72,7 @@ function countedQuorums(run: PageRun, event: ReplicaEvent): readonly RecordedQuo
     });
 }
 
-/** A protocol without reasons still proves its decisions. The votes of the certificate's last phase decide. */
+/** A protocol without reasons still proves its decisions, by the votes of a certificate's last phase. */
 function certifiedQuorums(run: PageRun, event: ReplicaEvent): readonly RecordedQuorum[] {
   const { manifest } = run.assembly;
   const members = membersAtCursor(run, event.index).now;
@@ -94,8 +94,8 @@ function certifiedQuorums(run: PageRun, event: ReplicaEvent): readonly RecordedQ
 }
 
 /**
- * Where a value is chosen as soon as a quorum has accepted it, no replica needs to have seen that quorum. So a
- * local view must not ask for these. The latest comes first.
+ * Where a value is chosen as soon as a quorum has accepted it, no replica needs to have seen that quorum.
+ * So a local view must not ask for these. The latest comes first.
  */
 export function acceptedQuorums(run: PageRun, cursor: number): readonly RecordedQuorum[] {
   const { acceptances } = run.recording.log;

@@ -1,4 +1,4 @@
-/** Says what follows from the overlap of two quorums. A digest in these sentences becomes the value's name. */
+/** Says what follows from the overlap of two quorums. A digest in a sentence becomes the value's name. */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Reports } from '../../../core/kernel/shown/reason.ts';
 import { plural } from '../../../core/text/names.ts';

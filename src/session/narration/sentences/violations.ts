@@ -30,7 +30,7 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
   ].filter(Boolean);
 }
 
-/** The violation that raised the alarm, or else the first one. The others follow from it, and are not told. */
+/** The violation that raised the alarm, or else the first one. The tab Verdicts lists the others. */
 function mainViolation(facts: readonly Fact[], { run, frame }: Telling): Broken | Verdict | undefined {
   const codes = facts.filter(({ kind }) => kind === 'violation').map(({ code }) => code);
   if (codes.length === 0) return undefined;
