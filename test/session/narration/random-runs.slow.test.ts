@@ -19,9 +19,9 @@ describe.each(protocolIds)('%s', (id) => {
   it('has true captions and reasons, and tells its key events', {
     timeout: 60_000 * seeds.length,
   }, async () => {
-    const { keyEventNames, rare = [] } = fixtures[id].narration;
+    const { keyEventNames, rare = [], regressions = [] } = fixtures[id].narration;
     const audit = new Audit();
-    for (const seed of seeds) {
+    for (const seed of new Set([...seeds, ...regressions])) {
       const { scenario, act } = drawRun(id, seed);
       audit.source = `seed ${seed}`;
       await checkRun(await narrated(scenario, PRESSES, true, act), audit);

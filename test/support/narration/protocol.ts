@@ -14,6 +14,8 @@ export interface NarrationFixtures<State = unknown> {
   readonly keyEventNames: readonly string[];
   /** Scenarios with key events that few random runs have: ids, or what a file would hold. */
   readonly rare?: readonly (string | { readonly id: string })[];
+  /** Further seeds, whose runs once had a false caption or reason. */
+  readonly regressions?: readonly number[];
   /** By rule: the thresholds that are not the quorum. `*` stands for all other rules. */
   thresholds?(size: ClusterSize, label: string): Readonly<Record<string, number | readonly number[]>>;
   /** The rules that show a count because it has failed. "rule: ECHOs" means only a count with this label. */

@@ -171,5 +171,8 @@ function isLocked({ value }: Words, steps: readonly Step[], { frame, run }: Deli
 }
 
 function enters({ number }: Words, steps: readonly Step[]): boolean {
-  return steps.some((step) => step.glyphs[1].view >= Number(number) || step.commits.length > 0);
+  // A decision may begin a new height with round 0, and a liar may enter the view with its second copy.
+  return steps.some(
+    (step) => step.glyphs[1].view >= Number(number) || step.commits.length > 0 || !step.isHonest,
+  );
 }

@@ -23,15 +23,14 @@ export function weigh({ weights }: Pick<VoteCount, 'weights'>, replicas: readonl
 
 export function readLabel({ label, value }: Labelled, { run }: Step): Wanted {
   const { messages, variants = [] } = run.assembly.manifest;
+  const types = [...messages, ...variants].map(({ type }) => type);
   const words = label.toUpperCase().split(/[ ,]+/);
-  const style = [...messages, ...variants].find(
-    ({ type }) => words.includes(type) || words.includes(`${type}S`),
-  );
+  const type = words.flatMap((word) => [word, word.replace(/S$/, '')]).find((word) => types.includes(word));
   const slot = /\bslot (\d+)/.exec(label)?.[1];
   const view = /\b(?:view|round|term|epoch|height|ballot) (\d+)/i.exec(label)?.[1];
   return {
     label,
-    type: style?.type,
+    type,
     view: view && Number(view),
     slot: slot && Number(slot),
     value: /\bnil\b/.test(label) ? NIL : value,

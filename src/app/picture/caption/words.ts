@@ -49,6 +49,8 @@ export function markedWords(said: CaptionContent, frame: Frame, info: RunInfo): 
 
 function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): readonly string[] {
   const narrated = frame.narration?.sentences ?? [];
+  // A key event is told even if the run ends with it.
+  const keyEvent = frame.narration?.facts.some(({ isKey }) => isKey) ? narrated : [];
   switch (said.kind) {
     case 'broken': {
       const alarm = frame.narration?.alarm ?? split(spokenBroken(said.broken, frame));
@@ -67,9 +69,9 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
     case 'start':
       return startWords(frame, info);
     case 'done':
-      return [...doneWords(frame), ...faultWords(frame), verdictWords(frame)];
+      return [...keyEvent, ...doneWords(frame), ...faultWords(frame), verdictWords(frame)];
     case 'rests':
-      return restWords(said, frame);
+      return [...keyEvent, ...restWords(said, frame)];
     case 'narrated':
       return narrated;
   }
