@@ -31,7 +31,7 @@ describe.each(protocolIds)('%s', (id) => {
       audit.source = scenario.id;
       await checkRun(await narrated(scenario, PRESSES), audit);
     }
-    if (process.env['RUNS']) console.info(id, Object.fromEntries(audit.counts));
+    if (process.env['RUNS']) console.info(id, JSON.stringify(Object.fromEntries(audit.counts)));
     expect(audit.listFalsehoods()).toEqual([]);
     const wanted = [
       ...keyEventNames.map((name) => `key event: ${name}`),

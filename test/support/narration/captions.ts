@@ -79,10 +79,6 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
     ];
     for (const { name, isTrue } of claims) audit.claim(`caption: ${name}`, isTrue, where);
     if (/R\d|\ue000/.test(sentence)) audit.count(claims.length > 0 ? 'sentences read' : 'sentences unread');
-    if (process.env.UNREAD && claims.length === 0)
-      audit.count(
-        `unread: ${sentence.replace(new RegExp(GROUP, 'g'), 'R').replace(/\d+|\ue000.*?\ue000|“.*”|[A-Z-]{3,}/g, '#')}`,
-      );
     for (const found of readings)
       if (found.position === 0) subjects.set(found.row, subjectOf(found, delivery) ?? subject);
     previous = subject;
