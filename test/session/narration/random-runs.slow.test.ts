@@ -19,7 +19,7 @@ describe.each(protocolIds)('%s', (id) => {
   it('has true captions and reasons, and tells its key events', {
     timeout: 60_000 * seeds.length,
   }, async () => {
-    const { keyEventNames, rare = [], regressions = [] } = fixtures[id].narration;
+    const { keyEventNames, rare = [], rarePresses = PRESSES, regressions = [] } = fixtures[id].narration;
     const audit = new Audit();
     for (const seed of new Set([...seeds, ...regressions])) {
       const { scenario, act } = drawRun(id, seed);
@@ -29,7 +29,7 @@ describe.each(protocolIds)('%s', (id) => {
     for (const given of rare) {
       const scenario = typeof given === 'string' ? findSource(given, known) : given;
       audit.source = scenario.id;
-      await checkRun(await narrated(scenario, PRESSES), audit);
+      await checkRun(await narrated(scenario, rarePresses), audit);
     }
     if (process.env['RUNS']) console.info(id, JSON.stringify(Object.fromEntries(audit.counts)));
     expect(audit.listFalsehoods()).toEqual([]);

@@ -16,6 +16,8 @@ export interface NarrationFixtures<State = unknown> {
   readonly rare?: readonly (string | { readonly id: string })[];
   /** Further seeds, whose runs once had a false caption or reason. */
   readonly regressions?: readonly number[];
+  /** How many Delivers these scenarios get, if they need more than a random run. */
+  readonly rarePresses?: number;
   /** By rule: the thresholds that are not the quorum. `*` stands for all other rules. */
   thresholds?(size: ClusterSize, label: string): Readonly<Record<string, number | readonly number[]>>;
   /** The rules that show a count because it has failed. "rule: ECHOs" means only a count with this label. */
