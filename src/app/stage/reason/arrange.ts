@@ -22,15 +22,14 @@ export interface Bubble {
 const WIDTHS = [240, 290, 380, 200, 150];
 const CROWN = { halfWidth: 12, height: 20 } as const;
 
-/** Where the whole reason has no room, its last parts are left out. Null if even the outcome has none. */
+/** Null if not even the outcome has room. */
 export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: string): Bubble | null {
   const { frame, layout } = scene;
   const around = surroundingsOf(speakerOf(reason), scene);
-  const widest = around.room.right - around.room.left - 2 * PADDING.x;
+  const widest = around.room.right - around.room.left - 2 * PADDING;
   const widths = layout.dock ? [widest] : WIDTHS.map((width) => Math.min(width, widest));
   const colourOf = (name: string | undefined) => valueColour(frame, name);
-  for (let count = reason.parts.length; count >= 0; count -= 1) {
-    const shown = { ...reason, parts: reason.parts.slice(0, count) };
+  for (const shown of shorterForms(reason)) {
     const layouts = DENSITIES.flatMap((density) =>
       widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf }, link)),
     );
@@ -42,6 +41,13 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: st
     return { content, box: place.box, tip };
   }
   return null;
+}
+
+/** The whole reason, then without naming who shares it, and then without more and more of its last parts. */
+function shorterForms(reason: ShownReason): ShownReason[] {
+  const { parts } = reason;
+  const cut = parts.map((_, index) => ({ ...reason, parts: parts.slice(0, parts.length - 1 - index) }));
+  return [reason, { ...reason, alike: [] }, ...cut];
 }
 
 /** A pointer from above ends at the crown of a leader. */

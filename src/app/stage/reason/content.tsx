@@ -10,7 +10,10 @@ import { type BubbleStyle, icon, word, words } from './pieces.tsx';
 import { drawQuorums } from './quorums.tsx';
 import { drawCount, drawReports, drawWait } from './votes.tsx';
 
-export const PADDING = { x: 10, y: 6 } as const;
+/** At the left and the right. */
+export const PADDING = 10;
+/** Above and below a rule. */
+const GAPS = { roomy: 5, low: 3.5, flat: 2.5 } as const;
 const BESIDE_RULE = 9;
 /** The room that the icon before a line of text takes. */
 const INDENT = 22;
@@ -23,7 +26,8 @@ export function drawReason(reason: ShownReason, style: BubbleStyle, link?: strin
   const width = Math.max(...lines.map((line) => line.width));
   const rule = block(width, 0, <path className="reason-rule" d={`M0 0h${width}`} />);
   const ruled = lines.flatMap((line, index) => [index > 0 && rule, line]);
-  return padded(column(ruled, { gap: style.density === 'roomy' ? 6 : 3.5 }), PADDING.x, PADDING.y);
+  const gap = GAPS[style.density];
+  return padded(column(ruled, { gap }), PADDING, gap + 2);
 }
 
 /** Parts that share a line, with an upright rule between them. */

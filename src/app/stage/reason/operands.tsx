@@ -26,13 +26,14 @@ export function drawChange({ before, after }: Change, style: BubbleStyle): Block
 
 /** Sides that are too wide for one line, such as two logs, stand above each other. */
 function joinSides(left: Side, sign: Block, right: Side, style: BubbleStyle): Block {
-  const isFlat = style.density === 'flat';
-  const sideStyle = isFlat ? style : { ...style, width: (style.width - sign.width) / 2 - GAP };
-  const first = drawOperand(left, sideStyle);
-  const second = drawOperand(right, sideStyle);
+  const unbroken = row([drawOperand(left, style), sign, drawOperand(right, style)], GAP);
+  if (unbroken.width <= style.width) return unbroken;
+  if (style.density === 'flat') return joinSides(left, sign, right, { ...style, density: 'low' });
+  const half = { ...style, width: (style.width - sign.width) / 2 - GAP };
+  const first = drawOperand(left, half);
+  const second = drawOperand(right, half);
   const line = row([first, sign, second], GAP);
   if (line.width <= style.width) return line;
-  if (isFlat) return joinSides(left, sign, right, { ...style, density: 'low' });
   return column([first, row([sign, second], GAP)], { gap: 3 });
 }
 
@@ -44,7 +45,7 @@ function drawOperand(side: Side, style: BubbleStyle): Block {
       isLock && icon(Lock),
       value !== undefined && valueChip(value, isRoomy ? CHIP.large : CHIP.medium, style),
       log && drawLog(log, style),
-      text !== undefined && padded(words(text, 'strong', style), 6, 4, 'reason-band'),
+      text !== undefined && padded(words(text, 'strong', style), 6, isRoomy ? 4 : 2, 'reason-band'),
     ],
     4,
   );
@@ -61,7 +62,8 @@ function drawLog(log: readonly ShownEntry[], style: BubbleStyle): Block {
   if (log.length === 0) return padded(word('empty', 'muted'), 6, 3, 'reason-empty');
   const entries = log.map(({ value, note }) => {
     const entry = value === null ? chip('', 'neutral', CHIP.medium) : valueChip(value, CHIP.medium, style);
-    return column([entry, note !== undefined && word(note, 'muted')], { anchor: entry });
+    const remark = note !== undefined && word(note, 'muted');
+    return style.density === 'roomy' ? column([entry, remark], { anchor: entry }) : row([entry, remark], 2);
   });
   return row(entries, 6);
 }

@@ -90,7 +90,7 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
         <LinkButton
           look="reason-link"
           style={{
-            left: (bubble.box.right - PADDING.x) * layout.zoom,
+            left: (bubble.box.right - PADDING) * layout.zoom,
             top: bubble.box.bottom * layout.zoom,
           }}
           onClick={() => setShowsQuorums(!showsQuorums)}

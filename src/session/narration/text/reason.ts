@@ -121,10 +121,11 @@ export function describeReason({ replica, parts, outcome, alike, isEarlier, name
 
 function describePart(part: ShownPart, names: Names): string[] {
   switch (part.form) {
-    case 'comparison':
-      return [
-        `${describeOperand(part.left, names)} ${RELATIONS[part.relation]} ${describeOperand(part.right, names)}`,
-      ];
+    case 'comparison': {
+      const left = describeOperand(part.left, names);
+      const right = describeOperand(part.right, names);
+      return [`${left} ${RELATIONS[part.relation]} ${right}`];
+    }
     case 'change':
       return [`Before: ${describeOperand(part.before, names)}`, `Now: ${describeOperand(part.after, names)}`];
     case 'count':
