@@ -119,5 +119,9 @@ function arrivesNow({ envelope }: Fate, { steps }: Delivery): boolean {
 /** Directly, or inside another message. */
 function hasReached({ envelope }: Fate, { knowledge, frame }: Delivery): boolean {
   const heard = knowledge.heard(envelope.to, envelope.from, frame.cursor - 1);
-  return heard.some(({ message }) => message === envelope.message);
+  // A certificate may hold a copy without the parts that the signature does not cover.
+  const { signature } = envelope.message;
+  return heard.some(
+    ({ message }) => message === envelope.message || (signature && message.signature === signature),
+  );
 }

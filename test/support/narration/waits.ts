@@ -17,7 +17,7 @@ export function judgeWait(wait: Wait, replica: ReplicaId, delivery: Delivery): C
   const named = [...voters, ...missing.map(({ from }) => from)];
   const members = frame.replicas.filter(({ id }) => weigh(wait, [id]) > 0);
   const isOneMessage = needed === 1 && voters.length === 0;
-  const world = new World([]);
+  const world = new World(run.frame(0).cuts);
   for (const event of run.recording.slice(0, frame.cursor)) world.observe(event);
   const { subject } = frame.replicas[replica].waiting;
   const awaited = { ...wait, label: `${wait.label} of ${Object.entries(subject).flat().join(' ')}` };
