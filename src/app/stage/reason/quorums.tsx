@@ -36,9 +36,9 @@ function drawLabel(group: QuorumGroup, side: 'is-first' | 'is-second', style: Bu
   const { width, height } = SAMPLE;
   const outline = <rect className={`reason-group ${side}`} data-colour={colour} {...SAMPLE} rx={4} />;
   const chip = group.value !== undefined && valueChip(group.value, CHIP.small, style);
-  const size = style.density === 'roomy' ? groupSizeWords(group) : `(${group.votes ?? group.members.length})`;
+  const size = style.density === 'roomy' ? groupSizeWords(group) : (group.votes ?? group.members.length);
   const rest = { ...style, width: style.width - width - 4 };
-  const text = [chip, words(group.label, 'plain', rest), word(size, 'muted')];
+  const text = [chip, words(group.label, 'plain', rest), word(`(${size})`, 'muted')];
   return row([block(width, height, outline), flow(text, rest.width, 4, { align: 'start' })], 4);
 }
 
@@ -110,10 +110,11 @@ function seatMembers(
   return flow(drawn, Math.ceil(members.length / lines) * (drawn[0]?.width ?? 0), 0);
 }
 
+/** A bare number would look like the seat of one replica. */
 function countMembers(members: readonly ReplicaId[], liars: readonly ReplicaId[]): Block {
   const lying = members.filter((id) => liars.includes(id)).length;
   return column([
-    members.length > 0 && word(String(members.length), 'strong'),
+    members.length > 0 && word(`×${members.length}`, 'strong'),
     lying > 0 && word(formatCount(lying, 'liar'), 'plain'),
   ]);
 }
