@@ -1,6 +1,6 @@
 /**
  * In random runs with faults, every caption and every reason agrees with the trace, and no key event goes
- * untold. `-t pbft` runs those of one protocol, and `RUNS=40` gives each protocol 40 runs and prints the counts.
+ * untold. `-t pbft` runs those of one protocol, and `RUNS=40` draws 40 for each and prints the counts.
  */
 import { describe, expect, it } from 'vitest';
 import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
@@ -12,7 +12,7 @@ import { checkFacts, checkRun } from '../../support/narration/check.ts';
 import { drawRun, KINDS_OF_RUN, listWantedCircumstances } from '../../support/narration/runs.ts';
 import { protocolIds } from '../../support/runs/budget.ts';
 
-const seeds = [...Array(Number(process.env['RUNS'] ?? KINDS_OF_RUN)).keys()];
+const seeds = [...Array(Number(process.env.RUNS ?? KINDS_OF_RUN)).keys()];
 const PRESSES = 40;
 
 describe.each(protocolIds)('%s', (id) => {
@@ -31,7 +31,7 @@ describe.each(protocolIds)('%s', (id) => {
       audit.source = scenario.id;
       await checkRun(await narrated(scenario, rarePresses), audit);
     }
-    if (process.env['RUNS']) console.info(id, JSON.stringify(Object.fromEntries(audit.counts)));
+    if (process.env.RUNS) console.info(id, JSON.stringify(Object.fromEntries(audit.counts)));
     expect(audit.listFalsehoods()).toEqual([]);
     const wanted = [
       ...keyEventNames.map((name) => `key event: ${name}`),

@@ -1,6 +1,6 @@
 /**
- * Compares the words of a caption with the trace, sentence by sentence. It reads the text that the page shows,
- * and uses neither the narrator's code nor its facts.
+ * Compares the words of a caption with the trace, sentence by sentence. It reads the narrator's text, and
+ * uses neither its code nor its facts.
  */
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
@@ -9,7 +9,7 @@ import type { Told } from '../narration.ts';
 import type { Audit } from './audit.ts';
 import type { Knowledge } from './knowledge.ts';
 import { judgeLeaders } from './leaders.ts';
-import { GROUP, readGroup, splitSentences, VALUES } from './reading.ts';
+import { GROUP, IN_SLOT, readGroup, splitSentences, VALUES } from './reading.ts';
 import { judgeRemarks } from './remarks.ts';
 import { isTrueOf, type RuleSentence, recognise, subjectOf } from './rule-sentences.ts';
 import type { Step } from './steps.ts';
@@ -32,7 +32,7 @@ export interface Delivery {
 
 /** The narrator says these also where no rule was cited, so they are checked only by their verbs. */
 const GENERAL = new RegExp(
-  String.raw`^${GROUP} (?:(?:decide|deliver)s? ${VALUES}(?: in slot \d+|, up to slot \d+)?|now leads \w+ \d+)\.$`,
+  String.raw`^${GROUP} (?:(?:decide|deliver)s? ${VALUES}${IN_SLOT}|now leads \w+ \d+)\.$`,
 );
 
 export function deliveryOf(
@@ -60,7 +60,6 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
   const { run, frame, sentences } = delivery;
   /** By the words of a rule: the replicas that its latest headline named. */
   const subjects = new Map<object, readonly ReplicaId[]>();
-  const headline = leadingGroup(sentences[0] ?? '', run) ?? [];
   let previous: readonly ReplicaId[] = [];
   audit.count('captions');
   for (const sentence of sentences) {
@@ -75,7 +74,7 @@ export function checkCaption(delivery: Delivery, audit: Audit): void {
       ...judgeRule(sentence, readings, subjects, delivery).map((isTrue) => ({ name: 'rule', isTrue })),
       ...(isSpokenOfSubject(sentence) ? judgeVerbs(sentence, subject, delivery) : []),
       ...judgeRemarks(sentence, delivery),
-      ...judgeLeaders(sentence, headline, delivery).map((isTrue) => ({ name: 'leader', isTrue })),
+      ...judgeLeaders(sentence, delivery).map((isTrue) => ({ name: 'leader', isTrue })),
     ];
     for (const { name, isTrue } of claims) audit.claim(`caption: ${name}`, isTrue, where);
     if (/R\d|\ue000/.test(sentence)) audit.count(claims.length > 0 ? 'sentences read' : 'sentences unread');
@@ -112,7 +111,7 @@ function judgeRule(
   const isTrueOfReplica = (id: ReplicaId) => readings.some((reading) => isTrueOf(reading, id, delivery));
   const [first] = readings;
   if (first.position === 0) return [replicas.every(isTrueOfReplica)];
-  // A cause continues the latest headline of its rule. A list of voters is the one that one replica has heard.
+  // A cause continues the latest headline of its rule. A list of voters is true of one replica of it.
   const latest = readings.map((reading) => subjectOf(reading, delivery) ?? subjects.get(reading.row));
   const listsVoters = first.filled.some(([blank, words]) => blank !== 'who' && /^R\d/.test(words));
   return [latest.some((group) => (listsVoters ? group.some(isTrueOfReplica) : group.every(isTrueOfReplica)))];

@@ -20,12 +20,12 @@ export interface KeyEvent {
 
 /** @param shown the sentences that the page shows, which need not be the narrator's */
 export function checkKeyEvents(delivery: Delivery, shown: readonly string[], audit: Audit): void {
-  const { run, frame } = delivery;
+  const { run } = delivery;
   const { manifest } = run.assembly;
   const caption = shown.join(' ');
   for (const step of delivery.steps.filter(({ isHonest, isStart }) => isHonest && !isStart)) {
     const { replica, index } = step;
-    const where = (name: string) => `@${frame.cursor} ${name} at R${replica} in event ${index}: “${caption}”`;
+    const where = (name: string) => `${name} at R${replica} in event ${index}: “${caption}”`;
     for (const event of fixtures[manifest.id].narration.keyEvents(step, delivery.knowledge)) {
       const isTold = shown.some(
         (sentence, at) =>

@@ -1,71 +1,59 @@
 /** Checks what a caption says about leaders against the states of the replicas. */
-import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
-import type { ReplicaGlyph } from '../../../src/core/kernel/present.ts';
+
 import type { Delivery } from './captions.ts';
 import { GROUP, readGroup } from './reading.ts';
 import type { Step } from './steps.ts';
 
+/** The named groups of a pattern. */
+type Words = Readonly<Record<string, string>>;
+
 const VIEW = String.raw`(?:view|round|term|epoch|height|ballot|slot) (?<view>\d+)`;
+const LEADER = String.raw`R(?<leader>\d+)`;
 
-/** Sentences that name a view together with its leader. */
-const LEADS = [
-  String.raw`^(?<leaders>${GROUP}) [^.]*?(?:leads?|takes over as the leader of) ${VIEW}`,
-  String.raw`${VIEW} under (?<leaders>R\d+)`,
-].map((pattern) => new RegExp(pattern));
+const CLAIMS: readonly (readonly [RegExp, (words: Words, delivery: Delivery) => boolean])[] = [
+  [new RegExp(`^(?<group>${GROUP}) [^.]*?(?:leads?|takes over as the leader of) ${VIEW}`), leadView],
+  [new RegExp(String.raw`${VIEW} under (?<group>R\d+)`), leadView],
+  [new RegExp(`^The leader, ${LEADER},`), isCurrentLeader],
+  [new RegExp(`^(?<group>${GROUP}) timed out under the previous leader, ${LEADER}`), timedOutUnder],
+  [new RegExp(`^${LEADER} is next in line to lead`), ({ leader }, { steps }) => isLeaderIn(steps, leader)],
+  [new RegExp(`^The previous leader, ${LEADER},`), hasLed],
+];
 
-/** @param headline the replicas that the caption's first sentence speaks of */
-export function judgeLeaders(
-  sentence: string,
-  headline: readonly ReplicaId[],
-  delivery: Delivery,
-): boolean[] {
-  const { run, frame, steps } = delivery;
-  const judged: boolean[] = [];
-  for (const { groups } of LEADS.flatMap((pattern) =>
-    pattern.test(sentence) ? [pattern.exec(sentence)] : [],
-  )) {
-    const view = Number(groups.view);
-    const isNamed = (glyph: ReplicaGlyph, state: unknown) =>
-      (glyph.view === view || run.assembly.manifest.slotOfView?.(state) === view) &&
-      readGroup(groups.leaders, run).every((id) => glyph.leaders.includes(id));
+/** For each claim of the sentence about a leader: whether it is true. */
+export function judgeLeaders(sentence: string, delivery: Delivery): readonly boolean[] {
+  return CLAIMS.flatMap(([pattern, isTrue]) => {
+    const found = pattern.exec(sentence);
+    return found === null ? [] : isTrue(found.groups, delivery);
+  });
+}
+
+function leadView({ group, view }: Words, { run, steps }: Delivery): boolean {
+  const named = readGroup(group, run);
+  return steps.some((step) => {
     // What a liar has claimed need not be in its state.
-    const isLiar = (step: Step) => !step.isHonest && readGroup(groups.leaders, run).includes(step.replica);
-    judged.push(steps.some((step) => isNamed(step.glyphs[1], step.after) || isLiar(step)));
-  }
-  const current = /^The leader, R(\d+),/.exec(sentence);
-  if (current) {
-    const timeouts = timeoutsOf(headline, delivery);
-    const leads = (glyph?: ReplicaGlyph | null) => glyph?.leaders.includes(Number(current[1]));
-    judged.push(
-      timeouts.length > 0 && /times? out/.test(delivery.sentences[0])
-        ? timeouts.every((glyphs) => glyphs.some((glyph) => leads(glyph) || glyph.leaders.length === 0))
-        : frame.replicas.some(({ glyph, onDisk }) => leads(glyph ?? onDisk)) ||
-            hasLed(Number(current[1]), delivery),
-    );
-  }
-  const previous = new RegExp(`^(${GROUP}) timed out under the previous leader, R(\\d+)`).exec(sentence);
-  if (previous) {
-    const wasLeader = ({ leaders }: ReplicaGlyph) =>
-      leaders.length === 0 || leaders.includes(Number(previous[2]));
-    judged.push(timeoutsOf(readGroup(previous[1], run), delivery).every((glyphs) => glyphs.some(wasLeader)));
-  }
-  const next = /^R(\d+) is next in line to lead/.exec(sentence);
-  if (next) judged.push(steps.some((step) => step.glyphs[1].leaders.includes(Number(next[1]))));
-  const former = /^The previous leader, R(\d+),/.exec(sentence);
-  if (former) judged.push(hasLed(Number(former[1]), delivery));
-  return judged;
+    if (!step.isHonest && named.includes(step.replica)) return true;
+    const [, glyph] = step.glyphs;
+    const places = [glyph.view, run.assembly.manifest.slotOfView?.(step.after)];
+    return places.includes(Number(view)) && named.every((id) => glyph.leaders.includes(id));
+  });
 }
 
-/** For each of these replicas whose timer ran out: what it believed just before. */
-function timeoutsOf(replicas: readonly ReplicaId[], delivery: Delivery): readonly ReplicaGlyph[][] {
-  return replicas
-    .map((id) => delivery.stepsOf(id).filter(({ event }) => event.input.kind === 'timer'))
-    .filter((steps) => steps.length > 0)
-    .map((steps) => steps.map((step) => step.glyphs[0]));
+/** After a timeout, "the leader" is the one that those replicas have waited for. */
+function isCurrentLeader({ leader }: Words, delivery: Delivery): boolean {
+  const group = new RegExp(`^(${GROUP}) times? out`).exec(delivery.sentences[0])?.[1];
+  return group === undefined ? hasLed({ leader }, delivery) : timedOutUnder({ group, leader }, delivery);
 }
 
-function hasLed(replica: ReplicaId, { run, past }: Delivery): boolean {
-  return (
-    run.firstView.leaders.includes(replica) || past.some((step) => step.glyphs[1].leaders.includes(replica))
-  );
+function timedOutUnder({ group, leader }: Words, delivery: Delivery): boolean {
+  const wasLeader = ({ event, glyphs: [before] }: Step) =>
+    event.input.kind === 'timer' && (before.leaders.length === 0 || before.leaders.includes(Number(leader)));
+  return readGroup(group, delivery.run).every((id) => delivery.stepsOf(id).some(wasLeader));
+}
+
+function hasLed({ leader }: Words, { run, past }: Delivery): boolean {
+  return run.firstView.leaders.includes(Number(leader)) || isLeaderIn(past, leader);
+}
+
+function isLeaderIn(steps: readonly Step[], leader: string): boolean {
+  return steps.some((step) => step.glyphs[1].leaders.includes(Number(leader)));
 }

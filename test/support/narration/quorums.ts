@@ -1,4 +1,4 @@
-/** Checks two drawn quorums: their members have really voted so, they are enough, and their overlap is right. */
+/** Checks two drawn quorums: their members have voted so, they are enough, and their overlap is right. */
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { QuorumGroup, TwoQuorums } from '../../../src/session/frames/reason.ts';
 import type { Claims } from '../explanations/oracle.ts';

@@ -8,11 +8,18 @@ export const MARK = '\ue000';
 
 const NAME = `${MARK}[^${MARK}]*${MARK}`;
 
+const REPLICA = String.raw`R\d+`;
+const REPLICA_LIST = String.raw`${REPLICA}(?:(?:, ${REPLICA})* and (?:${REPLICA}|\d+ others))?`;
+const NAME_LIST = String.raw`${NAME}(?:(?:, ${NAME})* and (?:${NAME}|\d+ more values))?`;
+
 /** "R1", "R1, R2 and R3", "R1 to R7", "R0, R2 and 7 others", "all replicas" */
-export const GROUP = String.raw`(?:[Aa]ll replicas|R\d+ to R\d+|R\d+(?:(?:, R\d+)* and (?:R\d+|\d+ others))?)`;
+export const GROUP = `(?:[Aa]ll replicas|${REPLICA} to ${REPLICA}|${REPLICA_LIST})`;
 
 /** "A", "A, B and C", "A and 4 more values", or the words for a value that has no name. */
-export const VALUES = String.raw`(?:${NAME}(?:(?:, ${NAME})* and (?:${NAME}|\d+ more values))?|no value|(?:an?|another) (?:value|empty block|no-op|block))`;
+export const VALUES = `(?:${NAME_LIST}|no value|(?:an?|another) (?:value|empty block|no-op|block))`;
+
+/** What may follow the name of a value. */
+export const IN_SLOT = String.raw`(?: in slot \d+|, up to slot \d+)?`;
 
 export function splitSentences(texts: readonly string[]): readonly string[] {
   return texts.flatMap((text) => text.split(/(?<=[.!?]”?) (?=[A-Z{“\ue000])/)).filter(Boolean);

@@ -19,7 +19,8 @@ const REMARKS: readonly Remark[] = [
   {
     name: 'versions of a lie',
     pattern: new RegExp(
-      `R(?<liar>\\d+)(?: lies: it)? (?:propose[sd]|sen[dt]s?(?: ${TYPE} for)?) (?<versions>${VALUES} (?:only )?to ${GROUP}, (?:but|which).*)`,
+      `R(?<liar>\\d+)(?: lies: it)? (?:propose[sd]|sen[dt]s?(?: ${TYPE} for)?) ` +
+        `(?<versions>${VALUES} (?:only )?to ${GROUP}, (?:but|which).*)`,
     ),
     isTrue({ liar, type, versions }, { past, frame, run }) {
       const sent = past.filter(({ replica }) => replica === Number(liar)).flatMap((step) => step.sent);

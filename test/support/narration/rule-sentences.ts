@@ -7,7 +7,7 @@ import type { Effect } from '../../../src/core/kernel/effect.ts';
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Manifest } from '../../../src/core/kernel/protocol.ts';
 import type { Delivery } from './captions.ts';
-import { areValues, GROUP, isGroup, MARK, readGroup, splitSentences, VALUES } from './reading.ts';
+import { areValues, GROUP, IN_SLOT, isGroup, MARK, readGroup, splitSentences, VALUES } from './reading.ts';
 import { ruleName, type Step } from './steps.ts';
 
 /** A rule that fired, or a refusal. */
@@ -30,7 +30,7 @@ export interface RuleSentence extends Wording {
 
 const BLANK_PATTERNS: Readonly<Record<string, string>> = {
   who: GROUP,
-  value: String.raw`(?:${VALUES})(?: in slot \d+|, up to slot \d+)?`,
+  value: `${VALUES}${IN_SLOT}`,
   digest: VALUES,
   sends: '(?: and sends? .+?)?',
 };

@@ -75,7 +75,7 @@ function judgeLie(
   return { 'the liar has sent both values': left.value !== right.value && wasSent(left) && wasSent(right) };
 }
 
-/** The same rule with the same outcome. If the other replica gave no reason, the cited values must be equal. */
+/** The same rule with the same outcome. Where a reason is absent, the cited values must be equal. */
 function isSameDeed(effect: Effect, given: Explained): boolean {
   if (effect.kind !== given.kind || ruleName(effect) !== ruleName(given)) return false;
   if (effect.reason !== undefined) return effect.reason.outcome === given.reason.outcome;

@@ -1,6 +1,6 @@
 /**
- * What the verbs of a caption claim, whoever wrote the sentence. "R0 and R2 send PREVOTE for nil" is true only
- * if each of the two has sent such a message in this delivery.
+ * What the verbs of a caption claim, whoever wrote the sentence. "R0 and R2 send PREVOTE for nil" is true
+ * only if each of the two has sent such a message in this delivery.
  */
 import type { ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { Delivery } from './captions.ts';
@@ -19,7 +19,8 @@ interface Verb {
 
 const TYPE = '(?<type>[A-Z][A-Z-]{2,})s?';
 const FOR_VALUE = `(?: for (?<value>${VALUES}|nil))?`;
-const PLACE = String.raw`(?:,? (?:for|in|at|up to) (?<unit>slot|view|round|term|epoch|height|ballot) (?<number>\d+))?`;
+const UNIT = '(?<unit>slot|view|round|term|epoch|height|ballot)';
+const PLACE = String.raw`(?:,? (?:for|in|at|up to) ${UNIT} (?<number>\d+))?`;
 const DECIDES = '(?:decide|deliver|commit|execute|finalise|confirm)';
 
 /** The verb follows the subject of its sentence, "and", "but" or a pronoun. */
@@ -135,7 +136,7 @@ function receives(words: Words, steps: readonly Step[], delivery: Delivery): boo
   return senders.every((sender) => copies.some(({ peer }) => peer === (sender ?? peer)));
 }
 
-/** The explanations' oracles check the exact count of each rule. Here the votes must at least have arrived. */
+/** The votes of a quorum must have arrived. The check of reasons compares the exact voters. */
 function hasQuorum(words: Words, steps: readonly Step[], delivery: Delivery): boolean {
   const { run, knowledge } = delivery;
   const last = steps.at(-1);
