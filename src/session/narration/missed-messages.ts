@@ -2,6 +2,7 @@
  * Follows each message that a command has dropped or delayed, until the message or a copy of it arrives, or
  * its receiver goes on without it.
  */
+import type { Endpoint } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import { type CommandEvent, type Envelope, envelopeId, type TraceEvent } from '../../core/kernel/trace.ts';
 import { cachedSummary } from '../frames/frame-of.ts';
@@ -19,6 +20,9 @@ interface Missed extends Fact {
 
 /** What shows that a replica or a client has gone on. */
 const PROGRESS: readonly FactKind[] = ['decision', 'restored', 'takeover', 'timeout', 'quorum', 'answer'];
+
+/** So many events are searched for an earlier copy of a message. */
+const COPY_SEARCH = 300;
 
 export class MissedMessages {
   private readonly run: PageRun;
@@ -46,7 +50,10 @@ export class MissedMessages {
     const envelope = recording.pictureAt(index).flights.get(messageId);
     if (envelope === undefined) return [];
     const signature: unknown = Reflect.get(envelope.message, 'signature');
-    if (typeof signature === 'string') this.signatures.set(messageId, signature);
+    if (typeof signature === 'string') {
+      if (this.hasReceived(envelope.to, signature, index)) return [];
+      this.signatures.set(messageId, signature);
+    }
     const missed: Missed = {
       kind: 'missed',
       weight: 'routine',
@@ -75,6 +82,16 @@ export class MissedMessages {
     // A delayed message is followed until it arrives, even if nobody needs it any more.
     const isOver = missed.code === 'dropped' && facts.some((fact) => goesOnWithout(fact, missed));
     return isOver ? { ...about, kind: 'spared', event: event.index } : undefined;
+  }
+
+  /** The loss of a second copy takes nothing from the receiver. */
+  private hasReceived(receiver: Endpoint, signature: string, before: number): boolean {
+    for (let index = Math.max(0, before - COPY_SEARCH); index < before; index++) {
+      const event = this.run.recording.glance(index);
+      const envelope = event?.kind === 'replica' ? receivedMessage(event) : null;
+      if (envelope?.to === receiver && JSON.stringify(envelope.message).includes(signature)) return true;
+    }
+    return false;
   }
 
   /** A signed message can also arrive inside another one, such as a certificate, a block or an echo. */

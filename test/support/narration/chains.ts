@@ -1,7 +1,10 @@
-/** Key events that several protocols with a tree of blocks have. */
+/** What the fixtures of several protocols with a tree of blocks share. */
+import type { Digest, ReplicaId } from '../../../src/core/kernel/ids.ts';
 import type { ChainState } from '../../../src/protocols/kit/chain/chain.ts';
 import { blocksAfter, type ChainBlock, findBlock } from '../../../src/protocols/kit/chain/tree.ts';
+import { membersOf } from '../../../src/protocols/kit/index.ts';
 import type { KeyEvent } from './key-events.ts';
+import type { Statement } from './knowledge.ts';
 import type { Step } from './steps.ts';
 
 type ChainStep = Step<ChainState<ChainBlock>>;
@@ -23,4 +26,20 @@ export function findSwitches({ before, after }: ChainStep): readonly KeyEvent[] 
   return block.digest === before.tip.digest
     ? []
     : [{ name: 'abandoned block', words: /give up|gives up|abandon/ }];
+}
+
+/** A TIMEOUT inside a certificate names only the view of its sender's highest certified block. */
+export function hasReportedBlock(
+  _author: ReplicaId,
+  value: Digest | null,
+  statements: readonly Statement[],
+  { after }: ChainStep,
+): boolean {
+  const block = membersOf(after.tree.views)
+    .flat()
+    .find(({ digest }) => digest === value);
+  return statements.some(
+    ({ type, message, values }) =>
+      value === null || values.has(value) || (type === 'TIMEOUT' && message.high === (block?.view ?? 0)),
+  );
 }

@@ -34,7 +34,8 @@ export function findWait(replica: ReplicaId, telling: Telling): Wait | undefined
     senders.map((from) => {
       if (viewer !== undefined) return { from };
       const cause = findCause(from, replica, isTraceable ? sentBy(from) : undefined, value, telling);
-      return isTraceable || cause !== 'unsent' ? { from, cause } : { from };
+      const isKnown = cause !== 'unsent' || (isTraceable && searchStart(telling) === 0);
+      return isKnown ? { from, cause } : { from };
     });
   if ('message' in waiting) {
     if (waiting.of === replica) return undefined;
@@ -94,13 +95,18 @@ function findSent(
     const isOfSlot = subject.slot === undefined || slot === subject.slot || covers;
     return summary.type === type && isOfSlot && (summary.view === null || summary.view === view);
   };
-  const first = Math.max(0, frame.cursor - Math.max(limits.eventsPerSection, 2 * frame.replicas.length ** 2));
+  const first = searchStart({ frame });
   for (let index = frame.cursor - 1; index >= first; index--) {
     if (!run.recording.log.index.isAt(index, sender)) continue;
     const found = run.recording.glance(index)?.sent.findLast(isAwaited);
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** Earlier events are not searched, so a message that is not found may still have been sent. */
+function searchStart({ frame }: Pick<Telling, 'frame'>): number {
+  return Math.max(0, frame.cursor - Math.max(limits.eventsPerSection, 2 * frame.replicas.length ** 2));
 }
 
 function findCause(
