@@ -41,7 +41,7 @@ const COST = {
   crossedReplica: 300,
   nearerReplica: 40,
   offCentre: 0.05,
-  offFixedPlace: 10,
+  offFixedPlace: 100,
 } as const;
 
 /**

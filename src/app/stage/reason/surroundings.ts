@@ -19,7 +19,8 @@ export interface BubbleScene extends DisplayTime {
   readonly focus: StepFocus | null;
 }
 
-const COST = { message: 30, links: 30, label: 3, faultLabel: 25, clientLabel: 20, foot: 8 } as const;
+/** A covered message would look as if it had not been sent, so that costs the most. */
+const COST = { message: 140, links: 30, label: 3, faultLabel: 25, clientLabel: 20, foot: 8 } as const;
 /** Of more messages than this, a sample is avoided. */
 const MAX_AVOIDED = 100;
 /** The room of a message's mark with its arrowhead. */
