@@ -5,6 +5,8 @@ import type { LabelLine } from './lines.ts';
 
 export interface OpenBubble {
   readonly box: Box;
+  /** The room of the bubble and of its pointer, where no words are drawn. */
+  readonly reserved: readonly Box[];
   readonly replica: ReplicaId;
   /** The other replicas that share it. */
   readonly alike: readonly ReplicaId[];

@@ -132,10 +132,7 @@ function drawAll(
 ): void {
   const marks = unsent.size === 0 ? placement.marks : placement.marks.filter(({ id }) => !unsent.has(id));
   const fronts = placement.fronts.filter(({ key }) => !unsent.has(key));
-  const places = new WordPlaces(scene.layout, [
-    ...scene.reserved,
-    ...(scene.bubble ? [scene.bubble.box] : []),
-  ]);
+  const places = new WordPlaces(scene.layout, [...scene.reserved, ...(scene.bubble?.reserved ?? [])]);
   const { pale, strong } = byFocus(uncoveredMarks(marks, scene.bubble), scene);
   const isPale = ({ key }: Front): boolean => pale.some(({ id }) => id === key);
   if (pale.length > 0) {

@@ -35,6 +35,19 @@ export function BubbleFrame({ box, tip, children }: BubbleFrameProps): ReactNode
   );
 }
 
+/** The boxes that a bubble and its pointer take. */
+export function roomOf(box: Box, tip: Point | null): Box[] {
+  if (tip === null) return [box];
+  const start = boxWithin(box, tip, 2 * POINTER_BASE, 2 * POINTER_BASE);
+  const pointer = {
+    left: Math.min(start.left, tip.x),
+    top: Math.min(start.top, tip.y),
+    right: Math.max(start.right, tip.x),
+    bottom: Math.max(start.bottom, tip.y),
+  };
+  return [box, pointer];
+}
+
 /** A wedge from the side that faces the tip. It begins just inside the outline, and so opens it. */
 function pointerPath(box: Box, tip: Point): string {
   const beyondX = Math.max(box.left - tip.x, tip.x - box.right);

@@ -14,7 +14,7 @@ import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import type { OpenBubble } from '../glyphs/quiet.ts';
 import { arrangeBubble, speakerOf } from './arrange.ts';
 import { PADDING } from './content.tsx';
-import { BubbleFrame, SharedBadge } from './frame.tsx';
+import { BubbleFrame, roomOf, SharedBadge } from './frame.tsx';
 import type { BubbleScene } from './surroundings.ts';
 import { useShownReason } from './use-reason.ts';
 
@@ -47,7 +47,14 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
     [reason, link, frame, layout, taken, focus, time, stepped, spacing],
   );
   useLayoutEffect(() => {
-    onPlaced(bubble && { box: bubble.box, replica: reason.replica, alike: reason.alike });
+    onPlaced(
+      bubble && {
+        box: bubble.box,
+        reserved: roomOf(bubble.box, bubble.tip),
+        replica: reason.replica,
+        alike: reason.alike,
+      },
+    );
     return () => onPlaced(null);
   }, [bubble, reason, onPlaced]);
   useWindowEvent(
