@@ -73,6 +73,13 @@ export function ruleSender({ pattern: { from = [], to, type, view } }: StandingR
     : null;
 }
 
+/** What a standing rule does to all that this replica sends. Null if there is no such rule. */
+export function fateOfMessages(replica: ReplicaId, { rules = [] }: Frame): 'dropped' | 'delayed' | null {
+  const rule = rules.find((candidate) => ruleSender(candidate) === replica);
+  if (rule === undefined) return null;
+  return rule.by === undefined ? 'dropped' : 'delayed';
+}
+
 /** The replicas that lie and have not crashed. */
 export function listLiars({ replicas }: Frame): readonly ReplicaId[] {
   return replicas.flatMap(({ id, behaviour, status }) =>

@@ -62,6 +62,12 @@ describe('a role', () => {
     expect(mine?.forms).toContain('lying (you)');
   });
 
+  it('says that a rule catches all its messages', () => {
+    const rules = [{ pattern: { from: [1] } }, { pattern: { from: [2] }, by: 5 }, { pattern: { to: [3] } }];
+    const frame = { ...changeReplica(1, {}), rules };
+    expect(rolesIn(frame).slice(1)).toEqual(['messages dropped', 'messages delayed', undefined]);
+  });
+
   it('is down after a crash, and the others want the next view before its leader has a crown', async () => {
     const { engine } = await openScenario('primary-crash');
     const { frame } = good(await engine.move(0, { kind: 'event', target: 225 }));

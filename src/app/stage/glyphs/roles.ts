@@ -1,6 +1,8 @@
 /** Who a replica is and what has happened to it, in words. The ring, its tables and its names share them. */
+
 import { formatCount } from '../../../core/text/names.ts';
 import { brokenHere, staysBroken } from '../../../session/frames/broken-here.ts';
+import { fateOfMessages } from '../../../session/frames/fault-tools.ts';
 import type { Broken, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 
 /** True if the replica acts as a leader, by its own belief. During a change of view nobody does. */
@@ -25,9 +27,11 @@ export function describeRole(replica: ReplicaFrame): string {
 
 /** What keeps a replica from its work: "paused", "cut off", "damaged", "catching up". */
 export function listTroubles(replica: ReplicaFrame, frame: Frame, isPlain = false): string[] {
+  const fate = fateOfMessages(replica.id, frame);
   return [
     ...(replica.status === 'paused' ? ['paused'] : []),
     ...(replica.away === true ? [cutWords(replica, frame, isPlain)] : []),
+    ...(fate === null ? [] : [`messages ${fate}`]),
     ...(replica.corrupted ? ['damaged'] : []),
     ...(replica.glyph?.mode === 'state transfer' ? ['catching up'] : []),
   ];

@@ -1,5 +1,5 @@
 /** Chooses the one reason that the stage draws: after a move, and after a click on a replica. */
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason, Wait } from '../../frames/reason.ts';
 import { limits } from '../../limits.ts';
@@ -10,7 +10,7 @@ import { findWait, isBlocked, showWait } from './wait.ts';
 
 /**
  * The reason of the first told fact that has one. If none has, it is a wait that a fault causes, or the
- * reason of other news, or any wait of a replica that has just heard something.
+ * reason of other news, or any wait of a replica that has just heard or missed something.
  */
 export function mainReason(told: readonly Fact[], telling: Telling): ShownReason | undefined {
   const { ranked } = telling;
@@ -19,7 +19,7 @@ export function mainReason(told: readonly Fact[], telling: Telling): ShownReason
     fact.kind === 'leader' ? ranked.filter(({ who }) => `${who}` === `${fact.who}`) : fact,
   );
   const news = ranked.filter(({ weight }) => weight !== 'routine');
-  const listeners = told.filter(({ kind }) => kind === 'received').flatMap(({ who }) => who.map(Number));
+  const listeners = told.flatMap(listListeners).filter((end) => typeof end === 'number');
   return (
     findFirst(spoken, (fact) => factReason(fact, telling)) ??
     blockedReason(told, telling) ??
@@ -47,6 +47,12 @@ export function replicaReason(replica: ReplicaId, telling: Telling): ShownReason
     waitReason(replica, telling) ??
     findFirst(past, (fact) => factReason(fact, telling) ?? factSentence(fact, telling))
   );
+}
+
+/** Who has received the messages of a fact, or should have. */
+function listListeners({ kind, who, others = [] }: Fact): readonly Endpoint[] {
+  if (kind === 'lost') return others;
+  return kind === 'received' || kind === 'quorum' ? who : [];
 }
 
 /** The replicas that the caption names come first. */

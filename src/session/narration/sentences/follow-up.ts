@@ -1,6 +1,7 @@
 /** Follows a fault through the later captions, until it has no effect any more. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
+import { fateOfMessages } from '../../frames/fault-tools.ts';
 import type { Frame, ReplicaFrame } from '../../frames/frame.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
@@ -39,13 +40,12 @@ function goesOnWithoutLeader({ who }: Fact, absent: readonly ReplicaId[], { run,
   return absent.length === 1 && absent.every(isLostLeader) && weight >= members.quorum;
 }
 
-function absenceOf({ id, status, away, behaviour }: ReplicaFrame, { rules = [] }: Frame): string {
+function absenceOf({ id, status, away, behaviour }: ReplicaFrame, frame: Frame): string {
   if (status !== 'up') return `{who} {is|are} still ${status === 'crashed' ? 'down' : 'paused'}`;
   if (away) return '{who} {is|are} still cut off';
   if (behaviour === 'silent') return '{who} {stays|stay} silent';
-  const rule = rules.find(({ pattern }) => Object.keys(pattern).length === 1 && pattern.from?.includes(id));
-  if (rule === undefined) return '';
-  return `the messages of {who} are still ${rule.by === undefined ? 'dropped' : 'delayed'}`;
+  const fate = fateOfMessages(id, frame);
+  return fate === null ? '' : `the messages of {who} are still ${fate}`;
 }
 
 /** A replica that has lost messages, and has not executed the slot before the one that the others work on. */
