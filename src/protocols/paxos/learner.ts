@@ -20,7 +20,7 @@ export function onDecide(
   const { learned, executed, deleted } = turn.state;
   if (slot <= executed || learned[slot] !== undefined) return;
   if (slot > deleted + maxSlots) return refuse(turn, 'too-far', { slot });
-  const because = { self: turn.ctx.self, from, slot, chosen: proposalName(proposal) };
+  const because = { self: turn.ctx.self, from, slot, value: proposalName(proposal) };
   cite(turn, 'learn', because, () => explainLearn(proposal, from));
   learn(turn, proposal);
 }

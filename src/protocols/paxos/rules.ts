@@ -106,7 +106,7 @@ export const rules = defineRules(
     },
     learn: {
       ...rule('learn', '2.3', 'learned'),
-      sentence: 'R{self} learns from R{from} that {chosen:value} is chosen for slot {slot}.',
+      sentence: 'R{self} learns from R{from} that {value:value} is chosen for slot {slot}.',
       code: ['learner', '  on DECIDE(slot, v): learn v'],
     },
     'catch-up': {

@@ -71,7 +71,9 @@ export function fillFact(sentence: string, fact: Fact, telling: Telling): string
     return [name, isInput ? markValue(blank) : blank];
   });
   const sender = groupName(fact.others ?? []);
-  const filled = { value: valueNames(values, telling), sends, sender, ...Object.fromEntries(blanks) };
+  const value = valueNames(values, telling);
+  // A step may decide several slots, and the rule's own blank then names only one of their values.
+  const filled = { value, sends, sender, ...Object.fromEntries(blanks), ...(values.length > 1 && { value }) };
   return sentenceCase(
     fill(about(who, sentence, telling.frame), filled, (digest) => valueNames([digest], telling)),
   );
