@@ -1,14 +1,16 @@
 /**
- * Draws up what a replica waits for. What it has and needs comes from its protocol. Why a message is missing
+ * Finds what a replica waits for. What it has and needs comes from its protocol. Why a message is missing
  * comes from the trace, so a local view leaves that out.
  */
 import { isDigest } from '../../../core/kernel/form.ts';
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaGlyph } from '../../../core/kernel/present.ts';
 import type { Votes, Waiting } from '../../../core/kernel/shown/waiting.ts';
 import { type Envelope, envelopeId } from '../../../core/kernel/trace.ts';
 import { pluralOf } from '../../../core/text/names.ts';
+import type { Frame } from '../../frames/frame.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { MissingCause, ShownReason, Wait } from '../../frames/reason.ts';
 import { limits } from '../../limits.ts';
@@ -18,6 +20,8 @@ import { nameValues } from './name-values.ts';
 /** The causes that are no fault. */
 const HARMLESS: readonly (MissingCause | undefined)[] = ['in-flight', 'unsent', 'uncounted', undefined];
 
+const flightsById = remembered((frame: Frame) => new Map(frame.inFlight.map((one) => [one.id, one])));
+
 /** Undefined unless the replica waits for votes or for one message. Nobody owes a miner a block. */
 export function findWait(replica: ReplicaId, telling: Telling): Wait | undefined {
   const { replicas, viewer } = telling.frame;
@@ -26,17 +30,17 @@ export function findWait(replica: ReplicaId, telling: Telling): Wait | undefined
   if (cluster.work) return undefined;
   if (!glyph || !waiting || !('needs' in waiting || 'message' in waiting)) return undefined;
   const type = 'needs' in waiting ? waiting.type : waiting.message;
-  const sentBy = (sender: ReplicaId): Envelope | undefined =>
-    findSent(sender, replica, type, waiting, telling);
   // A message names its view and its slot. If the wait is for an epoch of many views, its fate is unknown.
   const isTraceable = waiting.subject.epoch === undefined || viewWord === 'epoch';
-  const describe = (senders: readonly ReplicaId[], value?: Digest): Wait['missing'] =>
-    senders.map((from) => {
-      if (viewer !== undefined) return { from };
-      const cause = findCause(from, replica, isTraceable ? sentBy(from) : undefined, value, telling);
+  const describe = (senders: readonly ReplicaId[], value?: Digest): Wait['missing'] => {
+    if (viewer !== undefined) return senders.map((from) => ({ from }));
+    const sent = isTraceable ? findSent(senders, replica, type, waiting, telling) : undefined;
+    return senders.map((from) => {
+      const cause = findCause(from, replica, sent?.get(from), value, telling);
       const isKnown = cause !== 'unsent' || (isTraceable && searchStart(telling) === 0);
       return isKnown ? { from, cause } : { from };
     });
+  };
   if ('message' in waiting) {
     if (waiting.of === replica) return undefined;
     return { form: 'wait', label: type, voters: [], needed: 1, missing: describe([waiting.of]) };
@@ -76,14 +80,14 @@ function findCountedValue({ subject, type }: Waiting & Votes, glyph: ReplicaGlyp
   return ring.value ?? open?.digest ?? undefined;
 }
 
-/** The sender's latest message of the kind that is awaited. */
+/** By sender: its latest message of the kind that is awaited. One pass over the trace serves them all. */
 function findSent(
-  sender: ReplicaId,
+  senders: readonly ReplicaId[],
   receiver: ReplicaId,
   type: string,
   { subject }: Waiting,
   { run, frame }: Telling,
-): Envelope | undefined {
+): ReadonlyMap<ReplicaId, Envelope> {
   const { manifest } = run.assembly;
   const view = subject[manifest.viewWord ?? 'view'] ?? frame.replicas[receiver]?.glyph?.view;
   const isAwaited = ({ to, message }: Envelope): boolean => {
@@ -96,12 +100,17 @@ function findSent(
     return summary.type === type && isOfSlot && (summary.view === null || summary.view === view);
   };
   const first = searchStart({ frame });
-  for (let index = frame.cursor - 1; index >= first; index--) {
-    if (!run.recording.log.index.isAt(index, sender)) continue;
-    const found = run.recording.glance(index)?.sent.findLast(isAwaited);
-    if (found !== undefined) return found;
+  const sought = new Set(senders);
+  const found = new Map<ReplicaId, Envelope>();
+  for (let index = frame.cursor - 1; index >= first && sought.size > 0; index--) {
+    const sender = run.recording.log.index.placeOf(index);
+    if (sender === null || !sought.has(sender)) continue;
+    const envelope = run.recording.glance(index)?.sent.findLast(isAwaited);
+    if (envelope === undefined) continue;
+    found.set(sender, envelope);
+    sought.delete(sender);
   }
-  return undefined;
+  return found;
 }
 
 /** Earlier events are not searched, so a message that is not found may still have been sent. */
@@ -125,7 +134,7 @@ function findCause(
   }
   if (sent.lost !== null) return ({ cut: 'cut', loss: 'lost', rule: 'dropped' } as const)[sent.lost];
   const id = envelopeId(sent);
-  const flight = frame.inFlight.find((candidate) => candidate.id === id);
+  const flight = flightsById(frame).get(id);
   if (flight?.atSender) return 'withheld';
   if (flight !== undefined) return flight.held || sent.ruleDelay ? 'delayed' : 'in-flight';
   const wasDropped = run.recording.log.commands
