@@ -58,8 +58,9 @@ export function shownAt(
 /** A frame of the view's run. If its own replica is the hidden liar, messages in flight would reveal that. */
 export function visibleFrame({ run, replica, hidesLiar, keepsLetters }: LocalView, frame: Frame): Frame {
   const known = localFrame(frame, localKnowledge(run, frame.cursor, replica), run.assembly.manifest);
-  const seen = run.withBoard(keepsLetters ? { ...known, keepsLetters } : known);
-  return hidesLiar ? { ...seen, inFlight: [], wayHidden: true } : seen;
+  // The messages are removed first, because the values that they carry would get letters.
+  const seen: Frame = hidesLiar ? { ...known, inFlight: [], wayHidden: true } : known;
+  return run.withBoard(keepsLetters ? { ...seen, keepsLetters } : seen);
 }
 
 /** Removes acts, marks and results that no replica knows. */

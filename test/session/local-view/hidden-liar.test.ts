@@ -1,11 +1,14 @@
 /** A run that hides a liar says nowhere who it is, until it has been named. */
 
 import { describe, expect, it } from 'vitest';
+import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
 import { known } from '../../../src/assembly/known.ts';
 import { hiddenLiar } from '../../../src/core/scenario/hidden.ts';
 import { validateScenario } from '../../../src/core/scenario/validate.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
+import { visibleFrame } from '../../../src/session/local-view/shown.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
+import { narrated } from '../../support/app/narrated.ts';
 import { challenge } from '../../support/challenges.ts';
 import { good } from '../../support/pages.ts';
 
@@ -150,4 +153,14 @@ describe('a run with a hidden liar that is come back to', () => {
     expect(back.frame.viewer).toBe(1);
     for (const { behaviour } of back.frame.replicas) expect(behaviour).toBe('honest');
   });
+});
+
+it('gives no letter to a value that only the messages of the viewer carry', async () => {
+  const { run, captions } = await narrated(findSource('lie-hidden-certificate', known), 12);
+  const { frame } = captions.find((told) => told.frame.inFlight.some(({ summary }) => summary.carried));
+  const { from: replica, summary } = frame.inFlight.find((flight) => flight.summary.carried);
+  const lettered = (hidesLiar: boolean) =>
+    Object.keys(visibleFrame({ run, replica, hidesLiar }, run.frame(frame.cursor)).letters);
+  expect(lettered(false)).toEqual(expect.arrayContaining(summary.carried));
+  expect(lettered(true)).toEqual([]);
 });
