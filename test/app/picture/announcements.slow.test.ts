@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { captionText } from '../../../src/app/picture/caption/words.ts';
 import { StageFoot } from '../../../src/app/stage/stage-foot.tsx';
 import { describeState } from '../../../src/session/frames/text/state.ts';
+import { withoutMarks } from '../../../src/session/narration/text/values.ts';
 import { markup, textOf } from '../../support/app/render.ts';
 import { everything, page } from '../../support/app/speech.ts';
 import { examplesOf } from '../../support/fixtures.ts';
@@ -28,6 +29,15 @@ describe('at rest', () => {
     expect([spoken(), spoken()]).toEqual([caption(store), '']);
     await actions.undo();
     expect([spoken(), spoken()]).toEqual([expect.stringMatching(/^Undone.*R2/), '']);
+  });
+
+  it('while a lesson asks, a move is announced without its caption', async () => {
+    const { actions, round, spoken, store } = await page('first-light');
+    actions.showLessonStep({ isAsking: true, focus: null, pinnedSlot: null });
+    const heard = await round();
+    expect(heard).toBe(withoutMarks(store.getState().landed.narration.lastEvent));
+    expect(heard).not.toBe(caption(store));
+    expect(spoken()).toBe('');
   });
 
   it('a jump to the moment that is already shown says nothing', async () => {

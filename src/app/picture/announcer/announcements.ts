@@ -51,6 +51,7 @@ export function createAnnouncements(store: UiStore): (listener: Listener) => str
 
     let text: string;
     if (own !== undefined && own.about !== heardOwn) text = own.text;
+    else if (state.isAsking) text = message || describeEvent(moment, heard);
     else if (isAlarm) text = join(message, captionText(moment));
     else text = message || describeMove(moment, heard, level, state.notices.act?.text);
     heard = moment;
@@ -68,6 +69,11 @@ function currentMoment({ landed, info, stopped }: UiState): Moved | null {
 function isTurningPoint({ caption, cursor, narration }: Frame): boolean {
   if (caption?.from === cursor) return true;
   return narration?.facts.some(({ kind, isKey }) => isKey || TURNING_POINTS.includes(kind)) ?? false;
+}
+
+/** While a lesson asks, the caption could give the answer away. So only the last event is told. */
+function describeEvent(moment: Moved, before: Moved | null): string {
+  return moment.frame === before?.frame ? '' : eventText(moment);
 }
 
 /** @param remark what the page notes about the user's action */
