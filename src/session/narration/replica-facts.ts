@@ -53,14 +53,15 @@ export function narrationOf(
   if (!rule.includes('/')) return refusalWords(narration, rule);
 
   const words = rule.startsWith(`${id}/`) ? narration?.[rule.slice(id.length + 1)] : undefined;
-  if (words === undefined) return undefined;
+  if (!words) return undefined;
   return words.cases?.[String(because.case)] ?? (words.says === undefined ? undefined : words);
 }
 
 /** The protocol's words for a refusal. They stand in the row of the rule that refuses. */
 function refusalWords(narration: Manifest['narration'], code: string): RuleNarration | undefined {
   for (const row of Object.values(narration ?? {})) {
-    const words = 'refusals' in row ? row.refusals?.[code] : undefined;
+    // Nothing checks the rows of a user's protocol, so one may be empty.
+    const words = row?.refusals?.[code];
     if (words !== undefined) return { kind: 'step', ...words };
   }
   return undefined;
