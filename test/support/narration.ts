@@ -159,7 +159,7 @@ export function listDemands(run: PageRun, captions: readonly Told[]) {
     const verb = /decide|deliver|commit|execute|finalise|confirm|chosen|back on/;
     demand('decision', index, (sentence) => verb.test(sentence) && names(sentence, replica));
   }
-  // Of the violations in one delivery, a caption tells one. The tab Verdicts lists them all.
+  // Of the violations in one delivery, a caption tells one. The Verdicts tab lists them all.
   const { spec, viewWord } = run.assembly.manifest;
   for (const { from, to, frame } of captions) {
     const violated = violations(run).filter(({ event }) => from <= event && event < to);

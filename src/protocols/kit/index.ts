@@ -260,6 +260,7 @@ export type {
   VoteCount,
 } from '../../core/kernel/shown/reason.ts';
 export type { Subject, Waiting } from '../../core/kernel/shown/waiting.ts';
+export { type Counted, compareNumbers } from './compare.ts';
 export { cell, liarsText, listText, requestsText, variables } from './view/detail.ts';
 export { ringFrom, ringOf, segmentsOf } from './view/ring.ts';
 
@@ -321,4 +322,3 @@ export {
   votersFor,
   wasKnown,
 } from '../../core/kernel/verdicts/sent-votes.ts';
-export { type Counted, compareNumbers } from './compare.ts';

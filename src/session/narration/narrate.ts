@@ -57,7 +57,7 @@ export function createTelling(run: PageRun, frame: Frame): Telling {
   const earlier = viewer === undefined ? factsBefore(run, cursor) : localFacts(run, frame, viewer);
   const start = viewer === undefined ? deliveryStart(run, cursor) : 0;
   const absent = replicas.filter(isAbsent).map(({ id }) => id);
-  // The caption of a command tells itself which message it has caught.
+  // The caption of a command already names the message that it has dropped or delayed.
   const current = earlier.filter(({ kind, event }) => event >= start && kind !== 'missed');
   const ranked = rankFacts(current, run.assembly.manifest, absent);
   return { run, frame, start, ranked, earlier };

@@ -153,7 +153,7 @@ function doneWords(frame: Frame): readonly string[] {
 /** A violation that a user of the system would notice has an alarm, and never gets here. */
 function verdictWords({ violated, task, faulty }: Frame): string {
   if (violated !== undefined)
-    return 'Agreement holds, but a step of its proof has failed. The tab Verdicts shows which one.';
+    return 'Agreement holds, but a step of its proof has failed. The Verdicts tab shows which one.';
   if (task === undefined || faulty.now.length <= faulty.limit) return 'No guarantee is violated.';
   return 'No guarantee is violated, but none applies with more than f faults.';
 }

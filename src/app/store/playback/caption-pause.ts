@@ -4,7 +4,7 @@ import type { Loop } from '../../widgets/canvas/loop.ts';
 import { selectPlaying, type UiState, type UiStore } from '../state/state.ts';
 import { pause } from './move-shown.ts';
 
-/** How long a full row of seats is seen before the replica acts, in ms. Play waits for the stage so long. */
+/** How long a full row of seats is seen before the replica acts, in ms. Play waits just as long. */
 export const HOLD_MS = 400;
 
 /** At speed 1: the time to look up from the picture, and the time for one word, in ms. */

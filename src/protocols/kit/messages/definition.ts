@@ -52,7 +52,7 @@ export interface Looks<M> extends Omit<MessageStyle, 'type' | 'variantOf'> {
   value?(message: M): Digest | null;
   /** The slot of that value. Absent or null: the field `slot`, if there is one. */
   slot?(message: M): Slot | null;
-  /** The values in the reports, certificates or entries inside it, oldest first. Its mark wears them. */
+  /** The values in the reports, certificates or entries inside it, oldest first. The stage shows them. */
   carries?(message: M): readonly Digest[];
   /** The message's view. Absent: the field that the protocol calls its view, if there is one. */
   view?(message: M): View;

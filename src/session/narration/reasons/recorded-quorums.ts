@@ -12,6 +12,7 @@ import { limits } from '../../limits.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { citesOf, narrationOf } from '../replica-facts.ts';
+import { isWeighted } from '../text/reason.ts';
 import { recordedReasons } from './recorded.ts';
 
 export interface RecordedQuorum extends QuorumGroup {
@@ -116,6 +117,5 @@ export function acceptedQuorums(run: PageRun, cursor: number): readonly Recorded
 
 export function createGroup(label: string, voters: readonly ReplicaId[], weighed: Weighed): QuorumGroup {
   const members = [...new Set(voters)].sort((a, b) => a - b);
-  const isWeighted = weighed.weights?.some((weight) => weight > 1) === true;
-  return { label, members, ...(isWeighted && { votes: weightOf(weighed, members) }) };
+  return { label, members, ...(isWeighted(weighed) && { votes: weightOf(weighed, members) }) };
 }

@@ -14,7 +14,7 @@ import { quorumTrouble, waitingWords } from './causes.ts';
 import { letterOf, type Telling, valueNames } from './facts.ts';
 import { forkOutcome } from './quorums.ts';
 
-/** The names of properties belong to the tab Verdicts, so a caption has this for one without a headline. */
+/** For a property without a headline. Only the Verdicts tab shows the names of properties. */
 const PLAIN_HEADLINE = 'A guarantee is violated';
 
 export function alarmWords(broken: Broken, telling: Telling): readonly string[] {
@@ -30,7 +30,7 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
   ].filter(Boolean);
 }
 
-/** The violation that raised the alarm, or else the first one. The tab Verdicts lists the others. */
+/** The violation that raised the alarm, or else the first one. The Verdicts tab lists the others. */
 function mainViolation(facts: readonly Fact[], { run, frame }: Telling): Broken | Verdict | undefined {
   const codes = facts.filter(({ kind }) => kind === 'violation').map(({ code }) => code);
   if (codes.length === 0) return undefined;

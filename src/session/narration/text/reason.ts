@@ -1,5 +1,6 @@
 /** The words in the bubble of a reason, and the whole reason as sentences for screen readers. */
 import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
 import type { Comparison, Operand, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
@@ -86,11 +87,8 @@ export function alikeWords(alike: readonly ReplicaId[]): string {
 }
 
 export function groupMissing(missing: readonly MissingMessage[]): MissingGroup[] {
-  const causes = new Set(missing.map(({ cause }) => cause));
-  return [...causes].map((cause) => ({
-    cause,
-    senders: missing.filter((message) => message.cause === cause).map(({ from }) => from),
-  }));
+  const byCause = groupBy(missing, ({ cause }) => cause);
+  return [...byCause].map(([cause, messages]) => ({ cause, senders: messages.map(({ from }) => from) }));
 }
 
 /** The reports of the chosen value come first, and those of no value last. */
