@@ -11,7 +11,7 @@ export const HOLD_MS = 400;
 const GLANCE_MS = 1000;
 const WORD_MS = 220;
 
-/** In the sandbox, playing also waits for a headline of the narrator that tells a key event, or one of these. */
+/** In the sandbox, playing also waits for a headline that tells a key event, or one of these. */
 const TURNING_POINTS: readonly (FactKind | undefined)[] = [
   'violation',
   'equivocation',
