@@ -33,6 +33,8 @@ export function selectReasonSource(state: UiState): number | 'delivery' | null {
   // A bubble could cover the target of a tool, or answer the question of a lesson.
   if (state.activeTool !== null || state.composing !== null || state.isAsking) return null;
   if (reasonChoice?.frame === frame) return reasonChoice.replica;
+  // The bubble would tell the class what the lecturer has not revealed yet.
+  if (state.lecture?.revealed === false) return null;
   const reason = frame.narration?.reason;
   if (reason === undefined) return null;
   return focus === null || (focus.cursor === frame.cursor && suitsFocus(reason, focus)) ? 'delivery' : null;
