@@ -51,6 +51,8 @@ export const limits = {
   eventsPerSection: 2_000,
   /** The narrator follows the messages that a scenario drops or delays, if there are at most this many. */
   followedMessages: 4,
+  /** How far back the search for an earlier copy of a dropped message goes, in events. */
+  copySearch: 300,
   /** The most facts or replicas that the narrator examines for one kind of reason to draw. */
   reasonsTried: 16,
   /** The most rounds of resends and waiting that one Deliver passes over in the sandbox. */

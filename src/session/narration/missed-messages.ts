@@ -21,9 +21,6 @@ interface Missed extends Fact {
 /** What shows that a replica or a client has gone on. */
 const PROGRESS: readonly FactKind[] = ['decision', 'restored', 'takeover', 'timeout', 'quorum', 'answer'];
 
-/** So many events are searched for an earlier copy of a message. */
-const COPY_SEARCH = 300;
-
 export class MissedMessages {
   private readonly run: PageRun;
   private open: Missed[] = [];
@@ -86,7 +83,7 @@ export class MissedMessages {
 
   /** The loss of a second copy takes nothing from the receiver. */
   private hasReceived(receiver: Endpoint, signature: string, before: number): boolean {
-    for (let index = Math.max(0, before - COPY_SEARCH); index < before; index++) {
+    for (let index = Math.max(0, before - limits.copySearch); index < before; index++) {
       const event = this.run.recording.glance(index);
       const envelope = event?.kind === 'replica' ? receivedMessage(event) : null;
       if (envelope?.to === receiver && JSON.stringify(envelope.message).includes(signature)) return true;

@@ -26,7 +26,7 @@ test(
     },
     'a click shows the reason of that replica, and a click on the empty stage closes it': async (page) => {
       await clickOn(page, 2);
-      await expect(bubble(page)).toHaveAccessibleName(/^The reason of R2/);
+      await expect(bubble(page)).toHaveAccessibleName(/^R2’s reason/);
       const { x, y, height } = await stillBox(page.locator('.stage'));
       await page.mouse.click(x + 5, y + height - 5);
       await expect(bubble(page)).toHaveCount(0);
@@ -35,7 +35,7 @@ test(
     'the next Deliver shows its own reason again, except while a tool is active': async (page) => {
       await round(page);
       const teller = await page.evaluate(() => quorumscope.store.getState().frame.narration.reason.replica);
-      await expect(bubble(page)).toHaveAccessibleName(new RegExp(`^The reason of R${teller}`));
+      await expect(bubble(page)).toHaveAccessibleName(new RegExp(`^R${teller}’s reason`));
       await useTool(page, 'Crash');
       await expect(bubble(page)).toHaveCount(0);
       await page.keyboard.press('Escape');

@@ -78,7 +78,7 @@ export function caption(page: Page): Locator {
 
 /** The bubble of a reason on the stage. Its name says what it shows. */
 export function bubble(page: Page): Locator {
-  return page.getByRole('img', { name: /^(The reason of R|Two quorums)/ });
+  return page.getByRole('img', { name: /^(R\d+’s reason|Two quorums)/ });
 }
 
 /** Waits for the bubble, and closes it so that all labels and messages are drawn. */

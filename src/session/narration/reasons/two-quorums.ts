@@ -57,12 +57,11 @@ function findForkQuorums(run: PageRun, violation: Violation): TwoQuorums | undef
     backing(value, [replica]) ??
     findQuorum(quorumsBefore(run, cursor, [replica]), ({ decided }) => decided.includes(slot ?? 1)) ??
     anyBacking(value);
+  if (property !== 'agreement' && named.length !== 2) return undefined;
   const [first, second] =
     property === 'agreement'
       ? replicas.map((replica, side) => deciding(side === 0 ? blanks.value : blanks.other, replica))
-      : named.length === 2
-        ? named.map((value) => backing(value, replicas) ?? anyBacking(value))
-        : [];
+      : named.map((value) => backing(value, replicas) ?? anyBacking(value));
   if (first === undefined || second === undefined || first.value === second.value) return undefined;
   // Any other violation concerns two quorums only if they are of the same phase and view.
   if (property !== 'agreement' && first.label !== second.label) return undefined;

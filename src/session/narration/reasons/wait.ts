@@ -67,7 +67,7 @@ export function isBlocked(wait: Wait): boolean {
 }
 
 export function showWait(replica: ReplicaId, wait: Wait, telling: Telling): ShownReason {
-  const has = `has ${weightOf(wait, wait.voters) || 'none'} of ${wait.needed}, so it waits`;
+  const has = `has ${weightOf(wait, wait.voters)} of ${wait.needed}, so it waits`;
   const outcome = `R${replica} ${wait.needed === 1 ? `waits for the ${wait.label}` : has}`;
   return nameValues({ replica, alike: [], event: null, isEarlier: false, parts: [wait], outcome }, telling);
 }
@@ -139,7 +139,8 @@ function findCause(
   if (flight !== undefined) return flight.held || sent.ruleDelay ? 'delayed' : 'in-flight';
   const wasDropped = run.recording.log.commands
     .slice()
-    .some(({ index, command }) => index < frame.cursor && command.do === 'drop' && command.message === id);
+    .filter(({ index, refused }) => index < frame.cursor && refused === null)
+    .some(({ command }) => command.do === 'drop' && command.message === id);
   if (wasDropped) return isCut ? 'cut' : 'dropped';
   const { digest, answer } = cachedSummary(sent.message, run.assembly.manifest);
   const isOther = value === undefined || digest === null ? answer !== undefined : digest !== value;

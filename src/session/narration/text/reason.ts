@@ -114,7 +114,7 @@ export function describeReason({ replica, parts, outcome, alike, isEarlier, name
     .map((sentence) => sentenceCase(withoutMarks(sentence)).replace(/\.?$/, '.'))
     .join(' ');
   if (parts[0]?.form === 'quorums') return `Two quorums. ${text}`;
-  return `The reason of R${replica}${isEarlier ? ', from an earlier step' : ''}. ${text}`;
+  return `R${replica}’s reason${isEarlier ? ', from an earlier step' : ''}. ${text}`;
 }
 
 function describePart(part: ShownPart, names: Names): string[] {
