@@ -17,9 +17,11 @@ import {
   hasQuorumForValue,
   isValid,
   lockCase,
+  precommitsCase,
   validProposal,
 } from './predicates.ts';
 import {
+  awaitsPrecommits,
   decides,
   lockRefuses,
   locks,
@@ -189,6 +191,8 @@ function uponPrecommitAny(turn: Turn): boolean {
   const { state } = turn;
   if (isScheduled(state, 'timeoutPrecommit')) return false; // for the first time
   if (!hasQuorumAny(state, 'PRECOMMIT')) return false; // L47
+  const because = { self: turn.ctx.self, round: state.round, case: precommitsCase(state) };
+  cite(turn, 'precommit-any', because, () => awaitsPrecommits(state));
   signal(turn, 'precommitAny'); // L48
   return true;
 }

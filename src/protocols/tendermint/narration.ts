@@ -70,6 +70,25 @@ export const narration: ProtocolNarration = {
     says: '{who} {has|have} a quorum of PREVOTEs for nil.',
     why: 'No value can win round {round}, so {it precommits|they precommit} nil.',
   },
+  'precommit-any': {
+    cases: {
+      nil: {
+        kind: 'quorum',
+        says: '{who} {has|have} a quorum of PRECOMMITs for nil.',
+        why: 'These votes decide nothing, so {it starts|they start} the timer that ends round {round}.',
+      },
+      mixed: {
+        kind: 'step',
+        says: '{who} {has|have} PRECOMMITs from a quorum, but they do not agree.',
+        why: 'A timer now limits how long {it waits|the replicas wait} for the missing ones.',
+      },
+      'unseen-value': {
+        kind: 'step',
+        says: '{who} {has|have} a quorum of PRECOMMITs for a value, but {lacks|lack} its proposal.',
+        why: 'A timer now limits how long {it waits|they wait} for that proposal.',
+      },
+    },
+  },
   decide: {
     kind: 'decision',
     says: '{who} {decides|decide} {value}.',
@@ -78,7 +97,7 @@ export const narration: ProtocolNarration = {
   skip: {
     kind: 'step',
     says: '{who} {skips|skip} ahead to round {round}.',
-    why: 'More than a third of the votes are already there.',
+    why: 'More than a third of the voting power is already in that round.',
   },
   timeout: {
     kind: 'timeout',

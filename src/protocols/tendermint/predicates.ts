@@ -38,6 +38,13 @@ export function hasQuorumForValue(state: TendermintState, type: Vote['type']): b
   return digest !== nil && count >= quorumOf(state);
 }
 
+/** Why the PRECOMMITs of a quorum have not decided the current round. */
+export function precommitsCase(state: TendermintState) {
+  const { digest, count } = mostVoted(state, 'PRECOMMIT');
+  if (count < quorumOf(state)) return 'mixed';
+  return digest === nil ? 'nil' : 'unseen-value';
+}
+
 /** `validValue` is only id(v). This proposal holds v itself. */
 export function validProposal(state: TendermintState): Proposal {
   const [proposal] = votesFor(logOf(state, state.validRound).PROPOSAL, state.validValue);

@@ -16,7 +16,14 @@ import {
 } from '../kit/index.ts';
 import { signersOf } from './log.ts';
 import { id, nil, type Proposal, type Vote } from './messages.ts';
-import { firstProposal, hasPolka, hasQuorumForValue, lockCase, mostVoted } from './predicates.ts';
+import {
+  firstProposal,
+  hasPolka,
+  hasQuorumForValue,
+  lockCase,
+  mostVoted,
+  precommitsCase,
+} from './predicates.ts';
 import { logOf, type TendermintState, type Turn } from './state.ts';
 import { timeoutsOf } from './timeouts.ts';
 import { proposerOf, quorumOf, validatorsOf } from './validators.ts';
@@ -98,6 +105,25 @@ export function remembers(state: TendermintState, v: Digest): Reason {
 /** L44, L45 */
 export function precommitsNil(state: TendermintState): Reason {
   return { parts: [countVotes(state, 'PREVOTE', state.round, nil)], outcome: 'precommits nil' };
+}
+
+/** L47, L48. If the PRECOMMITs differ, the second count shows that even the largest group is too small. */
+export function awaitsPrecommits(state: TendermintState): Reason {
+  const { round } = state;
+  const largest = countVotes(state, 'PRECOMMIT', round, mostVoted(state, 'PRECOMMIT').digest);
+  const outcome = 'cannot decide, and starts a timer';
+  switch (precommitsCase(state)) {
+    case 'nil':
+      return { parts: [largest], outcome };
+    case 'unseen-value':
+      return { parts: [largest], outcome: 'lacks the proposal, and starts a timer' };
+    case 'mixed': {
+      const { PRECOMMIT } = logOf(state);
+      const signers = PRECOMMIT.groups.flatMap(({ digest }) => signersOf(votesFor(PRECOMMIT, digest)));
+      const voters = [...new Set(signers)].sort((a, b) => a - b);
+      return { parts: [{ ...noQuorum(state, 'PRECOMMITs of any kind'), voters }, largest], outcome };
+    }
+  }
 }
 
 /** L49–L51 */

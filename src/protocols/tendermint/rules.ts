@@ -117,6 +117,11 @@ export const rules = defineRules(
       sentence: '{signers} prevoted nil in round {round}, so R{self} precommits nil.',
       code: ['PREVOTE', '44 upon 2f + 1 PREVOTE(h, round, nil): broadcast PRECOMMIT(h, round, nil)'],
     },
+    'precommit-any': {
+      ...rule('wait for PRECOMMITs'),
+      sentence: 'R{self} has PRECOMMITs from a quorum in round {round}, but no decision. It starts a timer.',
+      code: ['PRECOMMIT', '47 upon 2f + 1 PRECOMMIT(h, round, any), once: start timeoutPrecommit(h, round)'],
+    },
     'vote-counted': {
       ...rule('vote counted'),
       sentence: 'R{signer} sent its {type} for {digest} in round {round}: {count:vote}, {needed} needed.',

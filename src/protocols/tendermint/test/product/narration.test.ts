@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { narrated } from '../../../../../test/support/app/narrated.ts';
 import { sandbox } from '../../../../../test/support/app/sandbox.ts';
+import { factsBefore } from '../../../../session/narration/deliveries.ts';
 
 it('the caption says that the quorums are for nil', async () => {
   const page = await sandbox('tendermint-first');
@@ -38,8 +39,8 @@ it('a vote of the next round is not told as the result of a timeout', async () =
     workload: { count: 0, clients: 2 },
     commands: commands.map((command) => ({ atMs: 0, ...command })),
   };
-  const { captions } = await narrated(scenario, 14);
-  const timeouts = captions.flatMap(({ facts }) => facts).filter(({ kind }) => kind === 'timeout');
+  const { run, captions } = await narrated(scenario, 14);
+  const timeouts = factsBefore(run, captions.at(-1).to).filter(({ kind }) => kind === 'timeout');
   const leaving = timeouts.filter(({ because }) => because.timer === 'timeoutPrecommit');
   expect(leaving.flatMap(({ who }) => who)).toEqual(expect.arrayContaining([0, 2]));
   expect(leaving.filter(({ message }) => message !== undefined)).toEqual([]);

@@ -59,6 +59,12 @@ describe('when R0 locks on X in round 0, and R1 and R2 lock on Y in round 1', as
     ]);
   });
 
+  it('PRECOMMITs that differ start the timer, although no value has a quorum', () => {
+    const mixed = reasonsFor('precommit-any').find(({ because }) => because.case === 'mixed');
+    const [all, largest] = mixed.parts;
+    expect([all.voters.length, all.needed, largest.voters.length]).toEqual([3, 3, 2]);
+  });
+
   it('a decision counts the PRECOMMITs of its round', () => {
     expect(reasonsFor('decide', 0)[0].parts).toMatchObject([{ value: 'Y', voters: [0, 1, 2], needed: 3 }]);
   });
@@ -71,6 +77,16 @@ it('a lock that a removed rule ignores is not told as overridden', async () => {
     because: { case: 'ignored' },
     parts: [{ relation: '≠' }, { voters: [] }],
   });
+});
+
+it('a quorum of PRECOMMITs for nil is drawn when it starts the timer', async () => {
+  const commands = [{ atMs: 0, do: 'crash', replica: 0 }];
+  const { captions } = await givenReasons({ ...twoLocks, workload: { count: 1 }, commands }, 6);
+  const { facts, reason } = captions
+    .map(({ frame }) => frame.narration)
+    .find(({ facts }) => facts[0]?.code === 'tendermint/precommit-any');
+  expect(facts[0].because.case).toBe('nil');
+  expect(reason.parts).toMatchObject([{ form: 'count', voters: [1, 2, 3], needed: 3 }]);
 });
 
 it('a healthy run has no key event', async () => {
