@@ -35,7 +35,7 @@ import {
 import { dropExecuted, keepEarlier } from './mempool.ts';
 import { type Block, blockDigest } from './messages.ts';
 import { mine } from './mining.ts';
-import { adopts, confirms, keepsOwnChain, undoes } from './reasons.ts';
+import { adopts, confirms, keepsOwnChain, lacksAncestor, undoes } from './reasons.ts';
 import { cite, refuse, rules } from './rules.ts';
 import { type BlockState, confirmationsOf, type NakamotoState, type Recheck, type Turn } from './state.ts';
 
@@ -62,7 +62,10 @@ export function takeBlock(turn: Turn, block: Block, from: Endpoint): Done {
   };
   persist(turn, `block/${digest}`, block);
   const place = { view, digest };
-  if (!connect(chain, turn, place)) return keepOrphan(chain, turn, { ...place, parent, leader }, from);
+  if (!connect(chain, turn, place))
+    return keepOrphan(chain, turn, { ...place, parent, leader }, from, () =>
+      lacksAncestor(turn.state, block),
+    );
   const length = blockAt(turn.state.tree, view, digest)?.length ?? 0;
   if (length === 0 || length === view || from === turn.ctx.self) return;
   // This is the message that came, so it is refused here and not as a block that was kept.

@@ -7,6 +7,12 @@ export const narration: ProtocolNarration = {
     says: '{who} mines {digest} at height {height}.',
     why: 'Whoever finds a proof of work may add a block.',
   },
+  // It ranks above a step, because the other miners adopt the same block in the same delivery.
+  orphan: {
+    kind: 'quorum',
+    says: '{who} cannot use {digest} at height {height} yet, because a block before it is missing.',
+    why: 'A miner keeps such a block, and asks for the ones that it lacks.',
+  },
   longest: {
     kind: 'step',
     says: '{who} {adopts|adopt} the chain that ends in {digest} at height {length}.',

@@ -3,20 +3,28 @@ import {
   atPlace,
   chainAbove,
   type Digest,
+  findBlock,
   nameBlock,
   type Reason,
   showBlock,
   showBlocks,
   showChain,
 } from '../kit/index.ts';
+import { type Block, blockDigest } from './messages.ts';
 import type { BlockState, NakamotoState } from './state.ts';
 
-export function mines({ tree, tip }: NakamotoState, digest: Digest): Reason {
+export function mines({ tip }: NakamotoState, digest: Digest): Reason {
   const left = showBlock('Its new block', { view: tip.length + 1, digest }, 'height');
-  const right = showChain('Its longest chain', tree, atPlace(tree, tip));
+  const right = showBlock('End of its chain', tip, 'height');
+  return { parts: [{ form: 'comparison', left, relation: 'extends', right }], outcome: `mines ${digest}` };
+}
+
+export function lacksAncestor({ tree }: NakamotoState, block: Block): Reason {
+  const left = showBlock('The new block', { view: block.height, digest: blockDigest(block) }, 'height');
+  const label = findBlock(tree, block.parent) === null ? 'Its parent' : 'An earlier block';
   return {
-    parts: [{ form: 'comparison', left, relation: 'extends', right }],
-    outcome: `finds the work for ${digest}`,
+    parts: [{ form: 'comparison', left, relation: 'extends', right: { label, text: 'missing' } }],
+    outcome: 'must first fetch the missing block',
   };
 }
 

@@ -3,6 +3,7 @@
  * them to the tree when all ancestors are known. It never votes for an orphan.
  */
 import { type Digest, type Endpoint, isClient, type View } from '../../../core/kernel/ids.ts';
+import type { Explain } from '../../../core/kernel/shown/reason.ts';
 import type { MessageOf } from '../messages/definition.ts';
 import { unsigned } from '../messages/definition.ts';
 import { digest } from '../messages/fields.ts';
@@ -75,10 +76,11 @@ export function keepOrphan<B extends ChainBlock, S extends ChainState<B>, R>(
   turn: TurnOf<S, R>,
   orphan: Orphan,
   from: Endpoint,
+  explain?: Explain,
 ): Done {
   const { view, digest: name, parent } = orphan;
   turn.state = { ...turn.state, orphans: [...turn.state.orphans, orphan] };
-  chain.rules.cite(turn, 'orphan', { [chain.viewWord]: view, digest: name, parent });
+  chain.rules.cite(turn, 'orphan', { [chain.viewWord]: view, digest: name, parent }, explain);
   if (isClient(from) || from === turn.ctx.self || isHere(turn.state, orphan)) return;
   send<FetchBlock>(turn, from, { type: 'FETCH-BLOCK', digest: parent });
 }

@@ -5,7 +5,7 @@ import { type BlockTree, type ChainBlock, chainAbove, type Place } from './tree.
 type Numbered = Pick<Place, 'view' | 'digest'>;
 
 /** A reason shows at most this many blocks of a chain. */
-const blocksShown = 4;
+const blocksShown = 3;
 
 /**
  * One block as a side of a comparison, with its number below it.

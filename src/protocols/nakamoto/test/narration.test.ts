@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { givenReasons } from '../../../../test/support/app/given-reasons.ts';
 import { sandbox } from '../../../../test/support/app/sandbox.ts';
+import { findSource } from '../../../assembly/catalogue/catalogue.ts';
+import { known } from '../../../assembly/known.ts';
 import { splitAtValues } from '../../../session/narration/text/values.ts';
 
 const listKeys = (facts) => facts.map(({ code, because, who }) => [code, because.case, who]);
@@ -53,6 +55,18 @@ it('a liar that keeps its block from R3 is told, and only with letters of the bo
   expect(reason.parts).toMatchObject([
     { left: { note: 'length 1' }, relation: '≤', right: { note: 'length 1' } },
   ]);
+});
+
+it('a block whose parent is missing is told, and a mined block shows only its parent', async () => {
+  const commands = [{ atMs: 0, do: 'drop-all', type: 'BLOCK', view: 1, to: 3 }];
+  const scenario = { ...findSource('nakamoto-first', known), commands };
+  const { captions, reasonsFor } = await givenReasons(scenario, 8);
+  const { facts, reason } = captions
+    .map(({ frame }) => frame.narration)
+    .find(({ facts }) => facts[0]?.code === 'nakamoto/orphan');
+  expect(facts[0].who).toEqual([3]);
+  expect(reason.parts).toMatchObject([{ left: { note: 'height 2' }, right: { text: 'missing' } }]);
+  expect(reasonsFor('found', 1)[0].parts).toMatchObject([{ right: { value: 'A', note: 'height 1' } }]);
 });
 
 it('a secret chain takes back a payment that had its confirmations', async () => {
