@@ -37,7 +37,7 @@ export function delivers(turn: Turn, value: number): Reason {
   const [type, needed] = thresholdsOf(turn.ctx).deliver;
   const count = countVotes(turn, type, value, needed);
   if (type === 'ECHO')
-    return { parts: [count], outcome: `delivers ${count.value}, although nobody is READY` };
+    return { parts: [count], outcome: `delivers ${count.value} without waiting for READYs` };
   const [, safe] = paperThresholds(turn).deliver;
   return { parts: [count], outcome: outcomeOf(`delivers ${count.value}`, count, safe) };
 }

@@ -52,7 +52,7 @@ export function concludes(chains: readonly Chain[]): Reason {
     };
   if (second !== undefined) return { parts: [compareChains(first, second)], outcome: 'decides no value' };
   const value = digestOfValue(first.order);
-  const reports = [{ from: sender, value, note: 'signed by', signers: distinctSigners(first) }];
+  const reports = [{ from: sender, value, note: 'in a chain', signers: distinctSigners(first) }];
   return {
     parts: [{ form: 'reports', label: 'Its only accepted value', reports, chosen: value }],
     outcome: `decides ${value}`,

@@ -52,7 +52,7 @@ export const narration: ProtocolNarration = {
     kind: 'quorum',
     isKey: true,
     says: '{who} {commits|commit} the block of R{leader}, the leader of round {round}, after all.',
-    why: 'It had too few certificates, so the history of the leader of round {anchor} settles the question.',
+    why: 'That block had too few certificates, but the history of the leader of round {anchor} holds one.',
   },
   'anchor-skip': {
     kind: 'quorum',

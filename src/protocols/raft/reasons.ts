@@ -52,13 +52,13 @@ export function explainElected(server: Server): Reason {
 /** A vote or a pre-vote is granted. A pre-vote leaves `votedFor` as it is. */
 export function explainVote(state: RaftState, request: RequestVote, candidate: ReplicaId): Reason {
   const logs = compareLogs(state, request, candidate);
-  const although = logs.relation === '<' ? ', although it is behind' : '';
-  if (request.trial) return { parts: [logs], outcome: `gives R${candidate} a pre-vote${although}` };
+  const name = logs.relation === '<' ? `R${candidate}, whose log is behind` : `R${candidate}`;
+  if (request.trial) return { parts: [logs], outcome: `gives a pre-vote to ${name}` };
   const label = `Vote in term ${state.currentTerm}`;
   const before = { label, text: state.votedFor === null ? 'nobody' : `R${state.votedFor}` };
   return {
     parts: [logs, { form: 'change', before, after: { label, text: `R${candidate}` } }],
-    outcome: `votes for R${candidate}${although}`,
+    outcome: `votes for ${name}`,
   };
 }
 

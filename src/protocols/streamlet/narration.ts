@@ -59,6 +59,6 @@ export const narration: ProtocolNarration = {
   final: {
     kind: 'decision',
     says: '{who} {finalises|finalise} {value}.',
-    why: 'Three blocks in a row are notarised, so the chain is final up to epoch {epoch}.',
+    why: 'Blocks of three consecutive epochs are notarised, so the chain is final up to epoch {epoch}.',
   },
 };

@@ -76,11 +76,12 @@ export function notarises(block: BlockState, ctx: StepContext): Reason {
 /** @param row the blocks that the rule has looked at, oldest first */
 export function finalises(row: readonly BlockState[], head: BlockState, ctx: StepContext): Reason {
   const comparison = compareRow('Notarised, by epoch', row, 3);
+  const parts = [comparison, countVotes(head, ctx)];
   const outcome = `finalises up to ${nameBlock(head, 'epoch')}`;
-  return {
-    parts: [countVotes(head, ctx), comparison],
-    outcome: comparison.relation === '=' ? outcome : `${outcome} all the same`,
-  };
+  if (comparison.relation !== '=') return { parts, outcome: `${outcome} all the same` };
+  // Only a planted bug finalises the last of the three.
+  if (head.digest === row.at(-1)?.digest) return { parts, outcome: `${outcome}, one block too far` };
+  return { parts, outcome };
 }
 
 function showProposal(block: BlockState): Operand {

@@ -31,5 +31,7 @@ it('a forged chain differs from what the sender signed', async () => {
   expect(reasonsFor('forged', 1)[0].parts).toMatchObject([
     { left: { value: 'retreat' }, relation: '≠', right: { value: 'attack' } },
   ]);
-  expect(reasonsFor('decide', 1)[0].parts).toMatchObject([{ reports: [{ signers: [0] }], chosen: 'attack' }]);
+  expect(reasonsFor('decide', 1)[0].parts).toMatchObject([
+    { reports: [{ note: 'in a chain', signers: [0] }], chosen: 'attack' },
+  ]);
 });

@@ -16,7 +16,6 @@ it('a healthy run has no key event, and its certificates lock and commit A', asy
     { left: { value: 'C' }, relation: 'extends', right: { value: 'A', isLock: true } },
   ]);
   expect(reasonsFor('commit', 1)[0].parts).toMatchObject([
-    { value: 'A', voters: [0, 1, 2] },
     {
       left: {
         log: [
@@ -27,6 +26,7 @@ it('a healthy run has no key event, and its certificates lock and commit A', asy
       },
       relation: '=',
     },
+    { value: 'A', voters: [0, 1, 2] },
   ]);
 });
 
@@ -55,7 +55,7 @@ it('a newer certificate opens a lock, and a removed rule ignores it', async () =
 
 it('a commit on one certificate shows that three in a row are missing', async () => {
   const { reasonsFor } = await givenReasons('bug-commit-on-one', 10);
-  expect(reasonsFor('commit')[0].parts[1]).toMatchObject({ left: { log: [{ value: 'A' }] }, relation: '≠' });
+  expect(reasonsFor('commit')[0].parts[0]).toMatchObject({ left: { log: [{ value: 'A' }] }, relation: '≠' });
 });
 
 it('a proposal on an older certificate leaves B behind', async () => {

@@ -51,8 +51,8 @@ it.each([
 it('two in a row commit, and a block below its own TIMEOUTs is refused', async () => {
   const { keyFacts, reasonsFor } = await givenReasons('jolteon-proof-holds', 14);
   expect(reasonsFor('commit')[0].parts).toMatchObject([
-    { value: 'A', voters: [0, 1, 2] },
     { left: { log: [{ value: 'A', note: '1' }, { note: '2' }] }, relation: '=' },
+    { value: 'A', voters: [0, 1, 2] },
   ]);
   expect(keyFacts).toMatchObject([{ code: 'below-timeouts', who: [0, 1] }]);
   expect(reasonsFor('below-timeouts')[0].parts).toMatchObject([

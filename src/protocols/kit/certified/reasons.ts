@@ -102,7 +102,7 @@ export function commits(
   const row = compareRow('Certified, by view', chainAbove(state.tree, last, head.length - 1), depth);
   const name = `${blocks > 1 ? 'up to ' : ''}${nameBlock(head, 'view')}`;
   const outcome = row.relation === '=' ? `commits ${name}` : `commits ${name} all the same`;
-  return { parts: [countVotes(head, ctx), row], outcome };
+  return { parts: [row, countVotes(head, ctx)], outcome };
 }
 
 /** What did not come in time. The state is that of the view whose timer has run out. */
