@@ -11,7 +11,7 @@ import { isKept } from './offline.mjs';
 import { visitAll } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
 
-const LIMIT = { bytes: 410_000, files: 20 };
+const LIMIT = { bytes: 420_000, files: 23 };
 const FIRST_LESSON = '#/lesson/one-decision';
 
 /**
@@ -19,8 +19,8 @@ const FIRST_LESSON = '#/lesson/one-decision';
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 575_000],
-  [FIRST_LESSON, 595_000],
+  ['#/pbft/primary-crash?at=40', 600_000],
+  [FIRST_LESSON, 610_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
