@@ -140,8 +140,9 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   const members = membersAtCursor(run, frame.cursor).now;
   const votes = weightOf(members, [...new Set([...misled, ...frame.faulty.now])]);
   const isProposal = styleOf(run.assembly.manifest, lie.message)?.hue === 'proposal';
-  // Where votes weigh a chain, a block can win without a quorum of its own.
-  const weighsChains = frame.board?.kind === 'tree' && frame.board.axis === 'slot';
+  // Where work or votes weigh a chain, a block can win without a quorum of its own.
+  const weighsChains =
+    run.assembly.manifest.cluster.work || (frame.board?.kind === 'tree' && frame.board.axis === 'slot');
   const countsVotes =
     !weighsChains && earlier.some(({ kind, event }) => kind === 'quorum' && event > lie.event);
   if (frame.faulty.agreement.broken.length > 0 || votes >= members.quorum || !isProposal || !countsVotes)
