@@ -109,6 +109,16 @@ describe('the place', () => {
     expect(tip).toBeNull();
   });
 
+  it('shortens a chain before it leaves out the test', () => {
+    const log = [2, 3, 4].map((epoch) => ({ value: null, note: `${epoch}` }));
+    const left = { label: 'Its new block', value: null, note: 'epoch 5' };
+    const right = { label: 'Longest notarised chain', log, note: 'length 3' };
+    const reason = reasonWith([{ form: 'comparison', left, relation: 'extends', right }], { replica: 4 });
+    const { content } = arrangeBubble(reason, sceneOf(7, [590, 362]));
+    const text = textOf(renderToStaticMarkup(<g>{content.node}</g>));
+    expect(text).toMatch(/extends.*chain 4 length 3/);
+  });
+
   it('points at its replica', () => {
     const scene = sceneOf(4);
     for (const [replica, { x, y }] of scene.layout.replicas.entries()) {

@@ -1,6 +1,6 @@
 /** Chooses among several layouts of a reason the one that has the best place on the stage. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { ShownReason } from '../../../session/frames/reason.ts';
+import type { ShownPart, ShownReason } from '../../../session/frames/reason.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
@@ -43,11 +43,20 @@ export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: st
   return null;
 }
 
-/** The whole reason, then without naming who shares it, and then without more and more of its last parts. */
+/**
+ * The whole reason, then without naming who shares it, then with shorter chains, and then without more and
+ * more of its last parts.
+ */
 function shorterForms(reason: ShownReason): ShownReason[] {
-  const { parts } = reason;
+  const parts = reason.parts.map(shortenChain);
   const cut = parts.map((_, index) => ({ ...reason, parts: parts.slice(0, parts.length - 1 - index) }));
-  return [reason, { ...reason, alike: [] }, ...cut];
+  return [reason, { ...reason, alike: [] }, { ...reason, alike: [], parts }, ...cut];
+}
+
+/** A block extends a chain if it extends the chain's last block, so that one is enough. */
+function shortenChain(part: ShownPart): ShownPart {
+  if (part.form !== 'comparison' || part.relation !== 'extends' || part.right.log === undefined) return part;
+  return { ...part, right: { ...part.right, log: part.right.log.slice(-1) } };
 }
 
 /** A pointer from above ends at the crown of a leader. */
