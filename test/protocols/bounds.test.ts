@@ -19,7 +19,8 @@ const outsideReplica =
 
 /** Named numbers with which no replica drops anything, or cuts anything short. */
 const notBounds: Readonly<Record<string, readonly string[]>> = {
-  'what is shown': ['roundsShown', 'slotsShown', 'maxDummies'],
+  'what is shown': ['roundsShown', 'slotsShown', 'maxDummies', 'entriesShown', 'blocksShown'],
+  'what is told': ['usualStep', 'stalledSpan', 'explanations', 'outcomeCharacters'],
   times: [
     'idleTicks',
     'ticksBeforeResend',

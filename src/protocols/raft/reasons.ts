@@ -24,7 +24,7 @@ import { isPlanted } from './rules.ts';
 import type { RaftState, Turn } from './state.ts';
 
 /** A change shows two logs side by side, so each has room for this many entries. */
-const ENTRIES_SHOWN = 3;
+const entriesShown = 3;
 
 export function explainTimeout({ currentTerm, leaderId }: RaftState, isPreVote: boolean): Reason {
   const label = leaderId === null ? 'No word from any leader' : `No word from the leader R${leaderId}`;
@@ -280,7 +280,7 @@ function nextTerm(term: View): Change {
 /** The stage strikes out the whole `before`, so the entries that stay are left out. */
 function logChange(before: RaftState, after: RaftState, first: Slot): Change {
   const operand = (state: RaftState): Operand => {
-    const log = entriesFrom(state, first).slice(0, ENTRIES_SHOWN).map(showEntry);
+    const log = entriesFrom(state, first).slice(0, entriesShown).map(showEntry);
     const label = `${log.length > 1 ? 'From slot' : 'Slot'} ${first}`;
     return log.length === 0 ? { label, value: null, note: 'empty' } : { label, log };
   };

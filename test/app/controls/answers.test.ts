@@ -53,13 +53,13 @@ it('two liars of four fork the first scenario, with a second payment that the ca
   expect(page.now().frame.broken).toMatchObject({ property: 'agreement', slot: 1 });
 });
 
-it('the caption names a violated step of the proof, which raises no alarm', async () => {
+it('the caption sends the reader to a violated step of the proof, which raises no alarm', async () => {
   const page = await sandbox('first-light');
   await page.act(collusionCommands([0, 1], page.now().frame));
   await page.play();
   const { frame } = page.now();
   expect([frame.broken, frame.violated]).toEqual([undefined, 'certificates']);
-  expect(page.caption().words).toContain('Certificates');
+  expect(page.caption().words).toMatch(/proof.*Verdicts/);
 });
 
 it.each(['crash', 'pause'])('Play at full speed also says why the run rests after a %s', async (fault) => {

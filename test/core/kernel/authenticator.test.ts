@@ -93,7 +93,7 @@ describe('a replica', () => {
     for (const other of [0, 1, 3, 'c0'] as const) expect(ctx.verify(other, digest, signature)).toBe(false);
     // Nothing else in reach of a protocol leads to a key.
     const members = ['self', 'replicas', 'faults', 'options', 'bugs', 'now', 'draw', 'sign', 'verify'];
-    expect(Object.keys(ctx).sort()).toEqual([...members, 'verifySnapshot'].sort());
+    expect(Object.keys(ctx).sort()).toEqual([...members, 'verifySnapshot', 'explains'].sort());
   });
 
   it('verifies with the function that all replicas of its host have, so that they can share what it said', () => {
