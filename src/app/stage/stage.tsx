@@ -27,7 +27,7 @@ import type { OpenBubble } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
 import { Links } from './links/links.tsx';
-import { OperatorBands } from './links/operator-bands.tsx';
+import { nameBoxes, OperatorBands } from './links/operator-bands.tsx';
 import type { ShownStroke } from './links/use-stroke.ts';
 import { withoutUnused } from './messages/in-focus.ts';
 import type { Target } from './messages/mark.ts';
@@ -39,6 +39,7 @@ import './stage.css';
 
 /** Messages beyond this number can be reached in the table. */
 const MESSAGES_WALKED = 200;
+const BOARD_SWITCH = { width: 84, height: 22 } as const;
 
 /** A narrow stage has no room beside its ring. If it is high enough, it keeps a place for bubbles below. */
 const DOCK_BELOW_WIDTH = 440;
@@ -173,6 +174,11 @@ function RingStage({ frame, info, layout, telling, drawReason }: RingStageProps)
   const onHover = useCallback((target: Target | null) => showTip(tip.current, target, layout), [layout]);
   const [buttons, setButtons] = useState<readonly Box[]>([]);
   const layer = useMessageLayer(canvas, { frame, info, layout }, onHover, buttons, telling.bubble ?? null);
+  const { operators, replacesBoard } = telling;
+  const taken = useMemo(
+    () => [...buttons, ...nameBoxes(operators, layout), ...(replacesBoard ? [boardSwitchBox(layout)] : [])],
+    [buttons, operators, replacesBoard, layout],
+  );
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
   const onMenu = (id: string, opener: HTMLElement) =>
@@ -219,11 +225,16 @@ function RingStage({ frame, info, layout, telling, drawReason }: RingStageProps)
   return (
     <>
       {ring}
-      {walk.message === null && pointer.stroke === null && drawReason(buttons)}
+      {walk.message === null && pointer.stroke === null && drawReason(taken)}
       {(editable || hasTool) && <FaultOverlay {...{ frame, info, layout, layer }} onPlaced={setButtons} />}
       {pointer.menu !== null && <MessageMenu {...pointer.menu} onClose={() => pointer.setMenu(null)} />}
     </>
   );
+}
+
+/** A ring that replaces the board may have the button "Show board" in its upper right corner. */
+function boardSwitchBox({ width }: Layout): Box {
+  return { left: width - BOARD_SWITCH.width, top: 0, right: width, bottom: BOARD_SWITCH.height };
 }
 
 function inFlightWords({ inFlight }: StageScene['frame']): string {

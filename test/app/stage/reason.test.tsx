@@ -29,7 +29,9 @@ function sceneOf(count, size = LAPTOP, changes = {}) {
 }
 
 function drawn(reason) {
-  return renderToStaticMarkup(<g>{arrangeBubble(reason, sceneOf(4)).content.node}</g>);
+  return renderToStaticMarkup(
+    <g>{arrangeBubble(reason, sceneOf(4, LAPTOP, { isAsked: true })).content.node}</g>,
+  );
 }
 
 function countOf(markup, className) {
@@ -117,6 +119,13 @@ describe('the place', () => {
     const { content } = arrangeBubble(reason, sceneOf(7, [590, 362]));
     const text = textOf(renderToStaticMarkup(<g>{content.node}</g>));
     expect(text).toMatch(/extends.*chain 4 length 3/);
+  });
+
+  it('shows an outcome without its test only after a click', () => {
+    const taken = [{ left: 0, top: 40, right: 700, bottom: 363 }];
+    const arrange = (isAsked) =>
+      arrangeBubble(reasonWith([PARTS.reports]), sceneOf(4, LAPTOP, { taken, isAsked }));
+    expect([arrange(false), arrange(true)]).toEqual([null, expect.anything()]);
   });
 
   it('points at its replica', () => {

@@ -22,14 +22,16 @@ export interface Bubble {
 const WIDTHS = [240, 290, 380, 200, 150];
 const CROWN = { halfWidth: 12, height: 20 } as const;
 
-/** Null if not even the outcome has room. */
+/** Null if it has no room. */
 export function arrangeBubble(reason: ShownReason, scene: BubbleScene, link?: string): Bubble | null {
   const { frame, layout } = scene;
   const around = surroundingsOf(speakerOf(reason), scene);
   const widest = around.room.right - around.room.left - 2 * PADDING;
   const widths = layout.dock ? [widest] : WIDTHS.map((width) => Math.min(width, widest));
   const colourOf = (name: string | undefined) => valueColour(frame, name);
-  for (const shown of shorterForms(reason)) {
+  // An outcome alone only repeats the caption, so it is shown only to somebody who has asked for it.
+  const forms = shorterForms(reason).filter(({ parts }) => parts.length > 0 || scene.isAsked);
+  for (const shown of forms) {
     const layouts = DENSITIES.flatMap((density) =>
       widths.map((width) => drawReason(shown, { width, density, names: reason.names, colourOf }, link)),
     );

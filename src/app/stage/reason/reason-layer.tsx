@@ -8,6 +8,7 @@ import { describeReason } from '../../../session/narration/text/reason.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { useReducedMotion } from '../../store/hooks/use-theme.ts';
 import { LinkButton } from '../../widgets/button.tsx';
+import { TEXT } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { useTextSpacing } from '../../widgets/text-spacing.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
@@ -37,14 +38,15 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
   const link = quorums && (showsQuorums ? 'Back' : 'Show the two quorums');
   const { closeReason } = useActions();
   const time = useUi((state) => state.displayTime);
+  const isAsked = useUi((state) => state.reasonChoice?.frame === state.frame);
   // A bubble that the learner asked for may cover what the lesson points at.
-  const focus = useUi((state) => (state.reasonChoice?.frame === state.frame ? null : state.focus));
+  const focus = useUi((state) => (isAsked ? null : state.focus));
   const stepped = useReducedMotion();
   const spacing = useTextSpacing();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the widths of words depend on the spacing.
   const bubble = useMemo(
-    () => arrangeBubble(reason, { frame, layout, taken, focus, time, stepped }, link),
-    [reason, link, frame, layout, taken, focus, time, stepped, spacing],
+    () => arrangeBubble(reason, { frame, layout, taken, focus, isAsked, time, stepped }, link),
+    [reason, link, frame, layout, taken, focus, isAsked, time, stepped, spacing],
   );
   useLayoutEffect(() => {
     onPlaced(
@@ -99,6 +101,7 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
           style={{
             left: (bubble.box.right - PADDING) * layout.zoom,
             top: bubble.box.bottom * layout.zoom,
+            fontSize: TEXT * layout.zoom,
           }}
           onClick={() => setShowsQuorums(!showsQuorums)}
         >

@@ -17,6 +17,8 @@ export interface BubbleScene extends DisplayTime {
   readonly taken: readonly Box[];
   /** The focus of a lesson whose text is about this picture. What is in focus stays visible too. */
   readonly focus: StepFocus | null;
+  /** True if the user has clicked the replica to see its reason. */
+  readonly isAsked: boolean;
 }
 
 /** A covered message would look as if it had not been sent, so that costs the most. */
@@ -51,7 +53,9 @@ export function surroundingsOf(speaker: ReplicaId | null, scene: BubbleScene): S
 
 /** The lines below the ring, the links in its middle, crowns, labels and clients. */
 function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
-  const obstacles: Obstacle[] = layout.dock ? [] : [{ box: layout.foot, cost: COST.foot }];
+  // A list of standing rules may reach into the foot.
+  const foot = { box: layout.foot, cost: frame.rules === undefined ? COST.foot : FORBIDDEN };
+  const obstacles: Obstacle[] = layout.dock ? [] : [foot];
   const middle = boxWithin({ ...layout.foot, top: 0 }, layout.centre, layout.radii.x, layout.radii.y / 2);
   obstacles.push({ box: middle, cost: COST.links });
   for (const replica of frame.replicas) {
@@ -66,6 +70,7 @@ function figureObstacles({ frame, layout, focus }: BubbleScene): Obstacle[] {
   }
   if (frame.clients.length > 0) obstacles.push({ box: layout.clientLabel, cost: COST.clientLabel });
   // Without clients, the clock of the rounds may stand in their place.
+  if (frame.task) obstacles.push({ box: layout.clientLabel, cost: FORBIDDEN });
   if (frame.clients.length > 0 || frame.task)
     obstacles.push(
       ...layout.clients.map((at) => ({ box: boxAround(at, layout.clientRadius + 5), cost: FORBIDDEN })),
