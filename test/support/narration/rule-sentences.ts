@@ -108,7 +108,9 @@ function fits(blank: string, words: string, cite: Cite, step: Step, delivery: De
   const { frame, run } = delivery;
   // What is sent, and what is decided, are checked in every sentence by its verb.
   if (['who', 'self', 'sends'].includes(blank)) return true;
-  if (blank === 'value' && cite.because.value === undefined)
+  // A step that decides several slots is told with all their values, whichever one its last rule cites.
+  const decidesSeveral = step.commits.length > 1 && rowOf(run.assembly.manifest, cite).kind === 'decision';
+  if (blank === 'value' && (cite.because.value === undefined || decidesSeveral))
     return isValueOfStep(words, cite, step, delivery);
   const refused = cite.kind === 'refuse' && {
     type: (cite.kept ?? step.received).type,
