@@ -137,11 +137,16 @@ function findCause(
   const flight = flightsById(frame).get(id);
   if (flight?.atSender) return 'withheld';
   if (flight !== undefined) return flight.held || sent.ruleDelay ? 'delayed' : 'in-flight';
-  const wasDropped = run.recording.log.commands
+  const commands = run.recording.log.commands
     .slice()
-    .filter(({ index, refused }) => index < frame.cursor && refused === null)
-    .some(({ command }) => command.do === 'drop' && command.message === id);
+    .filter(({ index, refused }) => index < frame.cursor && refused === null);
+  const wasDropped = commands.some(({ command }) => command.do === 'drop' && command.message === id);
   if (wasDropped) return isCut ? 'cut' : 'dropped';
+  // A replica that has restarted since has missed or forgotten the message, whatever it said.
+  const hasRestarted = commands.some(
+    ({ at, command }) => command.do === 'recover' && command.replica === receiver && at > sent.dueAt,
+  );
+  if (hasRestarted) return 'uncounted';
   const { digest, answer } = cachedSummary(sent.message, run.assembly.manifest);
   const isOther = value === undefined || digest === null ? answer !== undefined : digest !== value;
   return isOther ? 'other' : 'uncounted';
