@@ -19,6 +19,9 @@ import { BubbleFrame, roomOf, SharedBadge } from './frame.tsx';
 import type { BubbleScene } from './surroundings.ts';
 import { useShownReason } from './use-reason.ts';
 
+/** The link is no part of the drawing, so it has to be scaled like it. */
+const LINK_HEIGHT = 28;
+
 interface ReasonLayerProps extends Pick<BubbleScene, 'frame' | 'layout' | 'taken'> {
   /** Reports the open bubble, so that the rest of the stage can become quiet. */
   readonly onPlaced: (bubble: OpenBubble | null) => void;
@@ -101,6 +104,7 @@ function OpenReason(props: ReasonLayerProps & { readonly reason: ShownReason }):
           style={{
             left: (bubble.box.right - PADDING) * layout.zoom,
             top: bubble.box.bottom * layout.zoom,
+            minHeight: LINK_HEIGHT * layout.zoom,
             fontSize: TEXT * layout.zoom,
           }}
           onClick={() => setShowsQuorums(!showsQuorums)}
