@@ -24,6 +24,7 @@ import type { Envelope, Relay } from '../../core/kernel/trace.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
 import type { Board } from './board.ts';
+import type { LiarChoice } from './liar-choice.ts';
 import type { Narration } from './narration.ts';
 import type { InputTask } from './task.ts';
 
@@ -74,6 +75,8 @@ export interface Frame {
   readonly violated?: string;
   /** The user's act that has just ended, in sentences. Absent: there is none, or `line` tells all of it. */
   readonly act?: string;
+  /** What the liars that the user controls are about to say. Absent: nothing, at this moment. */
+  readonly choices?: readonly LiarChoice[];
   /** What each replica holds. Every frame that goes to the page has it. */
   readonly board?: Board;
   /** By digest: the letters of the values on the ring, and the names of inputs. Empty for an empty value. */
@@ -167,6 +170,8 @@ export interface ReplicaFrame {
   readonly behaviour: string;
   /** The lies that it tells besides that one. Absent: none. */
   readonly also?: readonly string[];
+  /** The user controls this liar, so the run stops when it is about to say something that matters. */
+  readonly isControlled?: true;
   /** True after `corrupt` until the state has healed. */
   readonly corrupted: boolean;
   /** The commands that take the corruption back. Absent: there are none. */

@@ -1,0 +1,43 @@
+/**
+ * What a liar that the user controls is about to say, and what each receiver could hear. The run has already
+ * taken the selected options, but none of these messages has travelled yet.
+ */
+import type { Statement } from '../../core/kernel/choice.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { LieEdits } from '../../core/kernel/lie.ts';
+
+/** `a` and `b` are the liar's two versions. `edited` exists once the user has edited the message. */
+export type OptionId = 'a' | 'b' | 'edited' | 'silence';
+
+export interface LiarChoice {
+  readonly liar: ReplicaId;
+  readonly about: Statement;
+  /** A `report` is sent in a view change. A `block` is published or kept secret. */
+  readonly kind: 'proposal' | 'vote' | 'report' | 'block';
+  /** In the order in which they are shown. */
+  readonly options: readonly ChoiceOption[];
+  /** The honest replicas that can hear it, each with its selected option. */
+  readonly receivers: readonly { readonly replica: ReplicaId; readonly hears: OptionId }[];
+  /** The ids of the messages in flight that the choice stands for. */
+  readonly flights: readonly string[];
+  /** The edits of the option `edited`. */
+  readonly edits?: LieEdits;
+}
+
+export interface ChoiceOption {
+  readonly id: OptionId;
+  /** The value that the message speaks for or carries; null for none. `Frame.letters` has its letter. */
+  readonly value: Digest | null;
+  /** Its name, if the value alone does not tell the options apart: "Hide", "Publish". */
+  readonly label?: string;
+  /** The sentence that says why the liar cannot do this. Absent: it can. */
+  readonly cannot?: string;
+}
+
+/** The user's selection in one choice. It replaces the earlier selection in the same choice. */
+export interface ChoiceAnswer extends Pick<LiarChoice, 'liar' | 'about' | 'edits'> {
+  /** A receiver that is left out keeps its option. */
+  readonly hears: Readonly<Record<ReplicaId, OptionId>>;
+  /** The liar goes on like this, and the run does not stop for it again. */
+  readonly stands?: true;
+}
