@@ -65,6 +65,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
           composing: { ...newComposing(liar), ...(also && { also }) },
           faultMenu: null,
         }),
+      editLie: (lieTarget) => set({ side: 'compose', lieTarget, faultMenu: null }),
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
       setGoal: (goal) => set({ goal }),

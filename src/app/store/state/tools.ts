@@ -3,6 +3,7 @@
  * the search, and the minimal run.
  */
 
+import type { Statement } from '../../../core/kernel/choice.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import type { Minimised, MinimiseProgress } from '../../../explore/minimise/types.ts';
@@ -77,6 +78,15 @@ export interface ActiveTool {
   readonly task?: { readonly replicas: readonly ReplicaId[]; readonly onFault: (fault: Fault) => void };
 }
 
+/** What the editor of lies works on. Without `about` and `message`, it offers the replica's named lies. */
+export interface LieTarget {
+  readonly liar: ReplicaId;
+  /** The statement of an open choice. */
+  readonly about?: Statement;
+  /** The id of one of the liar's messages in flight. */
+  readonly message?: string;
+}
+
 export interface ToolState {
   /** Null is Inspect. */
   readonly activeTool: ActiveTool | null;
@@ -90,6 +100,8 @@ export interface ToolState {
   readonly minimising: MinimisingView | null;
   /** The lie that is being composed; null for none. */
   readonly composing: Composing | null;
+  /** Null until the user has chosen a liar for the editor. */
+  readonly lieTarget: LieTarget | null;
   /** The receiver whose order of delivery is shown; null for the receiver of the next message. */
   readonly mailboxOf: Endpoint | null;
   /** What covers the stage: the story of a view change, or a lab's panel. Null shows the stage. */
@@ -102,6 +114,8 @@ export interface ToolActions {
   pickTarget(target: FaultTarget): Promise<void>;
   /** Opens the form for composing this replica's lie. */
   composeLie(liar: ReplicaId, also?: boolean): void;
+  /** Opens the editor of lies. */
+  editLie(target: LieTarget): void;
   /** Opens the mailbox with the order of delivery at this receiver. */
   openMailbox(receiver: Endpoint | null): void;
   /** Covers the stage, or shows it again for null. */
@@ -130,5 +144,6 @@ export const INITIAL_TOOLS: ToolState = {
   minimising: null,
   cover: null,
   composing: null,
+  lieTarget: null,
   mailboxOf: null,
 };
