@@ -6,6 +6,7 @@ import { accountabilityService } from '../session/accountability/service.ts';
 import { actsService } from '../session/branches/acts-service.ts';
 import { comparisonService } from '../session/branches/comparison-service.ts';
 import { branchService } from '../session/branches/service.ts';
+import { choiceService } from '../session/choices/service.ts';
 import { faultService } from '../session/faults/service.ts';
 import { insideService } from '../session/inspection/inside/service.ts';
 import { inspectionService } from '../session/inspection/service.ts';
@@ -17,6 +18,7 @@ import { timelineService } from '../session/timeline/service.ts';
 export const sessionServices = [
   actsService,
   faultService,
+  choiceService,
   branchService,
   comparisonService,
   timelineService,

@@ -81,6 +81,8 @@ export const limits = {
   /** How far the Lie tool tries each lie ahead, and the last cursor at which it does so, in events. */
   lieTrial: 600,
   lieTrialUntil: 20_000,
+  /** How far back the search for an earlier copy of a liar's statement goes, in events. */
+  statementSearch: 5_000,
   /** The most ordinary payments that it adds to bring about a liar's turn. */
   paymentsBeforeLie: 2,
   /** How far the search for an event's consequences goes, in events. */

@@ -1,10 +1,15 @@
 /** What the user has chosen for a liar to say. The command `choose` carries it. */
 import type { ReplicaId, Slot, View } from './ids.ts';
 import type { LieEdits } from './lie.ts';
+import type { MessageSummary } from './present.ts';
+
+/** A lie tells its two sides different things. */
+export type Side = 'a' | 'b';
 
 /** The messages of one liar that have this type, view and slot. They differ only in their value. */
 export interface Statement {
   readonly type: string;
+  /** Absent for a message that names none. The same holds for `slot`. */
   readonly view?: View;
   readonly slot?: Slot;
 }
@@ -12,9 +17,11 @@ export interface Statement {
 /** One version of a statement, with those who hear it. */
 export interface ChosenVersion {
   readonly to: readonly ReplicaId[];
-  /** The side of the liar's lie that these replicas are on from now on. Absent: they keep their sides. */
-  readonly side?: 'a' | 'b';
-  /** Absent: they hear what the lie tells their side. */
+  /** The side that these replicas are on from now on. Absent: they keep their sides. */
+  readonly side?: Side;
+  /** The side whose message they hear. Absent: their own side. */
+  readonly copyOf?: Side;
+  /** The liar changes that message before it sends it. */
   readonly edits?: LieEdits;
 }
 
@@ -24,4 +31,15 @@ export interface Choice extends Statement {
   readonly nothing?: readonly ReplicaId[];
   /** The choice also holds for what the liar says later. */
   readonly stands?: boolean;
+}
+
+/** The rule that records a version of a chosen statement, whether or not anybody hears it. */
+export const CHOSEN_RULE = 'lie/chosen';
+
+export function statementOf({ type, view, slot }: MessageSummary): Statement {
+  return { type, ...(view !== null && { view }), ...(slot !== null && { slot }) };
+}
+
+export function isSameStatement(one: Statement, other: Statement): boolean {
+  return one.type === other.type && one.view === other.view && one.slot === other.slot;
 }

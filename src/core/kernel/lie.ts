@@ -15,6 +15,11 @@ export interface Behaviour<S = unknown> {
   readonly title: string;
   /** The parameters of a `behave` command, by name. Absent: any plain data. */
   readonly parameters?: Readonly<Record<string, LieParameter>>;
+  /**
+   * The names of the two sides, if they differ in what the liar does and not in a value. A user who controls
+   * the liar chooses between these two. While such a choice applies, `parameters.isChosen` is true.
+   */
+  readonly sideLabels?: { readonly a: string; readonly b: string };
   /** False: the protocol does not see this input and its state stays. Absent: it sees every input. */
   hears?(input: Input, turn: Pick<LieTurn<S>, 'memory' | 'parameters' | 'ctx'>): boolean;
   /** Returns the effects that replace `turn.effects`. */

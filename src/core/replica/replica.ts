@@ -16,7 +16,7 @@ import { withShortestTimes } from '../kernel/options.ts';
 import type { Manifest, PropertyConfig, Step, StepContext } from '../kernel/protocol.ts';
 import { drawAt, streamKey } from '../kernel/random.ts';
 import { ApplicationStep, type Inside } from './application-step.ts';
-import { behaviourFor, type Lie } from './behaviours/combined.ts';
+import { behaviourWithChoices, type ChosenLie } from './behaviours/chosen.ts';
 import { isTwinTimer } from './behaviours/twin.ts';
 
 export interface ReplicaConfig extends PropertyConfig {
@@ -31,7 +31,7 @@ export interface ReplicaConfig extends PropertyConfig {
 /** Everything that a crash loses. Immutable plain data, so an old version costs one reference. */
 export interface ReplicaState extends Inside {
   /** The current lie. Its memory starts empty in every new process. */
-  readonly behaviour: (Lie & { readonly memory: unknown }) | null;
+  readonly behaviour: (ChosenLie & { readonly memory: unknown }) | null;
   /** The number of draws so far, by stream. */
   readonly draws: Readonly<Record<string, number>>;
 }
@@ -46,7 +46,7 @@ export interface ReplicaOutcome {
 
 export interface Replica {
   /** The state of a new process, before `start` or `recover`. */
-  init(lie: Lie | null): ReplicaState;
+  init(lie: ChosenLie | null): ReplicaState;
   /** @param explains true if the effects should hold the reasons of the step */
   step(state: ReplicaState, input: Input, now: TimeUs, explains?: boolean): ReplicaOutcome;
   /** One of its messages with these edits, signed again: what a liar could send in this state. */
@@ -58,7 +58,7 @@ const stepLimit = 65_536;
 
 export function createReplica(config: ReplicaConfig): Replica {
   const { manifest, application } = config;
-  const { protocol, behaviours } = manifest;
+  const { protocol } = manifest;
   const { ctx, begin, drawn } = createContext(config);
 
   return {
@@ -76,7 +76,7 @@ export function createReplica(config: ReplicaConfig): Replica {
     },
     step(before, input, now, explains) {
       begin(before.draws, now, explains);
-      const lie = before.behaviour === null ? undefined : behaviourFor(before.behaviour, behaviours);
+      const lie = before.behaviour === null ? undefined : behaviourWithChoices(before.behaviour, manifest);
       if (lie !== undefined) return lieOutcome(before, input, lie);
       if (isTwinTimer(input)) return { state: before, root: null, ...unheard };
       const first = protocol.step(before.protocol, input, ctx);

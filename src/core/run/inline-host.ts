@@ -5,6 +5,8 @@
 
 import { invariant } from '../kernel/assert.ts';
 import type { ReplicaId, TimeUs } from '../kernel/ids.ts';
+import type { LieEdits, LieRefusal } from '../kernel/lie.ts';
+import type { Message } from '../kernel/message.ts';
 import type { ReplicaEvent, TracedInput } from '../kernel/trace.ts';
 import type { ReplicaOutcome, ReplicaState } from '../replica/replica.ts';
 import { signedAs } from '../replica/say/sign.ts';
@@ -70,14 +72,25 @@ export class InlineHost implements Host {
     return this.at(replica).stepAgain({ ...before, behaviour: null }, at, inputAgain(input));
   }
 
-  /** What a message would do to a replica in this state. Changes nothing. */
+  /** What an input would do to a replica in this state. Changes nothing. */
   rehearse(
     replica: ReplicaId,
     before: ReplicaState,
     at: TimeUs,
-    input: HostInput & { kind: 'message' },
+    input: Exclude<HostInput, { kind: 'recover' }>,
   ): ReplicaOutcome {
     return this.at(replica).stepAgain(before, at, input);
+  }
+
+  /** What a liar in this state could make of one of its messages. Changes nothing. */
+  rehearseEdits(
+    replica: ReplicaId,
+    state: ReplicaState,
+    at: TimeUs,
+    message: Message,
+    edits: LieEdits,
+  ): Message | LieRefusal {
+    return this.at(replica).alterAgain(state, at, message, edits);
   }
 
   control(control: Control): ControlResult {

@@ -8,9 +8,12 @@ import { broken } from '../kernel/assert.ts';
 import type { Authenticator } from '../kernel/crypto/authenticator.ts';
 import type { ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
 import type { Input } from '../kernel/input.ts';
+import type { LieEdits, LieRefusal } from '../kernel/lie.ts';
 import { SharedMap } from '../kernel/maps/shared-map.ts';
+import type { Message } from '../kernel/message.ts';
 import type { Manifest } from '../kernel/protocol.ts';
-import { type Lie, listLies } from '../replica/behaviours/combined.ts';
+import { addChoice, type ChosenLie, endStandingChoice } from '../replica/behaviours/chosen.ts';
+import { listLies } from '../replica/behaviours/combined.ts';
 import { effectsDigest } from '../replica/effects-digest.ts';
 import { createReplica, type Replica, type ReplicaOutcome, type ReplicaState } from '../replica/replica.ts';
 import type { ControlResult, HostInput, HostOutcome, ProcessControl } from '../sim/host.ts';
@@ -44,7 +47,7 @@ function copyDisk(disk: ReadonlyMap<string, unknown>): Map<string, unknown> {
 export interface SavedProcess {
   readonly state: ReplicaState | null;
   readonly disk: ReadonlyMap<string, unknown>;
-  readonly behaviour: Lie | null;
+  readonly behaviour: ChosenLie | null;
 }
 
 /** An outcome with the resulting state, for the history. */
@@ -63,13 +66,14 @@ const done: ControlResult = { refused: null, note: null, root: null };
 
 export class ReplicaProcess {
   private readonly self: ReplicaId;
+  private readonly replicas: number;
   private readonly replica: Replica;
   private readonly application: Application;
   private state: ReplicaState | null;
   /** The state that was lost in the last crash. */
   private lost: ReplicaState;
   private disk: Map<string, unknown>;
-  private behaviour: Lie | null = null;
+  private behaviour: ChosenLie | null = null;
   private readonly hashes: boolean;
   /** True for a new process that has not yet read its disk. */
   private isNew = false;
@@ -80,6 +84,7 @@ export class ReplicaProcess {
     const { replicas, faults, options, seed } = plan;
     const bugs = new Set(plan.bugs);
     this.self = self;
+    this.replicas = replicas;
     this.application = application;
     this.hashes = hashes;
     this.disk = new Map(Object.entries(manifest.firstDisk ?? {}));
@@ -158,6 +163,11 @@ export class ReplicaProcess {
     return this.replica.step(before, input, at, explains);
   }
 
+  /** What a liar could have made of a message in an older state. Changes nothing. */
+  alterAgain(state: ReplicaState, at: TimeUs, message: Message, edits: LieEdits): Message | LieRefusal {
+    return this.replica.alter(state, message, edits, at);
+  }
+
   control(control: ProcessControl): ControlResult {
     switch (control.do) {
       case 'crash':
@@ -173,6 +183,12 @@ export class ReplicaProcess {
         return done;
       case 'behave':
         return this.behave(control);
+      case 'control':
+        return this.changeLie(endStandingChoice);
+      case 'choose': {
+        const cluster = { self: this.self, replicas: this.replicas };
+        return this.changeLie((lie) => addChoice(lie, control.choice, cluster));
+      }
       case 'corrupt':
         return control.disk === true ? this.corruptDisk(control.damage) : this.corrupt(control.damage);
       case 'alter':
@@ -194,7 +210,13 @@ export class ReplicaProcess {
     return done;
   }
 
-  private setLie(lie: Lie | null, memory: unknown): void {
+  /** The lie keeps its memory. */
+  private changeLie(change: (lie: ChosenLie) => ChosenLie): ControlResult {
+    this.setLie(this.behaviour && change(this.behaviour), this.state?.behaviour?.memory ?? null);
+    return done;
+  }
+
+  private setLie(lie: ChosenLie | null, memory: unknown): void {
     this.behaviour = lie;
     this.state = this.state && { ...this.state, behaviour: lie && { ...lie, memory } };
   }

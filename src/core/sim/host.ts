@@ -4,6 +4,7 @@
  */
 
 import type { Damage } from '../kernel/application.ts';
+import type { Choice } from '../kernel/choice.ts';
 import type { Effect } from '../kernel/effect.ts';
 import type { MessageContent } from '../kernel/grammar.ts';
 import type { Digest, Endpoint, Hex, ReplicaId, TimerName, TimeUs } from '../kernel/ids.ts';
@@ -57,7 +58,8 @@ export interface SayControl {
 
 /** An action on one replica from outside. */
 export type ProcessControl =
-  | { readonly do: 'crash' | 'recover' | 'lose-disk'; readonly replica: ReplicaId }
+  | { readonly do: 'crash' | 'recover' | 'lose-disk' | 'control'; readonly replica: ReplicaId }
+  | { readonly do: 'choose'; readonly replica: ReplicaId; readonly choice: Choice & { readonly at: TimeUs } }
   | {
       readonly do: 'corrupt';
       readonly replica: ReplicaId;

@@ -11,7 +11,7 @@ import { kindAt } from '../faults/repairs.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
-import { openingCursor } from '../playback/moves.ts';
+import { moveFrom, openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
@@ -103,6 +103,11 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   // A repeated restart begins where any run opens.
   if (!isSameRun(left, next.session)) return movedTo(session, await openingCursor(session.run));
   carryNotes(session.run, left.notes, next.cursor);
+  if (next.act.kind === 'choice') {
+    // The choice is open again, at the end of its instant.
+    const target = session.run.recording.log.index.timeOf(next.cursor - 1);
+    return movedTo(session, (await moveFrom(session.run, 0, { kind: 'time', target })).cursor);
+  }
   const isEarly = next.session.interventions.every(isBeforeStart);
   return movedTo(
     session,

@@ -21,7 +21,7 @@ export function planFault(
   fault: Fault,
 ): readonly (readonly Intervention[])[] | Problem {
   if ('commands' in fault) return fault.commands.length > 0 ? [fault.commands] : [];
-  const { tool, target, fellows = [], sides } = fault;
+  const { tool, target, fellows = [], sides, byHand } = fault;
   const frame = run.frame(cursor);
   const problem = whyNotTarget(tool, target, frame);
   if (problem !== null) return { problem };
@@ -34,8 +34,10 @@ export function planFault(
   switch (tool) {
     case 'crash':
       return [[{ do: 'crash', replica }]];
-    case 'lie':
-      return planLies(run, frame, [replica, ...fellows], sides);
+    case 'lie': {
+      const plans = planLies(run, frame, [replica, ...fellows], sides);
+      return byHand ? plans.map(withControl) : plans;
+    }
     case 'corrupt':
       return [[{ do: 'corrupt', replica, ...findShownBalance(run, frame, replica), delta: DAMAGE }]];
     case 'partition':
@@ -44,6 +46,13 @@ export function planFault(
     case 'drop':
       return [[{ do: `${tool}-all`, from: [replica], ...delay }]];
   }
+}
+
+/** Each liar's `control` follows its lie at once, because a new lie ends the control. */
+function withControl(plan: readonly Intervention[]): readonly Intervention[] {
+  return plan.flatMap((command) =>
+    command.do === 'behave' ? [command, { do: 'control', replica: command.replica }] : [command],
+  );
 }
 
 /** The balance that the board shows. Null if the replica has no such account yet. */

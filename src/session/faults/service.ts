@@ -48,7 +48,8 @@ async function applyFault(session: OpenSession, cursor: number, asked: Fault): P
     if ('problem' in candidate) return candidate;
     candidates.push(candidate);
   }
-  const liars = plans[0]?.flatMap(({ replica }) => (typeof replica === 'number' ? replica : [])) ?? [];
+  const liars =
+    plans[0]?.flatMap(({ as, replica }) => (as && typeof replica === 'number' ? replica : [])) ?? [];
   const chosen = 'tool' in fault && isLie(fault) ? await chooseLie(run, cursor, candidates, liars) : 0;
   // If no lie shows, the protocol's own is taken, because it makes the least traffic.
   const own = plans.findIndex(([first]) => first?.as === 'equivocate');

@@ -7,6 +7,8 @@ const KINDS = {
   behave: 'lie',
   alter: 'lie',
   say: 'lie',
+  control: 'takeover',
+  choose: 'choice',
   corrupt: 'corruption',
   partition: 'partition',
   cut: 'cut',

@@ -25,6 +25,8 @@ export type Fault =
       readonly target: FaultTarget;
       readonly fellows?: readonly ReplicaId[];
       readonly sides?: Sides;
+      /** The user takes control of the liars. */
+      readonly byHand?: true;
     }
   | { readonly commands: readonly FaultCommand[] };
 

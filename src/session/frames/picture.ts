@@ -240,6 +240,8 @@ function foldCommand(picture: Picture, command: SimCommand, at: TimeUs): void {
     case 'submit':
     case 'duplicate':
     case 'say':
+    case 'control':
+    case 'choose':
       // The picture takes their results from the messages that are sent, and from later events.
       return;
     default:

@@ -17,6 +17,8 @@ export interface Alarm {
 export type StopReason =
   | Ended
   | Alarm
+  /** A liar that the user controls is about to say something. */
+  | { readonly kind: 'choice' }
   /** A replica cannot know what stopped the run. */
   | { readonly kind: 'unknown' }
   /** Everything asked for is done, before or after the playhead, and nothing of this kind came until then. */

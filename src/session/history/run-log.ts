@@ -4,6 +4,7 @@
  * with a copy that shares the common part.
  */
 
+import { CHOSEN_RULE } from '../../core/kernel/choice.ts';
 import { fingerprint } from '../../core/kernel/crypto/hash.ts';
 import { requestDigest } from '../../core/kernel/crypto/signed.ts';
 import type { ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
@@ -100,6 +101,7 @@ export class RunLog {
     const step = this.clock.stepOf(event, this.index, this.manifest.idleTypes);
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
+    if (event.kind === 'replica') this.addChosen(event);
     if (event.sent.length > 0) this.addSent(event);
     if (event.kind === 'replica') this.nameDecided(event);
     for (const acceptance of listAcceptances(event, this.manifest)) this.acceptances.push(acceptance);
@@ -197,6 +199,13 @@ export class RunLog {
     for (const { command, index } of this.commands.slice(upTo(from), upTo(cursor)))
       if ('replica' in command) clock.note(command.replica, this.index.stepOf(index));
     return clock.edge;
+  }
+
+  /** The values that the user chooses between get their letters in the same order, whoever hears them. */
+  private addChosen(event: ReplicaEvent): void {
+    for (const effect of event.effects)
+      if (effect.kind === 'cite' && effect.rule === CHOSEN_RULE && effect.withheld !== undefined)
+        this.addValues(this.manifest.summary(effect.withheld), effect.withheld, event);
   }
 
   /** The copies of a broadcast are consecutive and count as one message. */

@@ -20,15 +20,16 @@ import { localFrame } from './local-frame.ts';
 import { unknownHere } from './text/unknown.ts';
 
 export function frameAt(
-  { run, view, told, narration }: OpenSession,
+  { run, view, told, narration, choices }: OpenSession,
   cursor: number,
   isNarrated = true,
 ): Frame {
   const frame = run.frame(cursor);
-  const shown =
+  const plain =
     view === null
       ? { ...withRepairs(run, run.withBoard(frame)), ...told?.toldAt(frame), ...actAt(run, frame) }
       : visibleFrame(view, frame);
+  const shown = view === null && choices !== null ? choices.withChoices(run, plain) : plain;
   // If the viewer is the hidden liar, what it sends would reveal that.
   const isSilent = narration === null || view?.hidesLiar || cursor === 0;
   return isSilent || !isNarrated ? shown : { ...shown, narration: narration.narrate(run, shown) };

@@ -110,9 +110,11 @@ class Section {
     const { run, last } = this;
     if (last === undefined) return false;
     if (event.at > last.at && (last.at === 0 || this.open.hasEssential)) return true;
-    // An action of the user is a delivery of its own.
-    const isAction = ({ kind, at }: TraceEvent): boolean =>
-      kind === 'command' && run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === at);
+    // An action of the user is a delivery of its own, except for a choice, which is part of the liar's step.
+    const isAction = (candidate: TraceEvent): boolean =>
+      candidate.kind === 'command' &&
+      candidate.command.do !== 'choose' &&
+      run.session.interventions.some(({ atMs }) => toMicroseconds(atMs) === candidate.at);
     return isAction(last) !== isAction(event) || alarmAt(run, last.index) !== null;
   }
 }

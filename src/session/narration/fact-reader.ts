@@ -2,6 +2,7 @@
  * Turns events into facts, in the order of the trace. It adds what no single replica knows: lies, losses,
  * changes of leader and violations. It remembers what it has read, so that a repetition counts as routine.
  */
+import { CHOSEN_RULE } from '../../core/kernel/choice.ts';
 import type { Digest, Endpoint } from '../../core/kernel/ids.ts';
 import { isNewRefusal } from '../../core/kernel/lie.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
@@ -62,8 +63,11 @@ export class FactReader {
 
   private ownFacts(event: TraceEvent): readonly Fact[] {
     switch (event.kind) {
-      case 'command':
-        return event.command.do === 'submit' ? [] : [{ kind: 'command', event: event.index, who: [] }];
+      case 'command': {
+        // These show in what the client or the liar sends next.
+        const isToldLater = ['submit', 'choose'].includes(event.command.do);
+        return isToldLater ? [] : [{ kind: 'command', event: event.index, who: [] }];
+      }
       case 'client':
         return clientFacts(event);
       case 'lost':
@@ -204,7 +208,7 @@ export class FactReader {
     }
     if (found.size > 0) return [...found.values()];
     return citesOf(event)
-      .filter(({ rule }) => rule.startsWith('lie/'))
+      .filter(({ rule }) => rule.startsWith('lie/') && rule !== CHOSEN_RULE)
       .filter(({ rule, because }) => rule !== 'lie/untold' || isNewRefusal(this.refusedLies, because))
       .map(({ rule, because }) => ({ kind: 'lie', ...head, code: rule, because }));
   }

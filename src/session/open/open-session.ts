@@ -33,6 +33,8 @@ export class OpenSession {
   host: HostKind = 'workers';
   /** The narrator's code. It is loaded with the first run. */
   narration: typeof import('../narration/narrate.ts') | null = null;
+  /** The code for the choices of a liar. It is loaded with the first run in which the user controls one. */
+  choices: typeof import('../choices/choices.ts') | null = null;
   private readonly keeping: RetentionLimits;
   private readonly narratorsOf: NarratorsOf;
   private readonly commentaryOf: CommentaryOf;
@@ -114,6 +116,8 @@ export class OpenSession {
       import('../narration/narrate.ts'),
     ]);
     this.narration ??= narration;
+    if (run.assembly.plan.commands.some((command) => command.do === 'control'))
+      this.choices ??= await import('../choices/choices.ts');
     const kind = run.assembly.manifest.board?.kind;
     if (kind !== 'logs' && kind !== 'table')
       this.buildBoard ??= (await import('../board/board-of.ts')).buildBoard;

@@ -64,12 +64,20 @@ export const playbackService = (session: OpenSession) => ({
 
 async function movePlayhead(session: OpenSession, from: number, move: PlayheadMove): Promise<Moved> {
   session.run.takeWorkers();
-  const { cursor, stopped, unfinished, routineUntil } = await moveToCaption(session, from, move);
+  const { cursor, stopped, unfinished, routineUntil } = await moveToChoice(session, from, move);
   // Nobody reads the caption of an unfinished move, and narrating it would make a long run keep its events.
   if (unfinished === true) return { ...shownAt(session, cursor, null, false), unfinished };
   await session.told?.settle(cursor);
   const moved = movedTo(session, cursor, stopped);
   return cursor > from && routineUntil ? { ...moved, routineUntil } : moved;
+}
+
+/** Ends a move where a liar that the user controls is about to speak. A local view does not show that. */
+async function moveToChoice(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
+  const { run, view, choices, branches } = session;
+  const arrival = await moveToCaption(session, from, move);
+  if (choices === null || view !== null || arrival.cursor <= from) return arrival;
+  return choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
 }
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */

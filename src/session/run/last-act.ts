@@ -21,7 +21,10 @@ const NAMED = 3;
 
 /** The act that has just ended, if it has several parts or took place before the start. */
 export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
-  const acts = run.session.interventions.filter(({ atMs }) => toMicroseconds(atMs) === frame.at);
+  // A choice is part of the liar's step, and the narrator tells it.
+  const acts = run.session.interventions.filter(
+    (act) => toMicroseconds(act.atMs) === frame.at && act.do !== 'choose',
+  );
   if (acts.length === 0) return {};
   const instant = run.recording.log.index.cursorAt(frame.at - 1);
   const isEarly = acts.every(isBeforeStart);
@@ -30,7 +33,7 @@ export function actAt(run: PageRun, frame: Frame): Pick<Frame, 'act'> {
   const parts = done.slice(Math.max(0, first));
   const events = run.recording.log.commands
     .slice()
-    .filter(({ index }) => index < frame.cursor)
+    .filter(({ index, command }) => index < frame.cursor && command.do !== 'choose')
     .slice(-parts.length);
   const last = events.at(-1);
   if (last === undefined) return {};

@@ -8,6 +8,7 @@ import type { ReplicaId, Slot, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Fault } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { ChoiceAnswer } from '../../../session/frames/liar-choice.ts';
 import type { StopReason } from '../../../session/frames/stop.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
@@ -154,6 +155,10 @@ export interface RunActions {
   interveneAll(parts: readonly Intervention[], control?: ControlId): Promise<boolean>;
   /** Uses a fault tool, and puts it away. A cut or a rule also catches the messages in flight. */
   applyFault(fault: Fault, control?: ControlId): Promise<boolean>;
+  /** Changes what the receivers hear in the liar's choice at the playhead. */
+  choose(answer: ChoiceAnswer): Promise<boolean>;
+  /** The liar tells the truth again, from before the choice at the playhead on. */
+  stopLying(liar: ReplicaId): Promise<boolean>;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
   /** Opens another branch at the same simulated time. If it is on the second stage, the two swap places. */

@@ -38,6 +38,8 @@ const commandTraits = {
   resume: { affects: 'replica', isTiming: true, worksAtStart: true, mayRepair: true },
   corrupt: { affects: 'replica', damagesState: true },
   behave: { affects: 'replica', isLie: true, worksAtStart: true },
+  control: { affects: 'replica', isLie: true, worksAtStart: true, showsInNextStep: true },
+  choose: { affects: 'replica', isLie: true, worksAtStart: true, showsInNextStep: true },
   expire: { affects: 'replica', isTiming: true, restartsWait: true, showsInNextStep: true },
   submit: { affects: 'client', worksAtStart: true, needsRequests: true },
   retry: { affects: 'client', isTiming: true, showsInNextStep: true, needsRequests: true },

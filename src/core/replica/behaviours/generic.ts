@@ -4,6 +4,7 @@
  * name.
  */
 
+import { CHOSEN_RULE } from '../../kernel/choice.ts';
 import { isRecord } from '../../kernel/crypto/signed.ts';
 import type { Behaviour } from '../../kernel/lie.ts';
 import type { Manifest, RuleText } from '../../kernel/protocol.ts';
@@ -55,6 +56,16 @@ const lieTexts: Readonly<Record<string, RuleText>> = {
     title: 'a lie',
     source: 'the behaviour that it was given',
     sentence: 'R{self} lies: it does not send its {type} to {to}.',
+  },
+  [CHOSEN_RULE]: {
+    title: 'a lie',
+    source: 'the user’s choice',
+    sentence: 'R{self} sends its {type} as the user has chosen.',
+  },
+  'lie/unsent': {
+    title: 'a lie that cannot be told',
+    source: 'the user’s choice',
+    sentence: 'R{self} cannot make the chosen {type} for {to}, and sends none: {why}.',
   },
   'lie/untold': {
     title: 'a lie that cannot be told',

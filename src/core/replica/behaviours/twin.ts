@@ -4,6 +4,7 @@
  * each copy its own requests. The second copy has no disk, and its timers have a prefix that keeps them apart
  * from the first copy's. Colluders are twins whose second copies talk to each other in asides.
  */
+import { isRecord } from '../../kernel/crypto/signed.ts';
 import type { Effect } from '../../kernel/effect.ts';
 import { isClient, type ReplicaId } from '../../kernel/ids.ts';
 import type { Input } from '../../kernel/input.ts';
@@ -55,7 +56,10 @@ export const twin: Behaviour = {
     const memory = (turn.memory as Memory | null) ?? firstMemory(turn);
     const { a, b, fellows } = readPlan(turn.parameters, ctx);
     const first = exceptTo(effects, b, ctx);
-    const input = inputForSecond(turn.input, { a, fellows }, memory);
+    // In the instant of a user's choice, inputs still go to the copies by the earlier sides.
+    const { listensTo } = turn.parameters;
+    const heard = isRecord(listensTo) ? replicasIn(listensTo.a, ctx) : a;
+    const input = inputForSecond(turn.input, { a: heard, fellows }, memory);
     if (input === null || isFromOtherClient(turn)) return { effects: first, memory };
     const { copy, effects: second } = turn.again(memory.copy, input);
     const said = aside(exceptTo(second.flatMap(visibleOutside), a, ctx), fellows, ctx);

@@ -17,7 +17,8 @@ type MessageCommand = Extract<SimCommand, { readonly message: string }>;
 
 /** Says in one sentence why a command about a message is impossible now; null for every other command. */
 export function refuseMessage(core: Core, instant: Instant, command: SimCommand): string | null {
-  if (command.do === 'say') return refuseLie(core, command.replica);
+  if (command.do === 'say' || command.do === 'control' || command.do === 'choose')
+    return refuseLie(core, command.replica);
   if (!affects(command, 'message')) return null;
   const { message } = command;
   const second = command.do === 'duplicate' ? secondId(message) : null;

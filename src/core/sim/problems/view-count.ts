@@ -34,10 +34,13 @@ export function restartCount(count: ViewCount, { faults }: TraceWorld): ViewCoun
   return { ...count, first, passed: count.passed.map(() => 0) };
 }
 
+/** The commands that only decide what a liar says. */
+const LIARS_WORDS: ReadonlySet<string> = new Set(['say', 'control', 'choose']);
+
 /** GST comes after the last fault or delay. A lie does not postpone it. */
 export function countEvent(count: ViewCount, event: TraceEvent, world: TraceWorld): ViewCount {
   const next = event.kind === 'replica' ? countStep(count, event, world) : count;
-  const isFault = event.kind === 'command' && event.refused === null && event.command.do !== 'say';
+  const isFault = event.kind === 'command' && event.refused === null && !LIARS_WORDS.has(event.command.do);
   const isEarly = isFault || event.at < world.settledAt || hasNewHit(world.ruleHits(), event);
   return isEarly ? restartCount(next, world) : next;
 }

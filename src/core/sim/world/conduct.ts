@@ -128,6 +128,8 @@ function afterCommand(conduct: Conduct, command: SimCommand, world: Setting): Co
     case 'corrupt':
     case 'behave':
     case 'say':
+    case 'control':
+    case 'choose':
       return conduct;
     default:
       return unreachable(command);

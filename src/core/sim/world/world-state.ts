@@ -144,7 +144,7 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
   const isNewSplit = command.do === 'partition' && state.links.groupOf === null;
   state.hasRepairs ||= command.at > 0 && !isNewSplit && hasTrait(command, 'mayRepair');
   // A liar's message changes neither the links nor who is correct.
-  if (command.do === 'say') return;
+  if (command.do === 'say' || command.do === 'control' || command.do === 'choose') return;
   state.version++;
   applyToNetwork(state, command, config);
   if (command.do === 'submit') state.membership = afterAsking(state.membership, command.operation);

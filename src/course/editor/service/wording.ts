@@ -96,6 +96,8 @@ function guessesFor(command: Intervention, at: EventRange): readonly string[] {
       return guessesForMessage(command, at);
     case 'corrupt':
     case 'say':
+    case 'control':
+    case 'choose':
     case 'retry':
     case 'read':
     case 'members':

@@ -149,6 +149,8 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
   ],
   corrupt: [],
   say: [],
+  control: [],
+  choose: [],
   retry: [],
   members: [],
   operator: [],

@@ -48,6 +48,8 @@ const faultNames: Readonly<Record<CommandName | 'loss', string | null>> = {
   say: 'invented messages',
   // Each lie is listed under its own name.
   behave: null,
+  control: null,
+  choose: null,
   // These are no faults.
   resume: null,
   heal: null,

@@ -112,6 +112,8 @@ function roleOf(command: ScenarioCommand): Role {
     case 'corrupt':
     case 'expire':
     case 'say':
+    case 'control':
+    case 'choose':
     case 'operator':
       return alone;
     default:

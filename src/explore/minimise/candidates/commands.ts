@@ -76,6 +76,8 @@ function fewerParameters(command: ScenarioCommand): readonly ScenarioCommand[] {
     case 'drop':
     case 'deliver':
     case 'duplicate':
+    case 'control':
+    case 'choose':
     case 'operator':
       return [];
     default:

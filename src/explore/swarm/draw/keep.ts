@@ -94,6 +94,8 @@ export class AssumptionFilter {
         return may.delays ? [act] : [];
       case 'corrupt':
       case 'say':
+      case 'control':
+      case 'choose':
         return [act];
       default:
         return unreachable(act);

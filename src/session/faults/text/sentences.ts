@@ -16,8 +16,9 @@ function groupName(group: unknown): string {
 export function lieSentences(commands: readonly FaultCommand[], { task, clients }: Frame): readonly string[] {
   const lies = commands.filter(({ as, b, client }) => b && (as === 'equivocate' || client !== undefined));
   const payments = commands.filter((command) => command.do === 'submit').length;
+  const controls = commands.filter((command) => command.do === 'control').length;
   const [first] = lies;
-  if (first === undefined || lies.length + payments < commands.length) return [];
+  if (first === undefined || lies.length + payments + controls < commands.length) return [];
   const liars = groupName(lies.map(({ replica }) => replica));
   const headline = `${liars} now ${plural(lies.length, 'lies', 'lie together')}.`;
   if (!task && payments + clients.reduce((sum, { submitted }) => sum + submitted, 0) < 2)

@@ -14,6 +14,8 @@ export function stopWords(stop: StopReason): string {
       return stop.error;
     case 'broken':
       return `${stop.property} is violated: ${stop.because}`;
+    case 'choice':
+      return 'the liar is waiting for your choice';
     case 'unknown':
       return 'what stops it is not known from this seat';
     case 'done':

@@ -1,0 +1,213 @@
+/**
+ * Applies the user's choices to a lie. A choice moves receivers between the two sides of the lie, which then
+ * makes their messages as it always does. It may also edit these messages, or leave them out. So a liar that
+ * is played by hand can say only what its lie and its protocol's lie kit can make.
+ */
+import { CHOSEN_RULE, type Choice, isSameStatement, type Side, statementOf } from '../../kernel/choice.ts';
+import { withoutRelayed } from '../../kernel/commands/relayed.ts';
+import type { Effect } from '../../kernel/effect.ts';
+import type { ReplicaId, TimeUs } from '../../kernel/ids.ts';
+import type { Behaviour, LieOutcome, LieTurn } from '../../kernel/lie.ts';
+import type { Message } from '../../kernel/message.ts';
+import type { Manifest } from '../../kernel/protocol.ts';
+import { behaviourFor, type Lie, listLies } from './combined.ts';
+import { type OutgoingCopy, perCopy } from './outgoing.ts';
+import { replicasIn, type Sides, sidesOrHalves } from './parameters.ts';
+
+export interface TimedChoice extends Choice {
+  readonly at: TimeUs;
+}
+
+export interface ChosenLie extends Lie {
+  /** The latest choices, oldest first. Absent: the user has made none. */
+  readonly choices?: readonly TimedChoice[];
+  /** The sides before the first of these choices. Absent: those of the lie's parameters. */
+  readonly sides?: Sides;
+}
+
+type Cluster = Pick<LieTurn['ctx'], 'self' | 'replicas'>;
+
+/** A liar remembers this many choices. Older ones concern only the resends of old messages. */
+const MAX_CHOICES = 64;
+
+export function addChoice(lie: ChosenLie, choice: TimedChoice, cluster: Cluster): ChosenLie {
+  const all = [...endStandingChoice(lie).choices, choice];
+  const forgotten = all.slice(0, -MAX_CHOICES);
+  return { ...lie, choices: all.slice(-MAX_CHOICES), sides: sidesAfter(lie, forgotten, cluster) };
+}
+
+/** The same lie, whose choices hold only for their own statements. */
+export function endStandingChoice(lie: ChosenLie): ChosenLie & Required<Pick<ChosenLie, 'choices'>> {
+  const choices = (lie.choices ?? []).map(({ stands: _stands, ...choice }) => choice);
+  return { ...lie, choices };
+}
+
+/** The behaviour of a lie, with its choices if it has any. */
+export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behaviour | undefined {
+  const { choices = [] } = lie;
+  const plain = behaviourFor(lie, manifest.behaviours);
+  if (plain === undefined || choices.length === 0) return plain;
+  return {
+    title: plain.title,
+    hears(input, turn) {
+      const changed = withParameters(lie, listeningSides(lie, turn.ctx));
+      const behaviour = behaviourFor(changed, manifest.behaviours);
+      return behaviour?.hears?.(input, { ...turn, parameters: changed.parameters }) ?? true;
+    },
+    outbound: (turn) => outbound(lie, turn, manifest),
+  };
+}
+
+function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome {
+  const { choices = [] } = lie;
+  const { ctx } = turn;
+  const current = choices.filter(({ at }) => at === ctx.now);
+  const isChosen = current.length > 0 || choices.at(-1)?.stands === true;
+  const listensTo = listeningSides(lie, ctx);
+  const runLie = (parameters: object): LieOutcome => {
+    const changed = withParameters(lie, { ...parameters, listensTo });
+    const behaviour = behaviourFor(changed, manifest.behaviours);
+    return behaviour?.outbound({ ...turn, parameters: changed.parameters }) ?? turn;
+  };
+
+  const sides = sidesAfter(lie, choices, ctx);
+  const outcome = runLie({ ...sides, isChosen });
+  let effects = outcome.effects;
+  for (const choice of choices.toReversed()) {
+    if (choice.at !== ctx.now) {
+      effects = perCopy(effects, ctx, (copy) => applyLater(choice, copy, sides, turn, manifest));
+      continue;
+    }
+    // The statement is taken from a run of its own, because two choices of one step may name other sides.
+    const before = sidesAfter(lie, choices.slice(0, choices.indexOf(choice)), ctx);
+    const own = runLie({ ...moveSides(before, choice, 'copyOf'), isChosen }).effects;
+    const said = listCopies(own, choice, turn, manifest).flatMap((copy) =>
+      tell(choice, copy, turn, manifest),
+    );
+    const others = perCopy(effects, ctx, (copy) =>
+      isAbout(choice, copy.message, manifest) ? [] : tell(choice, copy, turn, manifest),
+    );
+    effects = [...said, ...others];
+  }
+  if (current.length === 0) return { ...outcome, effects };
+
+  const unchosen = runLie({}).effects;
+  const records = current.flatMap((choice) => recordVersions(choice, unchosen, turn, manifest));
+  return { ...outcome, effects: [...effects, ...records] };
+}
+
+/** After its instant, a choice applies to resends and late versions. If it stands, it applies to all. */
+function applyLater(
+  choice: Choice,
+  copy: OutgoingCopy,
+  sides: Sides,
+  turn: LieTurn,
+  manifest: Manifest,
+): readonly Effect[] {
+  if (copy.kind !== 'send') return [copy];
+  const version = choice.versions.find(({ to }) => to.includes(copy.to));
+  if (isAbout(choice, copy.message, manifest)) {
+    const source = version?.copyOf ?? version?.side;
+    const isFromOtherSide = source !== undefined && !sides[source].includes(copy.to);
+    return isFromOtherSide ? [] : tell(choice, copy, turn, manifest);
+  }
+  if (choice.stands !== true) return tell(choice, copy, turn, manifest);
+  if (choice.nothing?.includes(copy.to)) return [];
+  // An edit that stands in for the other side's message names one value, so it cannot be repeated.
+  const edits = version?.side === undefined ? version?.edits : undefined;
+  const isSameType = manifest.summary(copy.message).type === choice.type;
+  return [edits && isSameType ? edit(copy, edits, turn, manifest) : copy];
+}
+
+/** The copy as the choice wants it. A receiver that is to hear nothing does not get it in a wrapper either. */
+function tell(choice: Choice, copy: OutgoingCopy, turn: LieTurn, manifest: Manifest): readonly Effect[] {
+  if (copy.kind !== 'send') return [copy];
+  const isSilent = choice.nothing?.includes(copy.to) === true;
+  if (isAbout(choice, copy.message, manifest)) {
+    const edits = choice.versions.find(({ to }) => to.includes(copy.to))?.edits;
+    return isSilent ? [] : [edits ? edit(copy, edits, turn, manifest) : copy];
+  }
+  const relayed = manifest.summary(copy.message).relayed ?? [];
+  if (!isSilent || !relayed.some(({ type }) => type === choice.type)) return [copy];
+  const rest = withoutRelayed(copy.message, (inner) => isAbout(choice, inner, manifest));
+  return rest === null ? [] : [{ ...copy, message: rest }];
+}
+
+/** If the lie kit refuses the edits, the result says why, and nothing is sent in place of the message. */
+function edit(
+  copy: OutgoingCopy & { kind: 'send' },
+  edits: NonNullable<Choice['versions'][number]['edits']>,
+  { state, ctx }: LieTurn,
+  { lies }: Manifest,
+): Effect {
+  const message = lies?.alter(copy.message, edits, state, ctx) ?? { refused: 'this protocol has no lies' };
+  if (!('refused' in message)) return { ...copy, message };
+  const because = { self: ctx.self, type: copy.message.type, to: [copy.to], why: message.refused };
+  return { kind: 'cite', rule: 'lie/unsent', because };
+}
+
+/**
+ * Records what the lie would have said without any choice. Its values then keep their letters, whoever hears
+ * them, and the statement can be found even if nobody does.
+ */
+function recordVersions(
+  choice: Choice,
+  effects: readonly Effect[],
+  turn: LieTurn,
+  manifest: Manifest,
+): readonly Effect[] {
+  const sent = listCopies(effects, choice, turn, manifest).map(({ message }) => message);
+  const kept = effects.flatMap((effect) => (effect.kind === 'cite' ? (effect.withheld ?? []) : []));
+  const messages = [...sent, ...kept.filter((message) => isAbout(choice, message, manifest))];
+  const because = { self: turn.ctx.self, type: choice.type, to: [] };
+  const records = [...new Set(messages)].map(
+    (withheld): Effect => ({ kind: 'cite', rule: CHOSEN_RULE, because, withheld }),
+  );
+  const { nothing = [] } = choice;
+  if (records.length === 0 || nothing.length === 0) return records;
+  return [{ kind: 'cite', rule: 'lie/nothing', because: { ...because, to: nothing } }, ...records];
+}
+
+function listCopies(
+  effects: readonly Effect[],
+  choice: Choice,
+  { ctx }: LieTurn,
+  manifest: Manifest,
+): readonly OutgoingCopy[] {
+  const copies: OutgoingCopy[] = [];
+  perCopy(effects, ctx, (copy) => {
+    if (isAbout(choice, copy.message, manifest)) copies.push(copy);
+    return [];
+  });
+  return copies;
+}
+
+function isAbout(choice: Choice, message: Message, { summary }: Manifest): boolean {
+  return isSameStatement(choice, statementOf(summary(message)));
+}
+
+/** A choice must not change which inputs have led to it. So new sides count for inputs only afterwards. */
+function listeningSides(lie: ChosenLie, ctx: LieTurn['ctx']): Sides {
+  const earlier = lie.choices?.filter(({ at }) => at !== ctx.now) ?? [];
+  return sidesAfter(lie, earlier, ctx);
+}
+
+function sidesAfter(lie: ChosenLie, choices: readonly Choice[], cluster: Cluster): Sides {
+  const { parameters } = listLies(lie).find((part) => 'a' in part.parameters) ?? lie;
+  const first = lie.sides ?? sidesOrHalves(parameters, cluster, replicasIn(parameters.with, cluster));
+  return choices.reduce((sides, choice) => moveSides(sides, choice, 'side'), first);
+}
+
+function moveSides(sides: Sides, { versions }: Choice, field: 'side' | 'copyOf'): Sides {
+  const movedTo = (side: Side): readonly ReplicaId[] =>
+    versions.flatMap((version) => ((version[field] ?? version.side) === side ? version.to : []));
+  const moved = [...movedTo('a'), ...movedTo('b')];
+  const membersOf = (side: Side): readonly ReplicaId[] =>
+    [...sides[side].filter((id) => !moved.includes(id)), ...movedTo(side)].sort((x, y) => x - y);
+  return { a: membersOf('a'), b: membersOf('b') };
+}
+
+function withParameters(lie: Lie, parameters: object): Lie {
+  const also = lie.also?.map((part) => withParameters(part, parameters));
+  return { as: lie.as, parameters: { ...lie.parameters, ...parameters }, ...(also && { also }) };
+}

@@ -1,0 +1,103 @@
+/** Stops the playhead at the choices of the liars that the user controls, and adds them to its frame. */
+import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
+import type { Digest } from '../../core/kernel/ids.ts';
+import type { Frame } from '../frames/frame.ts';
+import type { LiarChoice } from '../frames/liar-choice.ts';
+import type { Arrival, PlayheadMove } from '../playback/move.ts';
+import { alarmAt } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { listControlled } from './control.ts';
+import { listOpenChoices, type OpenChoice } from './open-choices.ts';
+import { listSpokenIn } from './statements.ts';
+
+interface Departure {
+  readonly from: number;
+  /** The user has already sent the statements before this cursor, so they stop no move. */
+  readonly seen: number;
+  readonly move: PlayheadMove;
+}
+
+/** Only Deliver and a single step send what is selected. Any other move waits for them. */
+export async function stopAtChoice(run: PageRun, departure: Departure, arrival: Arrival): Promise<Arrival> {
+  const { from, seen, move } = departure;
+  const { index } = run.recording.log;
+  const stop: Arrival['stopped'] = { kind: 'choice' };
+  const sends = move.kind === 'round' || move.kind === 'step';
+  const isLeaving = index.timeOf(arrival.cursor - 1) > index.timeOf(seen - 1);
+  const isOpen = listOpenChoices(run, seen).length > 0;
+  // After a rewind, the open choice lies ahead of the playhead.
+  if (isOpen && isLeaving && (!sends || index.timeOf(from - 1) < index.timeOf(seen - 1)))
+    return { cursor: seen, stopped: sends ? null : stop };
+
+  for (let next = Math.max(seen, move.looked ?? 0); next < arrival.cursor; next++) {
+    if (listSpokenIn(run, run.recording.glance(next)).length === 0) continue;
+    const end = await endOfInstant(run, next);
+    if (listOpenChoices(run, end).length === 0) continue;
+    const isExact = move.kind === 'step' || move.kind === 'event' || arrival.stopped !== null;
+    if (isExact && !arrival.unfinished && arrival.cursor <= end) return arrival;
+    const routineUntil = Math.min(arrival.routineUntil ?? from, next);
+    return { cursor: end, stopped: alarmAt(run, end - 1) ?? (sends ? null : stop), routineUntil };
+  }
+  return arrival;
+}
+
+/** Commands that come last in the instant are the user's later acts, and are not part of it here. */
+async function endOfInstant(run: PageRun, event: number): Promise<number> {
+  const { index } = run.recording.log;
+  const at = index.timeOf(event);
+  await run.extend(() => index.timeOf(run.length - 1) > at);
+  let end = index.cursorAt(at);
+  while (run.recording.event(end - 1)?.kind === 'command') end--;
+  return end;
+}
+
+export function withChoices(run: PageRun, frame: Frame): Frame {
+  const controlled = listControlled(run, frame.cursor);
+  if (controlled.size === 0) return frame;
+  const replicas = frame.replicas.map((replica) =>
+    controlled.has(replica.id) ? { ...replica, isControlled: true as const } : replica,
+  );
+  const open = listOpenChoices(run, frame.cursor);
+  if (open.length === 0) return { ...frame, replicas };
+  const choices = open.map((choice) => showChoice(choice, frame));
+  const letters = withOptionLetters(run, frame, choices);
+  return { ...frame, replicas, letters, choices: choices.map((choice) => sortByLetter(choice, letters)) };
+}
+
+/** A stands before B, whichever side of the lie hears it. */
+function sortByLetter(choice: LiarChoice, letters: Readonly<Record<Digest, string>>): LiarChoice {
+  const [first, second, ...rest] = choice.options;
+  if (!first?.value || !second?.value) return choice;
+  const isSwapped = (letters[second.value] ?? '') < (letters[first.value] ?? '');
+  return isSwapped ? { ...choice, options: [second, first, ...rest] } : choice;
+}
+
+function showChoice({ spoken, options, ...rest }: OpenChoice, { inFlight, at }: Frame): LiarChoice {
+  const { liar, about } = spoken;
+  const flights = inFlight.filter(
+    ({ from, sentAt, summary }) =>
+      from === liar && sentAt === at && isSameStatement(statementOf(summary), about),
+  );
+  return {
+    ...rest,
+    liar,
+    about,
+    options: options.map(({ version: _version, message: _message, ...option }) => option),
+    flights: flights.map(({ id }) => id),
+  };
+}
+
+/** A value that nobody has sent yet is shown with the letter that it would get. */
+function withOptionLetters(
+  run: PageRun,
+  frame: Frame,
+  choices: readonly LiarChoice[],
+): Record<Digest, string> {
+  const { values } = run.recording.log;
+  const letters = { ...frame.letters };
+  let unused = values.names.countAt(frame.cursor);
+  for (const { value } of choices.flatMap(({ options }) => options))
+    if (value !== null)
+      letters[value] ||= values.letterAt(value, frame.cursor) ?? values.names.letterOf(unused++);
+  return letters;
+}

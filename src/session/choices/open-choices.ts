@@ -1,0 +1,78 @@
+/** The choices at the playhead: their options, and the option that each receiver has at present. */
+import { type Choice, type ChosenVersion, isSameStatement } from '../../core/kernel/choice.ts';
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { LieEdits } from '../../core/kernel/lie.ts';
+import type { LiarChoice, OptionId } from '../frames/liar-choice.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { listCommandsBefore } from './control.ts';
+import { findCarried } from './edits.ts';
+import { findOptions, type Option, type Options } from './options.ts';
+import { rehearse } from './rehearse.ts';
+import { listSpokenAt, type Spoken } from './statements.ts';
+import { optionLabels } from './text/options.ts';
+
+export interface OpenChoice extends Omit<Options, 'receivers'>, Pick<LiarChoice, 'receivers' | 'edits'> {
+  readonly spoken: Spoken;
+}
+
+/** A statement that only goes to other liars needs no choice. */
+export function listOpenChoices(run: PageRun, cursor: number): readonly OpenChoice[] {
+  const statements = listSpokenAt(run, cursor);
+  if (statements.length === 0) return [];
+  const { replicas } = run.recording.pictureAt(cursor);
+  const honest = [...replicas.keys()].filter((id) => replicas[id]?.behaviour === 'honest');
+  return statements
+    .map((spoken) => describeChoice(run, cursor, spoken, honest))
+    .filter(({ receivers }) => receivers.length > 0);
+}
+
+/** The option that sends a version which the user has edited. */
+export function createEditedOption(options: readonly Option[], edits: LieEdits): Option {
+  const own = options.find(({ version }) => version !== undefined && version.edits === undefined)?.version;
+  const version = { copyOf: own?.copyOf ?? own?.side ?? 'a', edits };
+  return { id: 'edited', value: null, label: optionLabels.edited, version };
+}
+
+function describeChoice(
+  run: PageRun,
+  cursor: number,
+  spoken: Spoken,
+  honest: readonly ReplicaId[],
+): OpenChoice {
+  const { kind, receivers, options } = findOptions(run, cursor, spoken, honest);
+  const chosen = findChosen(run, spoken);
+  if (chosen === undefined) {
+    const told = rehearse(run, cursor, spoken, receivers, null);
+    const hears = (replica: ReplicaId): OptionId => {
+      const message = told.get(replica)?.message;
+      if (kind === 'block') return message === undefined ? 'b' : 'a';
+      if (message === undefined) return 'silence';
+      const value = findCarried(run, message);
+      return (options.find((option) => option.version && option.value === value) ?? options[0])?.id ?? 'a';
+    };
+    return {
+      spoken,
+      kind,
+      options,
+      receivers: receivers.map((replica) => ({ replica, hears: hears(replica) })),
+    };
+  }
+  const optionFor = ({ to: _to, ...version }: ChosenVersion): OptionId =>
+    options.find((option) => option.version && isSameData(option.version, version))?.id ?? 'edited';
+  const selected = receivers.map((replica) => {
+    const version = chosen.versions.find(({ to }) => to.includes(replica));
+    return { replica, hears: version === undefined ? 'silence' : optionFor(version) };
+  });
+  const edits = chosen.versions.find((version) => optionFor(version) === 'edited')?.edits;
+  if (edits === undefined) return { spoken, kind, options, receivers: selected };
+  const withEdited = options.toSpliced(-1, 0, createEditedOption(options, edits));
+  return { spoken, kind, options: withEdited, receivers: selected, edits };
+}
+
+/** What the user has chosen for this statement so far. */
+function findChosen(run: PageRun, { liar, about, event }: Spoken): Choice | undefined {
+  return listCommandsBefore(run, event.index)
+    .flatMap(({ command }) => (command.do === 'choose' && command.replica === liar ? command : []))
+    .findLast((choice) => isSameStatement(choice, about));
+}

@@ -1,0 +1,151 @@
+/**
+ * The options of one statement. The first version is what the liar says anyway. The second is what its lie
+ * tells the other side or, if that side gets nothing, an edit of the first.
+ */
+import type { ChosenVersion, Side } from '../../core/kernel/choice.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Message } from '../../core/kernel/message.ts';
+import type { ChoiceOption, LiarChoice } from '../frames/liar-choice.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { findCarried, findHiding, findOtherValue } from './edits.ts';
+import { type Rehearsal, rehearse, type Told } from './rehearse.ts';
+import type { Spoken } from './statements.ts';
+import { optionLabels, whyImpossible } from './text/options.ts';
+
+/** An option with the means to carry it out. */
+export interface Option extends ChoiceOption {
+  /** Absent for silence, and for an option that is impossible. */
+  readonly version?: Omit<ChosenVersion, 'to'>;
+  /** One of the messages that it sends. */
+  readonly message?: Message;
+}
+
+export interface Options {
+  readonly kind: LiarChoice['kind'];
+  readonly receivers: readonly ReplicaId[];
+  readonly options: readonly Option[];
+}
+
+/** What one side of the lie is told. */
+interface SideVersion {
+  readonly side: Side;
+  readonly told: Told;
+}
+
+const SIDES = ['a', 'b'] as const;
+const silence: Option = { id: 'silence', value: null };
+
+export function findOptions(
+  run: PageRun,
+  cursor: number,
+  spoken: Spoken,
+  honest: readonly ReplicaId[],
+): Options {
+  const rehearsals = SIDES.map((side) => rehearse(run, cursor, spoken, honest, side));
+  const lie = run.recording.stateAt(spoken.liar, spoken.event.index)?.behaviour;
+  const labels = run.assembly.manifest.behaviours[lie?.as ?? '']?.sideLabels;
+  if (labels !== undefined) {
+    const value = findCarried(run, spoken.message);
+    const options = SIDES.map((side) => ({ id: side, value, label: labels[side], version: { side } }));
+    return { kind: 'block', receivers: honest, options };
+  }
+  const receivers = honest.filter((id) => rehearsals.some((told) => told.has(id)));
+  const [first, second] = orderVersions(run, rehearsals);
+  const { hue } = spoken.style;
+  const kind = hue === 'change' ? 'report' : hue === 'proposal' ? 'proposal' : 'vote';
+  if (first === undefined) return { kind, receivers, options: [] };
+  const versions =
+    kind === 'report'
+      ? listReports(run, spoken, first, second)
+      : listValues(run, cursor, spoken, first, second);
+  return { kind, receivers, options: [...versions, silence] };
+}
+
+/** A version that can leave at once comes first, and then one that carries a value. */
+function orderVersions(run: PageRun, rehearsals: readonly Rehearsal[]): readonly SideVersion[] {
+  const versions = SIDES.flatMap((side, index) => {
+    const [told] = rehearsals[index]?.values() ?? [];
+    return told === undefined ? [] : { side, told };
+  });
+  const isEmpty = ({ told }: SideVersion): number => Number(findCarried(run, told.message) === null);
+  return versions.sort((one, other) => one.told.at - other.told.at || isEmpty(one) - isEmpty(other));
+}
+
+/** Proposals and votes: two values, each of which moves its receivers to one side of the lie. */
+function listValues(
+  run: PageRun,
+  cursor: number,
+  spoken: Spoken,
+  first: SideVersion,
+  second: SideVersion | undefined,
+): readonly Option[] {
+  const toOption = ({ side, told: { message } }: SideVersion): Option => ({
+    id: side,
+    value: findCarried(run, message),
+    version: { side },
+    message,
+  });
+  const own = toOption(first);
+  const id = otherSide(first.side);
+  const rival = second && toOption(second);
+  const differs = rival !== undefined && rival.value !== own.value;
+  if (differs && second?.told.at === first.told.at) return [own, rival];
+  const edited = findOtherValue(run, cursor, spoken, first.told);
+  if (edited === null)
+    return [
+      own,
+      differs ? rival : { id, value: null, label: optionLabels.other, cannot: whyNoOther(run, spoken) },
+    ];
+  const { edits, message } = edited;
+  const other = {
+    id,
+    value: findCarried(run, message),
+    version: { side: id, copyOf: first.side, edits },
+    message,
+  };
+  return first.side === 'a' ? [own, other] : [other, own];
+}
+
+/** Messages of a view change: with their certificate or without it. The receivers keep their sides. */
+function listReports(
+  run: PageRun,
+  spoken: Spoken,
+  first: SideVersion,
+  second: SideVersion | undefined,
+): readonly Option[] {
+  const { message } = first.told;
+  const value = findCarried(run, message);
+  const own = { id: 'a', value, version: { copyOf: first.side }, message } as const;
+  if (value === null) {
+    const cannot = whyImpossible.noCertificate(spoken.liar);
+    const show: Option = { id: 'b', value, label: optionLabels.show, cannot };
+    return [{ ...own, label: optionLabels.send }, ...(canHoldProof(run, message) ? [show] : [])];
+  }
+  const show: Option = { ...own, label: optionLabels.show };
+  const hide: Option = { id: 'b', value: null, label: optionLabels.hide };
+  if (second?.told.at === first.told.at) {
+    const other = findCarried(run, second.told.message);
+    const rival = { version: { copyOf: second.side }, message: second.told.message };
+    if (other === null) return [show, { ...hide, ...rival }];
+    if (other !== value) return [own, { id: 'b', value: other, ...rival }];
+  }
+  const hiding = findHiding(run, spoken, first.told);
+  if (hiding === null) return [show, { ...hide, cannot: whyImpossible.noHiding(spoken.liar) }];
+  return [show, { ...hide, version: { copyOf: first.side, edits: hiding.edits }, message: hiding.message }];
+}
+
+function whyNoOther(run: PageRun, { liar, style, message }: Spoken): string {
+  const isProposal = style.hue === 'proposal' && !run.assembly.manifest.spec?.values;
+  if (isProposal) return whyImpossible.noSecondRequest(liar);
+  return canHoldProof(run, message) ? whyImpossible.noSignatures(liar) : whyImpossible.noOtherValue(liar);
+}
+
+/** True if a message of this type has room for what others have signed. */
+function canHoldProof({ assembly }: PageRun, { type }: Message): boolean {
+  const shape = assembly.manifest.grammar?.types.find((candidate) => candidate.type === type);
+  return Object.values(shape?.fields ?? {}).some(({ kind }) => ['message', 'record', 'list'].includes(kind));
+}
+
+function otherSide(side: Side): Side {
+  return side === 'a' ? 'b' : 'a';
+}

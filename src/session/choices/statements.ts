@@ -1,0 +1,91 @@
+/**
+ * Finds the statements that the user is asked about. They are what a controlled liar says about a value, or
+ * in a view change, for the first time. Resends, idle traffic, echoes and empty blocks are housekeeping.
+ */
+import { isSameStatement, type Statement, statementOf } from '../../core/kernel/choice.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Message } from '../../core/kernel/message.ts';
+import { listMessageStyles, type MessageStyle } from '../../core/kernel/present.ts';
+import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
+import { hasValue } from '../frames/letters.ts';
+import { limits } from '../limits.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { listCommandsBefore, listControlled } from './control.ts';
+
+export interface Spoken {
+  readonly liar: ReplicaId;
+  readonly about: Statement;
+  /** The first step in which the liar says it. */
+  readonly event: ReplicaEvent;
+  readonly message: Message;
+  readonly style: MessageStyle;
+}
+
+/** The statements from the start of the cursor's instant up to the cursor, in their order. */
+export function listSpokenAt(run: PageRun, cursor: number): readonly Spoken[] {
+  const spoken: Spoken[] = [];
+  const start = cursor === 0 ? 0 : run.recording.log.index.instantStart(cursor - 1);
+  for (const event of run.recording.slice(start, cursor))
+    for (const found of listSpokenIn(run, event))
+      if (!spoken.some(({ liar, about }) => liar === found.liar && isSameStatement(about, found.about)))
+        spoken.push(found);
+  return spoken;
+}
+
+/** The statements of one event that the user is asked about. */
+export function listSpokenIn(run: PageRun, event: TraceEvent | undefined): readonly Spoken[] {
+  if (event?.kind !== 'replica' || event.input.kind === 'recover') return [];
+  const { recording, assembly } = run;
+  const isLiar = recording.log.standingAt(event.index)?.faults.lied.includes(event.replica) === true;
+  if (!isLiar) return [];
+  const spoken = listMessages(event).flatMap((message) => {
+    const about = statementOf(assembly.manifest.summary(message));
+    const style = listMessageStyles(assembly.manifest).find(({ type }) => type === about.type);
+    return style && matters(run, message, style) ? { liar: event.replica, about, event, message, style } : [];
+  });
+  if (spoken.length === 0 || !listControlled(run, event.index).has(event.replica)) return [];
+  return spoken.filter((candidate) => !isRepeated(run, candidate));
+}
+
+/** What a step sends to other replicas for the first time, or keeps from them. */
+function listMessages({ sent, effects }: ReplicaEvent): readonly Message[] {
+  const kept = effects.flatMap((effect) => (effect.kind === 'cite' ? (effect.withheld ?? []) : []));
+  const told = sent.filter(({ to, resend }) => typeof to === 'number' && !resend);
+  return [...new Set([...kept, ...told.map(({ message }) => message)])];
+}
+
+function matters({ assembly, recording }: PageRun, message: Message, style: MessageStyle): boolean {
+  const { idleTypes, summary } = assembly.manifest;
+  if (idleTypes.includes(message.type) || style.hue === 'neutral' || style.small === true) return false;
+  if (style.hue === 'change') return true;
+  const said = summary(message);
+  return hasValue(said) && recording.log.values.names.find(said.digest)?.requests?.length !== 0;
+}
+
+/**
+ * True if the user has been asked about it in an earlier instant. A liar's second copy may make its version
+ * a little later than the first, and the earlier choice has offered that version too.
+ */
+function isRepeated(run: PageRun, { liar, about, event, message }: Spoken): boolean {
+  const { recording, assembly } = run;
+  const { summary } = assembly.manifest;
+  const start = recording.log.index.instantStart(event.index);
+  const wasChosen = listCommandsBefore(run, start).some(
+    ({ command }) => command.do === 'choose' && command.replica === liar && isSameStatement(command, about),
+  );
+  if (wasChosen) return true;
+  const { digest } = summary(message);
+  for (let index = start - 1; index >= Math.max(0, start - limits.statementSearch); index--) {
+    const earlier = recording.log.index.isAt(index, liar) ? recording.glance(index) : undefined;
+    if (earlier?.kind !== 'replica') continue;
+    const isRecent = event.at - earlier.at < assembly.plan.network.delay.max;
+    const versions = listMessages(earlier).map(summary);
+    if (
+      versions.some(
+        (said) => isSameStatement(statementOf(said), about) && (isRecent || said.digest === digest),
+      )
+    )
+      return true;
+  }
+  return false;
+}
