@@ -45,7 +45,7 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     await visit.page.getByRole('button', { name: 'See the two certificates' }).click();
   },
   'view-change-story': async (visit) => {
-    await visit.go('#/pbft/equivocating-primary?at=240&open=inspector&tab=quorum&select=R1');
+    await visit.go('#/pbft/equivocating-primary?at=240&open=inspector&select=R1');
     await visit.page.keyboard.press('g');
     await visit.page.getByRole('button', { name: '3 What may be proposed' }).click();
   },
@@ -85,13 +85,12 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     await inMidFlight(visit);
   },
   'quorum-n10': async (visit) => {
-    await visit.go('#/pbft/equivocating-primary?open=inspector&tab=quorum&select=R1');
+    await visit.go('#/pbft/equivocating-primary?open=inspector&select=R1');
     await visit.hook.evaluate(async ({ store }) => {
       const { actions } = store.getState();
       await actions.restart({ replicas: 10 });
       await actions.move({ kind: 'time', target: 60_000 });
       actions.select({ kind: 'replica', replica: 1 });
-      actions.showSide('quorum');
     });
   },
   'diagram-100': async (visit) => {

@@ -1,6 +1,6 @@
 /**
- * Explanations are checked like verdicts: the data behind each "waits for", "because" and "why" of drawn runs
- * is compared with the trace. The protocols share the runs equally, and `-t pbft` runs those of one.
+ * Explanations are checked like verdicts: the data behind each "waits for" and "because" of drawn runs is
+ * compared with the trace. The protocols share the runs equally, and `-t pbft` runs those of one.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -10,7 +10,6 @@ import { protocols } from '../../src/assembly/protocols.ts';
 import type { Because } from '../../src/core/kernel/effect.ts';
 import type { Waiting } from '../../src/core/kernel/shown/waiting.ts';
 import type { Scenario } from '../../src/core/scenario/types.ts';
-import type { Missing, Why } from '../../src/session/frames/why.ts';
 import { whyRule } from '../../src/session/inspection/why-rule.ts';
 import { type Alterations, checkExplanations } from '../support/explanations/check.ts';
 import { drawnFor } from '../support/explanations/drawn.ts';
@@ -59,12 +58,9 @@ function scenarioOf(given: string | object): Scenario {
   return typeof given === 'string' ? (findScenario(given, known) as Scenario) : scenarioFrom(given);
 }
 
-const whys = (...kinds: readonly string[]) => kinds.map((kind) => `why: ${kind}`);
-const everywhere = whys('next arrival', 'timers', 'status');
 const inLogs = [
   ...['waits for a goal', 'cite: request', 'cite: executed', 'refuse: duplicate-request'],
   'verdict: progress pending',
-  ...whys('replies', 'down', 'cut-off', 'lies', 'unknown'),
 ];
 
 async function falseForms(scenario: Scenario, altered: Alterations): Promise<readonly string[]> {
@@ -88,16 +84,6 @@ function mistold(because: Because): Because {
   );
 }
 
-function blaming(why: Missing['why']): (answer: Why) => Why {
-  return (answer) => ({
-    ...answer,
-    waits: answer.waits.map((wait) => ({
-      ...wait,
-      missing: wait.missing.map((entry) => ({ ...entry, why })),
-    })),
-  });
-}
-
 describe.each(protocolIds)('the explanations of %s', (id) => {
   it('are true in drawn runs, and each form is checked', {
     timeout: 60_000 + 10_000 * seeds.length,
@@ -115,7 +101,6 @@ describe.each(protocolIds)('the explanations of %s', (id) => {
     for (const seed of seeds) await check(drawnFor(id, seed), `seed ${seed}`);
     expect(found).toEqual([]);
     const wanted = [
-      ...everywhere,
       ...(logIds.includes(id) ? inLogs : []),
       ...waits.map((wait) => `waits for: ${wait}`),
       ...rules.map((rule) => `cite: ${rule}`),
@@ -123,7 +108,7 @@ describe.each(protocolIds)('the explanations of %s', (id) => {
     expect(wanted.filter((form) => !checked.has(form))).toEqual([]);
   });
 
-  it('fail if a vote is left out, a number is changed or a reason is invented', async () => {
+  it('fail if a vote is left out or a number is changed', async () => {
     const isLog = logIds.includes(id);
     const found = await falseForms(scenarioWithFaults(id), {
       waiting: forgetful,
@@ -132,14 +117,9 @@ describe.each(protocolIds)('the explanations of %s', (id) => {
         const { needed, client: _, ...rest } = reason.because;
         return { ...reason, because: { ...rest, ...(needed !== undefined && { needed: `${needed}0` }) } };
       },
-      why: blaming('coming'),
     });
     const { waits } = fixtures[id].explanations;
-    // Who waits only for the end of a round misses no message.
-    const ofWaits = [
-      ...(waits.length > 0 ? [/^waits for: .* true ones$/] : []),
-      ...(waits.some((wait) => wait !== 'end') ? [/^why: coming/] : []),
-    ];
+    const ofWaits = waits.length > 0 ? [/^waits for: .* true ones$/] : [];
     const wanted = isLog
       ? [/^cite: .*(threshold|confirmations)/, /blank is filled/, ...ofWaits]
       : [/^cite: /, ...ofWaits];

@@ -1,6 +1,6 @@
 /** What follows from the size of a cluster: who may fail, what decides, and what two quorums share. */
 
-import { type ClusterRules, type Electorate, surelyCorrect, weakQuorum } from '../../core/kernel/cluster.ts';
+import type { ClusterRules, Electorate } from '../../core/kernel/cluster.ts';
 import type { ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import { type Weighed, weightOf } from '../../core/kernel/members.ts';
 import { endpointNames, formatCount, groupDigits, plural, repliesWords } from '../../core/text/names.ts';
@@ -55,46 +55,6 @@ interface LogPlace {
   readonly slot: Slot;
   readonly view: View;
   readonly viewWord?: string;
-}
-
-/** Two sets of `quorum` out of `replicas`. */
-export interface Share {
-  readonly replicas: number;
-  readonly quorum: number;
-  /** The most faults that this many replicas tolerate. */
-  readonly faults: number;
-  /** The number of these that may lie. */
-  readonly liars: number;
-  /** 2q − n, the least number of replicas that two such sets share. */
-  readonly minShared: number;
-  /** True if two sets share more replicas than may lie, so that at least one of these is honest. */
-  readonly safe: boolean;
-  /** True if q ≤ n − f, so that a quorum does not need faulty replicas. */
-  readonly live: boolean;
-}
-
-/** What any two sets of this size share, and whether that is enough. */
-export function shareWords({ replicas, quorum, faults, liars, minShared, safe, live }: Share): string {
-  const sum = `2 × ${quorum} − ${replicas} = ${2 * quorum - replicas}`;
-  const needed = liars === 0 ? '1' : `f + 1 = ${weakQuorum(liars)}`;
-  if (!safe) {
-    const few = minShared === 0 ? 'nobody at all' : `only ${minShared}, who may lie`;
-    return `${sum} < ${needed}: two quorums may share ${few}. This forks.`;
-  }
-  const shared = liars === 0 ? 'a replica, and none lies' : 'an honest replica';
-  const honest = `${sum} ≥ ${needed}: any two share ${shared}.`;
-  const left = surelyCorrect(replicas, faults);
-  return live ? honest : `${honest} But ${faults} silent ones leave ${left}: it may never be reached.`;
-}
-
-/** What follows if all of `both` vote for two values. */
-export function votedTwice(both: readonly ReplicaId[], liars: number): string {
-  if (both.length === 0) return 'Nobody voted twice: both values are decided, and nobody lied.';
-  const twice = `${endpointNames(both)} would have to vote twice`;
-  if (both.length <= liars) return `${twice}: no more than f = ${liars}, so all of them may be liars. Fork.`;
-  const honest =
-    liars === 0 ? 'None of them lies' : `At most f = ${liars} of them lie, so an honest one would`;
-  return `${twice}. ${honest}: impossible.`;
 }
 
 /** Explains why members with `threshold` votes prove something. */

@@ -27,6 +27,10 @@ export function Inspector() {
     setCertificate({ place, during: selection });
     showSide('evidence');
   };
+  const close = () => {
+    setCertificate(null);
+    showSide('replica');
+  };
   if (!isEvidence) return <ReplicaTab onCertificate={show} />;
-  return <EvidenceTab certificate={open} kept={kept} onKeep={setKept} onClose={() => setCertificate(null)} />;
+  return <EvidenceTab certificate={open} kept={kept} onKeep={setKept} onClose={close} />;
 }

@@ -11,7 +11,7 @@ import { selectCursor, type UiState, type UiStore } from '../store/state/state.t
 import { isLabOverlay } from '../store/state/tools.ts';
 import { formatBesideParam } from './beside-link.ts';
 import { availableOverlays } from './labs.ts';
-import { type LinkedView, NOWHERE } from './place.ts';
+import { type FormerView, type LinkedView, NOWHERE } from './place.ts';
 import { encodeSessionHash, toSessionFile } from './session-link.ts';
 
 type Seen = Pick<UiState, 'frame' | 'info' | 'selection' | 'panels' | 'side' | 'pinnedSlot'> &
@@ -23,13 +23,24 @@ const DIAGRAM = 'diagram';
 /** The names in `open=` that open the side panel, each with its first view. Of several, the first counts. */
 const SIDE_NAMES = { table: 'table', inspector: 'replica', feed: 'events' } as const;
 
-function sideViewName(view: SideView): keyof typeof SIDE_NAMES {
+/** For each view that has been removed, the view that answers its question. */
+const SUCCESSORS: Readonly<Record<FormerView, SideView>> = {
+  more: 'inside',
+  quorum: 'replica',
+  why: 'inside',
+};
+
+function isFormerView(view: SideView | FormerView): view is FormerView {
+  return Object.hasOwn(SUCCESSORS, view);
+}
+
+function sideViewName(view: SideView | FormerView): keyof typeof SIDE_NAMES {
   if (view === 'table') return view;
   return ['events', 'protocol', 'notes'].includes(view) ? 'feed' : 'inspector';
 }
 
 /** The view that a place names; null for none. */
-function parseSideView({ drawer, panels, tab }: LinkedView): SideView | null {
+function parseSideView({ drawer, panels, tab }: LinkedView): SideView | FormerView | null {
   if (drawer !== null) return drawer;
   const [name, first] = Object.entries(SIDE_NAMES).find(([panel]) => panels?.includes(panel)) ?? [];
   return first === undefined || (tab !== null && sideViewName(tab) === name) ? tab : first;
@@ -131,11 +142,14 @@ function selectionName(selection: Selection): string {
 function lookAt(store: UiStore, place: LinkedView): void {
   const state = store.getState();
   const { panels, selection, slot } = place;
+  const selected = selection !== null && exists(selection, state) ? selection : null;
+  const view = parseSideView(place) ?? (panels === null && !isTool(state.side) ? state.side : null);
   state.actions.restoreView({
-    side: parseSideView(place) ?? (panels === null && !isTool(state.side) ? state.side : null),
-    selection: selection !== null && exists(selection, state) ? selection : null,
+    side: view !== null && isFormerView(view) ? SUCCESSORS[view] : view,
+    selection: selected,
     pinnedSlot: slot,
   });
+  if (view === 'why') state.actions.showWait(selected?.kind === 'replica' ? selected.replica : undefined);
   if (panels === null) return;
   state.actions.coverStage(availableOverlays(state.info).find(({ id }) => panels.includes(id))?.id ?? null);
   state.actions.setPanel('timeline', panels.includes('timeline'));

@@ -1,11 +1,12 @@
 /** The line below the ring: why the run stopped, links that it has made useful, and what is simplified. */
 
-import { Eye, GitBranch, Info } from 'lucide-react';
+import { Eye, GitBranch, Info, Table2 } from 'lucide-react';
 import { wholeSentence } from '../../core/text/names.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import { stopWords } from '../../session/playback/text/stops.ts';
+import { ViewLink } from '../parts/view-link.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
@@ -27,6 +28,7 @@ export function StageFoot() {
         <ChangeChip frame={frame} info={info} />
       </div>
       <LocalViewSwitch frame={frame} />
+      <TablesButton />
       <Simplified info={info} />
     </div>
   );
@@ -72,6 +74,20 @@ function ChangeChip({ frame, info }: { readonly frame: Frame; readonly info: Run
   );
 }
 
+function TablesButton() {
+  const { showSide } = useActions();
+  return (
+    <Button
+      look="quiet stage-foot-tables"
+      aria-label="Tables"
+      title="Show the stage as tables (t)"
+      onClick={() => showSide('table')}
+    >
+      <Table2 size={14} />
+    </Button>
+  );
+}
+
 /** What the picture leaves out with many replicas, and where to find it. */
 function crowdNote(replicas: number): string | null {
   return CROWD_NOTES.find(([from]) => replicas >= from)?.[1] ?? null;
@@ -82,9 +98,13 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
   [
     32,
     'a table instead of a ring: row sends to column, a cell is the newest message; ' +
-      'More › Quorums shows the votes',
+      'Inside › Log shows the votes',
   ],
-  [11, 'a broadcast is one line with one mark, and links and votes are left out: More › Quorums shows them'],
+  [
+    11,
+    'a broadcast is one line with one mark, and links and votes are left out; ' +
+      'Inside › Log shows the votes',
+  ],
   [6, 'among many messages, a broadcast is one line with one mark: point at it to see its messages'],
 ];
 
@@ -109,6 +129,7 @@ function Simplified({ info }: { readonly info: RunInfo }) {
           <li key={note}>{note}</li>
         ))}
       </ul>
+      <ViewLink view="table">Show the stage as tables</ViewLink>
     </DropDown>
   );
 }

@@ -18,6 +18,7 @@ import {
   initialState,
   lastingNotices,
   selectPlaying,
+  selectWaitingReplica,
   type UiState,
   type UiStore,
   type ViewActions,
@@ -48,6 +49,10 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         const replica = selection?.kind === 'replica' ? selection.replica : null;
         const reasonChoice = selection === null ? get().reasonChoice : { frame: get().frame, replica };
         set({ selection, reasonChoice, side: sideFor(selection, get().side), notices });
+      },
+      showWait: (replica = selectWaitingReplica(get())) => {
+        get().actions.select({ kind: 'replica', replica });
+        set({ side: 'inside', reasonChoice: { frame: get().frame, replica, prefersWait: true } });
       },
       pinSlot: (pinnedSlot) => set({ pinnedSlot }),
       showSide: (side) => {

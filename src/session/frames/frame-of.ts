@@ -85,7 +85,7 @@ export function buildFrame(picture: Picture, source: FrameSource): Frame {
     fates: last === null ? [] : messageFates(last, source, idle),
     cuts: listCutLinks(picture, config.replicas),
     links: [...picture.links.values()].map(linkFrame),
-    ...(picture.rules?.[0] && { rules: picture.rules, activeRules: picture.activeRules ?? [] }),
+    ...(picture.rules?.[0] && { rules: picture.rules }),
     groups: picture.groups,
     contested: source.contested,
     payments: describePayments(replicas, source),
@@ -262,7 +262,7 @@ function withoutSegments(glyph: ReplicaGlyph, replicas: number): ReplicaGlyph {
 }
 
 function buildClientFrame(id: ClientFrame['id'], client: ClientPicture, source: FrameSource): ClientFrame {
-  const { submitted, accepted, rejected, timestamp, sentAt, operation, result } = client;
+  const { submitted, accepted, rejected, timestamp, operation, result } = client;
   const held = repliesHeld(client, source.manifest.cluster, source.config);
   const read = result === null ? null : source.application.readReceipt(result);
   const refused = read !== null && read.code !== 0;
@@ -275,7 +275,6 @@ function buildClientFrame(id: ClientFrame['id'], client: ClientPicture, source: 
     state: result === null ? ('waiting' as const) : refused ? ('rejected' as const) : ('accepted' as const),
     ...held,
     outcome: result === null ? null : describeOutcome(result, held.equal.length, source.wording),
-    ...(result === null && { retryAt: sentAt + source.config.options.clientRetry }),
   };
   return { id, submitted, accepted, rejected, request: timestamp === 0 ? null : request };
 }

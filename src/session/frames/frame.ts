@@ -52,9 +52,8 @@ export interface Frame {
   readonly cuts: readonly (readonly [Endpoint, Endpoint])[];
   /** Links that differ from the network's default in delay, loss or duplication. */
   readonly links: readonly LinkFrame[];
-  /** The standing rules of the network, and those of them that have caught a message. Absent: none. */
+  /** The standing rules of the network. Absent: none. */
   readonly rules?: readonly StandingRule[];
-  readonly activeRules?: readonly StandingRule[];
   /** The replica groups of a partition; empty without one. */
   readonly groups: readonly (readonly ReplicaId[])[];
   /** The values of contested slots with their letters. Only the newest such slots are listed. */
@@ -255,8 +254,6 @@ export interface ClientFrame {
     readonly outcome: string | null;
     /** What the client was told, if it asked for a balance: "75 USD". */
     readonly balance?: string;
-    /** The time at which the client sends the request again, to every replica; absent once answered. */
-    readonly retryAt?: TimeUs;
   } | null;
 }
 

@@ -12,7 +12,6 @@ import type { ClientId, Endpoint, Hex, ReplicaId, TimerName, TimeUs } from '../.
 import type { Members } from '../../core/kernel/members.ts';
 import type { Reply } from '../../core/kernel/message.ts';
 import { type Envelope, envelopeId, type ReplicaEvent, type TraceEvent } from '../../core/kernel/trace.ts';
-import { activeRulesAfter } from './active-rules.ts';
 
 export interface Picture {
   /** The number of events folded so far. */
@@ -31,7 +30,6 @@ export interface Picture {
   readonly links: Map<string, LinkPicture>;
   /** Absent: there never was one. */
   rules?: readonly StandingRule[];
-  activeRules?: readonly StandingRule[];
   groups: readonly (readonly ReplicaId[])[];
 }
 
@@ -56,8 +54,6 @@ export interface ClientPicture {
   /** The accepted requests that the ledger refused. */
   readonly rejected: number;
   readonly timestamp: number;
-  /** The time when the request was last sent. */
-  readonly sentAt: TimeUs;
   readonly operation: Hex;
   /** The last reply of each replica so far. After the result, only those that made it. */
   readonly replies: readonly Reply[];
@@ -76,7 +72,7 @@ export function firstPicture(
   cut: readonly (readonly [Endpoint, Endpoint])[],
   links: readonly LinkPicture[] = [],
 ): Picture {
-  const request = { timestamp: 0, sentAt: 0, operation: '', replies: [], result: null };
+  const request = { timestamp: 0, operation: '', replies: [], result: null };
   const nobody: ClientPicture = { submitted: 0, accepted: 0, rejected: 0, ...request };
   return {
     cursor: 0,
@@ -126,7 +122,6 @@ export function applyEvent(picture: Picture, event: TraceEvent, isRefusal: (rece
       if (event.command.do === 'say')
         for (const envelope of event.sent) picture.altered.add(envelopeId(envelope));
   }
-  if (picture.rules) picture.activeRules = activeRulesAfter(picture, event);
   for (const envelope of event.sent)
     if (envelope.lost === null) picture.flights.set(envelopeId(envelope), envelope);
 }
@@ -161,15 +156,13 @@ function foldClient(
   if (action.kind === 'submitted') {
     const { timestamp, operation } = action;
     const submitted = before.submitted + 1;
-    const request = { timestamp, operation, sentAt: event.at, replies: [], result: null };
+    const request = { timestamp, operation, replies: [], result: null };
     picture.clients.set(client, {
       ...before,
       submitted,
       ...request,
       ...(before.learnt && { trusted: before.learnt }),
     });
-  } else if (action.kind === 'retried') {
-    picture.clients.set(client, { ...before, sentAt: event.at });
   } else if (action.kind === 'received') {
     picture.flights.delete(envelopeId(action.envelope));
     if (action.refused !== null) return;

@@ -1,6 +1,6 @@
 /** The votes that a replica holds while it changes views, in the protocol's own words. */
 import { expect, it } from 'vitest';
-import { VoteGrid } from '../../../src/app/inspector/quorum/vote-grid.tsx';
+import { VoteGrid } from '../../../src/app/inspector/replica/vote-grid.tsx';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { markup, textOf } from '../../support/app/render.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { placeText, readPlace } from '../../../src/app/routes/place.ts';
 import { applyPlace, placeNow } from '../../../src/app/routes/view-state.ts';
-import { MORE_VIEWS, PANEL_TABS } from '../../../src/app/store/state/side.ts';
+import { SIDE_VIEWS } from '../../../src/app/store/state/side.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
 async function openQuery(query: string) {
@@ -17,12 +17,32 @@ it.each([
   ['select=R2', null],
   ['open=feed', 'events'],
   ['open=feed,inspector', 'replica'],
-  ['open=feed,inspector,timeline&tab=quorum', 'quorum'],
+  ['open=feed,inspector,timeline&tab=metrics', 'metrics'],
   ['open=inspector,table&tab=verdicts', 'table'],
-  ['open=inspector,table&tool=why', 'why'],
+  ['open=inspector,table&tool=search', 'search'],
   ['tab=notes', 'notes'],
 ])('%s opens %s', async (query, side) => {
   expect((await openQuery(query)).side).toBe(side);
+});
+
+it.each([
+  ['open=inspector&tab=more', 'inside'],
+  ['open=inspector', 'replica'],
+  ['tab=replica', 'replica'],
+  ['open=inspector&tab=quorum', 'replica'],
+  ['open=inspector&tab=evidence', 'evidence'],
+  ['tool=why', 'inside'],
+  ['tool=search', 'search'],
+  ['open=inspector&tab=metrics', 'metrics'],
+  ['tool=branches', 'branches'],
+  ['tool=mailbox', 'mailbox'],
+  ['tool=members', 'members'],
+  ['open=feed&tab=protocol', 'protocol'],
+  ['open=feed&tab=notes', 'notes'],
+  ['open=table', 'table'],
+])('the released address %s opens %s, with the same replica and slot', async (query, side) => {
+  const state = await openQuery(`select=R2&slot=1&${query}`);
+  expect(state).toMatchObject({ side, selection: { kind: 'replica', replica: 2 }, pinnedSlot: 1 });
 });
 
 it('the timeline and the diagram open beside any view', async () => {
@@ -32,7 +52,7 @@ it('the timeline and the diagram open beside any view', async () => {
 });
 
 it('every view comes back from its link', async () => {
-  for (const side of [...PANEL_TABS, ...MORE_VIEWS, 'compose' as const]) {
+  for (const side of [...SIDE_VIEWS, 'compose' as const]) {
     const link = placeText(placeNow({ ...(await openQuery('')), side }));
     expect((await openQuery(link)).side, link).toBe(side);
   }

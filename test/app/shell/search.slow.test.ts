@@ -40,6 +40,14 @@ it.each(['worker', 'xstate'])('"%s" leads to the tab Inside', (typed) => {
   expect(hash).toContain('tab=inside');
 });
 
+it.each([
+  ['metrics', 'tab=metrics'],
+  ['mailbox', 'tool=mailbox'],
+  ['log and ledger', 'tab=replica'],
+])('"%s" leads to its view of the sandbox', (typed, place) => {
+  expect(placesAbout(typed, catalogue)[0].hash).toContain(place);
+});
+
 it('puts the thing that has the typed name first, and knows other names', () => {
   const first = (typed) => placesAbout(typed, catalogue)[0]?.hash;
   expect(['pbft', 'VIEW', 'split brain', 'backup', 'zzz'].map(first)).toEqual([

@@ -128,18 +128,18 @@ async function untilAgreementBreaks(page: Page): Promise<void> {
 async function expectForkAndWayBack(page: Page): Promise<void> {
   await expect(await evidence(page, 'safety')).toContainText(/R2.*B \(.*slot 2.*R3.*A \(/s);
   await page.keyboard.press('Escape');
-  await side(page, 'Quorum');
-  const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
+  await side(page, 'Verdicts');
+  const verdicts = page.getByRole('tabpanel', { name: 'Verdicts' });
   for (const id of [0, 1]) {
-    const proofs = quorum.getByRole('heading', { name: `R${id}`, exact: true }).locator('..');
+    const proofs = verdicts.getByRole('heading', { name: `R${id}`, exact: true }).locator('..');
     await expect(proofs.getByText(`signed by R${id}`).nth(1)).toBeVisible();
   }
   for (const id of [2, 3])
-    await expect(quorum.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);
+    await expect(verdicts.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);
   await page.keyboard.press('z');
   for (const id of [0, 1]) await expect(replica(page, id)).not.toHaveAccessibleName(/liar/);
   await expect(verdict(page)).toHaveCount(0);
-  await expect(quorum.getByText('no proof against')).toBeVisible();
+  await expect(verdicts.getByText('Proof of misbehaviour')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Safety holds' })).toBeVisible();
 }
 
@@ -165,10 +165,10 @@ async function expectViewChangeWithB(page: Page): Promise<void> {
     await expect(story.getByRole('row', { name: new RegExp(`^R${id}`) })).toContainText(/A \d+ USD/);
   await page.keyboard.press('Escape');
   await expect(story).toBeHidden();
-  const quorum = page.getByRole('tabpanel', { name: 'Quorum' });
-  await side(page, 'Quorum');
-  await expect(quorum.getByRole('heading', { name: 'R0', exact: true })).toBeVisible();
+  const verdicts = page.getByRole('tabpanel', { name: 'Verdicts' });
+  await side(page, 'Verdicts');
+  await expect(verdicts.getByRole('heading', { name: 'R0', exact: true })).toBeVisible();
   for (const id of [1, 2, 3])
-    await expect(quorum.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);
+    await expect(verdicts.getByRole('heading', { name: `R${id}`, exact: true })).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Safety holds' })).toBeVisible();
 }

@@ -56,7 +56,7 @@ test(
         await page.getByRole('checkbox', { name: 'Stop here in a lecture' }).check();
         await page.getByRole('button', { name: 'Pin it here' }).click();
         await expect(page.getByRole('complementary', { name: 'Note' })).toHaveText(text);
-        await page.getByRole('tab', { name: 'Notes' }).focus();
+        await page.getByRole('tabpanel', { name: 'Notes' }).focus();
       }
       await page.keyboard.press('l');
       const sentence = page.getByRole('region', { name: 'Lecture', exact: true });

@@ -4,7 +4,7 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { resize, stillBox } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, replica, restartWith, side, viewTitles } from '../support/page.ts';
+import { button, replica, restartWith, side, VIEW_TITLES } from '../support/page.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
@@ -50,7 +50,7 @@ test(
     },
     'every view of the panel comes into sight, with room for a finger': async (page) => {
       await openPage(page, '#/pbft/primary-crash?at=262&select=R1&open=timeline');
-      for (const title of await viewTitles(page)) {
+      for (const title of VIEW_TITLES) {
         const panel = await side(page, title);
         await expect(panel.getByRole('tablist')).toBeInViewport({ ratio: 1 });
         await expect(page.locator('.panel-wait')).toHaveCount(0);

@@ -1,14 +1,13 @@
 /** The sandbox in a window: how little it shows at first, every view of its panel, paper, and zoom. */
 
 import { expect, type Page } from '@playwright/test';
-import { MORE_VIEWS, PANEL_TABS } from '../../../src/app/store/state/side.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { resize, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { layoutFaults } from '../support/layout-faults.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, restartWith, round, side, viewTitles } from '../support/page.ts';
+import { allFaults, button, restartWith, round, side, VIEW_TITLES } from '../support/page.ts';
 
 const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .term, .visually-hidden):visible';
 
@@ -39,10 +38,8 @@ test(
     'every view is two clicks away, whole and accessible in the dark': async (page) => {
       await page.emulateMedia({ colorScheme: 'dark' });
       await openPage(page, '#/pbft/equivocating-primary?at=240&select=R1');
-      await expect(areas(page, 'side').getByRole('tab')).toHaveCount(5);
-      const titles = await viewTitles(page);
-      expect(titles).toHaveLength(PANEL_TABS.length + MORE_VIEWS.length);
-      for (const title of titles) {
+      await expect(areas(page, 'side').getByRole('tab')).toHaveCount(4);
+      for (const title of VIEW_TITLES) {
         const panel = await side(page, title);
         await expect(page.locator('.panel-wait')).toHaveCount(0);
         await expect.poll(() => layoutFaults(page), title).toEqual([]);

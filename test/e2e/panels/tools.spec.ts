@@ -4,6 +4,7 @@ import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 import {
+  bubble,
   button,
   crash,
   cursor,
@@ -12,32 +13,22 @@ import {
   replica,
   restartWith,
   runUntil,
-  side,
-  spoken,
   waitForMove,
 } from '../support/page.ts';
 
 test(
   'questions about the run',
   journey({
-    'why nothing happens is answered, and the timer that fires next is a press away': async (page) => {
+    'a key shows who waits and why, and so does the released address': async (page) => {
       await openPage(page);
       for (const id of [2, 3]) await crash(page, id);
       for (let rounds = 0; rounds < 3; rounds += 1) await moveByKey(page, 'Shift+ArrowRight');
       await page.keyboard.press('w');
-      const why = page.getByRole('tabpanel', { name: 'Why?' });
-      await expect(why).toContainText('R0 and R1');
-      await expect(why).toContainText(/has 2:.*R1.*R2 is crashed/);
-      await expect(spoken(page)).toContainText('R0 and R1');
-      await expectNoAxeViolations(why);
-      await waitForMove(page, () =>
-        why
-          .getByRole('button', { name: /^go to / })
-          .first()
-          .click(),
-      );
-      await page.keyboard.press('Escape');
-      await expect(why).toBeHidden();
+      await expect(page.getByRole('tabpanel', { name: 'Inside R0' })).toBeVisible();
+      await expect(bubble(page)).toHaveAccessibleName(/^R0’s reason.*R2.*crashed/);
+      await openPage(page, '#/pbft/primary-crash?at=150&select=R2&tool=why');
+      await expect(page.getByRole('tabpanel', { name: 'Inside R2' })).toBeVisible();
+      await expect(bubble(page)).toHaveAccessibleName(/^R2’s reason.*waits/);
     },
     'a search finds events, marks them and is walked': async (page) => {
       await openPage(page, '#/fault-free');
@@ -53,7 +44,7 @@ test(
       await expect(search.getByRole('status')).toHaveText(/^\d+ of \d+$/);
       await expect(search).toContainText('R2 holds PREPAREs');
       await expectNoAxeViolations(search);
-      await side(page, 'Evidence');
+      await button(page, 'Show the evidence').click();
       await expect(page.getByRole('heading', { name: /^Event \d+$/ })).toBeVisible();
       await expect(page.getByRole('heading', { name: /^The rules?$/ })).toBeVisible();
       await expectNoAxeViolations(areas(page, 'side'));

@@ -61,7 +61,7 @@ test(
         position: { x: 28 + (column + 0.5) * cell, y: 28 + (row + 0.5) * cell },
       });
       await matrix.click(at(3, 7));
-      await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
+      await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       await expect(page.getByRole('tabpanel')).toContainText('R3');
       expect(await twin(page)).toContain('R39');
     },

@@ -120,7 +120,7 @@ test(
       expect(found).toMatch(/→ .*: [A-Z-]+, /);
       await page.mouse.down();
       await page.mouse.up();
-      await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
+      await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       await expect(page.getByRole('tabpanel')).toContainText(/: ([A-Z-]+),/.exec(found)?.[1] ?? 'nothing');
     },
     'a click on an empty place moves the playhead there': async (page) => {
@@ -145,7 +145,7 @@ test(
       const before = await cursor(page);
       await page.keyboard.press('Enter');
       await expect.poll(() => cursor(page)).toBeLessThan(before);
-      await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
+      await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       const shown = await picture(page);
       await diagram.focus();
       await page.keyboard.press('+');

@@ -28,7 +28,7 @@ test(
       await openPage(page);
       const { x, y } = await findRequest(page);
       await page.mouse.click(x, y);
-      await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
+      await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       await expect(page.getByRole('tabpanel')).toContainText('REQUEST');
       await expectNoAxeViolations(areas(page, 'side'));
     },
@@ -104,7 +104,7 @@ test(
       const last = page.getByRole('button', { name: /^PRE-PREPARE .* to R3/ });
       await expect(last).toBeFocused();
       await page.keyboard.press('Enter');
-      await expect(page.getByRole('tab', { name: 'Evidence', selected: true })).toBeVisible();
+      await expect(page.getByRole('tabpanel', { name: 'Evidence' })).toBeVisible();
       await page.keyboard.press('Delete');
       await expect(page.getByRole('img', { name: 'In flight: 2 PRE-PREPAREs', exact: true })).toBeVisible();
       await replica(page, 0).focus();

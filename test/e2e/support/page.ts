@@ -15,25 +15,52 @@ export function spoken(page: Page): Locator {
   return page.getByRole('status', { name: 'What just happened' });
 }
 
-/** Opens a view of the panel by its title, from its tab or from the list under More. Returns the panel. */
-export async function side(page: Page, title: string): Promise<Locator> {
-  const panel = page.getByRole('region', { name: 'Details', exact: true });
-  await expect(panel.or(button(page, 'Details')).first()).toBeVisible();
-  if (!(await panel.isVisible())) await button(page, 'Details').click();
-  await expect(panel).toBeVisible();
-  // A tab that was pressed keeps the arrow keys.
-  if (title !== 'Inside' && (await panel.getByRole('tab', { name: title, selected: true }).isVisible()))
-    return panel;
-  const hasTab = ['Inside', 'Events', 'Network', 'Verdicts', 'More'].includes(title);
-  await panel.getByRole('tab', { name: hasTab ? new RegExp(`^${title}`) : 'More' }).click();
-  if (!hasTab) await panel.getByRole('button', { name: title }).click();
-  return panel;
+/** The tab of each view that has one. */
+const TAB_OF_VIEW: Readonly<Record<string, string>> = {
+  Inside: 'Inside',
+  'Log and ledger': 'Inside',
+  Events: 'Events',
+  'Search events': 'Events',
+  Network: 'Network',
+  'Order of arrival': 'Network',
+  Metrics: 'Network',
+  Verdicts: 'Verdicts',
+};
+
+/** How a visitor opens each of the other views. Evidence opens with a message, an event or a certificate. */
+const OPENERS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  Branches: async (page) => (await moreMoves(page)).getByRole('button', { name: 'Branches' }).click(),
+  Members: (page) => fromPopover(page, /^Settings of the run/, /operators$/i),
+  'Protocol rules': (page) => fromPopover(page, /^Rules: /, /^Read the rules/),
+  'Notes and lecture': (page) => fromMenu(page, 'Notes and lecture'),
+  Tables: (page) => fromPopover(page, /^What is simplified/, /as tables$/),
+};
+
+export const VIEW_TITLES = [...Object.keys(TAB_OF_VIEW), ...Object.keys(OPENERS)];
+
+async function fromPopover(page: Page, opener: RegExp, link: RegExp): Promise<void> {
+  await page.getByRole('button', { name: opener }).click();
+  await page.getByRole('dialog').getByRole('button', { name: link }).click();
 }
 
-/** The titles of all views of the panel. */
-export async function viewTitles(page: Page): Promise<string[]> {
-  const listed = (await side(page, 'More')).locator('.side-more button');
-  return ['Inside', 'Events', 'Network', 'Verdicts', 'More', ...(await listed.allInnerTexts())];
+/** Opens a view of the panel by its title. Returns the panel. */
+export async function side(page: Page, title: string): Promise<Locator> {
+  const panel = page.getByRole('region', { name: 'Details', exact: true });
+  const view = panel.getByRole('tabpanel', { name: title });
+  await expect(panel.or(button(page, 'Details')).first()).toBeVisible();
+  // A tab that was pressed keeps the arrow keys.
+  if (title !== 'Inside' && (await view.isVisible())) return panel;
+  const tab = TAB_OF_VIEW[title];
+  if (tab === undefined) {
+    await OPENERS[title](page);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  } else {
+    if (!(await panel.isVisible())) await button(page, 'Details').click();
+    await panel.getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
+    if (tab !== title) await panel.getByRole('button', { name: title }).click();
+  }
+  await expect(view).toBeVisible();
+  return panel;
 }
 
 /** Opens the transport's rarer controls, and returns them. */
@@ -146,7 +173,7 @@ export async function restartWith(page: Page, numbers: Readonly<Record<string, s
 /** The tables that say what the stage shows, as text. */
 export async function twin(page: Page): Promise<string> {
   const tables = page.getByRole('region', { name: 'The stage as tables' });
-  await side(page, 'Table');
+  await side(page, 'Tables');
   await expect(tables.getByRole('table').first()).toBeVisible();
   return tables.innerText();
 }

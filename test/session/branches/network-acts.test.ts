@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import { messageFaults } from '../../../src/app/controls/faults/fault-list.ts';
 import { dropsInFlight } from '../../../src/session/branches/drops-in-flight.ts';
-import { whyAt } from '../../../src/session/frames/why.ts';
 import { good, openScenario } from '../../support/pages.ts';
 
 const rule = { pattern: { type: 'PREPARE', view: 0 } };
@@ -30,18 +29,16 @@ it('"Lose all like this" takes those on their way too, in one act', async () => 
   expect(lifted.frame.rules).toBeUndefined();
 });
 
-it('"Why?" names a rule, and a replica knows of none', async () => {
+it('a wait blames a rule, and a replica knows of none', async () => {
   const { engine, frame } = await open();
   const acted = good(await engine.intervene(frame.cursor, { do: 'drop', type: 'PREPARE', from: 2 })).frame;
-  const { missing } = whyAt(acted, acted.at, null).waits.find(({ who }) => who === 1);
-  expect(missing).toEqual([
-    { from: 2, why: 'rule' },
-    { from: 3, why: 'coming' },
+  const { parts } = await engine.reasonOf(acted.cursor, 1, true);
+  expect(parts[0].missing).toEqual([
+    { from: 2, cause: 'dropped' },
+    { from: 3, cause: 'in-flight' },
   ]);
-  const idle = good(await engine.intervene(acted.cursor, { do: 'drop', type: 'COMMIT' })).frame;
-  expect([idle.rules.length, idle.activeRules]).toEqual([2, acted.rules]);
   const local = good(await engine.setLocalView(1, acted.cursor));
-  expect([local.rules, local.activeRules]).toEqual([undefined, undefined]);
+  expect(local.rules).toBeUndefined();
 });
 
 it.each([

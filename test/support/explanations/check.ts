@@ -1,7 +1,7 @@
 /**
  * Runs a scenario and compares its explanations with its trace: each rule and refusal, what each replica
- * waits for after each change, and now and then "Why is nothing happening?" and the verdicts. Replicas
- * that have lied are left out, because they do not send what their rules say.
+ * waits for after each change, and now and then the verdicts. Replicas that have lied are left out, because
+ * they do not send what their rules say.
  */
 
 import { type Assembly, assemble } from '../../../src/assembly/assemble.ts';
@@ -14,16 +14,12 @@ import type { ReplicaState } from '../../../src/core/replica/replica.ts';
 import { drive } from '../../../src/core/run/drive.ts';
 import { createExplainer } from '../../../src/core/run/stall/explain.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
-import { membersNow } from '../../../src/core/sim/world/membership.ts';
 import { replicaWaits } from '../../../src/core/text/waiting.ts';
-import { buildFrame } from '../../../src/session/frames/frame-of.ts';
-import { applyEvent, firstPicture, type Picture } from '../../../src/session/frames/picture.ts';
-import { type Why, whyAt } from '../../../src/session/frames/why.ts';
 import { versionAfter } from '../../../src/session/history/versions.ts';
 import { fixtures } from '../fixtures.ts';
 import type { Oracle } from './oracle.ts';
 import { follow, judgeReason, judgeWaiting, type Reason } from './replica.ts';
-import { type Judged, judgeVerdict, judgeWhy, type Seen } from './why.ts';
+import { type Judged, judgeVerdict, type Seen } from './verdicts.ts';
 import { Witness } from './witness.ts';
 import { World } from './world.ts';
 
@@ -39,7 +35,6 @@ export interface Checked {
 export interface Alterations {
   waiting?(waiting: Waiting, replica: ReplicaId): Waiting;
   reason?(reason: Reason): Reason;
-  why?(why: Why): Why;
 }
 
 /** Events between two looks at the waits for goals, and between two looks at the whole cluster. */
@@ -74,12 +69,12 @@ class Checker implements Checked {
   private readonly altered: Alterations;
   private readonly seen: Seen & { readonly decided: readonly Map<number, (string | null)[]>[] };
   private readonly oracles: readonly Oracle[];
-  private readonly picture: Picture;
   private readonly states: (ReplicaState | null)[];
+  private lastEvent = 0;
 
   constructor(assembly: Assembly, altered: Alterations) {
     const { manifest, plan, host } = assembly;
-    const { replicas, faults, options, clients } = plan;
+    const { replicas, faults, options } = plan;
     const witnesses = Array.from(
       { length: replicas },
       (_, self) => new Witness(self, manifest, { replicas, faults, options }),
@@ -89,11 +84,6 @@ class Checker implements Checked {
     this.altered = altered;
     this.seen = { world: new World(cuts), manifest, witnesses, decided: witnesses.map(() => new Map()) };
     this.oracles = witnesses.map(fixtures[manifest.id].explanations.oracle);
-    this.picture = firstPicture(
-      replicas,
-      clients.map(({ id }) => id),
-      cuts,
-    );
     this.states = witnesses.map(({ self }) => host.memory(self));
   }
 
@@ -101,7 +91,7 @@ class Checker implements Checked {
     const version = versionAfter(event, this.assembly.host);
     const isChanged = version !== null && version.state?.protocol !== this.states[version.replica]?.protocol;
     if (version !== null) this.states[version.replica] = version.state;
-    applyEvent(this.picture, event, () => false);
+    this.lastEvent = event.index;
     this.seen.world.observe(event);
     if (event.kind === 'replica') this.lookAtReplica(event, isChanged);
     if (event.kind === 'command' && event.refused === null && event.command.do === 'lose-disk')
@@ -111,9 +101,7 @@ class Checker implements Checked {
   }
 
   lookAtCluster(): void {
-    const { assembly, seen, altered } = this;
-    const why = this.why();
-    for (const judged of judgeWhy(altered.why?.(why) ?? why, seen)) this.note(judged);
+    const { assembly, seen } = this;
     const waitsOf = (replica: ReplicaId, client: ClientId) => {
       const waiting = this.waitingOf(replica, {
         client,
@@ -161,32 +149,11 @@ class Checker implements Checked {
     return state ? manifest.waitingFor(state.protocol, { ...config, self }, goal) : null;
   }
 
-  private why(): Why {
-    const { manifest, application, plan, engine } = this.assembly;
-    const { world } = engine.state.monitor;
-    const { membership } = world;
-    const frame = buildFrame(this.picture, {
-      manifest,
-      application,
-      config: plan,
-      wording: { manifest, describeOperation: String, readReceipt: () => null },
-      stateOf: (replica) => this.states[replica] ?? null,
-      faults: world.faultsNow(),
-      contested: [],
-      last: null,
-      next: null,
-      members: { now: membersNow(membership), history: membership.history, asked: [] },
-      stepOf: () => 0,
-      paymentOf: () => null,
-    });
-    return whyAt(frame, frame.at, null);
-  }
-
   private note([form, data, claims]: Judged, replica?: ReplicaId): void {
     this.forms.set(form, (this.forms.get(form) ?? 0) + 1);
     for (const claim in claims) {
       if (claims[claim] || this.falsehoods.has(`${form}: ${claim}`)) continue;
-      const where = `event ${this.picture.cursor - 1}${replica === undefined ? '' : `, R${replica}`}`;
+      const where = `event ${this.lastEvent}${replica === undefined ? '' : `, R${replica}`}`;
       this.falsehoods.set(`${form}: ${claim}`, `${where}: ${JSON.stringify(data)}`);
     }
   }

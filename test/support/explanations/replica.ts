@@ -3,7 +3,7 @@ import { type Because, type Effect, findRefusal } from '../../../src/core/kernel
 import type { Waiting } from '../../../src/core/kernel/shown/waiting.ts';
 import type { ReplicaEvent } from '../../../src/core/kernel/trace.ts';
 import type { Claims, Moment, Oracle, Told, Values } from './oracle.ts';
-import type { Judged } from './why.ts';
+import type { Judged } from './verdicts.ts';
 import type { Witness } from './witness.ts';
 
 export type Reason = Extract<Effect, { readonly because: Because }>;

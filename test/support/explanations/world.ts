@@ -1,6 +1,6 @@
 /**
- * What the trace shows outside the replicas: messages on their way, faults, timers and the replies that
- * clients hold. The answers to "Why is nothing happening?" and the reasons of verdicts are compared with it.
+ * What the trace shows outside the replicas: messages on their way, faults and the replies that
+ * clients hold. Waits, stalls and the reasons of verdicts are compared with it.
  */
 import type { SimCommand } from '../../../src/core/kernel/commands/types.ts';
 import type { ClientId, Endpoint, ReplicaId, TimeUs } from '../../../src/core/kernel/ids.ts';
@@ -23,8 +23,6 @@ export class World {
   readonly flying = new Set<Envelope>();
   readonly status = new Map<Endpoint, string>();
   readonly lies = new Map<ReplicaId, string>();
-  /** By replica and name: when a timer is due. */
-  readonly timers = new Map<Endpoint, Map<string, TimeUs>>();
   readonly asking = new Map<ClientId, Asking>();
   private readonly cuts = new Set<string>();
   private groups: readonly (readonly Endpoint[])[] = [];
@@ -46,17 +44,7 @@ export class World {
     if (event.kind === 'lost') this.arrive(event.envelope);
     else if (event.kind === 'client') this.onClient(event);
     else if (event.kind === 'command') event.refused ?? this.onCommand(event.command);
-    else {
-      const { input, replica, effects, at } = event;
-      const timers = this.timers.get(replica) ?? new Map<string, TimeUs>();
-      this.timers.set(replica, timers);
-      if (input.kind === 'message') this.arrive(input.envelope);
-      if (input.kind === 'timer') timers.delete(input.timer);
-      for (const effect of effects) {
-        if (effect.kind === 'arm') timers.set(effect.timer, at + effect.after);
-        if (effect.kind === 'disarm') timers.delete(effect.timer);
-      }
-    }
+    else if (event.input.kind === 'message') this.arrive(event.input.envelope);
     for (const envelope of event.sent) if (envelope.lost === null) this.flying.add(envelope);
   }
 
@@ -88,10 +76,8 @@ export class World {
   }
 
   private onCommand(command: SimCommand): void {
-    if (command.do === 'crash' || command.do === 'lose-disk') {
-      this.status.set(command.replica, 'crashed');
-      this.timers.delete(command.replica);
-    } else if (command.do === 'pause') this.status.set(command.replica, 'paused');
+    if (command.do === 'crash' || command.do === 'lose-disk') this.status.set(command.replica, 'crashed');
+    else if (command.do === 'pause') this.status.set(command.replica, 'paused');
     else if (command.do === 'recover' || command.do === 'resume') this.status.delete(command.replica);
     else if (command.do === 'behave') this.lies.set(command.replica, command.as);
     else if (command.do === 'cut') this.cuts.add(`${command.from}>${command.to}`);

@@ -3,13 +3,14 @@ import { Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../core/text/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { IconButton } from '../../widgets/button.tsx';
+import { IconButton, LinkButton } from '../../widgets/button.tsx';
 import { bounds } from '../../widgets/fields/bounds.ts';
 
 export function ReplicaCount(): ReactElement | null {
   const count = useUi(({ info }) => info?.replicas);
   const smallest = useUi(({ info }) => info?.cluster.smallest ?? 1);
-  const { restart } = useActions();
+  const hasMembers = useUi(({ info }) => info?.cluster.members !== undefined);
+  const { restart, showSide } = useActions();
   if (count === undefined) return null;
   const resize = (replicas: number): void => void restart({ replicas, faults: null }, 'scenario');
   return (
@@ -19,6 +20,7 @@ export function ReplicaCount(): ReactElement | null {
       max={bounds.maxReplicas}
       effect=" and restart"
       onChange={resize}
+      onShowMembers={hasMembers ? () => showSide('members') : undefined}
     />
   );
 }
@@ -30,6 +32,8 @@ interface ReplicaStepperProps {
   /** Continues the labels of the buttons. */
   readonly effect?: string;
   readonly onChange: (count: number) => void;
+  /** If it is given, the number is a link. */
+  readonly onShowMembers?: (() => void) | undefined;
 }
 
 export function ReplicaStepper({
@@ -38,7 +42,9 @@ export function ReplicaStepper({
   max,
   effect = '',
   onChange,
+  onShowMembers,
 }: ReplicaStepperProps): ReactElement {
+  const text = formatCount(count, 'replica');
   return (
     <div className="replica-count flex-line is-number">
       <IconButton
@@ -48,7 +54,19 @@ export function ReplicaStepper({
         disabled={count <= min}
         onClick={() => onChange(count - 1)}
       />
-      <span aria-live="polite">{formatCount(count, 'replica')}</span>
+      <span aria-live="polite">
+        {onShowMembers ? (
+          <LinkButton
+            aria-label={`${text}: show the members`}
+            title="Show the members"
+            onClick={onShowMembers}
+          >
+            {text}
+          </LinkButton>
+        ) : (
+          text
+        )}
+      </span>
       <IconButton
         icon={Plus}
         look="quiet"

@@ -5,6 +5,7 @@ import { type ReactElement, useState } from 'react';
 import { shareOfVotes } from '../../../core/text/member-changes.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
+import { ViewLink } from '../../parts/view-link.tsx';
 import { useCluster } from '../../store/hooks/use-cluster.ts';
 import { useActions } from '../../store/hooks/use-store.ts';
 import { bounds } from '../../widgets/fields/bounds.ts';
@@ -65,6 +66,7 @@ export function SettingsForm({ info, onRestarted }: SettingsFormProps): ReactEle
         <div>
           <NetworkFields {...{ info, problems, timeoutForm }} values={texts} onChange={setTexts} />
           <RunFields info={info} values={texts} problems={problems} onChange={setTexts} />
+          <ViewLink view="members">{info.cluster.members ? 'Members and operators' : 'Operators'}</ViewLink>
         </div>
         <div>
           <TimeoutFields {...{ timeouts, replicas, problems }} form={timeoutForm} onChange={setTimeoutForm} />

@@ -1,9 +1,10 @@
-/** The rarer controls of the transport: the start, a step back, redo, goals, the speed, and the slot. */
+/** The rarer controls of the transport: the start, a step back, redo, branches, goals, speed and slot. */
 import { ChevronLeft, ChevronRight, Ellipsis, SkipBack } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { focusSlot, lastSlot } from '../../../session/frames/focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { groupDigits } from '../../format/names.ts';
+import { ViewLink } from '../../parts/view-link.tsx';
 import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { goalId, goalWords, listGoals, type UntilGoal } from '../../store/state/goals.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
@@ -30,6 +31,7 @@ export function MoreMoves() {
             <ChevronLeft size={16} /> Back one step
           </MoveButton>
           <UndoButton of="redo" />
+          <ViewLink view="branches">Branches</ViewLink>
         </div>
         <Until />
         <SpeedControl />

@@ -15,7 +15,7 @@ import { type KeptCertificate, signersOf, signerWeight, votedValue } from './quo
 /** More columns than any log has. */
 const MAX_COLUMNS = 8;
 
-export type CertificatePair = readonly [KeptCertificate, KeptCertificate];
+type CertificatePair = readonly [KeptCertificate, KeptCertificate];
 
 interface ContradictionProps {
   readonly broken: Broken;
@@ -47,7 +47,7 @@ export function Contradiction({ broken, children }: ContradictionProps) {
 }
 
 /** Names the liars among the replicas that signed both certificates. No replica can know this. */
-export function Liars({ pair }: { readonly pair: CertificatePair }) {
+function Liars({ pair }: { readonly pair: CertificatePair }) {
   const frame = useUi((state) => state.frame);
   if (frame === null || frame.viewer !== undefined) return null;
   const both = signersOf(pair[0].certificate).filter((id) => signersOf(pair[1].certificate).includes(id));

@@ -1,5 +1,5 @@
 /**
- * A replica in full: its condition, log, variables and ledger. It marks the changes by the last event,
+ * A replica in full: its condition, votes, log, variables and ledger. It marks the changes by the last event,
  * or the differences from a second replica.
  */
 
@@ -30,6 +30,7 @@ import { SeatPicker } from './picker.tsx';
 import { ReplicaLedger } from './replica-ledger.tsx';
 import { ReplicaLog } from './replica-log.tsx';
 import { ReplicaVariables } from './replica-variables.tsx';
+import { VoteGrid } from './vote-grid.tsx';
 
 const icons: Readonly<Record<ReplicaCondition['kind'], typeof Zap>> = {
   crashed: CircleX,
@@ -77,6 +78,7 @@ export function ReplicaTab({ onCertificate }: { readonly onCertificate: (place: 
       {client === undefined && replica !== undefined && (
         <>
           <ReplicaHead frame={frame} replica={replica} />
+          <VoteGrid frame={frame} replica={chosen} />
           <label className="field insp-compare">
             Mark what differs from
             <Select<number | ''>

@@ -1,6 +1,6 @@
 /**
- * The Verdicts tab: safety, liveness and the faults at the playhead with their evidence, then the ledger's
- * bugs, the trace hash and the limits of this model.
+ * The Verdicts tab: safety, liveness and the faults at the playhead with their evidence, then the proofs
+ * against liars, the ledger's bugs, the trace hash and the limits of this model.
  */
 
 import { useState } from 'react';
@@ -23,6 +23,7 @@ import { useCursor, useEngine, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { LedgerBugs } from './ledger-bugs.tsx';
+import { Misbehaviour } from './misbehaviour.tsx';
 import '../inspector.css';
 
 const hostNames: Readonly<Record<HostKind, string>> = {
@@ -46,10 +47,17 @@ export function VerdictsTab() {
       )}
     </section>
   ));
-  if (frame.viewer !== undefined) return topics;
+  if (frame.viewer !== undefined)
+    return (
+      <>
+        {topics}
+        <Misbehaviour />
+      </>
+    );
   return (
     <>
       {topics}
+      <Misbehaviour />
       <NotGuaranteed />
       <LedgerBugs />
       <ReplayCheck />

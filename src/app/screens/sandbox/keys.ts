@@ -56,7 +56,7 @@ const LETTER_KEYS: Readonly<Record<string, Act>> = {
   'Shift+u': (store) => void store.getState().actions.untilGoal(true),
   n: (store) => walk(store, false),
   'Shift+n': (store) => walk(store, true),
-  w: toggleSide('why'),
+  w: (store) => store.getState().actions.showWait(),
   b: toggleSide('branches'),
   h: toggleSide('mailbox'),
   g: toggleChangeStory,

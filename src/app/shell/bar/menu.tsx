@@ -1,7 +1,8 @@
 /**
- * The bar's menu: share, files, recent sessions, keys and theme. A choice with more to say replaces the list.
+ * The bar's menu: share, files, notes, recent sessions, keys and theme. A choice with more to say replaces the
+ * list.
  */
-import { CircleQuestionMark, Download, FolderOpen, History, Link } from 'lucide-react';
+import { CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { screenForHash } from '../../routes/screens.ts';
@@ -26,10 +27,10 @@ const keys: readonly (readonly [readonly string[], string])[] = [
   [['c', 'v'], 'go to the next commit or view change (with Shift: back)'],
   [['u'], 'run to the chosen goal (with Shift: back to it)'],
   [['n'], 'go to the next difference or search result (with Shift: back)'],
-  [['w'], 'explain why nothing is happening'],
+  [['w'], 'show a replica that waits, and what it waits for'],
   [['b'], 'show the branches'],
   [['Shift k'], 'compare the true state with what one replica knows'],
-  [['h'], 'open the mailbox of held messages'],
+  [['h'], 'change the order in which messages arrive'],
   [['g'], 'explain the view change'],
   [['k'], 'show only what the selected replica knows'],
   [['e'], 'search events'],
@@ -107,6 +108,7 @@ interface ListProps {
 function List({ show, onOpenFile, onClose }: ListProps) {
   const info = useUi((state) => (screenForHash(location.hash) === 'sandbox' ? state.info : null));
   const engine = useEngine();
+  const { showSide } = useActions();
   const isSituation = screenForHash(location.hash) === 'situation';
   const saveSituation = () => void saveSituationFile(engine);
   const last = (act: () => void) => () => {
@@ -120,6 +122,7 @@ function List({ show, onOpenFile, onClose }: ListProps) {
     ...(isSituation
       ? [{ title: 'Save the situation as a file', Icon: Download, act: last(saveSituation) }]
       : []),
+    ...(info ? [{ title: 'Notes and lecture', Icon: NotebookPen, act: last(() => showSide('notes')) }] : []),
     { title: NAMES.recent, Icon: History, act: () => show('recent') },
     { title: NAMES.keys, Icon: CircleQuestionMark, act: () => show('keys') },
   ];

@@ -41,15 +41,45 @@ const QUIZ: SearchResult = {
   says: 'Export a quiz for paper, Moodle or Canvas. Its answer key comes from real runs.',
 };
 
-/** It opens the tab in the first scenario of the catalogue. */
-function insideEntries(catalogue: readonly CatalogueEntry[]): readonly SearchResult[] {
-  return catalogue.slice(0, 1).map(({ protocol, id }) => ({
-    kind: 'tool',
-    hash: `${scenarioHash(protocol, id)}&open=inspector&tab=inside`,
+interface ViewEntry extends Pick<SearchResult, 'title' | 'says' | 'also'> {
+  /** The words of an address that open the view. */
+  readonly place: string;
+}
+
+const VIEW_ENTRIES: readonly ViewEntry[] = [
+  {
+    place: 'open=inspector&tab=inside',
     title: 'Inside a replica',
     says: 'Watch the XState machine of a replica, which runs in a Web Worker, and copy its definition.',
     also: ['XState', 'worker', 'Web Workers', 'statechart', 'thread'],
-  }));
+  },
+  { place: 'tab=replica', title: 'Log and ledger', says: 'See the votes, log and balances of one replica.' },
+  {
+    place: 'tool=search',
+    title: 'Search events',
+    says: 'Find the events of a run by their text or message.',
+  },
+  {
+    place: 'tool=mailbox',
+    title: 'Order of arrival',
+    says: 'Choose which message reaches a replica first.',
+    also: ['mailbox'],
+  },
+  { place: 'tab=metrics', title: 'Metrics', says: 'Plot the latency and the messages of a run.' },
+  { place: 'tool=branches', title: 'Branches', says: 'Compare the runs that your changes have made.' },
+  { place: 'tab=notes', title: 'Notes and lecture', says: 'Write notes on a run, and present them.' },
+  {
+    place: 'tab=table',
+    title: 'Tables',
+    says: 'Read the stage as tables, and set what a screen reader says.',
+  },
+];
+
+/** Each opens a view of the sandbox's panel in the first scenario of the catalogue. */
+function viewEntries([first]: readonly CatalogueEntry[]): readonly SearchResult[] {
+  if (first === undefined) return [];
+  const hash = scenarioHash(first.protocol, first.id);
+  return VIEW_ENTRIES.map(({ place, ...entry }) => ({ ...entry, kind: 'tool', hash: `${hash}&${place}` }));
 }
 
 /** The many scenarios come last, unless an id is typed. With nothing typed, only screens are listed. */
@@ -91,7 +121,7 @@ export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[])
     [kind, hash.split('?')[0], says, protocol, ...also].join(' ');
   const isTyped = (name: string) => splitWords(name).join() === splitWords(typed).join();
   const rank = ({ title, also }: SearchResult) => (isTyped(title) ? 0 : also?.some(isTyped) ? 1 : 2);
-  const places = [...screens, ...terms, ...insideEntries(catalogue)];
+  const places = [...screens, ...terms, ...viewEntries(catalogue)];
   const found = findByWords(places, typed, textOf).toSorted((a, b) => rank(a) - rank(b));
   const steps = findPassages(typed).filter(({ hash }) => !found.some((place) => place.hash === hash));
   const scenarios = findByWords(as('scenario', catalogue.map(toSearchEntry)), typed, textOf);

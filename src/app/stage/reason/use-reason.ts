@@ -16,9 +16,10 @@ export function useShownReason(): ShownReason | null {
   const hasLeft = useSyncExternalStore(clock.subscribe, () => clock.time() > displayTime + 1);
   const source = useUi(selectReasonSource);
   const clicked = typeof source === 'number' && frame !== null ? source : null;
+  const prefersWait = useUi(({ reasonChoice }) => reasonChoice?.prefersWait === true);
   const asked = useAsk(
-    clicked === null ? null : `${run} ${frame?.viewer} ${frame?.cursor} ${clicked}`,
-    (engine) => engine.reasonOf(frame?.cursor ?? 0, clicked ?? 0),
+    clicked === null ? null : `${run} ${frame?.viewer} ${frame?.cursor} ${clicked} ${prefersWait}`,
+    (engine) => engine.reasonOf(frame?.cursor ?? 0, clicked ?? 0, prefersWait),
   );
   if (hasLeft || source === null) return null;
   if (source === 'delivery') return frame?.narration?.reason ?? null;

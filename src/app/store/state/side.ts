@@ -2,34 +2,31 @@
 
 export type CardName = 'stage' | 'board' | 'panel';
 
-/** The panel's tabs. The last one lists the other views. */
-export const PANEL_TABS = ['inside', 'events', 'network', 'verdicts', 'more'] as const;
+export const PANEL_TABS = ['inside', 'events', 'network', 'verdicts'] as const;
 
-export const MORE_VIEWS = [
-  'replica',
-  'quorum',
-  'evidence',
-  'why',
-  'search',
-  'metrics',
-  'branches',
-  'mailbox',
-  'members',
-  'protocol',
-  'notes',
-  'table',
-] as const;
+/** The further views of each tab. Their links stand beside the tabs while that tab is selected. */
+export const VIEWS_OF_TAB = {
+  inside: ['replica'],
+  events: ['search'],
+  network: ['mailbox', 'metrics'],
+  verdicts: [],
+} as const;
+
+/** These views belong to no tab. Each opens from the thing that it concerns, such as a message or a menu. */
+const OTHER_VIEWS = ['evidence', 'branches', 'members', 'protocol', 'notes', 'table'] as const;
+
+export const SIDE_VIEWS = [...PANEL_TABS, ...Object.values(VIEWS_OF_TAB).flat(), ...OTHER_VIEWS];
 
 /** The views that an address names with `tool=`. It names all others with `tab=`. */
-export const TOOL_VIEWS = ['why', 'search', 'branches', 'mailbox', 'members', 'compose'] as const;
+export const TOOL_VIEWS = ['search', 'branches', 'mailbox', 'members', 'compose'] as const;
 
 type PanelTab = (typeof PANEL_TABS)[number];
 /** `compose` is not listed. It opens from the menu of the replica that is to lie. */
-export type SideView = PanelTab | (typeof MORE_VIEWS)[number] | 'compose';
+export type SideView = (typeof SIDE_VIEWS)[number] | 'compose';
 export type Tool = (typeof TOOL_VIEWS)[number];
 
-export function tabForView(view: SideView): PanelTab {
-  return PANEL_TABS.find((tab) => tab === view) ?? 'more';
+export function tabForView(view: SideView): PanelTab | null {
+  return PANEL_TABS.find((tab) => tab === view || VIEWS_OF_TAB[tab].some((own) => own === view)) ?? null;
 }
 
 export function isTool(view: SideView | null): view is Tool {

@@ -67,6 +67,8 @@ export interface ReasonChoice {
   readonly frame: Frame | null;
   /** Null if the visitor has closed the bubble. */
   readonly replica: ReplicaId | null;
+  /** Set if the visitor has asked what the replica waits for. */
+  readonly prefersWait?: true;
 }
 
 export interface UiState extends Preferences, ToolState, TeachingState {
@@ -115,6 +117,8 @@ export interface UiActions extends MoveActions, RunActions, ToolActions, ViewAct
    * Selects something and pauses the run. Anything but a replica also opens its details in the side panel.
    */
   select(selection: Selection | null): void;
+  /** Shows what a replica waits for, in its bubble and in the tab Inside. The default is one that waits. */
+  showWait(replica?: ReplicaId): void;
   pinSlot(slot: Slot | null): void;
   showSide(view: SideView | null): void;
   setPanel(panel: PanelName, open: boolean): void;
@@ -207,6 +211,18 @@ export function selectInsideReplica({ frame, selection }: Pick<UiState, 'frame' 
   if (frame?.viewer !== undefined) return frame.viewer;
   if (selection?.kind === 'replica') return selection.replica;
   return frame?.replicas.find(({ status }) => status !== 'crashed')?.id ?? 0;
+}
+
+/**
+ * The replica of the tab Inside if it waits or nobody does, and otherwise the first one that waits. Liars are
+ * left out, because they need not follow the rules that make a replica wait.
+ */
+export function selectWaitingReplica(state: Pick<UiState, 'frame' | 'selection'>): ReplicaId {
+  const shown = selectInsideReplica(state);
+  const waiting = (state.frame?.replicas ?? [])
+    .filter(({ status, behaviour, waiting }) => status === 'up' && behaviour === 'honest' && waiting !== null)
+    .map(({ id }) => id);
+  return waiting.includes(shown) ? shown : (waiting[0] ?? shown);
 }
 
 export function selectCursor({ frame }: Pick<UiState, 'frame'>): number {

@@ -1,6 +1,7 @@
 /** The button "Rules", which says how many rules are dropped. Its list loads when it is first opened. */
 import { ChevronDown } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { PropsWithChildren, ReactNode } from 'react';
+import { ViewLink } from '../../parts/view-link.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { DropDown } from '../../widgets/drop-down.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
@@ -9,8 +10,8 @@ import './rules-menu.css';
 
 const RuleList = lazyPart(() => import('./rule-list.tsx'), 'RuleList');
 
-/** It needs no open run. */
-export function RulesMenu(props: RulesProps): ReactNode {
+/** It needs no open run. Its children stand above the list. */
+export function RulesMenu({ children, ...props }: PropsWithChildren<RulesProps>): ReactNode {
   const count = props.dropped.length;
   const label = `Rules: ${count === 0 ? 'none dropped' : `${count} dropped`}`;
   const face = (
@@ -28,6 +29,7 @@ export function RulesMenu(props: RulesProps): ReactNode {
       className="rules-pop"
       align="start"
     >
+      {children}
       <RuleList key={props.protocol} {...props} />
     </DropDown>
   );
@@ -44,6 +46,8 @@ export function RunRulesMenu(): ReactNode {
       dropped={info.bugs?.map(({ id }) => id) ?? []}
       onChange={(bugs) => void restart({ bugs }, 'rules')}
       hint="The run starts again and keeps your actions."
-    />
+    >
+      <ViewLink view="protocol">Read the rules of {info.protocol.title}</ViewLink>
+    </RulesMenu>
   );
 }

@@ -14,7 +14,7 @@ import { useActions, useCursor, useUi } from '../../store/hooks/use-store.ts';
 import { type Filter, parseSlot, slots } from '../../store/state/filter.ts';
 import { runKey } from '../../store/state/run-key.ts';
 import type { EventSearch } from '../../store/state/tools.ts';
-import { Button, IconButton } from '../../widgets/button.tsx';
+import { Button, IconButton, LinkButton } from '../../widgets/button.tsx';
 import { NumberEntry } from '../../widgets/fields/number-entry.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
@@ -99,7 +99,7 @@ function Choices({ info, filter }: { readonly info: RunInfo; readonly filter: Fi
 /** The number of results, the one at the playhead with its sentence, and buttons to the others. */
 function Found({ search, info }: { readonly search: EventSearch; readonly info: RunInfo }) {
   const cursor = useCursor();
-  const { walkFound } = useActions();
+  const { walkFound, select } = useActions();
   const { found, length } = search;
   const at = foundAt(found, cursor);
   const asked = useAsk(at === 0 ? null : `${cursor}|${runKey(info)}`, (engine) => engine.feed(cursor - 1, 1));
@@ -119,7 +119,14 @@ function Found({ search, info }: { readonly search: EventSearch; readonly info: 
         </Button>
       </span>
       <p role="status">{countWords(found.length, at, length)}</p>
-      {at > 0 && <p className="muted">{asked.value?.[0]?.sentence}</p>}
+      {at > 0 && (
+        <p className="muted">
+          {asked.value?.[0]?.sentence}{' '}
+          <LinkButton onClick={() => select({ kind: 'event', event: cursor - 1 })}>
+            Show the evidence
+          </LinkButton>
+        </p>
+      )}
       {later > 0 && <p className="hint">Press Enter to include {formatCount(later, 'newer event')}.</p>}
     </>
   );

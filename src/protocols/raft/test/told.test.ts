@@ -5,7 +5,6 @@ import { pageSession, runTo, scenarioFrom } from '../../../../test/support/pages
 import { toExportedEvent } from '../../../cli/run/traces/exported-event.ts';
 import { listMessageStyles } from '../../../core/kernel/present.ts';
 import type { ScenarioCommand } from '../../../core/scenario/types.ts';
-import { whyAt } from '../../../session/frames/why.ts';
 import { verdictsAt } from '../../../session/verdicts/verdicts-at.ts';
 
 const says = goldenWords();
@@ -48,14 +47,6 @@ describe('a new leader', () => {
     const run = await runOf(false, [], 20);
     const lines = Array.from({ length: 20 }, (_, cursor) => run.frame(cursor).line);
     says(lines.find((line) => line?.rule?.id === 'raft/append')?.sentence);
-  });
-});
-
-describe('a request that waits for a leader', () => {
-  it('waits for an election timer, not for the next try of its client', async () => {
-    const frame = (await runOf(false, [], 10)).frame(9);
-    const next = { kind: 'timer', timer: { who: 0, name: 'election' } };
-    expect(whyAt(frame, frame.at, null).next).toMatchObject(next);
   });
 });
 

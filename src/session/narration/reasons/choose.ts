@@ -63,7 +63,7 @@ function blockedReason(told: readonly Fact[], telling: Telling): ShownReason | u
   return findFirst(candidates, (replica) => waitReason(replica, telling, isBlocked));
 }
 
-function waitReason(
+export function waitReason(
   replica: ReplicaId,
   telling: Telling,
   isWanted: (wait: Wait) => boolean = () => true,

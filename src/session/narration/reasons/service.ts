@@ -5,15 +5,18 @@ import { frameAt } from '../../local-view/shown.ts';
 import { type Call, defineCall } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { createTelling } from '../narrate.ts';
-import { replicaReason } from './choose.ts';
+import { replicaReason, waitReason } from './choose.ts';
 
-type Question = [cursor: number, replica: ReplicaId];
+/** With `prefersWait`, a wait is shown even if the replica has just acted. */
+type Question = [cursor: number, replica: ReplicaId, prefersWait?: boolean];
 
 export const reasonService = (session: OpenSession): { reasonOf: Call<Question, ShownReason | null> } => ({
   reasonOf: defineCall<Question, ShownReason | null>({
-    full: (cursor, replica) => {
+    full: (cursor, replica, prefersWait) => {
       const frame = frameAt(session, session.within(cursor), false);
-      return replicaReason(replica, createTelling(session.run, frame)) ?? null;
+      const telling = createTelling(session.run, frame);
+      const wait = prefersWait ? waitReason(replica, telling) : undefined;
+      return wait ?? replicaReason(replica, telling) ?? null;
     },
     // If the viewer is the hidden liar, its reasons would reveal that.
     local: (view, full, _cursor, replica) => (view.replica === replica && !view.hidesLiar ? full() : null),

@@ -1,13 +1,13 @@
-/** The views of the panel with their titles, and the list of those that have no tab of their own. */
+/** The views of the panel with their titles. */
 import type { ComponentType, ReactNode } from 'react';
 import { InsideReplica } from '../../../inspector/inside/inside.tsx';
-import { useActions } from '../../../store/hooks/use-store.ts';
-import { MORE_VIEWS, type SideView } from '../../../store/state/side.ts';
-import { Button } from '../../../widgets/button.tsx';
+import type { SideView } from '../../../store/state/side.ts';
 import { lazyPart, PartBoundary } from '../../../widgets/lazy-part.tsx';
 
 interface PanelView {
   readonly title: string;
+  /** The text of its link, if the title would not fit beside the tabs. */
+  readonly shortTitle?: string;
   readonly Body: ComponentType;
 }
 
@@ -27,34 +27,18 @@ export const VIEWS: Readonly<Record<SideView, PanelView>> = {
   events: view('Events', 'FeedPanel', () => import('../../../feed/feed.tsx')),
   network: view('Network', 'NetworkTab', () => import('../../../inspector/network/network-tab.tsx')),
   verdicts: view('Verdicts', 'VerdictsTab', () => import('../../../inspector/verdicts/verdicts-tab.tsx')),
-  more: { title: 'More', Body: MoreViews },
-  replica,
-  quorum: view('Quorums', 'QuorumTab', () => import('../../../inspector/quorum/quorum-tab.tsx')),
+  replica: { ...replica, shortTitle: 'Log' },
   evidence: { ...replica, title: 'Evidence' },
-  why: view('Why?', 'WhyPanel', () => import('../../../tools/why/why-panel.tsx')),
   search: view('Search events', 'SearchPanel', () => import('../../../tools/search/search-panel.tsx')),
   metrics: view('Metrics', 'MetricsPanel', () => import('../../../inspector/metrics/metrics-panel.tsx')),
   branches: view('Branches', 'BranchesPanel', () => import('../../../tools/branches/branches-panel.tsx')),
-  mailbox: view('Mailbox', 'MailboxPanel', () => import('../../../tools/mailbox/mailbox-panel.tsx')),
+  mailbox: view('Order of arrival', 'MailboxPanel', () => import('../../../tools/mailbox/mailbox-panel.tsx')),
   members: view('Members', 'MembersPanel', () => import('../../../tools/members/members-panel.tsx')),
   protocol: view('Protocol rules', 'ProtocolTab', () => import('../../../feed/protocol-tab.tsx')),
   notes: view('Notes and lecture', 'NotesTab', () => import('../../../../course/lecture/ui/notes-tab.tsx')),
   table: view('Tables', 'TableTwin', () => import('../../../stage/stage-table.tsx')),
   compose: view('Compose a lie', 'ComposePanel', () => import('../../../controls/lies/compose-panel.tsx')),
 };
-
-function MoreViews(): ReactNode {
-  const { showSide } = useActions();
-  return (
-    <div className="side-more">
-      {MORE_VIEWS.map((name) => (
-        <Button key={name} look="quiet" onClick={() => showSide(name)}>
-          {VIEWS[name].title}
-        </Button>
-      ))}
-    </div>
-  );
-}
 
 function view<Name extends string>(
   title: string,

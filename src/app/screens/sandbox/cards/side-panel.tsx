@@ -1,14 +1,15 @@
 /**
- * The sandbox's panel, with five tabs. Until the visitor opens a view, it shows the inside of a replica, or
+ * The sandbox's panel, with four tabs. Until the visitor opens a view, it shows the inside of a replica, or
  * only its tabs where room is short.
  */
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { MachineNote } from '../../../inspector/inside/machine-note.tsx';
 import { useActions, usePage, useUi } from '../../../store/hooks/use-store.ts';
-import { isTool, PANEL_TABS, type SideView, tabForView } from '../../../store/state/side.ts';
+import { isTool, PANEL_TABS, type SideView, tabForView, VIEWS_OF_TAB } from '../../../store/state/side.ts';
 import { selectInsideReplica } from '../../../store/state/state.ts';
 import { onArrows } from '../../../widgets/arrows.ts';
+import { LinkButton } from '../../../widgets/button.tsx';
 import { CloseButton } from '../../../widgets/close-button.tsx';
 import { EnlargeButton } from './card-buttons.tsx';
 import { VIEWS } from './panel-views.tsx';
@@ -45,7 +46,7 @@ export function SidePanel(): ReactNode {
           <div className="side-choices">
             <div role="tablist" aria-label="Details" onKeyDown={walkTabs}>
               {PANEL_TABS.map((name) => (
-                // A click on the selected tab unfolds the panel, or returns to the list of views.
+                // A click on the selected tab unfolds the panel, or returns from one of its further views.
                 <button
                   key={name}
                   type="button"
@@ -53,24 +54,28 @@ export function SidePanel(): ReactNode {
                   id={`tab-${name}`}
                   aria-controls="side-body"
                   aria-selected={name === tab}
-                  tabIndex={name === tab ? 0 : -1}
+                  tabIndex={name === (tab ?? 'inside') ? 0 : -1}
                   onClick={() => showSide(name)}
                 >
                   {name === 'inside' ? `Inside R${replica}` : VIEWS[name].title}
-                  {name === tab && view !== tab && <span className="visually-hidden">: {title}</span>}
                 </button>
               ))}
             </div>
+            {tab !== null && <ViewLinks views={VIEWS_OF_TAB[tab]} shown={view} />}
             {view === 'inside' && <MachineNote />}
           </div>
           {side !== null && <CloseButton label="Close the panel" onClose={() => showSide(null)} />}
           <EnlargeButton card="panel" />
         </div>
-        {view !== tab && <p className="side-title">{title}</p>}
+        {view !== tab && (
+          <p className="side-title" id="side-title">
+            {title}
+          </p>
+        )}
         <div
           role="tabpanel"
           id="side-body"
-          aria-labelledby={`tab-${tab}`}
+          aria-labelledby={view === tab ? `tab-${tab}` : 'side-title'}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
           tabIndex={0}
           className={`side-body flex-fill${isTool(view) ? ' is-tools' : ''}`}
@@ -80,6 +85,30 @@ export function SidePanel(): ReactNode {
       </div>
     </section>
   );
+}
+
+interface ViewLinksProps {
+  readonly views: readonly SideView[];
+  readonly shown: SideView;
+}
+
+function ViewLinks({ views, shown }: ViewLinksProps): ReactNode {
+  const { showSide } = useActions();
+  return views.map((view) => {
+    const { title, shortTitle = title } = VIEWS[view];
+    return (
+      <LinkButton
+        key={view}
+        look="side-link"
+        aria-label={title}
+        title={title}
+        aria-current={view === shown}
+        onClick={() => showSide(view)}
+      >
+        {shortTitle}
+      </LinkButton>
+    );
+  });
 }
 
 /** The arrow keys of the tabs. The tabs of Radix would add 10 kB to every visit of the sandbox. */
