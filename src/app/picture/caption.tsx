@@ -17,21 +17,24 @@ import './caption/caption.css';
 interface CaptionProps {
   /** Offers a way on when the run rests after a fault. Absent: the visitor cannot act here. */
   readonly Offer?: ComponentType<{ readonly rest: IdleReason }>;
+  /** Take the place of what the run has to tell. */
+  readonly words?: CaptionWords;
 }
 
 /** The layouts of caption.css, from the most spacious one. */
 const FITS = ['large', 'medium', 'small', 'run-on', 'smallest'];
 
-export function Caption({ Offer }: CaptionProps) {
+export function Caption({ Offer, words }: CaptionProps) {
   const frame = useUi((state) => state.landed ?? state.frame);
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
   useCaptioned();
-  const said = frame && info && captionForFrame(frame, info, stopped);
+  const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
+  const shown = words ?? (said && frame && info && markedWords(said, frame, info));
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div className="caption-words">{said && <Words {...markedWords(said, frame, info)} />}</div>
+      <div className="caption-words">{shown && <Words {...shown} />}</div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />

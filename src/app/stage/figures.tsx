@@ -12,7 +12,7 @@ import { describeWaiting } from '../format/value-names.ts';
 import { useFocus, useMarks } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
-import { useGestures } from './gestures/gestures.ts';
+import { useGestures, useOpenChoice } from './gestures/gestures.ts';
 import { Clients } from './glyphs/client.tsx';
 import { isCovered } from './glyphs/quiet.ts';
 import { ReplicaGlyphView } from './glyphs/replica.tsx';
@@ -33,6 +33,8 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
   const { frame } = telling;
   const selection = useUi((state) => state.selection);
   const { marked } = useGestures();
+  // The key to a choice's values takes the clients' place.
+  const hasClients = useOpenChoice() === null;
   const marks = rootMarks(frame);
   const mark = useMarks();
   const focus = useFocus();
@@ -45,16 +47,18 @@ export function Figures({ telling, layout, walking }: FiguresProps) {
       role="group"
       aria-label="Replicas and clients"
     >
-      <Clients
-        frame={frame}
-        mark={mark}
-        letters={focus?.requests}
-        layout={layout}
-        namesReplies={telling.replacesBoard}
-        isQuiet={telling.isAlone === true}
-        isLabelCovered={isCovered(layout.clientLabel, telling.bubble)}
-        selected={selection?.kind === 'client' ? selection.client : null}
-      />
+      {hasClients && (
+        <Clients
+          frame={frame}
+          mark={mark}
+          letters={focus?.requests}
+          layout={layout}
+          namesReplies={telling.replacesBoard}
+          isQuiet={telling.isAlone === true}
+          isLabelCovered={isCovered(layout.clientLabel, telling.bubble)}
+          selected={selection?.kind === 'client' ? selection.client : null}
+        />
+      )}
       {frame.replicas.map((replica) => (
         <ReplicaGlyphView
           key={replica.id}

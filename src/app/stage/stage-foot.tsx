@@ -45,11 +45,12 @@ function PinnedSlot({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** Why the run stopped. The caption describes a violation. */
+/** Why the run stopped. The caption describes a violation, and a choice has its own buttons. */
 function Remark({ frame }: { readonly frame: Frame }) {
   const stopped = useUi((state) => state.stopped);
   return (
     stopped !== null &&
+    stopped.kind !== 'choice' &&
     frame.broken === undefined && <p className="stage-remark">{wholeSentence(stopWords(stopped))}</p>
   );
 }

@@ -22,7 +22,7 @@ import { useTextSpacing } from '../widgets/text-spacing.ts';
 import { type Size, useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Footer } from './foot.tsx';
-import { useGestures } from './gestures/gestures.ts';
+import { useGestures, useOpenChoice } from './gestures/gestures.ts';
 import type { OpenBubble } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
@@ -49,6 +49,7 @@ const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage')
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
 const ReasonLayer = lazyPart(() => import('./reason/reason-layer.tsx'), 'ReasonLayer');
+const ChoiceLayer = lazyPart(() => import('./liar-choice/index.ts'), 'ChoiceLayer');
 const MessageMenu = lazyPart(() => import('../controls/faults/message-menu.tsx'), 'MessageMenu');
 
 type StageProps = Pick<LabelContext, 'replacesBoard'> & {
@@ -64,8 +65,17 @@ export function Stage(props: StageProps) {
   const size = useSize(box);
   // A lesson needs the whole height for its ring, and seldom shows a bubble.
   const isInLesson = useUi((state) => state.focus !== null);
+  const choice = useOpenChoice();
+  // Once a choice has needed the dock, the ring leaves it free, so that it does not jump at every choice.
+  const [crowded, setCrowded] = useState<string | null>(null);
+  const shape = JSON.stringify([info?.replicas, size]);
+  const hasChoiceDock =
+    crowded === shape && frame?.replicas.some(({ isControlled }) => isControlled) === true;
   const hasDock =
-    useGestures().editable === true && !isInLesson && size !== null && needsDock(size, box.current);
+    useGestures().editable === true &&
+    !isInLesson &&
+    size !== null &&
+    (hasChoiceDock || needsDock(size, box.current));
   // The words are fitted again when the spacing changes.
   useTextSpacing();
   // The clock of the rounds takes the place of a client.
@@ -92,6 +102,9 @@ export function Stage(props: StageProps) {
       {isLoading && <Loading />}
       {frame !== null && info !== null && layout !== null && (
         <Drawn {...{ frame, info, layout }} {...props} />
+      )}
+      {frame !== null && layout !== null && choice !== null && (
+        <ChoiceLayer choice={choice} frame={frame} layout={layout} onNeedsDock={() => setCrowded(shape)} />
       )}
     </section>
   );
@@ -248,7 +261,7 @@ function inFlightWords({ inFlight }: StageScene['frame']): string {
 function useWalk(box: RefObject<HTMLElement | null>, frame: Frame) {
   /** The message that has the keyboard focus. */
   const [message, setMessage] = useState<string | null>(null);
-  const flights = frame.inFlight.slice(0, MESSAGES_WALKED);
+  const flights = useOpenChoice() === null ? frame.inFlight.slice(0, MESSAGES_WALKED) : [];
   const at = flights.findIndex(({ id }) => id === message);
 
   const walk = (by: number, { target }: { readonly target: EventTarget }) => {

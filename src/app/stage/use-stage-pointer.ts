@@ -18,7 +18,7 @@ import { selectPlaying } from '../store/state/state.ts';
 import type { Point } from '../widgets/geometry/curve.ts';
 import type { Layout } from '../widgets/geometry/geometry.ts';
 import { type LinkEnds, linkAt, linkKey } from '../widgets/geometry/link-words.ts';
-import { useGestures, useReplicaClick } from './gestures/gestures.ts';
+import { useGestures, useOpenChoice, useReplicaClick } from './gestures/gestures.ts';
 import { useStroke } from './links/use-stroke.ts';
 import type { Target } from './messages/mark.ts';
 import type { MessageLayer } from './messages/message-layer.ts';
@@ -44,6 +44,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
   const stroke = useStroke(layout);
   const { editable = false } = useGestures();
   const onReplica = useReplicaClick();
+  const hidesMessages = useOpenChoice() !== null;
 
   const pointOf = (event: ReactMouseEvent): Point => {
     const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
@@ -52,7 +53,8 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       y: ((event.clientY - top) * layout.height) / Math.max(1, height),
     };
   };
-  const under = (event: ReactMouseEvent): Target | null => layer.current?.point(pointOf(event)) ?? null;
+  const under = (event: ReactMouseEvent): Target | null =>
+    hidesMessages ? null : (layer.current?.point(pointOf(event)) ?? null);
   const showLink = (next: LinkEnds | null) =>
     setLink((before) => (before && next && linkKey(before) === linkKey(next) ? before : next));
   const endPress = () => window.clearTimeout(pressed.current);
@@ -67,7 +69,7 @@ export function useStagePointer(layer: RefObject<MessageLayer | null>, layout: L
       if (stroke.extend(pointOf(event))) return;
       const target = under(event);
       const isEmpty = target === null && findFigure(event.target) === null;
-      showLink(editable && isEmpty ? linkAt(layout, pointOf(event)) : null);
+      showLink(editable && isEmpty && !hidesMessages ? linkAt(layout, pointOf(event)) : null);
     },
     onPointerUp() {
       endPress();

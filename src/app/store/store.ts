@@ -5,6 +5,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { createChoosingActions } from './actions/choosing-actions.ts';
 import { createFaultToolActions } from './actions/fault-tool-actions.ts';
 import { createLocalViewActions } from './actions/local-view-actions.ts';
 import { createMinimiseActions } from './actions/minimise-actions.ts';
@@ -34,6 +35,7 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       ...createMinimiseActions(dependencies, store),
       ...createLocalViewActions(dependencies.engine, store),
       ...createFaultToolActions(store),
+      ...createChoosingActions(store),
       ...createViewActions(store),
       select: (selection) => {
         const { composing } = get();

@@ -22,7 +22,7 @@ export async function stopAtChoice(run: PageRun, departure: Departure, arrival: 
   const { from, seen, move } = departure;
   const { index } = run.recording.log;
   const stop: Arrival['stopped'] = { kind: 'choice' };
-  const sends = move.kind === 'round' || move.kind === 'step';
+  const sends = (move.kind === 'round' && move.waitsForChoice !== true) || move.kind === 'step';
   const isLeaving = index.timeOf(arrival.cursor - 1) > index.timeOf(seen - 1);
   const isOpen = listOpenChoices(run, seen).length > 0;
   // After a rewind, the open choice lies ahead of the playhead.

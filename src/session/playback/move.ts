@@ -17,6 +17,8 @@ export interface PlayheadMove {
   readonly toCaption?: boolean;
   /** A `round` passes over rounds that hold only resends and waiting, as Deliver does in the sandbox. */
   readonly skipsRoutine?: boolean;
+  /** For `round`: it does not send a liar's open choice. Play sets this. */
+  readonly waitsForChoice?: boolean;
   /**
    * A `round` as lesson files count them: it also waits for the messages of a paused replica, and it goes on
    * as long as any replica talks.

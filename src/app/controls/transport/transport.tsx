@@ -18,6 +18,7 @@ import { sentenceCase } from '../../../core/text/names.ts';
 import { groupDigits, inMs, inTenths } from '../../format/names.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useCursor, usePage, usePlaying, useUi } from '../../store/hooks/use-store.ts';
+import { selectChoices, selectOpenChoice } from '../../store/state/choosing.ts';
 import { currentEra } from '../../timeline/scene/eras.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
@@ -42,13 +43,7 @@ export function Transport() {
     <section className={`transport surface${isFolded ? ' is-folded' : ''}`} aria-label="Transport">
       <div className="transport-controls">
         <div className="transport-moves">
-          <MoveButton
-            move={{ kind: 'round' }}
-            look="primary"
-            title="Deliver the messages in flight (Shift →)"
-          >
-            Deliver <ChevronsRight size={16} />
-          </MoveButton>
+          <DeliverButton />
           <MoveButton move={{ kind: 'round', back: true }} title="Back one delivery (Shift ←)">
             <ChevronsLeft size={14} /> Back
           </MoveButton>
@@ -75,6 +70,18 @@ export function Transport() {
       </div>
       <SizeButtons canFold={isSmall} />
     </section>
+  );
+}
+
+/** Where several choices are open, each press confirms one of them. */
+function DeliverButton(): ReactNode {
+  const choices = useUi(selectChoices);
+  const open = useUi(selectOpenChoice);
+  const count = open !== null && choices.length > 1 && `${choices.indexOf(open) + 1} of ${choices.length}`;
+  return (
+    <MoveButton move={{ kind: 'round' }} look="primary" title="Deliver the messages in flight (Shift →)">
+      Deliver {count || <ChevronsRight size={16} />}
+    </MoveButton>
   );
 }
 

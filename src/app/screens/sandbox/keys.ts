@@ -10,6 +10,7 @@ import {
   toggleLecture,
   toggleReveal,
 } from '../../../course/lecture/ui/lecture-actions.ts';
+import { selectOpenChoice } from '../../store/state/choosing.ts';
 import type { SideView } from '../../store/state/side.ts';
 import { selectPlaying, type UiState, type UiStore } from '../../store/state/state.ts';
 import { copyText } from '../../widgets/copy.ts';
@@ -103,7 +104,7 @@ export function actionForKey(
   if (state.lecture && key.startsWith('Arrow') && state.info?.notes.some(({ cue }) => cue)) return null;
   const control = CONTROL_KEYS[key];
   // A focused control keeps its own keys.
-  if (control !== undefined) return place === 'page' || (place === 'button' && key !== ' ') ? control : null;
+  if (control !== undefined) return takesKey(place, key) ? null : control;
   // A remote control's button that blanks the screen sends the dot.
   if (state.lecture && (key === '.' || key === 'r')) return (store) => toggleReveal({ store });
   if (!state.letterKeys && key !== 'Escape') return null;
@@ -111,12 +112,20 @@ export function actionForKey(
   return LETTER_KEYS[key] ?? null;
 }
 
-/** `field` takes every key, `control` takes space and arrows, `button` only space, `page` none. */
-function classifyTarget(target: EventTarget | null): 'field' | 'control' | 'button' | 'page' {
+type Place = 'field' | 'control' | 'radio' | 'button' | 'page';
+
+/** True if the focused element needs this one of the control keys. */
+function takesKey(place: Place, key: string): boolean {
+  if (place === 'radio') return !key.startsWith('Shift+');
+  return place === 'button' ? key === ' ' : place !== 'page';
+}
+
+function classifyTarget(target: EventTarget | null): Place {
   const element = target as Partial<Element> | null;
   if (typeof element?.closest !== 'function') return 'page';
   if (element.closest(`${FIELDS},${OPEN_OVER_PAGE}`)) return 'field';
   if (element.closest('[role=tablist],[role=slider],[role=separator],[data-arrows]')) return 'control';
+  if (element.closest('[role=radiogroup]')) return 'radio';
   if (element.closest('input')) return 'control';
   return element.closest('button,a,summary,[role=button]') ? 'button' : 'page';
 }
@@ -178,6 +187,8 @@ function closeOpen(store: UiStore): void {
   else if (panels.keys) actions.setPanel('keys', false);
   else if (cover !== null) actions.coverStage(null);
   else if (lecture !== null) void returnToCue({ store });
+  // The editor of a choice closes before the choice itself.
+  else if (selectOpenChoice(state) !== null && side !== 'compose') actions.closeChoice();
   else if (side !== null) actions.showSide(null);
   else if (state.enlarged !== null) actions.enlarge(null);
   else if (selection !== null) actions.select(null);

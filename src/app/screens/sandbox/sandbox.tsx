@@ -54,12 +54,16 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
-  const { setSkipsRoutine } = useActions();
+  const { setSkipsRoutine, setOffersChoices } = useActions();
   useTitle(title);
   useEffect(() => {
     setSkipsRoutine(true);
     return () => setSkipsRoutine(false);
   }, [setSkipsRoutine]);
+  useEffect(() => {
+    setOffersChoices(true);
+    return () => setOffersChoices(false);
+  }, [setOffersChoices]);
   return (
     <main className="sandbox flex-column">
       <h1 className="visually-hidden">Sandbox</h1>

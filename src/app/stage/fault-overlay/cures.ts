@@ -7,7 +7,13 @@ import { ruleSender } from '../../../session/frames/fault-tools.ts';
 import type { FaultCommand, Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 
 export interface Cure {
-  readonly label: 'Recover' | 'Resume' | 'Repair' | 'Heal' | `Stop ${'lying' | 'delaying' | 'dropping'}`;
+  readonly label:
+    | 'Recover'
+    | 'Resume'
+    | 'Repair'
+    | 'Heal'
+    | 'Take control'
+    | `Stop ${'lying' | 'delaying' | 'dropping'}`;
   /** Whom it cures. Empty for the network. */
   readonly replicas: readonly ReplicaId[];
   readonly commands: readonly FaultCommand[];
@@ -31,6 +37,23 @@ function liftsOf(rule: StandingRule): readonly Cure[] {
   const sender = ruleSender(rule);
   const label = rule.by === undefined ? 'Stop dropping' : 'Stop delaying';
   return sender === null ? [] : [{ label, replicas: [sender], commands: [{ do: 'lift', ...rule.pattern }] }];
+}
+
+/** No cure, but it stands beside the cure of a liar that the user does not control. */
+export function listTakeovers({ replicas, viewer }: Frame): readonly Cure[] {
+  if (viewer !== undefined) return [];
+  const liars = replicas
+    .filter(
+      ({ status, behaviour, isControlled }) =>
+        status !== 'crashed' && behaviour !== 'honest' && !isControlled,
+    )
+    .map(({ id }) => id);
+  const groups = liars.length > SINGLE_CURES ? [liars] : liars.map((liar) => [liar]);
+  return groups.map((group) => ({
+    label: 'Take control',
+    replicas: group,
+    commands: group.map((replica) => ({ do: 'control', replica })),
+  }));
 }
 
 function curesOf({ id: replica, status, behaviour, repairs = [] }: ReplicaFrame): readonly Cure[] {

@@ -2,7 +2,18 @@
  * Lies over the sandbox's stage. While a tool is active, it shows the targets. Otherwise it shows the cure of
  * each standing fault, and the button for the selected replica's menu.
  */
-import { Ellipsis, Gauge, Link, type LucideIcon, MailCheck, Play, Power, Smile, Wrench } from 'lucide-react';
+import {
+  Ellipsis,
+  Gauge,
+  Link,
+  type LucideIcon,
+  MailCheck,
+  Play,
+  Power,
+  Smile,
+  VenetianMask,
+  Wrench,
+} from 'lucide-react';
 import {
   type CSSProperties,
   type MouseEvent,
@@ -17,11 +28,12 @@ import { Button, IconButton } from '../../widgets/button.tsx';
 import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { useOpenChoice } from '../gestures/gestures.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
 import { computeFences, computeSides } from '../links/sides.ts';
 import type { MessageLayer } from '../messages/message-layer.ts';
 import type { StageScene } from '../messages/use-message-layer.ts';
-import { type Cure, listCures } from './cures.ts';
+import { type Cure, listCures, listTakeovers } from './cures.ts';
 import { BUTTON, type ButtonPlace, placeButtons, type WantedPlace } from './places.ts';
 import { MatrixTargets, RingTargets } from './targets.tsx';
 import './fault-overlay.css';
@@ -41,6 +53,7 @@ const ICONS: Readonly<Record<Cure['label'], LucideIcon>> = {
   Resume: Play,
   Repair: Wrench,
   Heal: Link,
+  'Take control': VenetianMask,
   'Stop lying': Smile,
   'Stop delaying': Gauge,
   'Stop dropping': MailCheck,
@@ -49,6 +62,7 @@ const ICONS: Readonly<Record<Cure['label'], LucideIcon>> = {
 export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode {
   const active = useUi(({ activeTool }) => (activeTool?.isBusy ? null : activeTool));
   const { frame, layout } = scene;
+  const isChoosing = useOpenChoice() !== null;
   const targets =
     active &&
     (layer ? (
@@ -58,7 +72,7 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
     ));
   return (
     <div className={layer ? 'fault-overlay' : 'fault-overlay is-list'} data-not-in-figure>
-      {targets ?? <StageButtons {...scene} />}
+      {targets ?? (!isChoosing && <StageButtons {...scene} />)}
     </div>
   );
 }
@@ -66,7 +80,8 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
 function StageButtons(scene: FaultOverlayProps): ReactNode {
   const { applyFault, openFaultMenu } = useActions();
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
-  const cures = listCures(scene.frame);
+  const offersChoices = useUi((state) => state.offersChoices);
+  const cures = [...listCures(scene.frame), ...(offersChoices ? listTakeovers(scene.frame) : [])];
   const places = usePlaces(scene, cures, selected);
   const { zoom } = scene.layout;
   const styleOf = (box?: Box): CSSProperties | undefined =>

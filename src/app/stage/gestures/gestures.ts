@@ -4,7 +4,9 @@
  */
 import { createContext, useContext } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { usePage } from '../../store/hooks/use-store.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { usePage, useUi } from '../../store/hooks/use-store.ts';
+import { nextOption, selectOpenChoice } from '../../store/state/choosing.ts';
 
 export interface Gestures {
   /** The sandbox: replicas and messages have menus, and a stroke cuts links. */
@@ -23,12 +25,24 @@ export function useGestures(): Gestures {
   return useContext(GesturesContext);
 }
 
+/** The liar's choice that this ring shows. A ring that only follows another one shows none. */
+export function useOpenChoice(): LiarChoice | null {
+  const { editable } = useGestures();
+  return useUi((state) => (editable ? selectOpenChoice(state) : null));
+}
+
 /** What a click on a replica does on this screen. Enter passes `opensMenu`. */
 export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMenu?: boolean) => void {
   const { store } = usePage();
   const { editable, onReplica } = useGestures();
+  const choice = useOpenChoice();
   return (replica, anchor, opensMenu) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
+    const next = choice && nextOption(choice, replica);
+    if (choice && next) {
+      const { liar, about } = choice;
+      return void store.getState().actions.choose({ liar, about, hears: { [replica]: next } });
+    }
     // While a lie is composed, the click chooses the version that this replica receives.
     const { activeTool, composing, lecture, actions } = store.getState();
     void actions.pickTarget({ kind: 'replica', replica });

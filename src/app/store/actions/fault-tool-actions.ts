@@ -22,7 +22,8 @@ export function createFaultToolActions({
       const refusal = whyNotTarget(tool, target, frame);
       if (refusal !== null) return set({ activeTool: { ...activeTool, refusal } });
       if (tool !== 'partition' || target.kind !== 'replica') {
-        const applied = actions.applyFault({ tool, target });
+        const byHand = tool === 'lie' && get().offersChoices;
+        const applied = actions.applyFault({ tool, target, ...(byHand && { byHand }) });
         if (tool === 'lie') set({ activeTool: { tool, side: [], isBusy: true } });
         await applied;
         if (get().activeTool?.isBusy) set({ activeTool: null });

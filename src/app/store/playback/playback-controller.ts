@@ -10,6 +10,7 @@ import type { Moved, Problem } from '../../../session/open/call.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Pace } from '../../../session/playback/pace.ts';
 import { reportLoadFailure } from '../../widgets/load-failure.ts';
+import { type Choosing, sendsChoice } from '../state/choosing.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { modeAfter, type PlayerEvent } from '../state/player.ts';
 import { type ControlId, selectCursor, selectPlaying, type UiState, type UiStore } from '../state/state.ts';
@@ -47,6 +48,11 @@ export class PlaybackController {
     return selectPlaying(this.store.getState());
   }
 
+  private get isAtChoice(): boolean {
+    const { offersChoices, frame } = this.store.getState();
+    return offersChoices && frame?.choices !== undefined;
+  }
+
   async loadBeside(): Promise<BesideBranch | undefined> {
     if (this.beside !== undefined) return this.beside;
     const loaded = await import('./beside.ts').catch(reportLoadFailure);
@@ -58,7 +64,10 @@ export class PlaybackController {
   move(goal: PlayheadMove): Promise<boolean> {
     if (this.isPlaying) this.send('pause');
     this.endClip(true);
+    const seenAt = this.store.getState().landed?.at;
     return this.calls.enqueue(async () => {
+      // A press that was made before the question appeared is no answer to it.
+      if (sendsChoice(goal) && this.isAtChoice && this.store.getState().landed?.at !== seenAt) return false;
       const begun = performance.now();
       const moved = await this.findTarget(this.withCaptions(goal));
       if (moved === null) return false;
@@ -90,12 +99,14 @@ export class PlaybackController {
     });
   }
 
-  play(): void {
+  /** At a liar's choice, playing begins only if the user has asked to send it. */
+  play({ sendsChoice: maySend = false } = {}): void {
     if (this.store.getState().info === null || this.isPlaying) return;
     this.endClip(true);
     void this.calls.enqueue(async () => {
+      if (this.isAtChoice && !maySend) return this.waitForChoice('pressed');
       this.send('play');
-      await this.playLoop();
+      await this.playLoop(maySend);
     });
   }
 
@@ -110,6 +121,11 @@ export class PlaybackController {
 
   private send(event: PlayerEvent): void {
     this.store.setState({ mode: modeAfter(this.store.getState().mode, event) });
+  }
+
+  private waitForChoice(play: NonNullable<Choosing['play']>): void {
+    this.store.setState(({ choosing }) => ({ choosing: { ...choosing, isClosed: false, play } }));
+    this.send('pause');
   }
 
   private withCaptions(move: PlayheadMove): PlayheadMove {
@@ -222,20 +238,22 @@ export class PlaybackController {
     this.send(isOver || isBroken ? 'stopped' : 'arrived');
   }
 
-  private async playLoop(): Promise<void> {
+  private async playLoop(sendsFirst: boolean): Promise<void> {
     const { engine, loop, reducedMotion } = this.dependencies;
     const stride = createStride(engine);
+    let isSending = sendsFirst;
     // A visitor who presses Play has read the caption, but not one who has just opened the run.
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
       if (!isRead && restingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
-      const { speed, info } = this.store.getState();
+      const { speed, info, offersChoices } = this.store.getState();
       const cursor = selectCursor(this.store.getState());
-      const fastest = !Number.isFinite(speed);
+      // Only a round can send a choice.
+      const fastest = !Number.isFinite(speed) && !isSending;
+      const round = { kind: 'round', ...(offersChoices && !isSending && { waitsForChoice: true }) } as const;
+      isSending = false;
       const moved = await this.calls.ask('transport', () =>
-        fastest
-          ? stride(cursor, info?.length ?? 0)
-          : engine.move(cursor, this.withCaptions({ kind: 'round' })),
+        fastest ? stride(cursor, info?.length ?? 0) : engine.move(cursor, this.withCaptions(round)),
       );
       if (moved === null) return this.send('pause');
       if (fastest) await pause(loop, 0);
@@ -244,6 +262,7 @@ export class PlaybackController {
       if (!(await this.show(moved, 'play'))) return;
       if (moved.info.ended !== null || (moved.stopped !== null && brokenHere(moved.frame) !== null))
         this.settle(moved);
+      else if (this.isPlaying && moved.stopped?.kind === 'choice') this.waitForChoice('stopped');
       else if (moved.frame.cursor === cursor) this.send('pause');
     }
   }

@@ -14,6 +14,7 @@ import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { CatalogueEntry, RestartWith, SessionSource } from '../../../session/run/sources.ts';
 import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
+import { type ChoosingActions, type ChoosingState, FIRST_CHOICE } from './choosing.ts';
 import type { PlayerMode } from './player.ts';
 import type { Preferences } from './preferences.ts';
 import type { Selection } from './selection.ts';
@@ -71,7 +72,7 @@ export interface ReasonChoice {
   readonly prefersWait?: true;
 }
 
-export interface UiState extends Preferences, ToolState, TeachingState {
+export interface UiState extends Preferences, ToolState, TeachingState, ChoosingState {
   /** The entries of the scenarios that were opened, for their links. Lists ask `useCatalogue()`. */
   readonly catalogue: readonly CatalogueEntry[];
   /** Null until a session is open. Both change together. */
@@ -112,7 +113,7 @@ export interface UiState extends Preferences, ToolState, TeachingState {
 }
 
 /** Each promise resolves when the page shows the result. `false` means that a notice gives the reason. */
-export interface UiActions extends MoveActions, RunActions, ToolActions, ViewActions {
+export interface UiActions extends MoveActions, RunActions, ToolActions, ViewActions, ChoosingActions {
   /**
    * Selects something and pauses the run. Anything but a replica also opens its details in the side panel.
    */
@@ -270,6 +271,8 @@ export function initialState(kept: Preferences): UiState {
     busy: false,
     captioned: false,
     skipsRoutine: false,
+    offersChoices: false,
+    choosing: FIRST_CHOICE,
     selection: null,
     reasonChoice: null,
     pinnedSlot: null,

@@ -20,14 +20,19 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   const [first] = lies;
   if (first === undefined || lies.length + payments + controls < commands.length) return [];
   const liars = groupName(lies.map(({ replica }) => replica));
-  const headline = `${liars} now ${plural(lies.length, 'lies', 'lie together')}.`;
+  const lie = plural(lies.length, 'lies', 'lie together');
+  const control = controls > 0 ? `, and you choose what ${plural(lies.length, 'it says', 'they say')}` : '';
+  const headline = `${liars} now ${lie}${control}.`;
   if (!task && payments + clients.reduce((sum, { submitted }) => sum + submitted, 0) < 2)
     return [
       headline,
       'It has no second payment to offer until a client signs one, because it cannot forge one.',
     ];
   const sides = `${groupName(first.a)} one value, and ${groupName(first.b)} another`;
-  const plan = `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
+  const plan =
+    controls > 0
+      ? 'Press Deliver, and the run stops when it is your turn.'
+      : `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
   if (first.as === 'equivocate' && commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(

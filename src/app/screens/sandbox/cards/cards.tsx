@@ -12,6 +12,7 @@ import { fillParent, RingPicture } from '../../../picture/ring-picture.tsx';
 import { labOverlays } from '../../../routes/labs.ts';
 import { StageFoot } from '../../../stage/stage-foot.tsx';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
+import { selectChoices, selectOpenChoice } from '../../../store/state/choosing.ts';
 import type { CardName } from '../../../store/state/side.ts';
 import { selectCursor, type UiState } from '../../../store/state/state.ts';
 import { Stages } from '../../../tools/branches/stages.tsx';
@@ -27,6 +28,12 @@ const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500
 const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side surface" />);
+const ChoiceQuestion = lazyPart(
+  () => import('../../../stage/liar-choice/index.ts'),
+  'ChoiceQuestion',
+  <Caption />,
+);
+const ChoiceButtons = lazyPart(() => import('../../../stage/liar-choice/index.ts'), 'ChoiceButtons');
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');
@@ -63,7 +70,7 @@ function selectOnlyCard(state: UiState): CardName {
 
 /** @param only the card that a small window shows in the ring's place; null in a large window */
 function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
-  const hasNote = useUi((state) => state.info?.notes.some(({ cursor }) => cursor === selectCursor(state)));
+  const hasChoices = useUi((state) => selectChoices(state).length > 0);
   const showsRing = useUi(selectShowsRing);
   const isCovered = useUi(({ cover }) => cover !== null);
   const isAlone = useUi((state) => selectLayout(state) === 'stage-only');
@@ -71,7 +78,9 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
   const Content = { stage: StageContent, board: BoardCard, panel: SidePanel }[only ?? 'stage'];
   return (
     <div className="sandbox-stage surface" id={STAGE_ID} tabIndex={-1}>
-      <div className="sandbox-caption">{hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />}</div>
+      <div className="sandbox-caption">
+        <StageCaption />
+      </div>
       {Content === StageContent && !isCovered && (
         <div className="sandbox-tools" data-not-in-figure>
           <FaultToolbar />
@@ -84,6 +93,7 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
       </div>
       <div className="sandbox-foot flex-line" data-not-in-figure>
         {only !== null && <CardSwitch shown={only} />}
+        {hasChoices && <ChoiceButtons />}
         <StageFoot />
         {only === null && isAlone && (
           <Button look="quiet" onClick={() => showSide('inside')}>
@@ -95,6 +105,14 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
       <Announcer />
     </div>
   );
+}
+
+function StageCaption(): ReactNode {
+  const choice = useUi(selectOpenChoice);
+  const hasNote = useUi((state) => state.info?.notes.some(({ cursor }) => cursor === selectCursor(state)));
+  const frame = useUi((state) => state.landed);
+  if (choice !== null && frame !== null) return <ChoiceQuestion choice={choice} frame={frame} />;
+  return hasNote ? <NoteStrip /> : <Caption Offer={PayAgainButton} />;
 }
 
 function StageContent(): ReactNode {

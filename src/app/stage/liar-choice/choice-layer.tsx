@@ -1,0 +1,157 @@
+/** Lies over the stage while a choice is open: the arrows, the pickers, and what the letters stand for. */
+import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
+import type { Frame } from '../../../session/frames/frame.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { ValueChip } from '../../parts/value-chip.tsx';
+import { useActions } from '../../store/hooks/use-store.ts';
+import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
+import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { Label } from '../glyphs/label.tsx';
+import { fitLines, type LabelLine } from '../glyphs/lines.ts';
+import { Arrows } from './arrows.tsx';
+import { Dock, nameGroup } from './dock.tsx';
+import { type Group, isGrouped } from './groups.ts';
+import { type NamedOption, nameOptions } from './options.ts';
+import { Picker, type Refusal } from './picker.tsx';
+import { measurePicker, placePickers } from './places.ts';
+import { describePlace, describeStatement } from './question.ts';
+import { ReceiverGrid } from './receiver-grid.tsx';
+import './liar-choice.css';
+
+interface ChoiceLayerProps {
+  readonly choice: LiarChoice;
+  readonly frame: Frame;
+  readonly layout: Layout;
+  /** Asks the ring to leave room below it. */
+  readonly onNeedsDock: () => void;
+}
+
+/** The key to the values takes the clients' corner if that is at least this wide. */
+const KEY_WIDTH = 160;
+
+export function ChoiceLayer(props: ChoiceLayerProps): ReactNode {
+  const { liar, about } = props.choice;
+  // Another choice begins with its own groups.
+  return <OpenChoice key={JSON.stringify([liar, about])} {...props} />;
+}
+
+function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): ReactNode {
+  const { choose } = useActions();
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const { liar, about, receivers } = choice;
+  const options = useMemo(() => nameOptions(choice, frame), [choice, frame]);
+  const ids = receivers.map(({ replica }) => replica);
+  const places = placePickers(layout, liar, ids, measurePicker(options));
+  const isMatrix = frame.replicas.length >= MATRIX_FROM;
+  const needsDock = places === null && layout.dock === undefined && !isMatrix;
+  useLayoutEffect(() => {
+    if (needsDock) onNeedsDock();
+  }, [needsDock, onNeedsDock]);
+
+  const drawPicker = ({ replicas, hears }: Group, place?: Box): ReactNode => (
+    <Picker
+      key={place && replicas[0]}
+      label={`To ${nameGroup(replicas)}`}
+      options={options}
+      selected={hears}
+      style={place && centreIn(place, layout)}
+      onSelect={(option) =>
+        choose({ liar, about, hears: Object.fromEntries(replicas.map((replica) => [replica, option])) })
+      }
+      onRefusal={setRefusal}
+    />
+  );
+  const title = describeStatement(choice, frame);
+  const label = fitLabel(choice, describePlace(choice, frame), layout);
+  const { left, top, right } = layout.clientLabel;
+  const hasKeyCorner = places !== null && right - left >= KEY_WIDTH;
+  const key = <ValueKey options={options} frame={frame} />;
+  return (
+    <fieldset
+      className="liar-choice"
+      aria-label={`R${liar}’s ${title}`}
+      style={{ '--unit': `${layout.zoom}px` }}
+      data-not-in-figure
+    >
+      {isMatrix ? (
+        <ReceiverGrid choice={choice} options={options} />
+      ) : (
+        <Arrows choice={choice} options={options} layout={layout} hasBadges={places === null} />
+      )}
+      {label !== null && (
+        <svg
+          className="stage-svg stage-figures"
+          viewBox={`0 0 ${layout.width} ${layout.height}`}
+          aria-hidden="true"
+        >
+          <Label {...label} near={endpointPosition(layout, liar)} />
+        </svg>
+      )}
+      {hasKeyCorner && (
+        <p
+          className="choice-key is-corner"
+          style={{ left: left * layout.zoom, top: top * layout.zoom, width: (right - left) * layout.zoom }}
+        >
+          {key}
+        </p>
+      )}
+      {places !== null &&
+        receivers.map(({ replica, hears }, index) =>
+          drawPicker({ replicas: [replica], hears }, places[index]),
+        )}
+      <div className="choice-foot">
+        <p>
+          {label === null && <b>{title}</b>}
+          {places === null && isGrouped(receivers) && <span>Click a replica to change its group.</span>}
+        </p>
+        {places === null && <Dock receivers={receivers} layout={layout} drawPicker={drawPicker} />}
+        {!hasKeyCorner && <p className="choice-key">{key}</p>}
+      </div>
+      {refusal !== null && <RefusalTip {...refusal} />}
+    </fieldset>
+  );
+}
+
+function centreIn({ left, top, right, bottom }: Box, { zoom }: Layout): CSSProperties {
+  return { left: ((left + right) / 2) * zoom, top: ((top + bottom) / 2) * zoom };
+}
+
+/** The type of the message and its slot, in the place of the liar's label. Null if they do not fit there. */
+function fitLabel({ liar, about }: LiarChoice, place: string, layout: Layout) {
+  const box = layout.labels[liar];
+  if (box === undefined) return null;
+  const lines: LabelLine[] = [{ forms: [about.type], tone: 'strong' }];
+  if (place !== '') lines.push({ forms: [place], tone: 'muted' });
+  const rows = fitLines(lines, box.right - box.left, Math.round((box.bottom - box.top) / LEADING));
+  return rows.length === lines.length ? { lines, box } : null;
+}
+
+/** The board explains only the values that a replica holds, and a phone does not show it beside the ring. */
+function ValueKey({ options, frame }: { readonly options: readonly NamedOption[]; readonly frame: Frame }) {
+  const payments = new Map(options.map(({ letter, value }) => [letter, value && frame.payments[value]]));
+  return [...payments].map(
+    ([letter, payment]) =>
+      letter &&
+      payment && (
+        <span key={letter}>
+          <ValueChip name={letter} /> {payment}
+        </span>
+      ),
+  );
+}
+
+/** Screen readers have the sentence as the option's description. */
+function RefusalTip({ sentence, anchor }: Refusal): ReactNode {
+  const stage = anchor.closest('.liar-choice')?.getBoundingClientRect();
+  if (stage === undefined) return null;
+  const option = anchor.getBoundingClientRect();
+  const middle = option.left + option.width / 2 - stage.left;
+  const isAbove = option.top - stage.top > stage.height / 3;
+  const place = isAbove ? { bottom: stage.bottom - option.top } : { top: option.bottom - stage.top };
+  return (
+    <p className="choice-refusal" style={{ '--middle': `${middle}px`, ...place }} aria-hidden="true">
+      {sentence}
+    </p>
+  );
+}

@@ -1,0 +1,48 @@
+/**
+ * The fixed place below the ring, for pickers that have no room on it. Each stands for a replica or a group.
+ */
+import { type ReactNode, useState } from 'react';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { formatCount } from '../../../core/text/names.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
+import { groupWords } from '../links/sides.ts';
+import { firstGroups, type Group, isGrouped, regroup } from './groups.ts';
+
+interface DockProps {
+  readonly receivers: LiarChoice['receivers'];
+  readonly layout: Layout;
+  readonly drawPicker: (group: Group) => ReactNode;
+}
+
+/** A longer list of names is replaced by their number. */
+const MAX_NAMES_LENGTH = 17;
+
+export function nameGroup(replicas: readonly ReplicaId[]): string {
+  const names = groupWords(replicas);
+  return names.length <= MAX_NAMES_LENGTH ? names : formatCount(replicas.length, 'replica');
+}
+
+export function Dock({ receivers, layout, drawPicker }: DockProps): ReactNode {
+  const groups = useGroups(receivers);
+  const singles = receivers
+    .toSorted((a, b) => endpointPosition(layout, a.replica).x - endpointPosition(layout, b.replica).x)
+    .map(({ replica, hears }) => ({ replicas: [replica], hears }));
+  return (
+    <div className="choice-groups">
+      {(isGrouped(receivers) ? groups : singles).map((group, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a group keeps its place while its members change.
+        <div key={index}>
+          <p aria-hidden="true">To {nameGroup(group.replicas)}</p>
+          {drawPicker(group)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function useGroups(receivers: LiarChoice['receivers']): readonly Group[] {
+  const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(receivers) }));
+  if (known.receivers !== receivers) setKnown({ receivers, groups: regroup(known.groups, receivers) });
+  return known.groups;
+}

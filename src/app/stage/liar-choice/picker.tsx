@@ -1,0 +1,73 @@
+/**
+ * The radio group for what one replica, or one group, hears. An impossible option takes the focus like any
+ * other, so that it can say why it is impossible.
+ */
+import { VolumeX } from 'lucide-react';
+import { type CSSProperties, type ReactNode, startTransition, useId, useOptimistic } from 'react';
+import type { OptionId } from '../../../session/frames/liar-choice.ts';
+import { ValueChip } from '../../parts/value-chip.tsx';
+import type { NamedOption } from './options.ts';
+
+/** The sentence of an impossible option, and the element that it belongs to. */
+export interface Refusal {
+  readonly sentence: string;
+  readonly anchor: Element;
+}
+
+interface PickerProps {
+  readonly label: string;
+  readonly options: readonly NamedOption[];
+  readonly selected: OptionId;
+  readonly style?: CSSProperties | undefined;
+  readonly onSelect: (option: OptionId) => Promise<unknown>;
+  readonly onRefusal: (refusal: Refusal | null) => void;
+}
+
+export function Picker({ label, options, selected, style, onSelect, onRefusal }: PickerProps): ReactNode {
+  const name = useId();
+  // The engine runs the instant again before it answers, which takes a while with many replicas.
+  const [shown, show] = useOptimistic(selected);
+  const select = ({ id, cannot }: NamedOption): void => {
+    if (cannot !== undefined) return;
+    startTransition(async () => {
+      show(id);
+      await onSelect(id);
+    });
+  };
+  const explain = ({ cannot }: NamedOption, anchor: Element): void =>
+    onRefusal(cannot === undefined ? null : { sentence: cannot, anchor });
+  return (
+    <div className="choice-picker" role="radiogroup" aria-label={label} style={style}>
+      {options.map((option) => (
+        <label key={option.id} className="choice-option">
+          <input
+            type="radio"
+            name={name}
+            checked={option.id === shown}
+            title={option.cannot === undefined ? option.name : undefined}
+            aria-label={option.name}
+            aria-disabled={option.cannot !== undefined}
+            aria-description={option.cannot}
+            onChange={() => select(option)}
+            onClick={({ currentTarget }) => explain(option, currentTarget)}
+            onFocus={({ currentTarget }) => explain(option, currentTarget)}
+            onMouseEnter={({ currentTarget }) => explain(option, currentTarget)}
+            onBlur={() => onRefusal(null)}
+            onMouseLeave={() => onRefusal(null)}
+          />
+          <OptionFace option={option} />
+        </label>
+      ))}
+    </div>
+  );
+}
+
+function OptionFace({ option: { letter, words } }: { readonly option: NamedOption }): ReactNode {
+  return (
+    <span className="choice-face" aria-hidden="true">
+      {words}
+      {letter !== null && <ValueChip name={letter} />}
+      {letter === null && words === null && <VolumeX size="1.3em" />}
+    </span>
+  );
+}

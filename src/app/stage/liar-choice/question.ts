@@ -1,0 +1,61 @@
+/** The words of a choice: its question, and the name of the message that it is about. */
+import type { Frame } from '../../../session/frames/frame.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
+import type { Fact, FactKind } from '../../../session/frames/narration.ts';
+import type { CaptionWords } from '../../picture/caption/words.ts';
+import type { Choosing } from '../../store/state/choosing.ts';
+
+const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
+  proposal: {
+    headline: 'What do you propose to each replica?',
+    rest: 'You can say anything, but only in your own name.',
+  },
+  vote: {
+    headline: 'Which vote does each replica get?',
+    rest: 'Each replica counts only the vote that reaches it.',
+  },
+  report: {
+    headline: 'What do you report?',
+    rest: 'You can hide what you have seen, but you cannot forge the messages of others.',
+  },
+  block: {
+    headline: 'Who gets to see your block?',
+    rest: 'The others can build only on the blocks that they have seen.',
+  },
+};
+
+/** What the user should know before choosing. */
+const NEWS: readonly FactKind[] = ['decision', 'takeover', 'timeout', 'refusal', 'quorum', 'proposal'];
+
+/** The question takes the caption's place, so its second line tells what the others have just done. */
+export function askQuestion({ liar, kind }: LiarChoice, frame: Frame, { play }: Choosing): CaptionWords {
+  const question = QUESTIONS[kind];
+  const headline = `You are R${liar}. ${question.headline}`;
+  if (play === 'pressed')
+    return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };
+  return { headline, rest: findNews(frame) ?? question.rest };
+}
+
+/** The narrator speaks of the liar's messages as sent, so its sentences about those are left out. */
+function findNews({ narration, replicas }: Frame): string | undefined {
+  const { facts = [], sentences = [] } = narration ?? {};
+  const isByHonest = ({ who }: Fact): boolean =>
+    who.some((id) => typeof id === 'number' && replicas[id]?.behaviour === 'honest');
+  const [first] = facts;
+  if (first === undefined || !NEWS.includes(first.kind) || !isByHonest(first)) return undefined;
+  return facts.every(isByHonest) ? sentences.join(' ') : sentences[0];
+}
+
+/** "PREPARE, slot 3" */
+export function describeStatement(choice: LiarChoice, frame: Frame): string {
+  return [choice.about.type, describePlace(choice, frame)].filter((part) => part !== '').join(', ');
+}
+
+/** "view 1, slot 3". The first view goes without saying if there is a slot. */
+export function describePlace({ liar, about }: LiarChoice, frame: Frame): string {
+  const viewWord = frame.replicas[liar]?.glyph?.viewWord ?? 'view';
+  const hasSlot = about.slot !== undefined && frame.task === undefined;
+  const hasView = about.view !== undefined && viewWord !== '' && (about.view > 0 || !hasSlot);
+  const parts = [hasView && `${viewWord} ${about.view}`, hasSlot && `slot ${about.slot}`];
+  return parts.filter((part) => part !== false).join(', ');
+}

@@ -1,0 +1,40 @@
+/** Takes the place of the matrix during a choice: a button for each receiver, which shows what it hears. */
+import { VolumeX } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
+import { initialOf } from '../../../session/frames/task.ts';
+import { useValueColours } from '../../parts/value-chip.tsx';
+import { Button } from '../../widgets/button.tsx';
+import { useReplicaClick } from '../gestures/gestures.ts';
+import type { NamedOption } from './options.ts';
+
+interface ReceiverGridProps {
+  readonly choice: LiarChoice;
+  readonly options: readonly NamedOption[];
+}
+
+export function ReceiverGrid({ choice, options }: ReceiverGridProps): ReactNode {
+  const colourOf = useValueColours();
+  const onReplica = useReplicaClick();
+  return (
+    <fieldset className="choice-receivers" aria-label="Receivers">
+      {choice.receivers.map(({ replica, hears }) => {
+        const option = options.find(({ id }) => id === hears);
+        if (option === undefined) return null;
+        return (
+          <Button
+            key={replica}
+            data-replica={replica}
+            data-colour={colourOf(option.letter)}
+            data-option={hears}
+            aria-label={`R${replica}, ${option.name}`}
+            onClick={({ currentTarget }) => onReplica(replica, currentTarget)}
+          >
+            R{replica}
+            <b>{hears === 'silence' ? <VolumeX size="1em" /> : initialOf(option.letter ?? option.name)}</b>
+          </Button>
+        );
+      })}
+    </fieldset>
+  );
+}

@@ -1,0 +1,66 @@
+/** Which of the liars' choices the sandbox shows. The selected options themselves are part of the run. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
+import type { LiarChoice, OptionId } from '../../../session/frames/liar-choice.ts';
+import type { PlayheadMove } from '../../../session/playback/move.ts';
+import type { PlayerMode } from './player.ts';
+
+/** It lasts until the playhead leaves the moment of the choices. */
+export interface Choosing {
+  /** Several choices at one moment are shown one after the other. */
+  readonly index: number;
+  readonly isClosed: boolean;
+  /** Set if Play waits for this choice: it has `stopped` here, or was `pressed` here. */
+  readonly play?: 'stopped' | 'pressed';
+}
+
+export const FIRST_CHOICE: Choosing = { index: 0, isClosed: false };
+
+export interface ChoosingState {
+  /** True while the screen has the controls for a choice. */
+  readonly offersChoices: boolean;
+  readonly choosing: Choosing;
+}
+
+export interface ChoosingActions {
+  setOffersChoices(offersChoices: boolean): void;
+  showChoice(index: number): void;
+  closeChoice(): void;
+}
+
+interface ShownState extends ChoosingState {
+  readonly frame: Frame | null;
+  readonly landed: Frame | null;
+  readonly mode: PlayerMode;
+  readonly activeTool: object | null;
+}
+
+/** Only Deliver and Step pass a choice. The engine lets no other move do so. */
+export function sendsChoice({ kind, back }: PlayheadMove): boolean {
+  return (kind === 'round' || kind === 'step') && back !== true;
+}
+
+const NONE: readonly LiarChoice[] = [];
+
+/** The choices at which the playhead rests, whether they are open or closed. */
+export function selectChoices({ offersChoices, frame, landed, mode }: ShownState): readonly LiarChoice[] {
+  if (!offersChoices || frame === null || frame.viewer !== undefined) return NONE;
+  if (landed?.cursor !== frame.cursor || mode === 'moving' || mode === 'playing') return NONE;
+  return frame.choices ?? NONE;
+}
+
+/** A fault tool needs the ring for its targets, so the choice waits until the tool is put away. */
+export function selectOpenChoice(state: ShownState): LiarChoice | null {
+  const choices = selectChoices(state);
+  if (choices.length === 0 || state.choosing.isClosed || state.activeTool !== null) return null;
+  return choices[Math.min(state.choosing.index, choices.length - 1)] ?? null;
+}
+
+/** The possible option after the one that this replica hears. Null if it is no receiver. */
+export function nextOption({ options, receivers }: LiarChoice, replica: ReplicaId): OptionId | null {
+  const receiver = receivers.find((candidate) => candidate.replica === replica);
+  if (receiver === undefined) return null;
+  const possible = options.filter(({ cannot }) => cannot === undefined);
+  const index = possible.findIndex(({ id }) => id === receiver.hears);
+  return possible[(index + 1) % possible.length]?.id ?? null;
+}
