@@ -57,6 +57,7 @@ export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
     };
   const state = beyond.length + listWarnings(moment).length > 0 ? 'warning' : 'neutral';
   if (now.length > 0) {
+    if (frame.faulty.work) return { state, text: `${countFaulty(frame)}: ${frame.faulty.work} % of work` };
     const areTooMany = beyond.some(({ kind }) => TOO_MANY.includes(kind));
     return { state, text: countFaulty(frame) + (areTooMany ? ': too many' : '') };
   }

@@ -6,6 +6,7 @@
  */
 import type { StepContext } from './context.ts';
 import type { Effect } from './effect.ts';
+import type { ReplicaId } from './ids.ts';
 import type { Input } from './input.ts';
 import type { Message } from './message.ts';
 
@@ -17,9 +18,18 @@ export interface Behaviour<S = unknown> {
   readonly parameters?: Readonly<Record<string, LieParameter>>;
   /**
    * The names of the two sides, if they differ in what the liar does and not in a value. A user who controls
-   * the liar chooses between these two. While such a choice applies, `parameters.isChosen` is true.
+   * the liar chooses between these two, whenever the lie cites a rule with `withheld`. While such a choice
+   * applies, `parameters.isChosen` is true. A choice of `b` for all does not stand: the lie decides again.
    */
   readonly sideLabels?: { readonly a: string; readonly b: string };
+  /**
+   * Only the lie that the Lie tool gives has this, if the protocol has one of its own. It returns the
+   * parameters for one of the liars. The tool adds the clients of its two payments, `client` and `rival`.
+   * @param isNew false if the first liar tells this lie already, and others only join it
+   */
+  textbook?(liars: readonly ReplicaId[], self: ReplicaId, isNew: boolean): Readonly<Record<string, unknown>>;
+  /** While this is true, a `behave` command with the same lie changes only the parameters that it names. */
+  isUnfinished?(memory: unknown): boolean;
   /** False: the protocol does not see this input and its state stays. Absent: it sees every input. */
   hears?(input: Input, turn: Pick<LieTurn<S>, 'memory' | 'parameters' | 'ctx'>): boolean;
   /** Returns the effects that replace `turn.effects`. */

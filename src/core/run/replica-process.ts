@@ -69,6 +69,7 @@ export class ReplicaProcess {
   private readonly replicas: number;
   private readonly replica: Replica;
   private readonly application: Application;
+  private readonly behaviours: Manifest['behaviours'];
   private state: ReplicaState | null;
   /** The state that was lost in the last crash. */
   private lost: ReplicaState;
@@ -86,6 +87,7 @@ export class ReplicaProcess {
     this.self = self;
     this.replicas = replicas;
     this.application = application;
+    this.behaviours = manifest.behaviours;
     this.hashes = hashes;
     this.disk = new Map(Object.entries(manifest.firstDisk ?? {}));
     this.replica = createReplica({
@@ -199,13 +201,17 @@ export class ReplicaProcess {
   private behave({ as, parameters, also }: ProcessControl & { do: 'behave' }): ControlResult {
     const before = listLies(this.behaviour);
     const [first, ...added] = before;
+    const memory = this.state?.behaviour?.memory ?? null;
+    if (!also && first?.as === as && added.length === 0 && this.behaviours[as]?.isUnfinished?.(memory)) {
+      this.setLie({ ...first, parameters: { ...first.parameters, ...parameters } }, memory);
+      return done;
+    }
     if (!also || first === undefined) {
       this.setLie(as === 'honest' ? null : { as, parameters }, null);
       return first && as !== 'honest' ? { ...done, replaced: before.map((lie) => lie.as) } : done;
     }
     if (before.length >= limits.lies)
       return { ...done, refused: `R${this.self} has ${limits.lies} lies already` };
-    const memory = this.state?.behaviour?.memory ?? null;
     this.setLie({ ...first, also: [...added, { as, parameters }] }, first.also ? memory : [memory]);
     return done;
   }

@@ -54,6 +54,8 @@ const PARAMETERS: ReadonlyMap<string, string> = new Map([
   ['a', 'A to …'],
   ['b', 'B to …'],
   ['with', 'together with …'],
+  ['for', 'for …'],
+  ['rival', 'secret payment from …'],
   ['shown', 'blocks to …'],
   ['told', 'votes to …'],
   ['types', 'only …'],

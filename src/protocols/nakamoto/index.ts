@@ -12,6 +12,7 @@ import { minerChart } from './charts.ts';
 import { doubleSpend } from './lies/double-spend.ts';
 import { edits } from './lies/edits.ts';
 import { miningSpeed } from './lies/hiding.ts';
+import { race } from './lies/race.ts';
 import { selfish } from './lies/selfish.ts';
 import { gapBlocks } from './mempool.ts';
 import { maxPayload, messages } from './messages.ts';
@@ -94,7 +95,7 @@ export const nakamoto = defineProtocol({
     board: { kind: 'tree', longestWins: true },
     waitingFor,
   },
-  lies: { edits, behaviours: { 'double-spend': doubleSpend, selfish } },
+  lies: { edits, behaviours: { 'double-spend': doubleSpend, selfish, race } },
   verdicts: {
     notPromised: { certificates: 'its replicas sign nothing, so nothing proves a decision to others' },
     properties: nakamotoProperties,

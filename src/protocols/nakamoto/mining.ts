@@ -5,7 +5,7 @@
 import { type Done, driverOf, type StepContext } from '../kit/index.ts';
 import { minerChart } from './charts.ts';
 import { nextPayload } from './mempool.ts';
-import { type Block, createNonceHasher, hasWork } from './messages.ts';
+import { type Block, createNonceHasher, hasWork, type Template } from './messages.ts';
 import { blockTime, type Turn } from './state.ts';
 
 export const clock = driverOf(minerChart, ({ state, ctx }: Turn) => ({
@@ -54,7 +54,10 @@ function exponential(ctx: StepContext): number {
 export function nextBlock({ state, ctx }: Turn): Block {
   const { digest: parent, length } = state.tip;
   const payload = nextPayload(state);
-  const template = { height: length + 1, parent, payload, replica: ctx.self };
+  return proveWork({ height: length + 1, parent, payload, replica: ctx.self });
+}
+
+export function proveWork(template: Template): Block {
   const digestAt = createNonceHasher(template);
   let nonce = 0;
   while (!hasWork(digestAt(nonce))) nonce++;

@@ -1,6 +1,8 @@
 /** What the caption says when a rule of Nakamoto consensus fires. */
 import type { ProtocolNarration } from '../kit/index.ts';
 
+const SCORE = 'Its chain has {length:block}, and the public chain has {others:block}.';
+
 export const narration: ProtocolNarration = {
   found: {
     kind: 'proposal',
@@ -48,7 +50,7 @@ export const narration: ProtocolNarration = {
       payment: {
         kind: 'takeover',
         isKey: true,
-        says: '{who} {takes|take} back the payment in {left}, although {it|they} had confirmed it.',
+        says: 'The payment in {left} vanishes at {who}, although {it|they} had confirmed it.',
         why: 'A longer chain has replaced that block, and does not contain the payment.',
       },
     },
@@ -57,11 +59,66 @@ export const narration: ProtocolNarration = {
     kind: 'proposal',
     says: '{who} mines in secret.',
     why: 'Its hidden chain has {length:block}, and the public one has {others}.',
+    cases: {
+      mined: {
+        kind: 'proposal',
+        isKey: true,
+        says: '{who} mines {block} at height {length} and keeps it secret.',
+        why: SCORE,
+      },
+      helped: {
+        kind: 'proposal',
+        isKey: true,
+        says: '{who} adds its helper’s block to the secret chain.',
+        why: SCORE,
+      },
+      shares: {
+        kind: 'proposal',
+        says: '{who} sends its secret chain to {helpers}, so that they can extend it together.',
+        why: SCORE,
+      },
+      waits: {
+        kind: 'proposal',
+        isKey: true,
+        says: 'The payment is confirmed, but {who} still keeps its longer chain secret.',
+        why: SCORE,
+      },
+    },
+  },
+  helps: {
+    kind: 'proposal',
+    says: '{who} mines a block for the secret chain, and sends it only to R{racer}.',
+    why: 'The liars pool their work.',
   },
   shows: {
     kind: 'takeover',
     says: '{who} reveals {blocks:block} that it mined in secret.',
     why: 'Its chain has {length:block}, and the public one only {others}.',
+    cases: {
+      due: {
+        kind: 'proposal',
+        isKey: true,
+        says: 'The payment is confirmed, so {who} publishes its secret chain to {audience}.',
+        why: SCORE,
+      },
+      early: {
+        kind: 'proposal',
+        isKey: true,
+        says: '{who} publishes its secret chain to {audience}, although the payment is not confirmed yet.',
+        why: SCORE,
+      },
+      short: {
+        kind: 'proposal',
+        isKey: true,
+        says: '{who} publishes its secret chain to {audience}, although it is not the longer one.',
+        why: SCORE,
+      },
+    },
+  },
+  'gives-up': {
+    cases: {
+      race: { kind: 'proposal', isKey: true, says: '{who} has lost the race, and gives up.', why: SCORE },
+    },
   },
   confirmed: {
     kind: 'decision',

@@ -84,6 +84,13 @@ export function undoes(
   };
 }
 
+/** The score of a liar's race, after its step. */
+export function races({ tree, tip }: NakamotoState, others: number, outcome: string): Reason {
+  const left = showChain('Its secret chain', tree, atPlace(tree, tip));
+  const right = { label: 'The public chain', text: blocksText(others) };
+  return { parts: [{ form: 'comparison', left, relation: tip.length > others ? '>' : '≤', right }], outcome };
+}
+
 function blocksText(count: number): string {
   return count === 1 ? '1 block' : `${count} blocks`;
 }

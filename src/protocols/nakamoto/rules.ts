@@ -97,6 +97,12 @@ export const rules = defineRules(
       sentence: 'R{self} lies: it hides its chain, which has {length:block}. The public one has {others}.',
       code: ['lie', '  mine after my own blocks, and tell nobody'],
     },
+    helps: {
+      title: 'mining for another liar',
+      source: 'our own rule',
+      sentence: 'R{self} lies: it mines a block at height {height} for the secret chain of R{racer}.',
+      code: ['lie', '  as a helper: mine after the blocks of the other liar, and tell only that liar'],
+    },
     shows: {
       title: 'the secret chain is shown',
       source: source(11),

@@ -16,7 +16,7 @@ import {
   waitingTime,
 } from '../kit/index.ts';
 import { minerChart } from './charts.ts';
-import { type Block, genesisDigest } from './messages.ts';
+import { type Block, genesisDigest, type NakamotoMessage } from './messages.ts';
 
 export const ownOptions = {
   blockMs: {
@@ -69,6 +69,10 @@ export interface NakamotoState extends ChainState<BlockState> {
   readonly earlier: readonly WaitingRequest[];
   /** The length at which another miner last reported a different chain as long as this one's. */
   readonly tiedAt: number | null;
+}
+
+export function statusOf({ final, tip }: NakamotoState): NakamotoMessage {
+  return { type: 'STATUS', final: final.length, tip: tip.digest, length: tip.length };
 }
 
 /** A block that has its place in the tree, what the longest chain confirms, or its execution. */

@@ -26,7 +26,7 @@ import { type Block, blockDigest, hasWork, messages, type NakamotoMessage } from
 import { clock, mine, nextBlock, overtime } from './mining.ts';
 import { mines } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
-import { initialState, type NakamotoState, type Recheck, type Turn } from './state.ts';
+import { initialState, type NakamotoState, type Recheck, statusOf, type Turn } from './state.ts';
 
 /** Blocks sent in answer to one STATUS. */
 export const maxAnswers = 16;
@@ -84,8 +84,7 @@ function find(turn: Turn): Done {
 
 /** Any message can be lost, so a miner repeats what it has and what it lacks. */
 function tell(turn: Turn): Done {
-  const { final, tip } = turn.state;
-  broadcast(turn, { type: 'STATUS', final: final.length, tip: tip.digest, length: tip.length });
+  broadcast(turn, statusOf(turn.state));
   askAgain(turn, Number.POSITIVE_INFINITY, maxAnswers);
   passOn(turn);
 }

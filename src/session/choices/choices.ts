@@ -1,7 +1,7 @@
 /** Stops the playhead at the choices of the liars that the user controls, and adds them to its frame. */
 import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
-import type { Frame } from '../frames/frame.ts';
+import type { Flight, Frame } from '../frames/frame.ts';
 import type { LiarChoice } from '../frames/liar-choice.ts';
 import type { Arrival, PlayheadMove } from '../playback/move.ts';
 import { alarmAt } from '../playback/moves.ts';
@@ -74,10 +74,10 @@ function sortByLetter(choice: LiarChoice, letters: Readonly<Record<Digest, strin
 
 function showChoice({ spoken, options, ...rest }: OpenChoice, { inFlight, at }: Frame): LiarChoice {
   const { liar, about } = spoken;
-  const flights = inFlight.filter(
-    ({ from, sentAt, summary }) =>
-      from === liar && sentAt === at && isSameStatement(statementOf(summary), about),
-  );
+  // A block is published together with the secret blocks before it.
+  const isPart = ({ summary }: Flight): boolean =>
+    rest.kind === 'block' ? summary.type === about.type : isSameStatement(statementOf(summary), about);
+  const flights = inFlight.filter((flight) => flight.from === liar && flight.sentAt === at && isPart(flight));
   return {
     ...rest,
     liar,

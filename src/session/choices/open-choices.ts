@@ -46,7 +46,7 @@ function describeChoice(
     const told = rehearse(run, cursor, spoken, receivers, null);
     const hears = (replica: ReplicaId): OptionId => {
       const message = told.get(replica)?.message;
-      if (kind === 'block') return message === undefined ? 'b' : 'a';
+      if (kind === 'block') return told.get(replica)?.at === spoken.event.at ? 'a' : 'b';
       if (message === undefined) return 'silence';
       const value = findCarried(run, message);
       return (options.find((option) => option.version && option.value === value) ?? options[0])?.id ?? 'a';
@@ -70,9 +70,9 @@ function describeChoice(
   return { spoken, kind, options: withEdited, receivers: selected, edits };
 }
 
-/** What the user has chosen for this statement so far. */
+/** What the user has chosen for this statement in its instant. */
 function findChosen(run: PageRun, { liar, about, event }: Spoken): Choice | undefined {
   return listCommandsBefore(run, event.index)
     .flatMap(({ command }) => (command.do === 'choose' && command.replica === liar ? command : []))
-    .findLast((choice) => isSameStatement(choice, about));
+    .findLast((choice) => choice.at === event.at && isSameStatement(choice, about));
 }

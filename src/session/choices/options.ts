@@ -9,7 +9,7 @@ import type { ChoiceOption, LiarChoice } from '../frames/liar-choice.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { findCarried, findHiding, findOtherValue } from './edits.ts';
 import { type Rehearsal, rehearse, type Told } from './rehearse.ts';
-import type { Spoken } from './statements.ts';
+import { findSideLabels, type Spoken } from './statements.ts';
 import { optionLabels, whyImpossible } from './text/options.ts';
 
 /** An option with the means to carry it out. */
@@ -41,14 +41,13 @@ export function findOptions(
   spoken: Spoken,
   honest: readonly ReplicaId[],
 ): Options {
-  const rehearsals = SIDES.map((side) => rehearse(run, cursor, spoken, honest, side));
-  const lie = run.recording.stateAt(spoken.liar, spoken.event.index)?.behaviour;
-  const labels = run.assembly.manifest.behaviours[lie?.as ?? '']?.sideLabels;
+  const labels = findSideLabels(run, spoken.event);
   if (labels !== undefined) {
     const value = findCarried(run, spoken.message);
     const options = SIDES.map((side) => ({ id: side, value, label: labels[side], version: { side } }));
     return { kind: 'block', receivers: honest, options };
   }
+  const rehearsals = SIDES.map((side) => rehearse(run, cursor, spoken, honest, side));
   const receivers = honest.filter((id) => rehearsals.some((told) => told.has(id)));
   const [first, second] = orderVersions(run, rehearsals);
   const { hue } = spoken.style;

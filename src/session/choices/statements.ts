@@ -4,6 +4,7 @@
  */
 import { isSameStatement, type Statement, statementOf } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Behaviour } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { listMessageStyles, type MessageStyle } from '../../core/kernel/present.ts';
 import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
@@ -37,20 +38,34 @@ export function listSpokenIn(run: PageRun, event: TraceEvent | undefined): reado
   if (event?.kind !== 'replica' || event.input.kind === 'recover') return [];
   const { recording, assembly } = run;
   const isLiar = recording.log.standingAt(event.index)?.faults.lied.includes(event.replica) === true;
-  if (!isLiar) return [];
-  const spoken = listMessages(event).flatMap((message) => {
+  if (!isLiar || listMessages(event).length === 0) return [];
+  // A lie with named sides says itself when there is something to choose, also about an empty or old block.
+  const asksItself = findSideLabels(run, event) !== undefined;
+  const spoken = (asksItself ? listWithheld(event) : listMessages(event)).flatMap((message) => {
     const about = statementOf(assembly.manifest.summary(message));
     const style = listMessageStyles(assembly.manifest).find(({ type }) => type === about.type);
-    return style && matters(run, message, style) ? { liar: event.replica, about, event, message, style } : [];
+    const isAsked = style !== undefined && (asksItself || matters(run, message, style));
+    return isAsked ? { liar: event.replica, about, event, message, style } : [];
   });
   if (spoken.length === 0 || !listControlled(run, event.index).has(event.replica)) return [];
-  return spoken.filter((candidate) => !isRepeated(run, candidate));
+  return spoken.filter((candidate) => asksItself || !isRepeated(run, candidate));
+}
+
+export function findSideLabels(run: PageRun, { replica, index }: ReplicaEvent): Behaviour['sideLabels'] {
+  const lies = listCommandsBefore(run, index).flatMap(({ command }) =>
+    command.do === 'behave' && command.replica === replica && command.also !== true ? command.as : [],
+  );
+  return run.assembly.manifest.behaviours[lies.at(-1) ?? '']?.sideLabels;
+}
+
+function listWithheld({ effects }: ReplicaEvent): readonly Message[] {
+  return effects.flatMap((effect) => (effect.kind === 'cite' ? (effect.withheld ?? []) : []));
 }
 
 /** What a step sends to other replicas for the first time, or keeps from them. */
-function listMessages({ sent, effects }: ReplicaEvent): readonly Message[] {
-  const kept = effects.flatMap((effect) => (effect.kind === 'cite' ? (effect.withheld ?? []) : []));
-  const told = sent.filter(({ to, resend }) => typeof to === 'number' && !resend);
+function listMessages(event: ReplicaEvent): readonly Message[] {
+  const kept = listWithheld(event);
+  const told = event.sent.filter(({ to, resend }) => typeof to === 'number' && !resend);
   return [...new Set([...kept, ...told.map(({ message }) => message)])];
 }
 

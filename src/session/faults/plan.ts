@@ -8,6 +8,7 @@ import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Problem } from '../run/problem.ts';
 import { planLies } from './lie.ts';
+import { planTextbookLie } from './textbook-lie.ts';
 
 /** What Corrupt adds to a balance, in smallest units: 1,000 USD, or 10 BTC. */
 const DAMAGE = 1_000_000_000;
@@ -35,7 +36,9 @@ export function planFault(
     case 'crash':
       return [[{ do: 'crash', replica }]];
     case 'lie': {
-      const plans = planLies(run, frame, [replica, ...fellows], sides);
+      const added = [replica, ...fellows];
+      const textbook = planTextbookLie(run, frame, added);
+      const plans = textbook === null ? planLies(run, frame, added, sides) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }
     case 'corrupt':

@@ -50,7 +50,9 @@ async function applyFault(session: OpenSession, cursor: number, asked: Fault): P
   }
   const liars =
     plans[0]?.flatMap(({ as, replica }) => (as && typeof replica === 'number' ? replica : [])) ?? [];
-  const chosen = 'tool' in fault && isLie(fault) ? await chooseLie(run, cursor, candidates, liars) : 0;
+  // A protocol's textbook lie has no sides. It is the only plan, and needs no trial.
+  const hasSides = 'tool' in fault && isLie(fault) && plans[0]?.[0]?.b !== undefined;
+  const chosen = hasSides ? await chooseLie(run, cursor, candidates, liars) : 0;
   // If no lie shows, the protocol's own is taken, because it makes the least traffic.
   const own = plans.findIndex(([first]) => first?.as === 'equivocate');
   const changed = candidates[chosen ?? Math.max(0, own)];

@@ -89,7 +89,7 @@ export class RunLog {
   constructor(manifest: Manifest, replicas: number, valueNames?: readonly string[]) {
     this.manifest = manifest;
     this.replicas = replicas;
-    this.values = new ValueLog(manifest.spec?.values ?? [], valueNames);
+    this.values = new ValueLog(manifest.spec?.values ?? [], valueNames, !manifest.cluster.work);
     this.clock = new StepClock(replicas);
     this.arrows = new ArrowLog(
       new Map(listMessageStyles(manifest).map(({ type }, position) => [type, position])),
@@ -102,6 +102,7 @@ export class RunLog {
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
     if (event.kind === 'replica') this.addChosen(event);
+    if (event.kind === 'replica' && this.manifest.cluster.work) this.nameSecretBlocks(event);
     if (event.sent.length > 0) this.addSent(event);
     if (event.kind === 'replica') this.nameDecided(event);
     for (const acceptance of listAcceptances(event, this.manifest)) this.acceptances.push(acceptance);
@@ -213,15 +214,23 @@ export class RunLog {
     const { sent, index } = event;
     for (let first = 0; first < sent.length; ) {
       const { message } = sent[first] as Envelope;
+      const isSecret = this.isAmongLyingMiners(event, message);
       let [end, copies] = [first, 0];
       while (end < sent.length && sent[end]?.message === message)
         if (sent[end++]?.duplicate === false) copies++;
       first = end;
       const summary = this.manifest.summary(message);
-      this.addValues(summary, message, event);
+      if (!isSecret) this.addValues(summary, message, event);
       if (copies === 0) continue;
       this.work.addSent(index + 1, message, summary, copies, fingerprint(message).bytes);
     }
+  }
+
+  /** A block that liars only send to each other is still secret. */
+  private isAmongLyingMiners({ index, sent }: TraceEvent, message: Message): boolean {
+    if (!this.manifest.cluster.work) return false;
+    const liars: readonly unknown[] = this.standingAt(index)?.faults.lied ?? [];
+    return sent.every((copy) => copy.message !== message || [copy.from, copy.to].every((end) => liars.includes(end)));
   }
 
   private addValues(summary: MessageSummary, message: Message, event: TraceEvent): void {
@@ -235,6 +244,17 @@ export class RunLog {
       this.values.see(entry, cursor, () => [request]);
     }
     this.values.see(summary, cursor, () => requestsFor(digest, message, receivedMessage(event)?.message));
+  }
+
+  /** The board shows a block that its miner keeps secret, so that block needs its letter. */
+  private nameSecretBlocks({ effects, index }: ReplicaEvent): void {
+    for (const effect of effects) {
+      if (effect.kind !== 'cite' || effect.withheld === undefined || effect.rule.startsWith('lie/')) continue;
+      const { slot, digest } = this.manifest.summary(effect.withheld);
+      const requests = requestsFor(digest, effect.withheld);
+      if (slot !== null && digest !== null && requests.length > 0)
+        this.values.nameSecret(slot, { digest, requests }, index + 1);
+    }
   }
 
   /** A cluster of one decides values that it never sends. */

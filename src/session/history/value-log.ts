@@ -54,9 +54,14 @@ export class ValueLog {
   private byAuthor = false;
   names: ValueNames;
   private readonly inputs: readonly string[];
+  private readonly showsEmpty: boolean;
 
-  /** @param inputs the names of the values, if the protocol has inputs. They are rivals from the start. */
-  constructor(inputs: readonly string[] = [], givenNames?: readonly string[]) {
+  /**
+   * @param inputs the names of the values, if the protocol has inputs. They are rivals from the start.
+   * @param showsEmpty false if nobody votes on blocks, so that empty rivals need not be told apart
+   */
+  constructor(inputs: readonly string[] = [], givenNames?: readonly string[], showsEmpty = true) {
+    this.showsEmpty = showsEmpty;
     this.names = new ValueNames(inputs.length > 0 ? [] : givenNames);
     this.inputs = inputs;
     for (const value of inputs.keys()) this.names.add({ digest: digestOfValue(value), requests: null }, 0);
@@ -94,6 +99,11 @@ export class ValueLog {
     else if (!isEmpty) this.names.add(value, cursor);
   }
 
+  /** Names a value that has not been sent. The public value of its slot gets the earlier letter. */
+  nameSecret(slot: Slot, value: RequestBatch, cursor: number): void {
+    this.names.add(value, cursor, this.seenAt(slot) === undefined);
+  }
+
   /** The cursor just after the event that first sent this value; null if none has. */
   sentAt(slot: Slot, digest: Digest, author?: ReplicaId): number | null {
     return this.seenAt(viewAuthorKey(slot, author))?.find((value) => value.digest === digest)?.cursor ?? null;
@@ -113,14 +123,19 @@ export class ValueLog {
   /** The letter of a value, or the name of an input. Null if it has none at `cursor`. */
   letterAt(digest: Digest, cursor: number): string | null {
     const named = this.names.find(digest, cursor);
-    return named === undefined ? null : (this.inputs[named.number] ?? this.names.letterOf(named.number));
+    if (named === undefined || !this.isShown(named)) return null;
+    return this.inputs[named.number] ?? this.names.letterOf(named.number);
+  }
+
+  private isShown({ requests }: RequestBatch): boolean {
+    return this.showsEmpty || requests?.length !== 0;
   }
 
   /** All values of contested slots at `cursor`. */
   contestedAt(cursor: number, read: ReadOperation): readonly ContestedValue[] {
     const end = lastUpTo(this.contested, (slot) => this.seenAt(slot)?.[1]?.cursor ?? 0, cursor) + 1;
     return this.contested.slice(Math.max(0, end - SLOTS_LISTED), end).flatMap((slot) => {
-      const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor);
+      const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor && this.isShown(value));
       const batches = values.map((value) => this.withRequests(value, cursor));
       const words = valuesInWords(batches, read);
       return values.map(({ digest, requests }, rank) => {
@@ -168,7 +183,7 @@ export class ValueLog {
 
   /** The log at `cursor`. Pages without later values are shared. */
   upTo(cursor: number): ValueLog {
-    const copy = new ValueLog(this.inputs);
+    const copy = new ValueLog(this.inputs, [], this.showsEmpty);
     copy.byView = this.byView;
     copy.byAuthor = this.byAuthor;
     copy.names = this.names.upTo(cursor);

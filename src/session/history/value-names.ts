@@ -41,16 +41,25 @@ export class ValueNames {
     this.given = given;
   }
 
-  add({ digest, requests }: RequestBatch, cursor: number): void {
+  /** @param yields true if the value leaves its number to the next value, and takes the one after it */
+  add({ digest, requests }: RequestBatch, cursor: number, yields = false): void {
     if (this.find(digest) !== undefined) return;
     const position = this.named.length;
     const reserved = this.reservedNumber(requests);
-    const number = reserved ?? position + this.given.length - this.reserved.length;
+    const next = position + this.given.length - this.reserved.length;
+    const number = reserved ?? next + this.swapOffset(next, yields);
     const entry = { digest, requests, number, cursor, original: this.originalOf(requests) ?? number };
     this.named.push(entry);
     if (reserved !== null) this.reserved = [...this.reserved, entry];
     const known = this.positions.get(digest) ?? [];
     if (!known.includes(position)) this.positions.set(digest, [...known, position]);
+  }
+
+  /** A value that yields swaps numbers with the next one. Where the scenario names values, none does. */
+  private swapOffset(next: number, yields: boolean): number {
+    if (this.given.length > 0) return 0;
+    if (this.named.last?.number === next) return -1;
+    return yields ? 1 : 0;
   }
 
   /** Records the requests of a named value, if only its digest has been known so far. */

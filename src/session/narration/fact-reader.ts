@@ -77,8 +77,9 @@ export class FactReader {
         if (!this.isLiar(event.replica, event.index)) return [...facts, ...this.leaders(event)];
         // What a liar believes does not matter. Only what it sends does.
         const lies = this.lies(event);
-        // A block that a liar mines is news even if it sends it to nobody.
-        const mayMine = this.run.assembly.manifest.cluster.work && event.input.kind === 'timer';
+        // What becomes of a liar's own blocks is news even if it sends them to nobody.
+        const decides = facts.some(({ kind, isKey }) => kind === 'proposal' && isKey);
+        const mayMine = this.run.assembly.manifest.cluster.work && (event.input.kind === 'timer' || decides);
         const isOpen = lies.length === 0 && (event.sent.length > 0 || mayMine);
         const shown = facts.filter(({ kind }) => isOpen && ['proposal', 'takeover', 'sent'].includes(kind));
         return [...lies, ...shown.map((fact) => this.asSent(fact, event)), ...this.leaders(event)];

@@ -24,7 +24,7 @@ import {
 import { factWords, type Telling } from './sentences/facts.ts';
 import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
 import { lastEventWords } from './sentences/last-event.ts';
-import { miningWords } from './sentences/mining.ts';
+import { isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
@@ -74,7 +74,7 @@ function tellWaiting(telling: Telling): Narration {
 function tell(top: Fact, telling: Telling): Narration {
   const { ranked, frame } = telling;
   const facts = ranked.filter(({ kind }) => kind === 'violation');
-  const sentences = [...violationWords(facts, telling)];
+  const sentences = [...undoneWords(telling), ...violationWords(facts, telling)];
   const add = (said: Candidate, isEssential = false): void => {
     if (!said || facts.some((fact) => fact === said)) return;
     const isFact = typeof said !== 'string';
@@ -96,7 +96,7 @@ function tell(top: Fact, telling: Telling): Narration {
   const isTold = ({ kind, who }: Fact): boolean =>
     kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id));
   for (const fact of ranked)
-    if (fact.isKey || (fact.weight === 'essential' && !isTold(fact))) add(fact, true);
+    if (fact.isKey ? !isOvertaken(fact, telling) : (fact.weight === 'essential' && !isTold(fact))) add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
   add(missedMessageFact(telling), true);

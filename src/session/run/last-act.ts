@@ -10,6 +10,7 @@ import {
   lieSentences,
   messageSentence,
   partitionSentence,
+  raceSentences,
 } from '../faults/text/sentences.ts';
 import type { Frame } from '../frames/frame.ts';
 import { explainEvent } from '../frames/text/explain.ts';
@@ -61,10 +62,8 @@ function faultWords(run: PageRun, frame: Frame, events: readonly CommandEvent[])
     const flight = run.frame(first.index).inFlight.find(({ id }) => id === command.message);
     return flight ? messageSentence(flight, command.do === 'delay' ? command.by : null) : null;
   }
-  const lie = lieSentences(
-    events.map((event) => event.command),
-    frame,
-  );
+  const commands = events.map((event) => event.command);
+  const lie = [...lieSentences(commands, frame), ...raceSentences(commands, frame)];
   if (lie.length > 0) return lie.join(' ');
   if (
     command.do === 'corrupt' &&

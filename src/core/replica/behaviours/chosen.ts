@@ -54,8 +54,20 @@ export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behavi
       const behaviour = behaviourFor(changed, manifest.behaviours);
       return behaviour?.hears?.(input, { ...turn, parameters: changed.parameters }) ?? true;
     },
-    outbound: (turn) => outbound(lie, turn, manifest),
+    outbound: (turn) =>
+      manifest.behaviours[lie.as]?.sideLabels ? outboundByLabel(lie, turn, manifest) : outbound(lie, turn, manifest),
   };
+}
+
+/** A lie with named sides carries the choice out itself. It runs once, so a choice does not change its luck. */
+function outboundByLabel(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome {
+  const { choices = [] } = lie;
+  const last = choices.at(-1);
+  const sides = sidesAfter(lie, choices, turn.ctx);
+  const stands = last?.stands === true && last.versions.some(({ side, to }) => side === 'a' && to.length > 0);
+  const changed = withParameters(lie, { ...sides, isChosen: stands || last?.at === turn.ctx.now });
+  const behaviour = behaviourFor(changed, manifest.behaviours);
+  return behaviour?.outbound({ ...turn, parameters: changed.parameters }) ?? turn;
 }
 
 function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome {

@@ -15,8 +15,11 @@ export interface LieSetting {
   readonly calmMs: number;
 }
 
-/** Puppets and bribed replicas lie only by commands, and random scenarios have no such commands. */
-const notDrawn = new Set(['honest', 'puppet', 'bribed']);
+/**
+ * Puppets and bribed replicas lie only by commands, and a race needs a payment that only the liar receives.
+ * Random scenarios have no such commands.
+ */
+const notDrawn = new Set(['honest', 'puppet', 'bribed', 'race']);
 
 /** Makes one replica lie. Null if the protocol has no lies. */
 export function drawLie(rng: Rng, setting: LieSetting): ScenarioCommand | null {

@@ -8,8 +8,6 @@ import {
   type Behaviour,
   type Copy,
   type Effect,
-  type Input,
-  isRecord,
   type LieOutcome,
   saysOnly,
 } from '../../kit/index.ts';
@@ -18,12 +16,17 @@ import { drawLuck, isMining, overtime } from '../mining.ts';
 import { cite } from '../rules.ts';
 import type { NakamotoState } from '../state.ts';
 import {
+  getMessage,
+  getPayer,
+  hopeless,
+  isPayment,
   type MinerTurn,
   maxHeight,
   maxHidden,
   minedBlocks,
   percent,
   publishBlocks,
+  rest,
   withScaledTimers,
 } from './hiding.ts';
 
@@ -34,9 +37,6 @@ interface Race {
   readonly isPaid: boolean;
   readonly hidden: readonly Block[];
 }
-
-/** The liar gives up when it is this many blocks behind. */
-const hopeless = 10;
 
 export const doubleSpend: Behaviour<NakamotoState> = {
   title: 'mines a secret chain without a payment, to undo it',
@@ -82,24 +82,9 @@ function run(turn: MinerTurn, race: Race): LieOutcome {
   return { effects: [...said.effects, ...extraMiningEffects(turn)], memory: race };
 }
 
-const rest: Effect = { kind: 'disarm', timer: overtime };
-
 /** Exactly one clock runs during the race: that of the honest miner, or this one. */
 function extraMiningEffects(turn: MinerTurn): readonly Effect[] {
   const runs = turn.memory !== null && !isMining(turn.before) && minedBlocks(turn).length === 0;
   if (isMining(turn.state)) return runs ? [rest] : [];
   return runs ? [] : [{ kind: 'arm', timer: overtime, after: drawLuck(turn.ctx) }];
-}
-
-function isPayment(input: Input, parameters: MinerTurn['parameters']): boolean {
-  const { type, client } = getMessage(input);
-  return type === 'REQUEST' && client === getPayer(parameters);
-}
-
-function getPayer({ client = 'c0' }: MinerTurn['parameters']): unknown {
-  return client;
-}
-
-function getMessage(input: Input): Readonly<Record<string, unknown>> {
-  return input.kind === 'message' && isRecord(input.message) ? input.message : {};
 }

@@ -1,5 +1,5 @@
-/** What both lies of a miner share: blocks that it hides, and its part of all work. */
-import { countIn, type Effect, type LieParameter, type LieTurn } from '../../kit/index.ts';
+/** What the lies of a miner share: blocks that it hides, and its part of all work. */
+import { countIn, type Effect, type Input, isRecord, type LieParameter, type LieTurn } from '../../kit/index.ts';
 import type { Block } from '../messages.ts';
 import { overtime } from '../mining.ts';
 import type { NakamotoState } from '../state.ts';
@@ -8,6 +8,11 @@ export type MinerTurn = LieTurn<NakamotoState>;
 
 /** A liar shows its blocks when it has this many. */
 export const maxHidden = 256;
+
+/** A liar gives up when it is this many blocks behind. */
+export const hopeless = 10;
+
+export const rest: Effect = { kind: 'disarm', timer: overtime };
 
 export const percent = {
   kind: 'count',
@@ -72,4 +77,17 @@ export function maxHeight(effects: readonly Effect[]): number {
 
 export function publishBlocks(blocks: readonly Block[]): readonly Effect[] {
   return blocks.map((message) => ({ kind: 'broadcast', message }));
+}
+
+export function isPayment(input: Input, parameters: LieParameters): boolean {
+  const { type, client } = getMessage(input);
+  return type === 'REQUEST' && client === getPayer(parameters);
+}
+
+export function getPayer({ client = 'c0' }: LieParameters): unknown {
+  return client;
+}
+
+export function getMessage(input: Input): Readonly<Record<string, unknown>> {
+  return input.kind === 'message' && isRecord(input.message) ? input.message : {};
 }

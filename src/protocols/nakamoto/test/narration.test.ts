@@ -4,9 +4,16 @@ import { givenReasons } from '../../../../test/support/app/given-reasons.ts';
 import { sandbox } from '../../../../test/support/app/sandbox.ts';
 import { findSource } from '../../../assembly/catalogue/catalogue.ts';
 import { known } from '../../../assembly/known.ts';
+import { spendBitcoin } from '../../../core/scenario/builders.ts';
 import { splitAtValues } from '../../../session/narration/text/values.ts';
 
 const listKeys = (facts) => facts.map(({ code, because, who }) => [code, because.case, who]);
+
+/** R0 runs two copies, and only the one that R3 hears gets a second payment. */
+const twins = [
+  { do: 'behave', replica: 0, as: 'twin', a: [1, 2], b: [3], client: 'c1' },
+  { do: 'submit', client: 1, newClient: true, row: { ...spendBitcoin(0), nonce: 0 } },
+];
 
 async function deliver(page, presses: number) {
   const told = [];
@@ -43,7 +50,7 @@ it('a partition forks the chain, and after it R2 and R3 give up B', async () => 
 
 it('a liar that keeps its block from R3 is told, and only with letters of the board', async () => {
   const page = await sandbox('nakamoto-first');
-  await page.use('lie', 0);
+  await page.act(twins);
   const told = await deliver(page, 14);
   expect(told.find(({ facts }) => facts[0]?.code === 'nakamoto/found').words).toMatch(/keeps .* R3/);
   for (const { words, board } of told) {
@@ -82,7 +89,7 @@ it('a secret chain takes back a payment that had its confirmations', async () =>
 
 it('a restart announces no old fork', async () => {
   const page = await sandbox('nakamoto-first');
-  await page.use('lie', 0);
+  await page.act(twins);
   await deliver(page, 6);
   await page.act([{ do: 'crash', replica: 1 }]);
   await page.act([{ do: 'recover', replica: 1 }]);

@@ -43,6 +43,18 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   return payments === 0 ? [headline, plan] : [headline, plan, `${sent}, so only one can be paid.`];
 }
 
+/** Empty unless the commands begin a race with a secret chain, or add liars to one. */
+export function raceSentences(commands: readonly FaultCommand[], { faulty }: Frame): readonly string[] {
+  const lies = commands.filter(({ rival }) => rival !== undefined);
+  const others = commands.filter((command) => ['submit', 'control'].includes(command.do)).length;
+  if (lies.length === 0 || lies.length + others < commands.length || faulty.work === undefined) return [];
+  const liars = groupName(lies.map(({ replica }) => replica));
+  const share = `${faulty.work} % of the mining power`;
+  const headline = `${liars} now ${plural(lies.length, 'lies, and is given', 'lie together, with')} ${share}.`;
+  const chain = 'a secret chain that sends the same money to somebody else';
+  return [headline, `While the others confirm a payment, ${plural(lies.length, 'it', 'they')} will mine ${chain}.`];
+}
+
 /** Follows the headline of a lie that will not show. */
 export function noSecondValueSentence({ task }: Frame): string {
   const advice = task ? 'let a replica lie from the start' : 'choose a replica that is about to propose';

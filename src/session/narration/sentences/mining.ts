@@ -3,14 +3,36 @@
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { groupName } from '../text/replicas.ts';
-import { letterOf, type Telling, valueNames } from './facts.ts';
+import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
 
-/** That the block forks the chain, and from whom its miner keeps it. Empty for every other fact. */
+/** That the block forks the chain, and from whom its miner keeps it. Empty unless a block is mined. */
 export function miningWords(fact: Fact, telling: Telling): readonly string[] {
+  if (!telling.run.assembly.manifest.cluster.work) return [];
+  if (fact.kind === 'decision') return newPaymentWords(telling);
   const digest = fact.because?.digest;
-  const isMined = telling.run.assembly.manifest.cluster.work && fact.kind === 'proposal';
-  if (!isMined || typeof digest !== 'string' || telling.frame.viewer !== undefined) return [];
+  if (fact.kind !== 'proposal' || typeof digest !== 'string' || telling.frame.viewer !== undefined) return [];
   return [forkWords(digest, telling), withheldWords(fact, digest, telling)].filter(Boolean);
+}
+
+/** The block that confirms one payment may hold the next one, whose letter would then go unexplained. */
+function newPaymentWords(telling: Telling): readonly string[] {
+  const mined = telling.ranked.find(({ kind, because }) => kind === 'proposal' && because?.requests);
+  return mined === undefined ? [] : [factWords(mined, telling)];
+}
+
+/** What a longer chain has undone. It says more than the violation that it causes, so it is told first. */
+export function undoneWords(telling: Telling): readonly string[] {
+  const { run, ranked } = telling;
+  const undone = ranked.find(({ kind, isKey }) => kind === 'takeover' && isKey);
+  const isViolation = run.assembly.manifest.cluster.work && ranked[0]?.kind === 'violation';
+  return isViolation && undone ? [factWords(undone, telling)] : [];
+}
+
+/** A miner that receives a whole chain sees a fork, and leaves its own chain in the same moment. */
+export function isOvertaken(fact: Fact, { run, ranked }: Telling): boolean {
+  if (!run.assembly.manifest.cluster.work || fact.kind !== 'step') return false;
+  const later = ranked.filter(({ isKey, kind, event }) => isKey && kind !== 'step' && event > fact.event);
+  return fact.who.every((id) => later.some(({ who }) => who.includes(id)));
 }
 
 function forkWords(digest: string, telling: Telling): string {

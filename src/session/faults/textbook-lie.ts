@@ -1,0 +1,62 @@
+/**
+ * The commands of the Lie tool under a protocol that has a textbook lie of its own. One payment goes to all
+ * replicas, and a rival payment of the same money goes to the first liar alone.
+ */
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Intervention } from '../branches/intervention.ts';
+import { listLiars } from '../frames/fault-tools.ts';
+import type { Frame } from '../frames/frame.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { conflictingPayment, freeClients, immediatePayment, submitBy, withNonce } from './payments.ts';
+
+interface Payments {
+  readonly clients: { readonly client?: unknown; readonly rival?: unknown };
+  readonly commands: readonly Intervention[];
+}
+
+/** Null if the protocol has no such lie, or if no account can pay. */
+export function planTextbookLie(
+  run: PageRun,
+  frame: Frame,
+  added: readonly ReplicaId[],
+): readonly Intervention[] | null {
+  const [as, behaviour] = Object.entries(run.assembly.manifest.behaviours).find(([, lie]) => lie.textbook) ?? [];
+  if (behaviour?.textbook === undefined) return null;
+  const { textbook, isUnfinished } = behaviour;
+  const running = listLiars(frame).flatMap((replica) => {
+    const lie = run.recording.stateAt(replica, frame.cursor)?.behaviour;
+    return lie && lie.as === as && isUnfinished?.(lie.memory) ? { replica, parameters: lie.parameters } : [];
+  });
+  // New liars join a lie that is under way. The one that began it is the one that works for nobody else.
+  const first = running.find(({ parameters }) => parameters.for === undefined);
+  const liars = [...new Set([first?.replica ?? [], added, listLiars(frame)].flat())];
+  const payments = first ? continuePayments(first.parameters) : planPayments(run, frame, liars[0] ?? 0);
+  if (payments === null) return null;
+  const lies = liars.map((replica) => {
+    const parameters = { ...textbook(liars, replica, first === undefined), ...payments.clients };
+    return { do: 'behave', replica, as, ...parameters };
+  });
+  return [...lies, ...payments.commands];
+}
+
+function continuePayments({ client, rival }: Readonly<Record<string, unknown>>): Payments {
+  return { clients: { ...(client !== undefined && { client }), ...(rival !== undefined && { rival }) }, commands: [] };
+}
+
+/** It uses a transfer that is on its way to the liar, if there is one. */
+function planPayments(run: PageRun, frame: Frame, to: ReplicaId): Payments | null {
+  const payer = frame.clients.find(
+    ({ id, request }) =>
+      request?.operation?.row.kind === 'transfer' &&
+      frame.inFlight.some((flight) => flight.from === id && flight.to === to && !flight.resend),
+  );
+  const payment = payer?.request?.operation ?? immediatePayment(run, frame.cursor);
+  if (payment === null) return null;
+  const [one, other] = freeClients(run, frame);
+  const rival = payer ? one : other;
+  const secret = { ...submitBy(run, rival, conflictingPayment(run, payment)), to };
+  return {
+    clients: { client: payer?.id ?? `c${one}`, rival: `c${rival}` },
+    commands: payer ? [secret] : [submitBy(run, one, withNonce(payment)), secret],
+  };
+}
