@@ -20,7 +20,8 @@ export function planTextbookLie(
   frame: Frame,
   added: readonly ReplicaId[],
 ): readonly Intervention[] | null {
-  const [as, behaviour] = Object.entries(run.assembly.manifest.behaviours).find(([, lie]) => lie.textbook) ?? [];
+  const [as, behaviour] =
+    Object.entries(run.assembly.manifest.behaviours).find(([, lie]) => lie.textbook) ?? [];
   if (behaviour?.textbook === undefined) return null;
   const { textbook, isUnfinished } = behaviour;
   const running = listLiars(frame).flatMap((replica) => {
@@ -40,7 +41,10 @@ export function planTextbookLie(
 }
 
 function continuePayments({ client, rival }: Readonly<Record<string, unknown>>): Payments {
-  return { clients: { ...(client !== undefined && { client }), ...(rival !== undefined && { rival }) }, commands: [] };
+  return {
+    clients: { ...(client !== undefined && { client }), ...(rival !== undefined && { rival }) },
+    commands: [],
+  };
 }
 
 /** It uses a transfer that is on its way to the liar, if there is one. */

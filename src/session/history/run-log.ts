@@ -230,7 +230,9 @@ export class RunLog {
   private isAmongLyingMiners({ index, sent }: TraceEvent, message: Message): boolean {
     if (!this.manifest.cluster.work) return false;
     const liars: readonly unknown[] = this.standingAt(index)?.faults.lied ?? [];
-    return sent.every((copy) => copy.message !== message || [copy.from, copy.to].every((end) => liars.includes(end)));
+    return sent.every(
+      (copy) => copy.message !== message || [copy.from, copy.to].every((end) => liars.includes(end)),
+    );
   }
 
   private addValues(summary: MessageSummary, message: Message, event: TraceEvent): void {

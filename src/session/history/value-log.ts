@@ -135,7 +135,9 @@ export class ValueLog {
   contestedAt(cursor: number, read: ReadOperation): readonly ContestedValue[] {
     const end = lastUpTo(this.contested, (slot) => this.seenAt(slot)?.[1]?.cursor ?? 0, cursor) + 1;
     return this.contested.slice(Math.max(0, end - SLOTS_LISTED), end).flatMap((slot) => {
-      const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor && this.isShown(value));
+      const values = (this.seenAt(slot) ?? []).filter(
+        (value) => value.cursor <= cursor && this.isShown(value),
+      );
       const batches = values.map((value) => this.withRequests(value, cursor));
       const words = valuesInWords(batches, read);
       return values.map(({ digest, requests }, rank) => {

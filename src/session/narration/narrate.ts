@@ -96,7 +96,8 @@ function tell(top: Fact, telling: Telling): Narration {
   const isTold = ({ kind, who }: Fact): boolean =>
     kind === 'decision' && !!forked && who.every((id) => forked.who.includes(id));
   for (const fact of ranked)
-    if (fact.isKey ? !isOvertaken(fact, telling) : (fact.weight === 'essential' && !isTold(fact))) add(fact, true);
+    if (fact.isKey ? !isOvertaken(fact, telling) : fact.weight === 'essential' && !isTold(fact))
+      add(fact, true);
   if (top.kind === 'violation') return { facts, sentences };
   add(unstableWords(telling), top.kind === 'timeout');
   add(missedMessageFact(telling), true);

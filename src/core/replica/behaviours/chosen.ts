@@ -55,7 +55,9 @@ export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behavi
       return behaviour?.hears?.(input, { ...turn, parameters: changed.parameters }) ?? true;
     },
     outbound: (turn) =>
-      manifest.behaviours[lie.as]?.sideLabels ? outboundByLabel(lie, turn, manifest) : outbound(lie, turn, manifest),
+      manifest.behaviours[lie.as]?.sideLabels
+        ? outboundByLabel(lie, turn, manifest)
+        : outbound(lie, turn, manifest),
   };
 }
 

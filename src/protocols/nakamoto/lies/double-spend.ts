@@ -4,13 +4,7 @@
  * payment counts there and its own chain is longer. It tries this once.
  */
 
-import {
-  type Behaviour,
-  type Copy,
-  type Effect,
-  type LieOutcome,
-  saysOnly,
-} from '../../kit/index.ts';
+import { type Behaviour, type Copy, type Effect, type LieOutcome, saysOnly } from '../../kit/index.ts';
 import type { Block } from '../messages.ts';
 import { drawLuck, isMining, overtime } from '../mining.ts';
 import { cite } from '../rules.ts';

@@ -1,5 +1,12 @@
 /** What the lies of a miner share: blocks that it hides, and its part of all work. */
-import { countIn, type Effect, type Input, isRecord, type LieParameter, type LieTurn } from '../../kit/index.ts';
+import {
+  countIn,
+  type Effect,
+  type Input,
+  isRecord,
+  type LieParameter,
+  type LieTurn,
+} from '../../kit/index.ts';
 import type { Block } from '../messages.ts';
 import { overtime } from '../mining.ts';
 import type { NakamotoState } from '../state.ts';

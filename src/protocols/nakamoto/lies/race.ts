@@ -117,7 +117,10 @@ function runRace(turn: MinerTurn): LieOutcome {
   }
   const isOvertime = !isMining(state) && !isFarEnoughAhead(turn, race);
   const sent = { ...race.sent, ...Object.fromEntries(receivers.map((to) => [to, length])) };
-  return { effects: [...effects, ...setTimers(turn, race, isOvertime)], memory: { ...race, sent, isOvertime } };
+  return {
+    effects: [...effects, ...setTimers(turn, race, isOvertime)],
+    memory: { ...race, sent, isOvertime },
+  };
 }
 
 function startRace({ before: { tip } }: MinerTurn): Race {
@@ -127,8 +130,7 @@ function startRace({ before: { tip } }: MinerTurn): Race {
 /** The honest copy hears all that is public, and speaks for the liar. It never mines. */
 function followPublicChain(turn: MinerTurn, race: Race): { race: Race; effects: readonly Effect[] } {
   const { input, parameters, ctx } = turn;
-  const isPublic =
-    input.kind === 'timer' ? input.timer === 'status' : !isSecret(input, parameters, ctx);
+  const isPublic = input.kind === 'timer' ? input.timer === 'status' : !isSecret(input, parameters, ctx);
   // The copy must part from the liar before the first secret. An empty message makes it.
   const heard: Input = isPublic ? input : { kind: 'message', from: 'c0', message: null };
   const { copy, effects } = turn.again(race.copy, heard);
@@ -168,7 +170,10 @@ function citeDecision(turn: MinerTurn, race: Race, audience: readonly ReplicaId[
   return { ...said.effects[0], withheld: atPlace(state.tree, state.tip).proposal } as Effect;
 }
 
-function citeNewHelpers({ state, parameters, ctx }: MinerTurn, { fork, others, sent }: Race): readonly Effect[] {
+function citeNewHelpers(
+  { state, parameters, ctx }: MinerTurn,
+  { fork, others, sent }: Race,
+): readonly Effect[] {
   const { length } = state.tip;
   const helpers = replicasIn(parameters.with, ctx).filter((id) => (sent[id] ?? fork) < length);
   const said = { effects: [] };

@@ -49,8 +49,22 @@ it.each([
   ['while a block is in flight', 4, [[2, 1]]],
   ['when the run rests', 4, [[9, 0]]],
   ['among seven', 7, [[0, 0]]],
-  ['with a second liar', 4, [[0, 0], [0, 1]]],
-  ['with a liar that joins later', 4, [[5, 3], [4, 1]]],
+  [
+    'with a second liar',
+    4,
+    [
+      [0, 0],
+      [0, 1],
+    ],
+  ],
+  [
+    'with a liar that joins later',
+    4,
+    [
+      [5, 3],
+      [4, 1],
+    ],
+  ],
 ])('a payment vanishes %s, and only letters of the board are named', async (_, replicas, lies) => {
   const page = await sandbox('nakamoto-first');
   if (replicas !== 4) await page.press(page.engine.restart({ replicas }, 0));

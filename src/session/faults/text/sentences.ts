@@ -52,7 +52,10 @@ export function raceSentences(commands: readonly FaultCommand[], { faulty }: Fra
   const share = `${faulty.work} % of the mining power`;
   const headline = `${liars} now ${plural(lies.length, 'lies, and is given', 'lie together, with')} ${share}.`;
   const chain = 'a secret chain that sends the same money to somebody else';
-  return [headline, `While the others confirm a payment, ${plural(lies.length, 'it', 'they')} will mine ${chain}.`];
+  return [
+    headline,
+    `While the others confirm a payment, ${plural(lies.length, 'it', 'they')} will mine ${chain}.`,
+  ];
 }
 
 /** Follows the headline of a lie that will not show. */
