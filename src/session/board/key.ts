@@ -14,8 +14,9 @@ import type { BoardSource } from './source.ts';
  */
 export function letterOf(source: BoardSource, digest: Digest, slot?: Slot): string | null {
   const { run, frame } = source;
-  const named = run.recording.log.values.names.find(digest, frame.cursor);
-  if (named === undefined) return null;
+  const { values } = run.recording.log;
+  const named = values.names.find(digest, frame.cursor);
+  if (named === undefined || !values.isShown(named)) return null;
   const input = (frame.task?.values ?? frame.valueNames)?.[named.number];
   if (input !== undefined) return input;
   // An empty value has a letter only because of a rival, which the viewer may not know.

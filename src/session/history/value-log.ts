@@ -127,7 +127,8 @@ export class ValueLog {
     return this.inputs[named.number] ?? this.names.letterOf(named.number);
   }
 
-  private isShown({ requests }: RequestBatch): boolean {
+  /** False for an empty block that keeps its number, but whose letter is never shown. */
+  isShown({ requests }: RequestBatch): boolean {
     return this.showsEmpty || requests?.length !== 0;
   }
 

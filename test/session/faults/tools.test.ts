@@ -66,10 +66,12 @@ describe.each(firstScenarios)('%s', (id) => {
     await page.use('lie', liar);
     const isTooLate = moment === 'rest' && task !== undefined;
     expect(page.now().frame.act.includes('no second value')).toBe(isTooLate);
+    // A miner publishes only the second value, and the first one comes from the honest miners.
+    const senders = page.now().frame.faulty.work ? [...replicas.keys()] : [liar];
     const sent = valuesFrom(page, liar);
     for (let left = isTooLate ? 10 : 200; left > 0 && !hasRivals(sent); left--) {
       await page.play(1);
-      sent.push(...valuesFrom(page, liar));
+      sent.push(...senders.flatMap((sender) => valuesFrom(page, sender)));
     }
     expect(hasRivals(sent)).toBe(!isTooLate);
   });

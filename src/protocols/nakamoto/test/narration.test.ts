@@ -50,7 +50,7 @@ it('a partition forks the chain, and after it R2 and R3 give up B', async () => 
 
 it('a liar that keeps its block from R3 is told, and only with letters of the board', async () => {
   const page = await sandbox('nakamoto-first');
-  await page.act(twins);
+  await page.press(page.engine.applyFault(page.now().frame.cursor, { commands: twins }));
   const told = await deliver(page, 14);
   expect(told.find(({ facts }) => facts[0]?.code === 'nakamoto/found').words).toMatch(/keeps .* R3/);
   for (const { words, board } of told) {
@@ -89,7 +89,7 @@ it('a secret chain takes back a payment that had its confirmations', async () =>
 
 it('a restart announces no old fork', async () => {
   const page = await sandbox('nakamoto-first');
-  await page.act(twins);
+  await page.press(page.engine.applyFault(page.now().frame.cursor, { commands: twins }));
   await deliver(page, 6);
   await page.act([{ do: 'crash', replica: 1 }]);
   await page.act([{ do: 'recover', replica: 1 }]);

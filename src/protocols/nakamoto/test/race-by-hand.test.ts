@@ -100,7 +100,7 @@ it('a chain that is published to one miner goes only to that one', async () => {
   const page = await control(0);
   await untilDue(page);
   await answer(page, KEEP, { hears: { 1: KEEP, 2: PUBLISH, 3: KEEP } });
-  const blocks = page.now().frame.inFlight.filter(({ summary }) => summary.type === 'BLOCK');
+  const blocks = page.now().frame.inFlight.filter(({ id }) => choiceOf(page).flights.includes(id));
   expect(blocks.map(({ to }) => to)).toEqual([2, 2, 2, 2]);
 });
 

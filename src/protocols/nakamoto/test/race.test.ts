@@ -109,7 +109,11 @@ async function countWins(percent: number): Promise<number> {
     { atMs: 0, do: 'behave', replica: 3, as: 'race', percent },
     { atMs: 0, do: 'submit', client: 1, row: spendBitcoin(3), to: 3 },
   ];
-  const protocol = { id: 'nakamoto', options: { clientRetryMs: 60_000, own: { confirmations: 3 } } };
+  const protocol = {
+    id: 'nakamoto',
+    replicas: 4,
+    options: { clientRetryMs: 60_000, own: { confirmations: 3 } },
+  };
   const until = { quiet: false, ms: 20_000, violated: 'ledger/conservation' };
   let wins = 0;
   for (let seed = 1; seed <= 20; seed++) {
