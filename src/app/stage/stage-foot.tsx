@@ -1,6 +1,6 @@
 /** The line below the ring: why the run stopped, links that it has made useful, and what is simplified. */
 
-import { Eye, GitBranch, Info, Table2 } from 'lucide-react';
+import { Eye, GitBranch, Info } from 'lucide-react';
 import { wholeSentence } from '../../core/text/names.ts';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Frame } from '../../session/frames/frame.ts';
@@ -28,7 +28,6 @@ export function StageFoot() {
         <ChangeChip frame={frame} info={info} />
       </div>
       <LocalViewSwitch frame={frame} />
-      <TablesButton />
       <Simplified info={info} />
     </div>
   );
@@ -72,20 +71,6 @@ function ChangeChip({ frame, info }: { readonly frame: Frame; readonly info: Run
     <LinkButton title="(g)" onClick={() => coverStage(open ? null : 'change')}>
       {open ? 'Back to the stage' : 'Explain the view change'}
     </LinkButton>
-  );
-}
-
-function TablesButton() {
-  const { showSide } = useActions();
-  return (
-    <Button
-      look="quiet stage-foot-tables"
-      aria-label="Tables"
-      title="Show the stage as tables (t)"
-      onClick={() => showSide('table')}
-    >
-      <Table2 size={14} />
-    </Button>
   );
 }
 

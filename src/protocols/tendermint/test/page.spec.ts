@@ -14,7 +14,8 @@ test(
   journey({
     'weights are set and changed, and one press crashes a firm': async (page) => {
       await openPage(page, '#/tendermint/tendermint-first');
-      const panel = await side(page, 'Members');
+      await page.getByRole('button', { name: '4 replicas: show the members' }).click();
+      const panel = page.getByRole('tabpanel', { name: 'Members' });
       const press = (name: string) => panel.getByRole('button', { name }).click();
       await panel.getByLabel('Votes of R0').fill('5');
       for (const id of [2, 3]) await panel.getByLabel(`Operator of R${id}`).fill('Acme');
