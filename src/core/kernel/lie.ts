@@ -32,9 +32,14 @@ export interface Behaviour<S = unknown> {
   isUnfinished?(memory: unknown): boolean;
   /** False: the protocol does not see this input and its state stays. Absent: it sees every input. */
   hears?(input: Input, turn: Pick<LieTurn<S>, 'memory' | 'parameters' | 'ctx'>): boolean;
+  /** Changes an input that the protocol hears, or the state in which it takes it. Absent: both stay. */
+  inbound?(start: StepStart<S>, turn: Pick<LieTurn<S>, 'memory' | 'parameters'>): StepStart;
   /** Returns the effects that replace `turn.effects`. */
   outbound(turn: LieTurn<S>): LieOutcome;
 }
+
+/** An input, and the protocol's state before it. */
+export type StepStart<S = unknown> = { readonly input: Input; readonly state: S };
 
 /** One event at a lying replica. */
 export interface LieTurn<S = unknown> {
@@ -64,7 +69,12 @@ export interface LieOutcome {
   readonly effects: readonly Effect[];
   /** Immutable plain data, passed to the next turn. */
   readonly memory: unknown;
+  /** The protocol's state from now on. Absent: it is `turn.state`. */
+  readonly state?: unknown;
 }
+
+/** The rule that a liar cites when it acts as a leader without an election. */
+export const PRETENCE_RULE = 'lie/pretends';
 
 /** One parameter of a behaviour, for forms, for checking files and for random scenarios. */
 export type LieParameter = {

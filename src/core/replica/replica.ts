@@ -125,7 +125,11 @@ export function createReplica(config: ReplicaConfig): Replica {
   function lieOutcome(before: ReplicaState, input: Input, lie: Behaviour): ReplicaOutcome {
     const { memory, parameters } = before.behaviour as NonNullable<ReplicaState['behaviour']>;
     const hears = !isTwinTimer(input) && (lie.hears?.(input, { memory, parameters, ctx }) ?? true);
-    const { inside, effects, applied } = hears ? take(before, input) : { inside: before, ...unheard };
+    const given = { input, state: before.protocol };
+    const start = lie.inbound?.(given, { memory, parameters }) ?? given;
+    const { inside, effects, applied } = hears
+      ? take({ ...before, protocol: start.state }, start.input)
+      : { inside: before, ...unheard };
     const again: LieTurn['again'] = (copy, nextInput) => {
       const twin = take(copy === null ? before : unwrapCopy(copy), nextInput);
       return { copy: wrapCopy(twin.inside), effects: twin.effects };
@@ -135,7 +139,7 @@ export function createReplica(config: ReplicaConfig): Replica {
     const told = lie.outbound(turn);
     const behaviour = before.behaviour && { ...before.behaviour, memory: told.memory };
     return {
-      state: createReplicaState(inside, behaviour, drawn()),
+      state: createReplicaState({ ...inside, protocol: told.state ?? state }, behaviour, drawn()),
       effects: told.effects,
       applied,
       root: newRoot(before, inside),

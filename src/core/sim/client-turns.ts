@@ -15,7 +15,8 @@ export function runClient(core: Core, instant: Instant): void {
   if (client === undefined) return;
   if ('message' in item) deliverToClient(core, instant, client, item);
   else if (item.kind === 'due') sendOut(core, instant, submit(client, instant.at, createClientWorld(core)));
-  else if (client.outstanding?.request.timestamp === item.timestamp) sendOut(core, instant, retry(client));
+  else if (client.outstanding?.request.timestamp === item.timestamp)
+    sendOut(core, instant, retry(client, item.to));
 }
 
 /** Schedules the client's next request, on the agenda or in the current instant. */
@@ -61,10 +62,11 @@ function sendOut(core: Core, instant: Instant, next: ReturnType<typeof submit>):
   const index = state.events;
   const sent: Envelope[] = [];
   const sending = { from: id, message: request, at: instant.at, cause: index, resend: attempt > 0 };
+  const only = 'to' in action ? action.to : undefined;
   const targets =
-    outstanding.to === undefined
+    only === undefined
       ? setup.clientRule.targets(attempt, client.leader, setup.plan.replicas, setup.bugs)
-      : [outstanding.to];
+      : [only];
   for (const to of targets) send(core, sending, to, sent);
   core.record(instant, { kind: 'client', index, at: instant.at, cause: -1, sent, client: id, action }, '');
   const again = instant.at + setup.plan.options.clientRetry;

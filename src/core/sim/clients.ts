@@ -97,12 +97,15 @@ export function submit(
   };
 }
 
-/** Counts another attempt to send the outstanding request. */
-export function retry(client: ClientState): { client: ClientState; action: ClientAction } | null {
+/** Counts another attempt to send the outstanding request. It goes only to `to`, if there is one. */
+export function retry(
+  client: ClientState,
+  to = client.outstanding?.to,
+): { client: ClientState; action: ClientAction } | null {
   const { outstanding } = client;
   if (outstanding === null) return null;
   const attempt = outstanding.attempt + 1;
-  const only = outstanding.to !== undefined && { to: outstanding.to };
+  const only = to !== undefined && { to };
   return {
     client: { ...client, outstanding: { ...outstanding, attempt } },
     action: { kind: 'retried', timestamp: outstanding.request.timestamp, attempt, ...only },

@@ -30,6 +30,8 @@ export interface ClientItem {
   readonly client: ClientId;
   /** The timestamp of the request to retry. */
   readonly timestamp: number;
+  /** The only receiver of this retry. Absent: the usual ones. */
+  readonly to?: ReplicaId;
 }
 
 /** A replica starts, for the first time or after a crash. */

@@ -53,6 +53,7 @@ function parametersWords(lie: Lie): string {
 const PARAMETERS: ReadonlyMap<string, string> = new Map([
   ['a', 'A to …'],
   ['b', 'B to …'],
+  ['firstClient', 'first payment from …'],
   ['with', 'together with …'],
   ['for', 'for …'],
   ['rival', 'secret payment from …'],

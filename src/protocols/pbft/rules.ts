@@ -16,8 +16,10 @@ export const rules = defineRules(
   'pbft',
   {
     authentic: { ...commonRules.authentic, code: ['message', 'on any message:'] },
+    'reply-again': { ...commonRules['reply-again'], source: "OSDI'99 §4.1" },
     request: {
       ...commonRules.request,
+      source: "OSDI'99 §4.1",
       code: ['REQUEST', '  waiting += request; start the request timer if none runs'],
     },
     ...orderingRules,

@@ -24,8 +24,15 @@ import { cite, isPlanted } from './rules.ts';
 import { type RaftState, type Turn, unanswered } from './state.ts';
 import { checksQuorum, noteAnswer } from './thesis/check-quorum.ts';
 
-/** Leaders, rule 1, upon election. The leader assumes that all logs equal its own, until it learns more. */
+/** Leaders, rule 1, upon election. */
 export function startLeading(turn: Turn): Done {
+  resetLeaderState(turn);
+  // New entries announce the leader as well as a heartbeat does.
+  if (!appendCommands(turn)) heartbeat(turn);
+}
+
+/** A new leader assumes that all logs equal its own, until it learns more. */
+export function resetLeaderState(turn: Turn): Done {
   const { state, ctx } = turn;
   const nextIndex = new Array<Slot>(ctx.replicas).fill(lastLogIndex(state) + 1);
   const matchIndex = new Array<Slot>(ctx.replicas).fill(unanswered);
@@ -41,8 +48,6 @@ export function startLeading(turn: Turn): Done {
     oldOnMajority: 0,
   };
   inheritChange(turn);
-  // New entries announce the leader as well as a heartbeat does.
-  if (!appendCommands(turn)) heartbeat(turn);
 }
 
 /**
@@ -109,7 +114,7 @@ function firstEntryOfTerm(
  * Followers with the same nextIndex get the same message. It restarts the heartbeat timer, unless the leader
  * measures time by its heartbeats.
  */
-function replicateToAll(turn: Turn): Done {
+export function replicateToAll(turn: Turn): Done {
   for (const next of new Set(turn.state.nextIndex)) {
     const servers = turn.state.nextIndex.flatMap((other, id) => (other === next ? [id] : []));
     replicate(turn, servers, next, { resend: false });

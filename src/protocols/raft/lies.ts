@@ -13,7 +13,9 @@ import {
   sendTo,
   sides,
   sidesOrHalves,
+  withFalseLeader,
 } from '../kit/index.ts';
+import { falseLeader } from './false-leader.ts';
 import { lastLogIndex, lastLogTerm } from './log.ts';
 import { messages, type RaftMessage, type RaftMessageOf } from './messages.ts';
 import type { RaftState } from './state.ts';
@@ -21,11 +23,14 @@ import type { RaftState } from './state.ts';
 export const edits = defineEdits<RaftMessage, RaftState>(messages, { digests: () => [] });
 
 export const behaviours: Readonly<Record<string, Behaviour<RaftState>>> = {
-  equivocate: {
-    title: 'claims to lead the next term, and tells two sides two values',
-    parameters: sides('Who is sent the first value.', 'Who is sent the second value.'),
-    outbound: equivocate,
-  },
+  equivocate: withFalseLeader(
+    {
+      title: 'claims to lead the next term, and tells two sides two values',
+      parameters: sides('Who is sent the first value.', 'Who is sent the second value.'),
+      outbound: equivocate,
+    },
+    falseLeader,
+  ),
   'double-vote': {
     title: 'votes for every candidate',
     parameters: {},

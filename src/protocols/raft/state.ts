@@ -36,14 +36,14 @@ export interface RaftState extends ClientRecords {
   /** The highest index that its state machine has applied. */
   readonly lastApplied: Slot;
 
-  // Volatile state on leaders, by server. `startLeading` sets it anew.
+  // Volatile state on leaders, by server. `resetLeaderState` sets it anew.
 
   /** The index of the next entry to send. */
   readonly nextIndex: readonly Slot[];
   /** The highest index up to which the log is known to equal the leader's; `unanswered` at first. */
   readonly matchIndex: readonly Slot[];
 
-  // Volatile state on leaders, from Ongaro's thesis. `startLeading` sets it anew, too.
+  // Volatile state on leaders, from Ongaro's thesis. `resetLeaderState` sets it anew, too.
 
   /** §6.2, by server: the heartbeats since its last answer. Only the option `checkQuorum` counts them. */
   readonly silence: readonly number[];

@@ -158,11 +158,15 @@ function buildLegend(
     ...[...entries, ...lost].filter(inWindow).flatMap(({ value }) => value ?? NO_OP),
     ...variables.flatMap(ofVariable),
   ]);
+  // While a slot is open, one of its values may be on its way, or be one that a liar can still send.
+  const isOpen = ({ slot }: Pick<BoardEntry, 'slot'>): boolean =>
+    lines.some(({ isHonest, isUp, executed }) => isHonest && isUp && executed < slot);
+  const rivals = source.frame.contested.filter((value) => inWindow(value) && isOpen(value));
   const gone = lines
     .flatMap(({ lost }) => lost.filter(inWindow))
     .filter(({ value }) => !isHeld(lines, value));
   const letters = new Set(gone.map(({ value }) => letterOf(source, value)));
-  return buildKey(source, shown).map((value) => ({
+  return buildKey(source, [...shown, ...rivals.map(({ digest }) => digest)]).map((value) => ({
     ...value,
     ...(letters.has(value.letter) && { isLost: true }),
   }));

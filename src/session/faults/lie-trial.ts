@@ -30,7 +30,7 @@ export async function chooseLie(
   let [best, soonest]: [number | null, TimeUs] = [null, Number.POSITIVE_INFINITY];
   for (const [index, candidate] of candidates.entries()) {
     // Payments for the liar alone are the last resort.
-    const isDirect = 'to' in (candidate.interventions.at(-1) ?? {});
+    const isDirect = candidates.length > 1 && 'to' in (candidate.interventions.at(-1) ?? {});
     if (isDirect && best !== null) break;
     const trial = await PageRun.begin(candidate, null, { run, cursor: from });
     const { state } = trial.assembly.engine;

@@ -45,6 +45,10 @@ export function planLies(
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
+  const alone =
+    equivocate?.parameters?.firstClient &&
+    planLieOfOne(run, frame, added, sides ?? sidesAgainst(liars, frame));
+  if (alone) return [alone];
   const spend = frame.task ? null : planDoubleSpend(run, frame);
   const own = liars.map((replica) => ({
     do: 'behave',
@@ -67,6 +71,50 @@ export function planLies(
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
   const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
   return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...own, ...payments])];
+}
+
+/**
+ * An equivocation with the parameter `firstClient` needs neither a second copy nor other liars. It takes two
+ * conflicting payments straight from their clients. Null if no account can pay.
+ */
+function planLieOfOne(
+  run: PageRun,
+  frame: Frame,
+  added: readonly ReplicaId[],
+  sides: Sides,
+): readonly Intervention[] | null {
+  const [to = 0] = added;
+  const waiting = findUnproposedTransfer(run, frame);
+  const first = waiting?.transfer ?? immediatePayment(run, frame.cursor);
+  if (first === null) return null;
+  const [one, other] = freeClients(run, frame);
+  const firstClient = waiting?.client ?? one;
+  const client = waiting ? one : other;
+  const parameters = { ...sides, firstClient: `c${firstClient}`, client: `c${client}` };
+  const commands: Intervention[] = added.map((replica) => ({
+    do: 'behave',
+    replica,
+    as: 'equivocate',
+    ...parameters,
+  }));
+  const isOnItsWay = frame.inFlight.some((flight) => flight.from === `c${firstClient}` && flight.to === to);
+  if (waiting === undefined) commands.push({ ...submitBy(run, firstClient, withNonce(first)), to });
+  else if (!isOnItsWay) commands.push({ do: 'retry', client: firstClient, to });
+  return [...commands, { ...submitBy(run, client, conflictingPayment(run, first)), to }];
+}
+
+/** A transfer whose client waits for an answer, and that no replica has proposed yet. */
+function findUnproposedTransfer(
+  run: PageRun,
+  { clients, cursor }: Frame,
+): { readonly client: number; readonly transfer: OperationReading } | undefined {
+  const proposed = run.recording.log.values.names.recentAt(cursor).flatMap(({ requests }) => requests ?? []);
+  for (const [client, { id, request }] of clients.entries()) {
+    if (request?.state !== 'waiting' || request.operation?.row.kind !== 'transfer') continue;
+    const isProposed = proposed.some((other) => other.client === id && other.timestamp === request.timestamp);
+    if (!isProposed) return { client, transfer: request.operation };
+  }
+  return undefined;
 }
 
 /**

@@ -26,6 +26,8 @@ interface Revealed {
 
 /** A value is compared with this many earlier ones. */
 const COMPARED = 16;
+/** So many values count as recent. It is more than the clients of a run can wait for at once. */
+const RECENT = 256;
 
 export class ValueNames {
   private named = new SharedList<Named>();
@@ -93,6 +95,12 @@ export class ValueNames {
   /** The first values of the run, which have the letters that a caption can name. */
   first(count: number): readonly Named[] {
     return this.named.slice(0, count);
+  }
+
+  /** The latest values that have a letter at this cursor. */
+  recentAt(cursor: number): readonly Named[] {
+    const count = this.countAt(cursor);
+    return this.named.slice(Math.max(0, count - RECENT), count);
   }
 
   private originalOf(requests: RequestBatch['requests']): number | undefined {

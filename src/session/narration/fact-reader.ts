@@ -4,7 +4,7 @@
  */
 import { CHOSEN_RULE } from '../../core/kernel/choice.ts';
 import type { Digest, Endpoint } from '../../core/kernel/ids.ts';
-import { isNewRefusal } from '../../core/kernel/lie.ts';
+import { isNewRefusal, PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { ClientEvent, Envelope, ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import type { Fact } from '../frames/narration.ts';
@@ -82,7 +82,10 @@ export class FactReader {
         const mayMine = this.run.assembly.manifest.cluster.work && (event.input.kind === 'timer' || decides);
         const isOpen = lies.length === 0 && (event.sent.length > 0 || mayMine);
         const shown = facts.filter(({ kind }) => isOpen && ['proposal', 'takeover', 'sent'].includes(kind));
-        return [...lies, ...shown.map((fact) => this.asSent(fact, event)), ...this.leaders(event)];
+        const said = [...lies, ...shown.map((fact) => this.asSent(fact, event))];
+        const leaders = this.leaders(event);
+        const pretence = pretenceFact(event);
+        return pretence === undefined ? [...said, ...leaders] : [pretence, ...said];
       }
     }
   }
@@ -209,10 +212,24 @@ export class FactReader {
     }
     if (found.size > 0) return [...found.values()];
     return citesOf(event)
-      .filter(({ rule }) => rule.startsWith('lie/') && rule !== CHOSEN_RULE)
+      .filter(({ rule }) => rule.startsWith('lie/') && rule !== CHOSEN_RULE && rule !== PRETENCE_RULE)
       .filter(({ rule, because }) => rule !== 'lie/untold' || isNewRefusal(this.refusedLies, because))
       .map(({ rule, because }) => ({ kind: 'lie', ...head, code: rule, because }));
   }
+}
+
+/** A liar acts as a leader, although nobody has elected it. */
+function pretenceFact(event: ReplicaEvent): Fact | undefined {
+  const cite = citesOf(event).find(({ rule }) => rule === PRETENCE_RULE);
+  if (cite === undefined) return undefined;
+  return {
+    kind: 'lie',
+    isKey: true,
+    event: event.index,
+    who: [event.replica],
+    code: cite.rule,
+    because: cite.because,
+  };
 }
 
 function clientFacts({ action, client, index }: ClientEvent): readonly Fact[] {

@@ -3,6 +3,7 @@
  * essential fact, and then as many causes as there is room for.
  */
 import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { PRETENCE_RULE } from '../../core/kernel/lie.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { Fact, Narration } from '../frames/narration.ts';
 import { limits } from '../limits.ts';
@@ -89,6 +90,12 @@ function tell(top: Fact, telling: Telling): Narration {
   if (isHopeless || top.weight === 'routine') add(quorumTrouble(telling));
   add(top, true);
   if (top.isKey) add(factCause(top, telling), true);
+  // A false leader makes its claim with a proposal.
+  if (top.code === PRETENCE_RULE)
+    add(
+      ranked.find(({ event, message }) => event === top.event && message !== undefined),
+      true,
+    );
   for (const sentence of miningWords(top, telling)) add(sentence, true);
   // The cause belongs right after the headline, but the essential facts claim their room first.
   const headline = sentences.length;

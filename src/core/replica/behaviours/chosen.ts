@@ -48,7 +48,7 @@ export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behavi
   const plain = behaviourFor(lie, manifest.behaviours);
   if (plain === undefined || choices.length === 0) return plain;
   return {
-    title: plain.title,
+    ...plain,
     hears(input, turn) {
       const changed = withParameters(lie, listeningSides(lie, turn.ctx));
       const behaviour = behaviourFor(changed, manifest.behaviours);

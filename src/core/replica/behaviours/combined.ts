@@ -40,14 +40,30 @@ export function behaviourFor(
         ([at, { as, parameters }]) =>
           behaviours[as]?.hears?.(input, { memory: memoryAt(memory, at), parameters, ctx }) ?? true,
       ),
+    inbound(given, { memory }) {
+      let start = given;
+      for (const [at, { as, parameters }] of parts)
+        start = behaviours[as]?.inbound?.(start, { memory: memoryAt(memory, at), parameters }) ?? start;
+      return start;
+    },
     outbound(turn) {
-      let { effects } = turn;
+      let { effects, state } = turn;
       const memory: unknown[] = [];
       for (const [at, { as, parameters }] of parts) {
-        const own = { ...turn, honest: turn.effects, effects, parameters, memory: memoryAt(turn.memory, at) };
-        ({ effects, memory: memory[at] } = behaviours[as]?.outbound(own) ?? own);
+        const own = {
+          ...turn,
+          honest: turn.effects,
+          effects,
+          state,
+          parameters,
+          memory: memoryAt(turn.memory, at),
+        };
+        const outcome = behaviours[as]?.outbound(own) ?? own;
+        effects = outcome.effects;
+        state = outcome.state ?? state;
+        memory[at] = outcome.memory;
       }
-      return { effects, memory };
+      return { effects, memory, state };
     },
   };
 }

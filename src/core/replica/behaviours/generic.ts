@@ -6,7 +6,7 @@
 
 import { CHOSEN_RULE } from '../../kernel/choice.ts';
 import { isRecord } from '../../kernel/crypto/signed.ts';
-import type { Behaviour } from '../../kernel/lie.ts';
+import { type Behaviour, PRETENCE_RULE } from '../../kernel/lie.ts';
 import type { Manifest, RuleText } from '../../kernel/protocol.ts';
 import { asideStyle, withAsides } from '../aside.ts';
 import { garbage, garbageReplies } from './garbage.ts';
@@ -47,6 +47,11 @@ const dropClient: Behaviour = {
 
 /** Rule texts for the events of a liar, added to those of the protocol. */
 const lieTexts: Readonly<Record<string, RuleText>> = {
+  [PRETENCE_RULE]: {
+    title: 'a lie',
+    source: 'the behaviour that it was given',
+    sentence: 'R{self} pretends to lead {claim}, although nobody has elected it.',
+  },
   'lie/told': {
     title: 'a lie',
     source: 'the behaviour that it was given',

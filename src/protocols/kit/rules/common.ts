@@ -14,13 +14,16 @@ export const acceptFromSome = {
   code: ['client', 'accept r on f + 1 equal replies'],
 } as const;
 
+/** A protocol may name its own paper in its place. */
+const source: string = 'all protocols';
+
 const waits = '  if a request of c with t or more waits: drop it';
 
 /** The rules that every table has: `authentic`, `reply-again` and `request`. */
 export const commonRules = {
   authentic: {
     title: 'well-formed and signed',
-    source: 'all protocols',
+    source,
     sentence: 'A message counts only if it is well formed and signed by the replica that it names.',
     code: ['message', '  otherwise: handle it by its type'],
     refusals: {
@@ -41,7 +44,7 @@ export const commonRules = {
   },
   'reply-again': {
     title: 'reply again',
-    source: "OSDI'99 §4.1",
+    source,
     sentence:
       'Request {timestamp} is the last one of {client} that was executed: its stored result is sent ' +
       'again.',
@@ -55,7 +58,7 @@ export const commonRules = {
   },
   request: {
     title: 'request',
-    source: "OSDI'99 §4.1",
+    source,
     sentence: 'Request {timestamp} of {client} waits for its execution.',
     code: ['REQUEST', '  waiting += request'],
     refusals: {

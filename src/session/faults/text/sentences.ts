@@ -17,8 +17,9 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
   const lies = commands.filter(({ as, b, client }) => b && (as === 'equivocate' || client !== undefined));
   const payments = commands.filter((command) => command.do === 'submit').length;
   const controls = commands.filter((command) => command.do === 'control').length;
+  const retries = commands.filter((command) => command.do === 'retry').length;
   const [first] = lies;
-  if (first === undefined || lies.length + payments + controls < commands.length) return [];
+  if (first === undefined || lies.length + payments + controls + retries < commands.length) return [];
   const liars = groupName(lies.map(({ replica }) => replica));
   const lie = plural(lies.length, 'lies', 'lie together');
   const control = controls > 0 ? `, and you choose what ${plural(lies.length, 'it says', 'they say')}` : '';
@@ -33,7 +34,7 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
     controls > 0
       ? 'Press Deliver, and the run stops when it is your turn.'
       : `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
-  if (first.as === 'equivocate' && commands.some(({ to }) => to !== undefined))
+  if (first.as === 'equivocate' && first.client === undefined && commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(
     payments,

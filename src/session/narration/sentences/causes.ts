@@ -1,5 +1,6 @@
 /** The sentences after the headline: why something happened, or why nothing does. Each is empty if untrue. */
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
@@ -35,6 +36,7 @@ export function factCause(fact: Fact, telling: Telling): string {
       return `The reason is that ${withFullStop(reason)}`;
     }
     case 'lie':
+      if (code === PRETENCE_RULE) return String(because.whyBelieved);
       return because.why ? `The reason is that ${because.why}.` : '';
     case 'equivocation':
       return 'Each of them sees only the version that was sent to it.';

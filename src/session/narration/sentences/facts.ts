@@ -1,5 +1,6 @@
 /** One sentence for each fact: in the protocol's words if it has some, and otherwise in general ones. */
 import { type Digest, isClient } from '../../../core/kernel/ids.ts';
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { MessageSummary } from '../../../core/kernel/present.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { joinWithAnd, pluralOf, sentenceCase, timerName } from '../../../core/text/names.ts';
@@ -24,6 +25,7 @@ export interface Telling {
 }
 
 const LIES: Readonly<Record<string, string>> = {
+  [PRETENCE_RULE]: '{who} pretends to lead {claim}.',
   'lie/told': '{who} lies to {to} by sending a false {type}.',
   'lie/nothing': '{who} withholds its {type} from {to}.',
   'lie/untold': '{who} cannot tell its lie ({why}), so it sends the honest {type}.',

@@ -1,5 +1,6 @@
 /** Tells a violated guarantee: what went wrong, between which replicas and values, and what allowed it. */
 import { isDigest } from '../../../core/kernel/form.ts';
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
@@ -10,8 +11,8 @@ import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
 import { alarmHeadline } from '../../history/text/alarms.ts';
 import { forkQuorums, forkReason, type Violation } from '../reasons/two-quorums.ts';
 import { markValue } from '../text/values.ts';
-import { quorumTrouble, waitingWords } from './causes.ts';
-import { letterOf, type Telling, valueNames } from './facts.ts';
+import { factCause, quorumTrouble, waitingWords } from './causes.ts';
+import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
 import { forkOutcome } from './quorums.ts';
 
 /** For a property without a headline. Only the Verdicts tab shows the names of properties. */
@@ -26,8 +27,15 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
     `${broken.headline ?? PLAIN_HEADLINE}.`,
     stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
     overlapWords(broken, telling),
-    faults ?? '',
+    pretenceWords(broken, telling) || faults || '',
   ].filter(Boolean);
+}
+
+/** Empty unless a liar has acted as a leader without an election before the violation. */
+function pretenceWords({ kind, event }: Broken, telling: Telling): string {
+  const pretence = telling.earlier.findLast((fact) => fact.code === PRETENCE_RULE && fact.event <= event);
+  if (pretence === undefined || kind !== 'always') return '';
+  return `${factWords(pretence, telling)} ${factCause(pretence, telling)}`;
 }
 
 /** The violation that raised the alarm, or else the first one. The Verdicts tab lists the others. */
