@@ -76,8 +76,8 @@ export const limits = {
   quorumSteps: 100,
   /** The most events of the extra run that checks the scenario's expected end. */
   eventsToEnd: 50_000,
-  /** How far ahead the search for a replica's next message goes, in events. */
-  lieAhead: 600,
+  /** The editor of lies offers twice this many values besides those on the stage. */
+  valuesOffStage: 3,
   /** How far the Lie tool tries each lie ahead, and the last cursor at which it does so, in events. */
   lieTrial: 600,
   lieTrialUntil: 20_000,

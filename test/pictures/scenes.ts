@@ -64,20 +64,6 @@ export const scenes: Readonly<Record<string, (visit: Visit) => Promise<void>>> =
     await visit.go('#/pbft/equivocating-primary?at=30&select=R2');
     await visit.page.keyboard.press('Shift+K');
   },
-  compose: async (visit) => {
-    await visit.go('#/pbft/proving-ground?at=8');
-    const { page } = visit;
-    await page.keyboard.press('0');
-    await page.keyboard.press('f');
-    await page.getByRole('button', { name: 'More', exact: true }).click();
-    await page.getByRole('button', { name: /^Compose/ }).click();
-    await page.getByRole('combobox', { name: /its next/ }).selectOption('PRE-PREPARE');
-    for (const id of [2, 3]) {
-      const hears = page.getByRole('group', { name: `R${id} hears` });
-      await hears.getByRole('radio', { name: 'lie' }).click();
-    }
-    await page.getByRole('combobox', { name: 'digest of the lie' }).selectOption('request 1 of c0');
-  },
   n16: async (visit) => {
     await visit.go('#/pbft/fault-free');
     await visit.hook.evaluate(({ store }) => store.getState().actions.restart({ replicas: 16 }));

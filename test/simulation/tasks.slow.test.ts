@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { replicaFaults } from '../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../src/app/controls/lies/named-lies.ts';
 import { replicaLines } from '../../src/app/stage/glyphs/replica-lines.ts';
 import { isAllDone } from '../../src/app/store/playback/move-shown.ts';
 import { goalId, listGoals } from '../../src/app/store/state/goals.ts';
@@ -98,6 +99,7 @@ describe.each(packs.filter(({ definition }) => taskIds.includes(definition.id)))
     const { engine, at } = await openScenario(first.id);
     const offered = [
       ...replicaFaults(at.frame, at.info, 1).flatMap(({ items }) => items.map(({ id }) => id)),
+      ...listNamedLies(at.frame, at.info, 1).map(({ id }) => id),
       ...listGoals(at.info).map(goalId),
     ];
     expect(offered.filter((id) => /client|repl(y|ies)|REQUEST|REPLY|corrupt|answer/.test(id))).toEqual([]);

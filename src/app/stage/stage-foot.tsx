@@ -54,11 +54,17 @@ function Remark({ frame }: { readonly frame: Frame }) {
   );
 }
 
+/** Opens the oldest message that a puppet holds back, so that the user can release it. */
 function HeldBack({ frame }: { readonly frame: Frame }) {
-  const { showSide } = useActions();
-  const held = frame.inFlight.filter(({ atSender }) => atSender).length;
-  if (held === 0) return null;
-  return <LinkButton onClick={() => showSide('mailbox')}>Mailbox: {held} held back</LinkButton>;
+  const { select } = useActions();
+  const held = frame.inFlight.filter(({ atSender }) => atSender).sort((a, b) => a.sentAt - b.sentAt);
+  const [oldest] = held;
+  if (oldest === undefined) return null;
+  return (
+    <LinkButton onClick={() => select({ kind: 'message', id: oldest.id })}>
+      {held.length} held back
+    </LinkButton>
+  );
 }
 
 /** The link to the story of a view change. Protocols that change views by the clock have none. */

@@ -11,7 +11,6 @@ import { createLocalViewActions } from './actions/local-view-actions.ts';
 import { createMinimiseActions } from './actions/minimise-actions.ts';
 import { createSearchActions } from './actions/search-actions.ts';
 import { createSessionActions } from './actions/session-actions.ts';
-import { newComposing, nextVersion, versionFor } from './state/composing.ts';
 import type { Dependencies } from './state/dependencies.ts';
 import { loadPreferences, type Preferences, savePreferences } from './state/preferences.ts';
 import type { Selection } from './state/selection.ts';
@@ -38,14 +37,6 @@ export function createUiStore(dependencies: Dependencies): UiStore {
       ...createChoosingActions(store),
       ...createViewActions(store),
       select: (selection) => {
-        const { composing } = get();
-        // While a lie is composed, a click on a replica switches the version that it receives.
-        if (composing !== null && selection?.kind === 'replica' && selection.replica !== composing.liar) {
-          const { replica } = selection;
-          const hears = { ...composing.hears, [replica]: nextVersion(versionFor(composing, replica)) };
-          set({ composing: { ...composing, hears } });
-          return;
-        }
         if (selection !== null && selectPlaying(get())) get().actions.pause();
         const notices = selection === null ? get().notices : lastingNotices(get());
         const replica = selection?.kind === 'replica' ? selection.replica : null;
@@ -66,12 +57,6 @@ export function createUiStore(dependencies: Dependencies): UiStore {
         set({ enlarged });
         if (enlarged !== null) set({ side: enlarged === 'panel' ? (get().side ?? 'inside') : null });
       },
-      composeLie: (liar, also) =>
-        set({
-          side: 'compose',
-          composing: { ...newComposing(liar), ...(also && { also }) },
-          faultMenu: null,
-        }),
       editLie: (lieTarget) => set({ side: 'compose', lieTarget, faultMenu: null }),
       openMailbox: (mailboxOf) => set({ side: 'mailbox', mailboxOf, faultMenu: null }),
       coverStage: (cover) => set({ cover }),
@@ -104,7 +89,6 @@ export function createViewActions({ setState: set, getState: get }: UiStore): Vi
     announce: (spoken) => set({ spoken }),
     setSkipsRoutine: (skipsRoutine) => set({ skipsRoutine }),
     setCaptioned: (captioned) => set({ captioned }),
-    setComposing: (composing) => set({ composing }),
     setLecture: (lecture) => set({ lecture }),
     setUnseen: (isUnseen) => set({ isUnseen }),
     setThemeForVisit: (theme) => set({ theme }),

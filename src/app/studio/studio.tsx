@@ -34,7 +34,6 @@ const CALM = {
   selection: null,
   reasonChoice: null,
   activeTool: null,
-  composing: null,
   cover: null,
   mode: 'paused',
 } as const;

@@ -27,10 +27,14 @@ export function listOpenChoices(run: PageRun, cursor: number): readonly OpenChoi
     .filter(({ receivers }) => receivers.length > 0);
 }
 
-/** The option that sends a version which the user has edited. */
-export function createEditedOption(options: readonly Option[], edits: LieEdits): Option {
-  const own = options.find(({ version }) => version !== undefined && version.edits === undefined)?.version;
-  const version = { copyOf: own?.copyOf ?? own?.side ?? 'a', edits };
+/** The first option whose message the liar's lie makes by itself. */
+export function findUnedited(options: readonly Option[]): Option | undefined {
+  return options.find(({ version }) => version !== undefined && version.edits === undefined);
+}
+
+/** The option that sends the user's edits of a version. */
+export function createEditedOption(base: Option['version'], edits: LieEdits): Option {
+  const version = { copyOf: base?.copyOf ?? base?.side ?? 'a', edits: { ...base?.edits, ...edits } };
   return { id: 'edited', value: null, label: optionLabels.edited, version };
 }
 
@@ -64,9 +68,10 @@ function describeChoice(
     const version = chosen.versions.find(({ to }) => to.includes(replica));
     return { replica, hears: version === undefined ? 'silence' : optionFor(version) };
   });
-  const edits = chosen.versions.find((version) => optionFor(version) === 'edited')?.edits;
+  const edited = chosen.versions.find((version) => optionFor(version) === 'edited');
+  const edits = edited?.edits;
   if (edits === undefined) return { spoken, kind, options, receivers: selected };
-  const withEdited = options.toSpliced(-1, 0, createEditedOption(options, edits));
+  const withEdited = options.toSpliced(-1, 0, createEditedOption(edited, edits));
   return { spoken, kind, options: withEdited, receivers: selected, edits };
 }
 

@@ -17,7 +17,7 @@ import { moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, withInterventions } from '../run/page-session.ts';
 import { listControlled } from './control.ts';
-import { createEditedOption, listOpenChoices, type OpenChoice } from './open-choices.ts';
+import { createEditedOption, findUnedited, listOpenChoices, type OpenChoice } from './open-choices.ts';
 
 export const choiceService = (session: OpenSession) => ({
   choose: defineCall({
@@ -60,9 +60,10 @@ async function stopLying(session: OpenSession, cursor: number, liar: ReplicaId):
 
 /** The selection of an open choice, with the changes of an answer. */
 function toChoice(open: OpenChoice, answer?: ChoiceAnswer): Choice | Problem {
-  const edits = answer?.edits ?? open.edits;
+  const { edits, editOf } = answer ?? {};
   const plain = open.options.filter(({ id }) => id !== 'edited');
-  const options = edits === undefined ? plain : [...plain, createEditedOption(plain, edits)];
+  const base = plain.find(({ id }) => id === editOf) ?? findUnedited(plain);
+  const options = edits === undefined ? open.options : [...plain, createEditedOption(base?.version, edits)];
   const selected = open.receivers.map(({ replica, hears }) => ({
     replica,
     id: answer?.hears[replica] ?? hears,

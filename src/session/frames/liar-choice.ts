@@ -38,6 +38,8 @@ export interface ChoiceOption {
 export interface ChoiceAnswer extends Pick<LiarChoice, 'liar' | 'about' | 'edits'> {
   /** A receiver that is left out keeps its option. */
   readonly hears: Readonly<Record<ReplicaId, OptionId>>;
+  /** The option whose message `edits` changes. Absent: the one that the liar's lie makes by itself. */
+  readonly editOf?: OptionId;
   /** The liar goes on like this, and the run does not stop for it again. */
   readonly stands?: true;
 }

@@ -88,8 +88,11 @@ export function findCommandMessage(recording: Recording, { index, command }: Com
 
 /** Describes a command that is about to happen at a cursor. */
 export function planWords(run: RecordedRun, cursor: number, command: SimCommand): string {
-  const about = envelopeWords(run.assembly, flyingAt(run.recording, cursor, command));
-  return describe(run.assembly, command, about);
+  const envelope = flyingAt(run.recording, cursor, command);
+  // The edits themselves name requests and digests, which the page calls by their letters.
+  if (command.do === 'alter' && envelope !== null)
+    return `${envelopeWords(run.assembly, envelope, namesAt(run, cursor))} is edited`;
+  return describe(run.assembly, command, envelopeWords(run.assembly, envelope));
 }
 
 function flyingAt(recording: Recording, cursor: number, command: SimCommand): Envelope | null {

@@ -55,7 +55,8 @@ describe.each(firstScenarios)('%s', (id) => {
       const page = await sandbox(id, cursors[moment]);
       const { frame } = page.now();
       const replica = leaderIn(frame);
-      await page.choose(replica, fault === 'conspiracy' && frame.task ? 'equivocate' : fault);
+      if (fault === 'conspiracy' && frame.task) await page.use('lie', replica);
+      else await page.choose(replica, fault);
       if (moment === 'start' && fault !== 'conspiracy') {
         const sent = page.now().frame.inFlight.filter(({ from, idle }) => from === replica && !idle);
         expect(sent, 'the fault applies before the first message').toEqual([]);

@@ -6,6 +6,7 @@ import {
   messageFaults,
   replicaFaults,
 } from '../../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { byzantineCluster, crashCluster, moreThanTwoThirds } from '../../../src/core/kernel/cluster.ts';
 import { faultBudget } from '../../../src/core/text/fault-budget.ts';
 import type { Frame, ReplicaFrame } from '../../../src/session/frames/frame.ts';
@@ -32,29 +33,26 @@ async function items(frame: Frame, id: number): Promise<Map<string, FaultItem>> 
 describe('faults of a replica', () => {
   it('are the words of a scenario', async () => {
     const menu = await items(scriptedFrame(16), 1);
-    const runs = ['crash', 'lose-disk', 'pause', 'silent'].map((id) => menu.get(id)?.runs[0]);
+    const runs = ['crash', 'lose-disk', 'pause'].map((id) => menu.get(id)?.runs[0]);
     expect(runs).toEqual([
       { do: 'crash', replica: 1 },
       { do: 'lose-disk', replica: 1 },
       { do: 'pause', replica: 1 },
-      { do: 'behave', replica: 1, as: 'silent' },
     ]);
   });
 
-  it('begin with five that take one click; one that is there already gives way to its end', async () => {
+  it('begin with four that take one click, and the editor of lies; one that is there already gives way to its end', async () => {
     const info = await runInfo();
-    const silent = info.protocol.behaviours.find(({ id }) => id === 'silent');
-    const lying = { ...info, protocol: { ...info.protocol, behaviours: [silent, { id: 'equivocate' }] } };
     const common = (frame: Frame) => {
-      const groups = replicaFaults(frame, lying as typeof info, 1);
+      const groups = replicaFaults(frame, info, 1);
       const split = commonFaults(groups);
       const all = [...split.common, ...split.rest.flatMap((group) => group.items)];
       expect(new Set(all)).toEqual(new Set(groups.flatMap((group) => group.items)));
       return split.common.map(({ id, form }) => form ?? id).join(' ');
     };
-    expect(common(scriptedFrame(16))).toBe('crash pause isolate lose-disk silent');
+    expect(common(scriptedFrame(16))).toBe('crash pause isolate lose-disk lie');
     expect(common(frameWith(1, { status: 'crashed' }))).toMatch(/^recover pause /);
-    expect(common(frameWith(1, { behaviour: 'silent' }))).toMatch(/ honest$/);
+    expect(common(frameWith(1, { behaviour: 'silent' }))).toMatch(/ lie honest$/);
   });
 
   it('stay in the menu with a reason when they are impossible', async () => {
@@ -62,7 +60,7 @@ describe('faults of a replica', () => {
     expect(menu.get('crash')?.refused).toBe('R1 is down.');
     expect(menu.get('corrupt')?.refused).toContain('no state');
     expect(menu.get('recover')?.refused).toBeNull();
-    for (const lie of ['tell', 'silent']) expect(menu.get(lie)?.refused).toContain('R1 is down');
+    expect(menu.get('lie')?.refused).toContain('R1 is down');
     says((await items(scriptedFrame(16), 1)).get('recover')?.refused);
   });
 
@@ -72,39 +70,17 @@ describe('faults of a replica', () => {
     expect(menu.get('resume')?.refused).toBeNull();
   });
 
-  it('list each lie once, those of the protocol included', async () => {
-    const info = await runInfo();
-    const behaviours = [
-      ...info.protocol.behaviours,
-      { id: 'wrong-digest', title: 'Votes for another digest' },
-    ];
-    const groups = replicaFaults(
-      scriptedFrame(16),
-      { ...info, protocol: { ...info.protocol, behaviours } },
-      2,
-    );
-    const ids = groups.at(-1)?.items.map(({ id }) => id);
-    expect(ids).toEqual(['tell', 'silent', 'wrong-digest', 'honest']);
-  });
-
-  it('do not offer the lie that is told already', async () => {
-    const menu = await items(frameWith(2, { behaviour: 'silent' }), 2);
-    says(menu.get('silent')?.refused);
-    expect(menu.get('honest')?.refused).toBeNull();
-  });
-
   it('offer one liar alone where no liar is tolerated, and name its fellows elsewhere', async () => {
     const info = await runInfo();
     const collude = { id: 'collude', title: 'runs two copies' };
     const lying = { ...info, protocol: { ...info.protocol, behaviours: [collude] } };
     const liars = (frame: Frame) => {
-      const all = replicaFaults(frame, lying, 1).flatMap((group) => group.items);
-      return all.find(({ id }) => id === 'conspiracy')?.label;
+      return listNamedLies(frame, lying, 1).find(({ id }) => id === 'conspiracy')?.fault.fellows;
     };
     const frame = scriptedFrame(16);
-    expect(liars(frame)).toContain('together with R0:');
+    expect(liars(frame)).toEqual([0]);
     const three = { ...frame, replicas: frame.replicas.slice(0, 3) };
-    expect(liars({ ...three, faulty: faultyWith({}, crashCluster, [1, 1, 1]) })).toContain('alone');
+    expect(liars({ ...three, faulty: faultyWith({}, crashCluster, [1, 1, 1]) })).toEqual([]);
   });
 
   it.each([

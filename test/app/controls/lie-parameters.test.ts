@@ -1,6 +1,6 @@
 /** The form for a lie follows from the parameters that its behaviour declares. */
 import { beforeAll, expect, it } from 'vitest';
-import { formParameters } from '../../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import {
   assignSide,
   chosenValues,
@@ -8,6 +8,7 @@ import {
   type Parameters,
 } from '../../../src/app/controls/lies/parameters.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
+import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { runInfo } from '../../support/app/render.ts';
 
 let info: RunInfo;
@@ -28,7 +29,14 @@ it('divides the other replicas between the sides, and moves them from one to the
 it('does not offer a parameter that is for files only', () => {
   const late = { kind: 'count', least: 1, most: 9, optional: true, inFilesOnly: true, says: 'last' } as const;
   const behaviours = [{ id: 'lie', title: 'lies', parameters: { ...sides, late } }];
-  expect(formParameters({ ...info, protocol: { ...info.protocol, behaviours } }, 'lie')).toEqual(sides);
+  const [lie] = listNamedLies(scriptedFrame(16), { ...info, protocol: { ...info.protocol, behaviours } }, 0);
+  expect(lie.parameters).toEqual(sides);
+});
+
+it('does not offer the lies whose work the Lie tool does', () => {
+  const behaviours = ['tell', 'puppet', 'bribed', 'equivocate', 'silent'].map((id) => ({ id, title: id }));
+  const lies = listNamedLies(scriptedFrame(16), { ...info, protocol: { ...info.protocol, behaviours } }, 0);
+  expect(lies.map(({ id }) => id)).toEqual(['silent']);
 });
 
 it('waits as long as the slowest message at first, within the limits', () => {

@@ -2,7 +2,7 @@
  * Every setting and every preset that the sandbox offers can be run, in the first scenario of each protocol.
  */
 import { describe, expect, it } from 'vitest';
-import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { bounds } from '../../../src/app/widgets/fields/bounds.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import type { RestartWith } from '../../../src/session/run/sources.ts';
@@ -46,10 +46,7 @@ describe.each(firstScenarios)('%s', (id) => {
   it('takes every lie as its form opens', async () => {
     const page = await sandbox(id);
     const { frame, info } = page.now();
-    const lies =
-      replicaFaults(frame, info, 0)
-        .at(-1)
-        ?.items.filter(({ form }) => form === 'lie') ?? [];
+    const lies = listNamedLies(frame, info, 0).filter(({ parameters }) => Object.keys(parameters).length > 0);
     expect(lies.length).toBeGreaterThan(0);
     for (const lie of lies) {
       await page.act(page.menu(0, lie.id));

@@ -4,7 +4,7 @@
  */
 
 import { expect, it } from 'vitest';
-import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 
@@ -46,9 +46,9 @@ it.each([0, 5])(
   'two liars, by one press of the menu after %i rounds: two honest ones disagree',
   async (rounds) => {
     const { actions, press, now } = await firstLight(rounds);
-    const menu = replicaFaults(now().frame, now().info, 1).flatMap(({ items }) => items);
-    const { fault, label } = menu.find(({ id }) => id === 'conspiracy') ?? {};
-    expect(label).toContain('R0');
+    const menu = listNamedLies(now().frame, now().info, 1);
+    const { fault, title } = menu.find(({ id }) => id === 'conspiracy') ?? {};
+    expect(title).toContain('R0');
     await actions.applyFault(fault);
     await press(5 - rounds);
     await actions.intervene(pay);
@@ -62,7 +62,7 @@ it.each([5, 6, 7, 8])('as many liars as it takes, with %i replicas', async (repl
   const { actions, press, now } = await firstLight(0);
   await actions.restart({ replicas });
   await press(5);
-  const menu = replicaFaults(now().frame, now().info, 1).flatMap(({ items }) => items);
+  const menu = listNamedLies(now().frame, now().info, 1);
   await actions.applyFault(menu.find(({ id }) => id === 'conspiracy')?.fault);
   await actions.intervene(pay);
   await press(6);

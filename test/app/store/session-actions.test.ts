@@ -51,9 +51,9 @@ describe('opening', () => {
     const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT);
     actions.openMailbox(6);
-    actions.composeLie(6);
+    actions.editLie({ liar: 6 });
     await actions.open(FIRST_LIGHT);
-    expect(store.getState()).toMatchObject({ composing: null, mailboxOf: null });
+    expect(store.getState()).toMatchObject({ lieTarget: null, mailboxOf: null });
   });
 
   it('takes the sentence away when the same control succeeds', async () => {
@@ -372,12 +372,12 @@ describe('panels', () => {
     const { store, actions } = pageOnFake();
     await actions.open(FIRST_LIGHT);
     actions.coverStage('change');
-    actions.composeLie(3);
+    actions.editLie({ liar: 3 });
     actions.pinSlot(9);
     actions.setGoal({ kind: 'message', type: 'OF-ANOTHER-PROTOCOL' });
     await actions.open(FIRST_LIGHT);
-    const { cover, side, composing, pinnedSlot, goal } = store.getState();
-    expect([cover, side, composing, pinnedSlot, goal.kind]).toEqual([null, null, null, null, 'commit']);
+    const { cover, side, lieTarget, pinnedSlot, goal } = store.getState();
+    expect([cover, side, lieTarget, pinnedSlot, goal.kind]).toEqual([null, null, null, null, 'commit']);
     actions.showSide('events');
     await actions.open(FIRST_LIGHT);
     expect(store.getState().side).toBe('events');

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { queueAt, reorderCommands, tooManyWords } from '../../../src/app/tools/mailbox/arrival-order.tsx';
-import { heldGroups } from '../../../src/app/tools/mailbox/held-groups.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import { good } from '../../support/pages.ts';
 
@@ -65,15 +64,12 @@ async function expectMove(engine: EngineApi, at: number, from: number, to: numbe
   expect(good(await engine.undo()).frame).toEqual(before);
 }
 
-it('what a puppet holds is listed by message, copies together', async () => {
+it('what a puppet holds has no place in the order of arrival', async () => {
   const engine = createEngine();
   await engine.open({ kind: 'catalogue', id: 'proving-ground' }, 'inline');
   await engine.intervene(0, { do: 'behave', replica: 0, as: 'puppet' });
   const { frame } = good(await engine.move(0, { kind: 'time', target: 150_000 }));
-  const groups = heldGroups(frame);
-  expect(groups.map(({ type, copies }) => [type, copies.map(({ to }) => to)])).toEqual([
-    ['PRE-PREPARE', [1, 2, 3]],
-  ]);
+  expect(frame.inFlight.some(({ atSender }) => atSender)).toBe(true);
   expect(queueAt(frame.inFlight, 1).every(({ atSender }) => atSender !== true)).toBe(true);
 });
 

@@ -3,7 +3,16 @@ import { expect, type Page } from '@playwright/test';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { allFaults, button, caption, expectCursor, replica, side, waitForMove } from '../support/page.ts';
+import {
+  allFaults,
+  button,
+  caption,
+  chooseLie,
+  expectCursor,
+  replica,
+  side,
+  waitForMove,
+} from '../support/page.ts';
 
 const list = (page: Page) => page.getByRole('list', { name: 'Standing rules' });
 const rules = (page: Page) => list(page).getByRole('listitem');
@@ -38,11 +47,10 @@ test(
       await expect(caption(page)).toContainText(/\d\d links/);
     },
     'a liar keeps its lie beside a new one': async (page) => {
-      await allFaults(page, 0);
-      await waitForMove(page, () => page.getByRole('button', { name: /^Silent/ }).press('Enter'));
-      await allFaults(page, 0);
-      await page.getByLabel('Combine with the next lie').check();
-      await page.getByRole('button', { name: /^waits before it sends/i }).press('Enter');
+      await chooseLie(page, 0, 'silent');
+      await waitForMove(page, () => button(page, 'Let R0 do so').press('Enter'));
+      await chooseLie(page, 0, 'delay');
+      await page.getByLabel('Keep its other lies').check();
       await waitForMove(page, () => button(page, 'Let R0 do so').press('Enter'));
       await expect(await allFaults(page, 0)).toContainText(/It lies: [^.]*nothing[^.]*waits/);
     },

@@ -82,11 +82,11 @@ test(
       };
       await expect.poll(far).toBeLessThan(40);
       await expect(menu).toBeInViewport({ ratio: 1 });
-      const lie = menu.getByRole('button', { name: 'Say it differently…' });
+      const lie = menu.getByRole('button', { name: 'Edit the message…' });
       await expect(lie).toBeDisabled();
       const drop = menu.getByRole('button', { name: 'Drop' });
       await expect(lie).not.toHaveCSS('color', await drop.evaluate((act) => getComputedStyle(act).color));
-      await expect(lie).toHaveAccessibleDescription('Say it differently R0 is honest. Make it a liar first.');
+      await expect(lie).toHaveAccessibleDescription('Edit the message R0 is honest. Make it a liar first.');
       await expect(menu.getByText('R0 is honest. Make it a liar first.')).toBeVisible();
       await expectNoAxeViolations(menu);
       await page.keyboard.press('Escape');

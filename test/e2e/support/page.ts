@@ -78,6 +78,13 @@ export async function allFaults(page: Page, id: number): Promise<Locator> {
   return menu;
 }
 
+/** Opens the editor of lies from a replica's menu, and selects a named lie. */
+export async function chooseLie(page: Page, id: number, lie: string): Promise<void> {
+  await replica(page, id).press('Enter');
+  await button(page, 'Choose a lie…').press('Enter');
+  await page.getByRole('combobox', { name: `The lie of R${id}` }).selectOption(lie);
+}
+
 /** Picks a fault tool, and then these replicas by keys. */
 export async function useTool(page: Page, name: string, ...ids: number[]): Promise<void> {
   await page.getByRole('toolbar', { name: 'Fault tools' }).getByRole('button', { name }).click();

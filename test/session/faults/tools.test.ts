@@ -159,7 +159,7 @@ it('Equivocate in the menu misleads the chosen sides, and a second liar forks th
   await page.play(1);
   const told = Object.fromEntries(valuesFrom(page, 0).map(({ to, digest }) => [to, digest]));
   expect([told[1] === told[3], told[1] === told[2]]).toEqual([true, false]);
-  await page.choose(1, 'equivocate');
+  await page.use('lie', 1);
   await page.play();
   expect(page.now().frame.broken?.property).toBe('agreement');
 });
@@ -174,7 +174,7 @@ it('a leader that the clients do not know yet offers both payments in its own te
 
 it('an equivocation without a second payment says so', async () => {
   const page = await sandbox('first-light');
-  await page.act(page.menu(0, 'equivocate'));
+  await page.act([{ do: 'behave', replica: 0, as: 'equivocate', a: [1, 2], b: [3] }]);
   expect(page.now().frame.act).toContain('no second payment');
 });
 

@@ -11,7 +11,7 @@ it('says why each kind of selection cannot be shown', async () => {
   await engine.move(0, { kind: 'quiet' });
   const later = { problem: 'This message is not sent yet.' };
   expect(await engine.message(1, 'r0>c0#1')).toEqual(later);
-  expect(await engine.alterSheet(1, 'r0>c0#1')).toEqual(later);
+  expect(await engine.lieSheet(1, { liar: 0, message: 'r0>c0#1' })).toEqual(later);
   expect(await engine.message(1, 'r0>c0#99')).toEqual({ problem: absentWords.message(false) });
   expect(await engine.certificate(1, 1, 1, 0)).toEqual({ problem: absentWords.certificate(1, 1) });
   expect(await engine.event(9_999)).toEqual({ problem: absentWords.event(9_999) });

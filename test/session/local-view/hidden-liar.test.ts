@@ -70,8 +70,7 @@ describe.each(seeds)('seed %i', (seed) => {
     const liar = hiddenLiar(seed, 4);
     const refusals = async () => [
       await engine.setLocalView(null, 0),
-      await engine.lieSheet(0, liar, null),
-      await engine.alterSheet(5, 'r0>1#1'),
+      await engine.lieSheet(5, { liar: 0, message: 'r0>1#1' }),
       await engine.intervene(5, { do: 'alter', message: 'r0>1#1', edits: {} }),
       await engine.intervene(5, { do: 'behave', replica: liar, as: 'honest' }),
     ];

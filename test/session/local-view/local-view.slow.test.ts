@@ -195,13 +195,14 @@ describe('questions from a seat', () => {
 
 describe('the list of what is allowed from a seat', () => {
   it('keeps lies and ways of other replicas back', async () => {
-    const { engine, cursor } = await openScenario('proving-ground', 30_000);
-    expect(await engine.lieSheet(0, 3, null)).toHaveProperty('fields');
+    const { engine, cursor } = await openScenario('proving-ground', 50_000);
+    const sheetOf = (liar: number) => engine.lieSheet(cursor, { liar, message: `r${liar}>1#1` });
+    expect(await sheetOf(3)).toHaveProperty('fields');
     await engine.setLocalView(2, cursor);
     const refused = { problem: "From R2's seat nobody can look into R3" };
-    expect(await engine.lieSheet(0, 3, null)).toEqual(refused);
+    expect(await sheetOf(3)).toEqual(refused);
     expect(await engine.localFrames(3, 0, cursor, 3)).toEqual(refused);
-    expect(await engine.lieSheet(0, 2, null)).toHaveProperty('fields');
+    expect(await sheetOf(2)).toHaveProperty('fields');
   });
 
   it('gives the diagram what the seat took in or sent, however it is asked for', async () => {

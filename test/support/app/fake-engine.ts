@@ -74,7 +74,6 @@ export function createFakeEngine(): FakeEngine {
     setLocalView: async () => problem,
     localFrames: async () => problem,
     lieSheet: async () => problem,
-    alterSheet: async () => problem,
     gradeHandIn: async () => ({ ok: false, ...problem }),
     playChallenge: async () => problem,
     intervene: async (cursor, intervention, joins = false) => {

@@ -1,7 +1,8 @@
 /**
  * The sandbox without a browser: the calls that its controls make to the engine, and what its caption says.
  */
-import { formParameters, replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { replicaFaults } from '../../../src/app/controls/faults/fault-list.ts';
+import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { chosenValues, firstValues } from '../../../src/app/controls/lies/parameters.ts';
 import { captionForFrame } from '../../../src/app/picture/caption/content.ts';
 import { captionWords } from '../../../src/app/picture/caption/words.ts';
@@ -49,23 +50,26 @@ export async function sandbox(id: string, cursor?: number) {
       const target = typeof on === 'number' ? { kind: 'replica', replica: on } : { kind: 'message', id: on };
       now = good(await engine.applyFault(now.frame.cursor, { tool, target }));
     },
-    /** Presses an entry of a replica's menu. */
+    /** Presses an entry of a replica's menu, or chooses a named lie in the editor. */
     async choose(replica: number, entry: string): Promise<void> {
-      const items = replicaFaults(now.frame, now.info, replica).flatMap((group) => group.items);
-      const fault = items.find(({ id }) => id === entry)?.fault ?? { commands: this.menu(replica, entry) };
-      now = good(await engine.applyFault(now.frame.cursor, fault));
+      const lie = listNamedLies(now.frame, now.info, replica).find(({ id }) => id === entry);
+      now = good(
+        await engine.applyFault(now.frame.cursor, lie?.fault ?? { commands: this.menu(replica, entry) }),
+      );
     },
-    /** What an entry of a replica's menu does. The form of a lie is sent as it opens. */
+    /** The commands of such an entry. The form of a lie is sent as it opens. */
     menu(replica: number, entry: string): readonly Intervention[] {
       const { frame, info } = now;
+      const lie = listNamedLies(frame, info, replica).find(({ id }) => id === entry);
+      if (lie?.fault) throw new Error(`expected commands for ${entry}, found a tool: use choose()`);
+      if (lie) {
+        const values = chosenValues(firstValues(lie.parameters, replica, info), lie.parameters, info);
+        return [{ do: 'behave', replica, as: entry, ...values }];
+      }
       const items = replicaFaults(frame, info, replica).flatMap((group) => group.items);
       const item = items.find((candidate) => candidate.id === entry);
       if (item?.refused !== null) throw new Error(`expected ${entry} in the menu, found ${item?.refused}`);
-      if (item.fault) throw new Error(`expected commands for ${entry}, found a tool: use choose()`);
-      if (item.form !== 'lie') return item.runs;
-      const parameters = formParameters(info, entry);
-      const values = chosenValues(firstValues(parameters, replica, info), parameters, info);
-      return [{ do: 'behave', replica, as: entry, ...values }];
+      return item.runs;
     },
     caption() {
       const said = captionForFrame(now.frame, now.info, now.stopped);

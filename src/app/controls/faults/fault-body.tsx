@@ -9,16 +9,13 @@ import { useEffect, useRef, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { faultBudget } from '../../../core/text/fault-budget.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName } from '../../format/names.ts';
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
-import { LieForm } from '../lies/lie-form.tsx';
-import { SayForm } from '../lies/say-form.tsx';
 import { CorruptForm } from './corrupt-form.tsx';
-import { commonFaults, type FaultItem, formParameters, keepingLies, replicaFaults } from './fault-list.ts';
+import { commonFaults, type FaultItem, replicaFaults } from './fault-list.ts';
 import { LinkMatrix, type ReplicaLink } from './link-matrix.tsx';
 import { ReplicaActions } from './replica-actions.tsx';
 import { describeRole, listConditions } from './status.ts';
@@ -31,17 +28,15 @@ interface FaultBodyProps {
 export function FaultBody({ replica, onDone }: FaultBodyProps) {
   const frame = useUi((state) => state.frame);
   const info = useUi((state) => state.info);
-  const { applyFault, composeLie, select, showSide } = useActions();
+  const { applyFault, editLie, select, showSide } = useActions();
   /** The id of the item whose form is open. */
   const [open, setOpen] = useState<string | null>(null);
   const [more, setMore] = useState(false);
-  const [also, setAlso] = useState(false);
   if (frame === null || info === null) return null;
   const onItem = async (item: FaultItem) => {
-    if (item.form === 'tell') return composeLie(replica, also);
+    if (item.form === 'lie') return editLie({ liar: replica });
     if (item.form !== null) return setOpen(open === item.id ? null : item.id);
-    const runs = also ? item.runs.map((run) => keepingLies(run, replica)) : item.runs;
-    if (await applyFault(item.fault ?? { commands: runs })) onDone();
+    if (await applyFault({ commands: item.runs })) onDone();
   };
   const inspect = () => {
     select({ kind: 'replica', replica });
@@ -52,7 +47,12 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
       <FaultButton item={item} expanded={open === item.id} onPress={() => void onItem(item)} />
       {open === item.id && (
         <div ref={bringIntoView}>
-          <FormFor item={item} {...{ replica, info, also, onDone }} />
+          <CorruptForm
+            replica={replica}
+            info={info}
+            onDone={onDone}
+            {...(item.form === 'corrupt-disk' && { disk: true })}
+          />
         </div>
       )}
     </div>
@@ -64,12 +64,6 @@ export function FaultBody({ replica, onDone }: FaultBodyProps) {
   return (
     <>
       <FaultHead frame={frame} replica={replica} more={more} />
-      {more && frame.replicas[replica]?.behaviour !== 'honest' && (
-        <label className="check ctl-condition">
-          <input type="checkbox" checked={also} onChange={() => setAlso(!also)} />
-          Combine with the next lie
-        </label>
-      )}
       <NoticeFor control="faults" />
       <div
         className="ctl-scroll flex-fill"
@@ -162,31 +156,6 @@ function bringIntoView(form: HTMLElement | null): void {
   form?.scrollIntoView({ block: 'nearest' });
 }
 
-interface FormForProps extends FaultBodyProps {
-  /** For a lie's own form, its id is the name of the behaviour. */
-  readonly item: FaultItem;
-  readonly info: RunInfo;
-  readonly also: boolean;
-}
-
-function FormFor({ item: { id, form }, replica, info, also, onDone }: FormForProps) {
-  if (form === 'corrupt') return <CorruptForm replica={replica} info={info} onDone={onDone} />;
-  if (form === 'corrupt-disk') return <CorruptForm replica={replica} info={info} onDone={onDone} disk />;
-  if (form === 'say' && info.task) return <SayForm replica={replica} task={info.task} onDone={onDone} />;
-  if (form === 'lie')
-    return (
-      <LieForm
-        replica={replica}
-        as={id}
-        also={also}
-        parameters={formParameters(info, id)}
-        info={info}
-        onDone={onDone}
-      />
-    );
-  return null;
-}
-
 interface FaultButtonProps {
   readonly item: FaultItem;
   readonly expanded: boolean;
@@ -200,7 +169,7 @@ function FaultButton({ item, expanded, onPress }: FaultButtonProps) {
       type="button"
       className="ctl-item list-row bare"
       aria-disabled={refused}
-      aria-expanded={item.form === null ? undefined : expanded}
+      aria-expanded={item.form === null || item.form === 'lie' ? undefined : expanded}
       onClick={() => !refused && onPress()}
     >
       <span>{item.label}</span>

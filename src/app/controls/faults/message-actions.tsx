@@ -8,20 +8,31 @@ import { Button } from '../../widgets/button.tsx';
 import { NumberField } from '../../widgets/fields/number-field.tsx';
 import { readDelay } from '../../widgets/fields/typed.ts';
 import { useSubmit } from '../../widgets/use-submit.ts';
-import { AlterForm } from '../lies/alter-form.tsx';
 import { type FaultForm, type FaultItem, messageFaults } from './fault-list.ts';
 import '../../widgets/controls.css';
 
-export function MessageActions({ message }: { readonly message: string }) {
+interface MessageActionsProps {
+  readonly message: string;
+  /** Called when an action goes on in the editor of lies. */
+  readonly onLeave?: () => void;
+}
+
+export function MessageActions({ message, onLeave }: MessageActionsProps) {
   const frame = useUi((state) => state.frame);
-  const { interveneAll, openMailbox } = useActions();
+  const { editLie, interveneAll, openMailbox } = useActions();
   const [form, setForm] = useState<FaultForm | null>(null);
   const reasonsId = useId();
   if (frame === null) return null;
   const items = messageFaults(frame, message);
   const refused = items[0]?.refused ?? null;
+  const openEditor = (): void => {
+    const liar = frame.inFlight.find(({ id }) => id === message)?.from;
+    if (typeof liar === 'number') editLie({ liar, message });
+    onLeave?.();
+  };
   const onItem = (item: FaultItem) => {
     if (item.form === 'order') openMailbox(parseReceiver(message));
+    else if (item.form === 'lie') openEditor();
     else if (item.form !== null) setForm(form === item.form ? null : item.form);
     else void interveneAll(item.runs, 'message');
   };
@@ -33,7 +44,7 @@ export function MessageActions({ message }: { readonly message: string }) {
           <Button
             key={item.id}
             aria-disabled={item.refused !== null}
-            aria-expanded={item.form === null ? undefined : form === item.form}
+            aria-expanded={item.form === null || item.form === 'lie' ? undefined : form === item.form}
             aria-describedby={item.refused === null ? undefined : reasonsId}
             onClick={() => item.refused === null && onItem(item)}
           >
@@ -43,9 +54,6 @@ export function MessageActions({ message }: { readonly message: string }) {
       </fieldset>
       <Reasons id={reasonsId} items={items} />
       {form === 'delay' && refused === null && <DelayForm message={message} onDone={() => setForm(null)} />}
-      {form === 'alter' && refused === null && (
-        <AlterForm messages={[message]} onDone={() => setForm(null)} />
-      )}
       <NoticeFor control="message" />
     </div>
   );

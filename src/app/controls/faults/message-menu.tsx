@@ -36,7 +36,8 @@ export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
       sideOffset={8}
       onCloseAutoFocus={(close) => {
         close.preventDefault();
-        focusAgain(opener);
+        // The side panel, if this menu opened it, has the focus already.
+        if (!document.activeElement?.closest('.side')) focusAgain(opener);
       }}
     >
       <header className="ctl-head">
@@ -45,7 +46,7 @@ export function MessageMenu({ id, anchor, opener, onClose }: MessageMenuProps) {
           <X size={16} />
         </Popover.Close>
       </header>
-      <MessageActions message={id} />
+      <MessageActions message={id} onLeave={onClose} />
       <Button look="quiet" onClick={inspect}>
         Inspect the message
       </Button>

@@ -1,12 +1,11 @@
-/** The fields of a message. Fields that cannot be changed are struck through, with the reason. */
-import type { LieChoice, LieField, LieValue } from '../../../core/kernel/lie.ts';
-import type { Edits } from '../../store/state/composing.ts';
+/** The fields of a message. A field that the liar cannot change says why. */
+import type { LieChoice, LieEdits, LieField, LieValue } from '../../../core/kernel/lie.ts';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
 
 interface FieldEditorProps {
   readonly fields: readonly LieField[];
-  readonly edits: Edits;
-  readonly onEdit: (edits: Edits) => void;
+  readonly edits: LieEdits;
+  readonly onEdit: (edits: LieEdits) => void;
 }
 
 export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
@@ -18,11 +17,11 @@ export function FieldEditor({ fields, edits, onEdit }: FieldEditorProps) {
     <dl className="name-values">
       {fields.map((field) => (
         <div key={field.field} className={field.edit === null ? 'muted' : ''}>
-          <dt>{field.field}</dt>
+          <dt>{labelOf(field)}</dt>
           <dd>
             {field.edit === null ? (
               <>
-                <s>{field.text}</s> <span className="hint">{field.cannot}</span>
+                {field.text} <p className="hint">{field.cannot}</p>
               </>
             ) : (
               <Editor
@@ -47,7 +46,7 @@ interface EditorProps {
 
 function Editor({ field, value, onChange }: EditorProps) {
   const { edit } = field;
-  const label = `${field.field} of the lie`;
+  const label = labelOf(field);
   switch (edit?.kind) {
     case 'number':
       return <NumberChoice {...edit} label={label} isWhole value={value} onChange={onChange} />;
@@ -70,11 +69,18 @@ function Editor({ field, value, onChange }: EditorProps) {
         <fieldset className="lie-subset flex-wrap">
           <legend className="visually-hidden">{label}</legend>
           <SomeOf choices={edit.members} value={value} onChange={onChange} />
+          <p className="hint">A liar can leave these out, but it cannot add any that it has not seen.</p>
         </fieldset>
       );
     default:
       return null;
   }
+}
+
+/** "validRound" becomes "valid round", and "prepared.3" becomes "prepared 3". */
+function labelOf({ field }: LieField): string {
+  if (field === 'replica') return 'sender';
+  return field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`).replace('.', ' ');
 }
 
 /** Adds the honest value to the choices. */

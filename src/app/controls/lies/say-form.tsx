@@ -6,7 +6,6 @@ import { endpointName, othersThan } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
-import './lies.css';
 
 interface SayFormProps {
   readonly replica: ReplicaId;
@@ -29,7 +28,7 @@ export function SayForm({ replica, task: { sayable, values, inputs }, onDone }: 
     if (to.length > 0 && (await interveneAll(acts, 'faults'))) onDone();
   });
   return (
-    <form className="inset" onSubmit={onSubmit}>
+    <form className="stack" onSubmit={onSubmit}>
       <div className="ctl-row">
         <OneOf
           label="Type"
@@ -65,9 +64,11 @@ export function SayForm({ replica, task: { sayable, values, inputs }, onDone }: 
         />
       </fieldset>
       {isHonest && <p className="hint">From now on, {endpointName(replica)} says only what you make up.</p>}
-      <button type="submit" className="button primary" aria-disabled={to.length === 0}>
-        Let {endpointName(replica)} say it
-      </button>
+      <div className="ctl-row">
+        <button type="submit" className="button primary" aria-disabled={to.length === 0}>
+          Let {endpointName(replica)} say it
+        </button>
+      </div>
     </form>
   );
 }

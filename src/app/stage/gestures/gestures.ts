@@ -43,11 +43,9 @@ export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMe
       const { liar, about } = choice;
       return void store.getState().actions.choose({ liar, about, hears: { [replica]: next } });
     }
-    // While a lie is composed, the click chooses the version that this replica receives.
-    const { activeTool, composing, lecture, actions } = store.getState();
+    const { activeTool, lecture, actions } = store.getState();
     void actions.pickTarget({ kind: 'replica', replica });
     // A lecture has no toolbar, so a click opens the menu there.
-    if ((opensMenu || lecture) && editable && !activeTool && !composing)
-      actions.openFaultMenu(replica, anchor);
+    if ((opensMenu || lecture) && editable && !activeTool) actions.openFaultMenu(replica, anchor);
   };
 }

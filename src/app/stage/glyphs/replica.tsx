@@ -4,12 +4,9 @@
  */
 
 import type { ReactNode } from 'react';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { isOldLeader } from '../../../session/frames/old-leader.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
-import { useUi } from '../../store/hooks/use-store.ts';
-import { versionFor } from '../../store/state/composing.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, starOutline } from '../../widgets/geometry/outlines.ts';
 import { ReplicaLabel, Sign } from './label.tsx';
@@ -19,12 +16,6 @@ import { actsAsLeader, isBlamed, isLiar } from './roles.ts';
 import { QuorumBar } from './seats.tsx';
 import { hasTimedOut } from './timers.ts';
 import { heldColour, shownVotes } from './votes.ts';
-
-interface HearsChipProps {
-  readonly replica: ReplicaId;
-  /** The distance below the middle of the replica. */
-  readonly y: number;
-}
 
 interface ReplicaProps {
   readonly replica: ReplicaFrame;
@@ -91,7 +82,6 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         )}
         {blamed && !crowd && <Sign kind="broken" x={-half * 0.8} y={-half * 0.8} />}
         {isInLesson && !crowd && hasTimedOut(replica) && <ExpiredTimer radius={half + 5.5} />}
-        <HearsChip replica={id} y={size < NAMED_FROM ? 0 : half - 1} />
       </g>
       {box !== undefined && !isCovered(box, telling.bubble) && (
         <ReplicaLabel
@@ -125,22 +115,4 @@ function stateClass({ id, status, glyph }: ReplicaFrame): string {
   if (glyph === null) return status === 'crashed' ? ' is-down' : ' is-unknown';
   if (status === 'paused') return ' is-paused';
   return glyph.weights?.[id] === 0 ? ' is-outside' : '';
-}
-
-/** While a lie is composed, each replica shows the version that it will receive. */
-function HearsChip({ replica, y }: HearsChipProps) {
-  const word = useUi(({ composing }) => {
-    if (composing === null) return null;
-    return composing.liar === replica ? 'liar' : versionFor(composing, replica);
-  });
-  if (word === null) return null;
-  const width = 8 + 7 * word.length;
-  return (
-    <g transform={`translate(0 ${y})`}>
-      <rect className="hears-chip" x={-width / 2} y={-9} width={width} height={18} rx={2} />
-      <text className="hears-word" textAnchor="middle" y={4}>
-        {word}
-      </text>
-    </g>
-  );
 }

@@ -218,7 +218,7 @@ function withoutLastRun({ side, cover, goal, activeTool }: UiState, info: Moved[
     faultMenu: null,
     // A tool that was picked in the sandbox while the run was loading is meant for the new run.
     activeTool: activeTool && !activeTool.task ? { tool: activeTool.tool, side: [] } : null,
-    composing: null,
+    lieTarget: null,
     mailboxOf: null,
     side: side === 'compose' || side === 'evidence' ? null : side,
     cover: info.ledgerModules?.find((id) => id === cover) ?? null,

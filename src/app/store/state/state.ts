@@ -197,7 +197,6 @@ export interface ViewActions {
   announce(sentence: string): void;
   setSkipsRoutine(skipsRoutine: boolean): void;
   setCaptioned(captioned: boolean): void;
-  setComposing(composing: UiState['composing']): void;
   setLecture(lecture: UiState['lecture']): void;
   setUnseen(isUnseen: boolean): void;
   /** Unlike `setTheme`, it stores nothing. */

@@ -3,16 +3,15 @@
  * the search, and the minimal run.
  */
 
-import type { Statement } from '../../../core/kernel/choice.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
 import type { Minimised, MinimiseProgress } from '../../../explore/minimise/types.ts';
 import type { BranchComparison } from '../../../session/branches/compare.ts';
 import type { Fault, FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { LieTarget } from '../../../session/lies/lie-sheet.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
-import type { Composing } from './composing.ts';
 import { type Filter, NO_FILTER } from './filter.ts';
 import type { UntilGoal } from './goals.ts';
 
@@ -78,15 +77,6 @@ export interface ActiveTool {
   readonly task?: { readonly replicas: readonly ReplicaId[]; readonly onFault: (fault: Fault) => void };
 }
 
-/** What the editor of lies works on. Without `about` and `message`, it offers the replica's named lies. */
-export interface LieTarget {
-  readonly liar: ReplicaId;
-  /** The statement of an open choice. */
-  readonly about?: Statement;
-  /** The id of one of the liar's messages in flight. */
-  readonly message?: string;
-}
-
 export interface ToolState {
   /** Null is Inspect. */
   readonly activeTool: ActiveTool | null;
@@ -98,8 +88,6 @@ export interface ToolState {
   /** The results of the filter; null if the filter is empty. */
   readonly search: EventSearch | null;
   readonly minimising: MinimisingView | null;
-  /** The lie that is being composed; null for none. */
-  readonly composing: Composing | null;
   /** Null until the user has chosen a liar for the editor. */
   readonly lieTarget: LieTarget | null;
   /** The receiver whose order of delivery is shown; null for the receiver of the next message. */
@@ -112,8 +100,6 @@ export interface ToolActions {
   pickTool(tool: FaultTool | null): void;
   /** Uses the active tool on this target. Without one, it selects the target. */
   pickTarget(target: FaultTarget): Promise<void>;
-  /** Opens the form for composing this replica's lie. */
-  composeLie(liar: ReplicaId, also?: boolean): void;
   /** Opens the editor of lies. */
   editLie(target: LieTarget): void;
   /** Opens the mailbox with the order of delivery at this receiver. */
@@ -143,7 +129,6 @@ export const INITIAL_TOOLS: ToolState = {
   search: null,
   minimising: null,
   cover: null,
-  composing: null,
   lieTarget: null,
   mailboxOf: null,
 };

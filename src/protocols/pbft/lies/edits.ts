@@ -74,12 +74,7 @@ function knownDigests(of: string, { state, ctx, slot }: Place): readonly KnownDi
       digest: requestDigest(request),
     })),
     { value: 'null', text: 'the null request', digest: nullDigest, unreal: true },
-    {
-      value: 'invented',
-      text: `a digest that nothing has (${invented.slice(0, 4)})`,
-      digest: invented,
-      unreal: true,
-    },
+    { value: 'invented', text: 'a value that nobody proposed', digest: invented, unreal: true },
   ];
 }
 

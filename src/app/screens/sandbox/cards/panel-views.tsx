@@ -37,7 +37,7 @@ export const VIEWS: Readonly<Record<SideView, PanelView>> = {
   protocol: view('Protocol rules', 'ProtocolTab', () => import('../../../feed/protocol-tab.tsx')),
   notes: view('Notes and lecture', 'NotesTab', () => import('../../../../course/lecture/ui/notes-tab.tsx')),
   table: view('Tables', 'TableTwin', () => import('../../../stage/stage-table.tsx')),
-  compose: view('Compose a lie', 'ComposePanel', () => import('../../../controls/lies/compose-panel.tsx')),
+  compose: view('Edit a lie', 'LieEditor', () => import('../../../controls/lies/lie-editor.tsx')),
 };
 
 function view<Name extends string>(

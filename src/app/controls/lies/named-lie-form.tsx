@@ -1,15 +1,20 @@
-/** The form for any lie: one control for each parameter that its behaviour declares. */
+/** The list of named lies, with one control for each parameter that the chosen one declares. */
 
-import { useId, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { LieParameter } from '../../../core/kernel/lie.ts';
 import { plural } from '../../../core/text/names.ts';
+import type { Frame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName, endpointNames, othersThan } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { NumberChoice, OneOf, SomeOf } from '../../widgets/fields/choices.tsx';
+import { Select } from '../../widgets/fields/select.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
+import { listConditions } from '../faults/status.ts';
+import { listNamedLies, type NamedLie } from './named-lies.ts';
 import {
   assignSide,
   chosenValues,
@@ -20,21 +25,59 @@ import {
   type ParameterValues,
   sideNames,
 } from './parameters.ts';
-import './lies.css';
+import { SayForm } from './say-form.tsx';
 
-interface LieFormProps {
-  readonly replica: ReplicaId;
-  readonly as: string;
-  /** The replica keeps its other lies. */
-  readonly also: boolean;
-  readonly parameters: Parameters;
+interface NamedLieFormProps {
+  readonly liar: ReplicaId;
+  readonly frame: Frame;
   readonly info: RunInfo;
+}
+
+export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNode {
+  const { showSide } = useActions();
+  const [chosen, setChosen] = useState<string | null>(null);
+  const lies = listNamedLies(frame, info, liar);
+  const lie = lies.find(({ id }) => id === chosen) ?? lies[0];
+  const replica = frame.replicas[liar];
+  const name = endpointName(liar);
+  if (lie === undefined || replica === undefined) return null;
+  if (replica.status === 'crashed') return <p className="hint">{name} is down, so it cannot lie.</p>;
+  const told = listConditions(frame, replica, info).find(({ kind }) => kind === 'liar');
+  const close = (): void => showSide(null);
+  return (
+    <div className="stack">
+      <label className="field lie-list">
+        {name}
+        <Select
+          aria-label={`The lie of ${name}`}
+          value={lie.id}
+          options={lies.map(({ id, title }) => [id, title])}
+          onChange={setChosen}
+        />
+      </label>
+      {lie.id === 'say' && info.task ? (
+        <SayForm replica={liar} task={info.task} onDone={close} />
+      ) : (
+        <ParameterForm key={lie.id} replica={liar} lie={lie} info={info} isLiar={!!told} onDone={close} />
+      )}
+      {told && <p className="hint">{told.text}</p>}
+    </div>
+  );
+}
+
+interface ParameterFormProps {
+  readonly replica: ReplicaId;
+  readonly lie: NamedLie;
+  readonly info: RunInfo;
+  readonly isLiar: boolean;
   readonly onDone: () => void;
 }
 
-export function LieForm({ replica, as, also, parameters, info, onDone }: LieFormProps) {
-  const { applyFault, openMailbox } = useActions();
+function ParameterForm({ replica, lie, info, isLiar, onDone }: ParameterFormProps): ReactNode {
+  const { applyFault } = useActions();
+  const { parameters } = lie;
   const [values, setValues] = useState<ParameterValues>(() => firstValues(parameters, replica, info));
+  const [also, setAlso] = useState(false);
   const sides = sideNames(parameters);
   const oneSided = sides.some(
     (side) => !othersThan(replica, info.replicas).some((id) => isOn(values, side, id)),
@@ -42,14 +85,11 @@ export function LieForm({ replica, as, also, parameters, info, onDone }: LieForm
   const onSubmit = useSubmit(async () => {
     if (oneSided) return;
     const chosen = chosenValues(values, parameters, info);
-    const commands = [{ do: 'behave', replica, as, ...chosen, ...(also && { also }) }];
-    if (!(await applyFault({ commands }))) return;
-    onDone();
-    // The visitor now decides about the puppet's messages, so the mailbox opens.
-    if (as === 'puppet') openMailbox(null);
+    const commands = [{ do: 'behave', replica, as: lie.id, ...chosen, ...(also && { also }) }];
+    if (await applyFault(lie.fault ?? { commands })) onDone();
   });
   return (
-    <form className="inset" onSubmit={onSubmit}>
+    <form className="stack" onSubmit={onSubmit}>
       {sides.length > 0 && (
         <SideQuestion {...{ replica, parameters, info, values, sides }} onChange={setValues} />
       )}
@@ -63,14 +103,18 @@ export function LieForm({ replica, as, also, parameters, info, onDone }: LieForm
         />
       ))}
       {oneSided && <p className="hint">Choose at least one replica for each side.</p>}
-      <button type="submit" className="button primary" aria-disabled={oneSided}>
-        Let {endpointName(replica)} do so
-      </button>
+      {isLiar && <Checkbox label="Keep its other lies" checked={also} onChange={setAlso} />}
+      <div className="ctl-row">
+        <button type="submit" className="button primary" aria-disabled={oneSided}>
+          Let {endpointName(replica)} do so
+        </button>
+      </div>
     </form>
   );
 }
 
-interface SideQuestionProps extends Omit<LieFormProps, 'as' | 'also' | 'onDone'> {
+interface SideQuestionProps extends Pick<ParameterFormProps, 'replica' | 'info'> {
+  readonly parameters: Parameters;
   readonly values: ParameterValues;
   readonly sides: readonly string[];
   readonly onChange: (values: ParameterValues) => void;

@@ -1,0 +1,54 @@
+/** The names that the stage gives to values: their letters, and what they pay. */
+
+import type { Digest } from '../../core/kernel/ids.ts';
+import { type Request, sameRequest } from '../../core/kernel/message.ts';
+import { letterOf } from '../board/key.ts';
+import { createBoardSource } from '../board/source.ts';
+import type { Frame } from '../frames/frame.ts';
+import { valuesInWords } from '../history/text/values.ts';
+import type { PageRun } from '../run/page-run.ts';
+
+export class StageValues {
+  /** The values that have a letter on the stage. */
+  readonly digests: readonly Digest[];
+  private readonly run: PageRun;
+  private readonly frame: Frame;
+  private readonly letters: ReadonlyMap<Digest, string>;
+
+  constructor(run: PageRun, frame: Frame) {
+    this.run = run;
+    this.frame = frame;
+    const contested = frame.contested.map(({ digest, letter }) => [digest, letter] as const);
+    const onRing = Object.entries(frame.letters ?? {}).filter(([, letter]) => letter !== '');
+    this.letters = new Map([...contested, ...onRing]);
+    this.digests = [...this.letters.keys()];
+  }
+
+  /** A value that has left the ring still has its letter on the board. Null if it has none. */
+  letterOf(digest: Digest): string | null {
+    const { board } = this.frame;
+    const blocks = board?.kind === 'tree' || board?.kind === 'graph' ? board.blocks : [];
+    const letter = this.letters.get(digest) ?? blocks.find(({ id }) => id === digest)?.letter;
+    return letter ?? letterOf(createBoardSource(this.run, this.frame), digest);
+  }
+
+  /** Null if no message has shown them yet. */
+  requestsOf(digest: Digest): readonly Request[] | null {
+    return this.run.recording.log.values.names.find(digest, this.frame.cursor)?.requests ?? null;
+  }
+
+  /** The value on the stage that consists of just this request. */
+  findValueWith(request: Request): Digest | undefined {
+    return this.digests.find((digest) => {
+      const [first, ...others] = this.requestsOf(digest) ?? [];
+      return others.length === 0 && sameRequest(request, first);
+    });
+  }
+
+  /** "A (25 USD to account 2)", or only the part that is known. Null if neither is. */
+  describe(digest: Digest, requests = this.requestsOf(digest)): string | null {
+    const letter = this.letterOf(digest);
+    const [words = null] = valuesInWords([{ digest, requests }], this.run.assembly.application.readOperation);
+    return letter !== null && words !== null ? `${letter} (${words})` : (letter ?? words);
+  }
+}
