@@ -44,7 +44,9 @@ export function rehearse(
   const before = run.recording.stateAt(liar, event.index);
   const told = new Map<ReplicaId, Told>();
   if (!before?.behaviour) return told;
-  const choices = (before.behaviour.choices ?? []).filter((choice) => !isSameStatement(choice, about));
+  const choices = (before.behaviour.choices ?? []).filter(
+    (choice) => choice.at !== event.at || !isSameStatement(choice, about),
+  );
   const unchosen = { ...before.behaviour, choices };
   const versions = side === null ? null : [{ to: receivers, side }];
   const lie = versions && addChoice(unchosen, { ...about, at: event.at, versions }, cluster);

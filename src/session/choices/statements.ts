@@ -11,7 +11,7 @@ import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { hasValue } from '../frames/letters.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { listCommandsBefore, listControlled } from './control.ts';
+import { listControlled } from './control.ts';
 
 export interface Spoken {
   readonly liar: ReplicaId;
@@ -83,12 +83,10 @@ function matters({ assembly, recording }: PageRun, message: Message, style: Mess
  */
 function isRepeated(run: PageRun, { liar, about, event, message }: Spoken): boolean {
   const { recording, assembly } = run;
-  const { summary } = assembly.manifest;
+  const { summary, spec } = assembly.manifest;
+  // Rounds of a shared clock have no resends, and their messages need not name the round.
+  if (spec?.assumes.includes('lock-step')) return false;
   const start = recording.log.index.instantStart(event.index);
-  const wasChosen = listCommandsBefore(run, start).some(
-    ({ command }) => command.do === 'choose' && command.replica === liar && isSameStatement(command, about),
-  );
-  if (wasChosen) return true;
   const { digest } = summary(message);
   for (let index = start - 1; index >= Math.max(0, start - limits.statementSearch); index--) {
     const earlier = recording.log.index.isAt(index, liar) ? recording.glance(index) : undefined;

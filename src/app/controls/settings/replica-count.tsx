@@ -2,27 +2,37 @@
 import { Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../core/text/names.ts';
+import type { RunInfo } from '../../../session/open/run-info.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import { IconButton, LinkButton } from '../../widgets/button.tsx';
 import { bounds } from '../../widgets/fields/bounds.ts';
 
 export function ReplicaCount(): ReactElement | null {
-  const count = useUi(({ info }) => info?.replicas);
-  const smallest = useUi(({ info }) => info?.cluster.smallest ?? 1);
-  const hasMembers = useUi(({ info }) => info?.cluster.members !== undefined);
+  const info = useUi((state) => state.info);
   const { restart, showSide } = useActions();
-  if (count === undefined) return null;
-  const resize = (replicas: number): void => void restart({ replicas, faults: null }, 'scenario');
+  if (info === null) return null;
+  const hasMembers = info.cluster.members !== undefined;
+  const resize = (replicas: number): void =>
+    void restart({ replicas, faults: chooseFaults(info, replicas) }, 'scenario');
   return (
     <ReplicaStepper
-      count={count}
-      min={smallest}
+      count={info.replicas}
+      min={info.cluster.smallest ?? 1}
       max={bounds.maxReplicas}
       effect=" and restart"
       onChange={resize}
       onShowMembers={hasMembers ? () => showSide('members') : undefined}
     />
   );
+}
+
+/**
+ * Null stands for the most that the cluster tolerates. But if f sets the number of rounds, a cluster that is
+ * one replica too small keeps f = 1. Otherwise nobody would pass anything on, and no lie could be compared.
+ */
+export function chooseFaults({ rounds, cluster }: RunInfo, replicas: number): number | null {
+  const isOneShort = replicas === cluster.least - 1 && replicas > 2;
+  return isOneShort && rounds?.count != null ? 1 : null;
 }
 
 interface ReplicaStepperProps {

@@ -88,6 +88,8 @@ function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome
   const outcome = runLie({ ...sides, isChosen });
   let effects = outcome.effects;
   for (const choice of choices.toReversed()) {
+    const isOutdated = choices.some((later) => later.at > choice.at && isSameStatement(later, choice));
+    if (isOutdated) continue;
     if (choice.at !== ctx.now) {
       effects = perCopy(effects, ctx, (copy) => applyLater(choice, copy, sides, turn, manifest));
       continue;
@@ -105,7 +107,9 @@ function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome
   }
   if (current.length === 0) return { ...outcome, effects };
 
-  const unchosen = runLie({}).effects;
+  const everybody = [...sides.a, ...sides.b];
+  const possibilities = [{}, { a: everybody, b: [] }, { a: [], b: everybody }];
+  const unchosen = possibilities.flatMap((parameters) => runLie(parameters).effects);
   const records = current.flatMap((choice) => recordVersions(choice, unchosen, turn, manifest));
   return { ...outcome, effects: [...effects, ...records] };
 }
@@ -161,8 +165,8 @@ function edit(
 }
 
 /**
- * Records what the lie would have said without any choice. Its values then keep their letters, whoever hears
- * them, and the statement can be found even if nobody does.
+ * Records what the lie could have said. Its values then keep their letters, whoever hears them, and the
+ * statement can be found even if nobody does.
  */
 function recordVersions(
   choice: Choice,
@@ -174,7 +178,8 @@ function recordVersions(
   const kept = effects.flatMap((effect) => (effect.kind === 'cite' ? (effect.withheld ?? []) : []));
   const messages = [...sent, ...kept.filter((message) => isAbout(choice, message, manifest))];
   const because = { self: turn.ctx.self, type: choice.type, to: [] };
-  const records = [...new Set(messages)].map(
+  const byValue = new Map(messages.map((message) => [manifest.summary(message).digest, message]));
+  const records = [...byValue.values()].map(
     (withheld): Effect => ({ kind: 'cite', rule: CHOSEN_RULE, because, withheld }),
   );
   const { nothing = [] } = choice;
