@@ -54,7 +54,7 @@ export function planLies(
     do: 'behave',
     replica,
     as: 'equivocate',
-    ...(sides ?? sidesAgainst(liars, frame)),
+    ...(sides ?? sidesAgainst([...liars, ...listDeaf(run, frame)], frame)),
   }));
   const copies = own.map((lie) => ({
     ...lie,
@@ -71,6 +71,12 @@ export function planLies(
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
   const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
   return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...own, ...payments])];
+}
+
+/** Where replicas pass on a sender's value round by round, that sender listens to none of them. */
+function listDeaf({ assembly }: PageRun, { task }: Frame): readonly ReplicaId[] {
+  const sender = task?.sender ?? null;
+  return sender !== null && assembly.manifest.rounds !== undefined ? [sender] : [];
 }
 
 /**

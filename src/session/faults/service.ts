@@ -21,7 +21,7 @@ import { asLieTool } from './lie.ts';
 import { chooseLie } from './lie-trial.ts';
 import { planFault } from './plan.ts';
 import { kindAt } from './repairs.ts';
-import { lieSentences, noSecondValueSentence } from './text/sentences.ts';
+import { hasOneSide, lieSentences, noSecondValueSentence } from './text/sentences.ts';
 
 export const faultService = (session: OpenSession) => ({
   applyFault: defineCall({
@@ -65,7 +65,7 @@ async function applyFault(session: OpenSession, cursor: number, asked: Fault): P
   branches.act(next, { session: run.session, cursor, act }, losesFuture);
   const isEarly = changed.interventions.every(isBeforeStart);
   const moved = movedTo(session, await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor)));
-  if (chosen !== null || moved.frame.act === undefined) return moved;
+  if (chosen !== null || parts.some(hasOneSide) || moved.frame.act === undefined) return moved;
   const [headline] = lieSentences(parts, moved.frame);
   return { ...moved, frame: { ...moved.frame, act: `${headline} ${noSecondValueSentence(moved.frame)}` } };
 }

@@ -193,7 +193,8 @@ it('among three generals, a lieutenant makes the other one disobey the commander
   const page = await sandbox('generals-first');
   await page.press(page.engine.restart({ replicas: 3, faults: chooseFaults(page.now().info, 3) }, 0));
   await takeLiar(page, 2);
-  await answer(page, await playToChoice(page, 'RELAY'), { 1: 'retreat' });
+  await playToChoice(page, 'RELAY');
+  expect(heardFrom(page, 2, 'RELAY')).toEqual({ 1: 'retreat' });
   await page.play();
   expect(page.now().frame.broken?.property).toBe('validity');
 });

@@ -29,11 +29,14 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
       headline,
       'It has no second payment to offer until a client signs one, because it cannot forge one.',
     ];
+  const they = plural(lies.length, 'It', 'They');
+  if (task && controls === 0 && hasOneSide(first))
+    return [headline, `${they} will always tell ${groupName(first.a)} “${task.values[0]}”.`];
   const sides = `${groupName(first.a)} one value, and ${groupName(first.b)} another`;
   const plan =
     controls > 0
       ? 'Press Deliver, and the run stops when it is your turn.'
-      : `${plural(lies.length, 'It', 'They')} will try to tell ${sides}.`;
+      : `${they} will try to tell ${sides}.`;
   if (first.as === 'equivocate' && first.client === undefined && commands.some(({ to }) => to !== undefined))
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(
@@ -57,6 +60,11 @@ export function raceSentences(commands: readonly FaultCommand[], { faulty }: Fra
     headline,
     `While the others confirm a payment, ${plural(lies.length, 'it', 'they')} will mine ${chain}.`,
   ];
+}
+
+/** True for a lie that has only one listener left, as among three generals. */
+export function hasOneSide({ b }: FaultCommand): boolean {
+  return Array.isArray(b) && b.length === 0;
 }
 
 /** Follows the headline of a lie that will not show. */
