@@ -24,7 +24,7 @@ export function createLetterLookup({ contested }: Pick<Frame, 'contested'>): Let
 /** The letter of the value that a message speaks for, contested or not. Null if it has none. */
 export function letterOfMessage(frame: Frame, contested: Letters, summary: MessageSummary): string | null {
   if (hasValue(summary)) return letterOfValue(frame, contested, summary.slot, summary.digest);
-  // An empty block is a value too, once it has a rival.
+  // An empty block is a value too, if it has a twin.
   const isEmptyValue = summary.hollow && summary.answer === undefined && summary.forNone !== true;
   return (isEmptyValue && contested.get(valueKey(summary.slot, summary.digest))) || null;
 }

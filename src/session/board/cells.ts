@@ -5,11 +5,12 @@ import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { formatCount, shortDigest } from '../../core/text/names.ts';
 import type { BoardCell } from '../frames/board.ts';
 import { staysBroken } from '../frames/broken-here.ts';
+import { NO_OP } from '../frames/letters.ts';
 import type { LostEntry } from '../history/lost-entries.ts';
 import { withInputs } from './inputs.ts';
 import { letterOf } from './key.ts';
 import { rowVariables } from './plain-table.ts';
-import { NO_OP, readEntries } from './reading.ts';
+import { readEntries } from './reading.ts';
 import type { BoardSource, Holder } from './source.ts';
 
 /** What one replica holds. */
@@ -86,7 +87,7 @@ export function slotCell(
     ...(name && { letter: name }),
     text: phase,
     ...(view !== undefined && { view: `${viewWord} ${view}` }),
-    ...(!isSettled && isRival(source, value ?? NO_OP, slot) && { isRival: true }),
+    ...(!isSettled && value !== null && isRival(source, value, slot) && { isRival: true }),
     ...(stage === 'final' && line.isHonest && lines.some(decidedOther) && breaks(source)),
     ...lost,
   };
@@ -106,7 +107,7 @@ export function variableCell(
   if (values === undefined) return { form: 'plain', text };
   const [value] = values;
   if (value === undefined) return { form: 'empty', text };
-  const letters = values.map((digest) => letterOf(source, digest) ?? shortDigest(digest));
+  const letters = values.map((digest) => valueName(source, { value: digest }));
   // Final values with the same text are about the same thing: "slot 3".
   const decidedOther = ({ isHonest, variables }: ReplicaCells): boolean =>
     isHonest &&
@@ -135,13 +136,12 @@ export function variableCell(
   };
 }
 
-/** A no-op has a letter only where it has a rival. */
-export function valueName(source: BoardSource, { slot, value }: Pick<BoardEntry, 'slot' | 'value'>): string {
-  if (value !== null) return letterOf(source, value, slot) ?? shortDigest(value);
-  return (
-    source.frame.contested.find((candidate) => candidate.slot === slot && candidate.digest === NO_OP)
-      ?.letter ?? 'no-op'
-  );
+export function valueName(
+  source: BoardSource,
+  { slot, value }: { readonly slot?: Slot; readonly value: Digest | null },
+): string {
+  if (value === null || value === NO_OP) return 'no-op';
+  return letterOf(source, value, slot) ?? shortDigest(value);
 }
 
 /** The ring reads the same list, and a local view has only what its replica knows. */

@@ -11,7 +11,6 @@ import { buildLine, entryAt, isHeld, type ReplicaCells, slotCell, valueName, var
 import { type ChosenSummary, compareChoices } from './chosen.ts';
 import { buildKey, letterOf } from './key.ts';
 import { plainSlot } from './plain-table.ts';
-import { NO_OP } from './reading.ts';
 import { buildRows } from './rows.ts';
 import type { BoardSource } from './source.ts';
 
@@ -155,7 +154,7 @@ function buildLegend(
   const ofVariable = ({ values = [], was }: BoardVariable): readonly Digest[] =>
     was ? [...values, was] : values;
   const shown = lines.flatMap(({ entries, variables, lost }) => [
-    ...[...entries, ...lost].filter(inWindow).flatMap(({ value }) => value ?? NO_OP),
+    ...[...entries, ...lost].filter(inWindow).flatMap(({ value }) => value ?? []),
     ...variables.flatMap(ofVariable),
   ]);
   // While a slot is open, one of its values may be on its way, or be one that a liar can still send.

@@ -8,18 +8,17 @@ import type { Named } from '../history/value-names.ts';
 import type { BoardSource } from './source.ts';
 
 /**
- * The same letter as on the ring and in the diagram, or the whole name of an input. Null for an empty value
- * that has no rival.
+ * The same letter as on the ring and in the diagram, or the whole name of an input. Null for a no-op,
+ * and for an empty block without a twin.
  * @param slot where the replica holds the value; default: the next slot that it executes
  */
 export function letterOf(source: BoardSource, digest: Digest, slot?: Slot): string | null {
   const { run, frame } = source;
-  const { values } = run.recording.log;
-  const named = values.names.find(digest, frame.cursor);
-  if (named === undefined || !values.isShown(named)) return null;
+  const named = run.recording.log.values.names.find(digest, frame.cursor);
+  if (named === undefined) return null;
   const input = (frame.task?.values ?? frame.valueNames)?.[named.number];
   if (input !== undefined) return input;
-  // An empty value has a letter only because of a rival, which the viewer may not know.
+  // An empty value has a letter only because of its twin, which the viewer may not know.
   const isKept = frame.keepsLetters && named.requests?.length !== 0;
   return frame.viewer === undefined || isKept
     ? letterOfNumber(named.number, frame.valueNames)

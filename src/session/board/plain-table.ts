@@ -8,7 +8,7 @@ import { isDigest, isRecord } from '../../core/kernel/form.ts';
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { Message, Vote } from '../../core/kernel/message.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
-import { NO_OP } from './reading.ts';
+import { NO_OP } from '../frames/letters.ts';
 import type { BoardSource, Holder } from './source.ts';
 import { readVariables } from './variables.ts';
 

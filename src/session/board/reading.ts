@@ -1,11 +1,8 @@
 /** Reads the entries of a state, by the protocol's own function or by the defaults. */
 import type { BoardEntry } from '../../core/kernel/board.ts';
-import type { Digest } from '../../core/kernel/ids.ts';
 import type { DescribeContext, SlotGlyph } from '../../core/kernel/present.ts';
 import type { Manifest } from '../../core/kernel/protocol.ts';
 
-/** The digest by which messages speak of a no-op. */
-export const NO_OP: Digest = '0'.repeat(64);
 const STAGES = ['held', 'held', 'backed', 'final', 'final'] as const;
 
 export function readEntries(manifest: Manifest, state: unknown, ctx: DescribeContext): readonly BoardEntry[] {

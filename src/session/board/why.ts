@@ -5,13 +5,14 @@ import type { Digest } from '../../core/kernel/ids.ts';
 import { inMs } from '../../core/kernel/time-text.ts';
 import { fill } from '../../core/text/fill.ts';
 import type { BoardColumn, BoardWhy } from '../frames/board.ts';
+import { NO_OP } from '../frames/letters.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import { stateOnDisk } from '../run/on-disk.ts';
 import { buildLine, entryAt, valueName } from './cells.ts';
 import { withInputs } from './inputs.ts';
 import { buildKey, letterOf } from './key.ts';
 import { rowVariables } from './plain-table.ts';
-import { NO_OP, readEntries } from './reading.ts';
+import { readEntries } from './reading.ts';
 import type { BoardSource, Holder } from './source.ts';
 
 /** Each look goes back by this share of the distance so far, so that a long run needs few looks. */

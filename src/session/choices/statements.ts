@@ -72,7 +72,8 @@ function listMessages(event: ReplicaEvent): readonly Message[] {
 function matters({ assembly, recording }: PageRun, message: Message, style: MessageStyle): boolean {
   const { idleTypes, summary } = assembly.manifest;
   if (idleTypes.includes(message.type) || style.hue === 'neutral' || style.small === true) return false;
-  if (style.hue === 'change') return true;
+  // A hollow message of a view change only turns a request down.
+  if (style.hue === 'change') return style.hollow !== true;
   const said = summary(message);
   return hasValue(said) && recording.log.values.names.find(said.digest)?.requests?.length !== 0;
 }

@@ -5,6 +5,9 @@ import type { MessageSummary } from '../../core/kernel/present.ts';
 import type { BoardValue } from './board.ts';
 import type { Frame } from './frame.ts';
 
+/** The digest by which messages speak of a no-op. */
+export const NO_OP: Digest = '0'.repeat(64);
+
 /** False for a refusal, a vote for nil, and a client's request, which is no proposal yet. */
 export function hasValue(summary: MessageSummary): summary is MessageSummary & { readonly digest: Digest } {
   const { digest, type, hollow, forNone } = summary;

@@ -89,7 +89,7 @@ export class RunLog {
   constructor(manifest: Manifest, replicas: number, valueNames?: readonly string[]) {
     this.manifest = manifest;
     this.replicas = replicas;
-    this.values = new ValueLog(manifest.spec?.values ?? [], valueNames, !manifest.cluster.work);
+    this.values = new ValueLog(manifest.spec?.values ?? [], valueNames);
     this.clock = new StepClock(replicas);
     this.arrows = new ArrowLog(
       new Map(listMessageStyles(manifest).map(({ type }, position) => [type, position])),
@@ -239,13 +239,19 @@ export class RunLog {
     const { slot, digest } = summary;
     const cursor = event.index + 1;
     const isNew = slot !== null && digest !== null && this.values.indexOf(summary) < 0;
+    const sender = event.kind === 'replica' ? event.replica : null;
     const before = isNew ? requestsBefore(digest, message) : [];
     for (const [index, request] of before.entries()) {
       if (request === null || slot === null) continue;
       const entry = { ...summary, slot: slot - before.length + index, digest: requestDigest(request) };
-      this.values.see(entry, cursor, () => [request]);
+      this.values.see(entry, cursor, () => [request], sender);
     }
-    this.values.see(summary, cursor, () => requestsFor(digest, message, receivedMessage(event)?.message));
+    this.values.see(
+      summary,
+      cursor,
+      () => requestsFor(digest, message, receivedMessage(event)?.message),
+      sender,
+    );
   }
 
   /** The board shows a block that its miner keeps secret, so that block needs its letter. */

@@ -1,13 +1,15 @@
 /**
  * Records the values of each slot in the order in which they were first sent. A value has one letter in the
- * whole run. Board and ring always show it; the diagram does so from a slot's second value on.
+ * whole run. Board and ring always show it; the diagram does so from a slot's second value on. A no-op has no
+ * letter, and an empty block has one only if its sender has made two blocks for one place.
  */
 
-import type { Digest, ReplicaId, Slot } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId, Slot, View } from '../../core/kernel/ids.ts';
 import type { Request } from '../../core/kernel/message.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
 import { digestOfValue } from '../../core/kernel/verdicts/values.ts';
 import type { ContestedValue } from '../frames/frame.ts';
+import { NO_OP } from '../frames/letters.ts';
 import { initialOf } from '../frames/task.ts';
 import { lastUpTo } from './last-up-to.ts';
 import { type ReadOperation, type RequestBatch, valuesInWords } from './text/values.ts';
@@ -21,6 +23,10 @@ const RANKS = 26;
 interface Seen extends RequestBatch {
   /** The cursor just after the event that sent it. */
   readonly cursor: number;
+  readonly view: View | null;
+  /** The replica that sent it first. Null for an input or a client's request. */
+  readonly sender: ReplicaId | null;
+  readonly isEmpty: boolean;
 }
 
 type MessageFields = Pick<MessageSummary, 'view' | 'slot' | 'digest' | 'hollow' | 'forNone' | 'author'>;
@@ -54,14 +60,9 @@ export class ValueLog {
   private byAuthor = false;
   names: ValueNames;
   private readonly inputs: readonly string[];
-  private readonly showsEmpty: boolean;
 
-  /**
-   * @param inputs the names of the values, if the protocol has inputs. They are rivals from the start.
-   * @param showsEmpty false if nobody votes on blocks, so that empty rivals need not be told apart
-   */
-  constructor(inputs: readonly string[] = [], givenNames?: readonly string[], showsEmpty = true) {
-    this.showsEmpty = showsEmpty;
+  /** @param inputs the names of the values, if the protocol has inputs. They are rivals from the start. */
+  constructor(inputs: readonly string[] = [], givenNames?: readonly string[]) {
     this.names = new ValueNames(inputs.length > 0 ? [] : givenNames);
     this.inputs = inputs;
     for (const value of inputs.keys()) this.names.add({ digest: digestOfValue(value), requests: null }, 0);
@@ -75,6 +76,7 @@ export class ValueLog {
     { view, slot: named, digest, hollow, forNone, author }: MessageFields,
     cursor: number,
     carried: () => readonly Request[] = () => [],
+    sender: ReplicaId | null = null,
   ): void {
     const slot = named ?? (view === null ? null : viewAuthorKey(view, author));
     if (slot === null || digest === null || forNone === true) return;
@@ -88,15 +90,28 @@ export class ValueLog {
     const page = this.ownPage(slot, cursor);
     page.last = cursor;
     const requests = carried();
-    const isEmpty = hollow || /^0{64}$/.test(digest);
-    const value = { digest, cursor, requests: requests.length > 0 || isEmpty ? requests : null };
+    const isEmpty = hollow || digest === NO_OP;
+    const value = {
+      digest,
+      cursor,
+      view,
+      sender,
+      isEmpty,
+      requests: requests.length > 0 || isEmpty ? requests : null,
+    };
     // Most slots have one value, and `push` would reserve room for sixteen more.
     const seen = (page.slots.get(slot) ?? []).concat(value);
     page.slots.set(slot, seen);
     if (seen.length === 2) this.contested.push(slot);
-    // Empty values are many, and need a letter only beside a rival.
-    if (seen.length > 1) for (const rival of seen) this.names.add(rival, cursor);
-    else if (!isEmpty) this.names.add(value, cursor);
+    for (const rival of seen) if (this.needsLetter(rival, seen)) this.names.add(rival, cursor);
+  }
+
+  /** @param seen all values of its slot */
+  private needsLetter(value: Seen, seen: readonly Seen[]): boolean {
+    if (!value.isEmpty || this.inputs.length > 0) return true;
+    const isTwin = (other: Seen): boolean =>
+      other !== value && other.view === value.view && other.sender === value.sender;
+    return value.digest !== NO_OP && seen.some(isTwin);
   }
 
   /** Names a value that has not been sent. The public value of its slot gets the earlier letter. */
@@ -123,26 +138,19 @@ export class ValueLog {
   /** The letter of a value, or the name of an input. Null if it has none at `cursor`. */
   letterAt(digest: Digest, cursor: number): string | null {
     const named = this.names.find(digest, cursor);
-    if (named === undefined || !this.isShown(named)) return null;
-    return this.inputs[named.number] ?? this.names.letterOf(named.number);
+    return named === undefined ? null : (this.inputs[named.number] ?? this.names.letterOf(named.number));
   }
 
-  /** False for an empty block that keeps its number, but whose letter is never shown. */
-  isShown({ requests }: RequestBatch): boolean {
-    return this.showsEmpty || requests?.length !== 0;
-  }
-
-  /** All values of contested slots at `cursor`. */
+  /** The values of contested slots that have a letter at `cursor`. */
   contestedAt(cursor: number, read: ReadOperation): readonly ContestedValue[] {
     const end = lastUpTo(this.contested, (slot) => this.seenAt(slot)?.[1]?.cursor ?? 0, cursor) + 1;
     return this.contested.slice(Math.max(0, end - SLOTS_LISTED), end).flatMap((slot) => {
-      const values = (this.seenAt(slot) ?? []).filter(
-        (value) => value.cursor <= cursor && this.isShown(value),
-      );
+      const values = (this.seenAt(slot) ?? []).filter((value) => value.cursor <= cursor);
       const batches = values.map((value) => this.withRequests(value, cursor));
       const words = valuesInWords(batches, read);
-      return values.map(({ digest, requests }, rank) => {
-        const number = this.names.find(digest)?.number ?? rank;
+      return values.flatMap(({ digest, requests }, rank) => {
+        const number = this.names.find(digest, cursor)?.number;
+        if (number === undefined) return [];
         const input = this.inputs[number];
         const asks = input ?? words[rank];
         return {
@@ -186,7 +194,7 @@ export class ValueLog {
 
   /** The log at `cursor`. Pages without later values are shared. */
   upTo(cursor: number): ValueLog {
-    const copy = new ValueLog(this.inputs, [], this.showsEmpty);
+    const copy = new ValueLog(this.inputs);
     copy.byView = this.byView;
     copy.byAuthor = this.byAuthor;
     copy.names = this.names.upTo(cursor);

@@ -79,5 +79,15 @@ test(
       await useTool(page, 'Crash', 40);
       await expect(button(page, 'Recover R40')).toBeVisible();
     },
+    'a follower of Raft pretends to lead, and forks the log with two payments': async (page) => {
+      await openPage(page, '#/raft/raft-first');
+      for (let done = 0; done < 3; done++) await round(page);
+      await useTool(page, 'Lie', 0);
+      await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await round(page);
+      await pollFrame(page, 'contested').toMatchObject([{ letter: 'A' }, { letter: 'B' }]);
+      await round(page);
+      await pollFrame(page, 'broken').toMatchObject({ property: 'agreement' });
+    },
   }),
 );

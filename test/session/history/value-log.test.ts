@@ -41,6 +41,20 @@ describe('letters of values', () => {
     expect(log.indexOf(says(1, '00'))).toBe(1);
   });
 
+  it.each([
+    ['a no-op', '0'.repeat(64), 0, 1, ['A', null, 'B']],
+    ['an empty block of another replica', 'ee', 0, 2, ['A', null, 'B']],
+    ['an empty block of another view', 'ee', 1, 1, ['A', null, 'B']],
+    ['a liar’s empty twin', 'ee', 0, 1, ['A', 'B', 'C']],
+  ])('of an empty rival: %s', (_, digest, view, sender, letters) => {
+    const log = new ValueLog();
+    log.see(says(1, 'ff'), 1, asking('0'), 1);
+    log.see({ ...says(1, digest, view), hollow: true }, 2, () => [], sender);
+    log.see(says(2, 'cc'), 3, asking('1'), 1);
+    expect(['ff', digest, 'cc'].map((value) => log.letterAt(value, 9))).toEqual(letters);
+    expect(log.contestedAt(9, as).map(({ letter }) => letter)).toEqual(letters.slice(0, 2).filter(Boolean));
+  });
+
   it('say what each value asks for, and tell equal payments apart', () => {
     const log = new ValueLog();
     log.see(says(1, 'ff'), 1, asking('0'));
@@ -48,7 +62,7 @@ describe('letters of values', () => {
     log.see(says(1, 'aa'), 3);
     const words = (slot: number) =>
       log.contestedAt(9, as).flatMap((value) => (value.slot === slot ? [value.asks] : []));
-    expect(words(1)).toEqual(['25 USD to account 2', 'nothing', undefined]);
+    expect(words(1)).toEqual(['25 USD to account 2', 'an empty block', undefined]);
     log.see(says(2, 'ff'), 4, asking('0'));
     log.see(says(2, 'ee'), 5, asking('1'));
     expect(words(2)).toEqual(['payment 1: 25 USD to account 2', 'payment 2: 25 USD to account 2']);
@@ -57,7 +71,7 @@ describe('letters of values', () => {
     expect(words(3)).toEqual(['25 USD to account 2, sent by c0', '25 USD to account 2, sent by c1']);
     log.see({ ...says(4, 'b1b1'), hollow: true }, 8);
     log.see({ ...says(4, 'b2b2'), hollow: true }, 9);
-    expect(words(4)).toEqual(['nothing, hash b1b1', 'nothing, hash b2b2']);
+    expect(words(4)).toEqual(['an empty block, hash b1b1', 'an empty block, hash b2b2']);
   });
 
   it('are not for digests of states', () => {

@@ -36,14 +36,14 @@ export function buildTreeBoard(source: BoardSource): TreeBoard {
   const broken = source.frame.broken === undefined ? [] : findFinalForks(merged);
   const signatures = collectSignatures(trees, broken[0] ?? merged.findLast(({ node }) => node.level === 3));
   const weights = epochs && computeWeights(trees, rows);
-  const blocks = merged.map((block, index): BoardBlock => {
+  const blocks = merged.map((block): BoardBlock => {
     const { id } = block.node;
     const lockOf = trees.flatMap(({ tree, replica }) => (tree.lock === id ? [replica] : []));
     const tipOf = stands.get(id);
     const [signed, weight] = [signatures.get(id), weights?.get(id)];
     return {
       ...toBoardBlock(block),
-      ...(payments.of.get(id) ?? emptyRival(block, [merged[index - 1], merged[index + 1]], source)),
+      ...(payments.of.get(id) ?? twinLetter(id, source)),
       ...(secrets.blocks.has(id) && { isSecret: true }),
       ...(fates.get(id)?.undoneBy && { isUndone: true }),
       ...(broken.includes(block) && { isBroken: true }),
@@ -106,15 +106,9 @@ function countVotes(honest: VoteCount, ahead: Merged['ahead']): VoteCount {
   return honest.has === 0 && node.votes?.has ? { ...node.votes, at } : honest;
 }
 
-/** An empty block needs its letter only where votes for it and for another block must be told apart. */
-function emptyRival(
-  { node }: Merged,
-  neighbours: readonly (Merged | undefined)[],
-  source: BoardSource,
-): Pick<BoardBlock, 'letter'> {
-  const isRival =
-    node.votes && node.requests && neighbours.some((neighbour) => neighbour?.node.place === node.place);
-  const letter = isRival ? letterOf(source, node.id) : null;
+/** An empty block has a letter only if it is one of a liar's two blocks. */
+function twinLetter(id: Digest, source: BoardSource): Pick<BoardBlock, 'letter'> {
+  const letter = letterOf(source, id);
   return letter === null ? {} : { letter };
 }
 

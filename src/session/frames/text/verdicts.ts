@@ -13,6 +13,7 @@ import { fill } from '../../../core/text/fill.ts';
 import { endpointNames, formatCount, plural, shortDigest } from '../../../core/text/names.ts';
 import type { Board } from '../board.ts';
 import type { Broken, ContestedValue, Frame } from '../frame.ts';
+import { NO_OP } from '../letters.ts';
 import { nameOfProperty } from './properties.ts';
 
 export interface BrokenWords {
@@ -54,7 +55,7 @@ export function factsWords(
   board?: Board,
 ): string {
   if (template === undefined) return because;
-  const digests = Object.values(template.because).filter(isDigest);
+  const digests = Object.values(template.because).filter((blank) => isDigest(blank) && blank !== NO_OP);
   const valuesAt = (at: Slot) => contested.filter((value) => value.slot === at);
   const places = contested.filter((value) => slot === null || value.byView === true || value.slot === slot);
   const values = places
@@ -64,6 +65,7 @@ export function factsWords(
   const hasSlots = board?.kind === 'tree' && board.axis === 'slot';
   const sentence = template.sentence.replace('at slot {slot}', hasSlots ? 'as final block {slot}' : '$&');
   return fill(sentence, template.because, (digest) => {
+    if (digest === NO_OP) return 'a no-op';
     const value = values?.find((known) => known.digest === digest);
     return value ? valueWords(value) : (blockWords(digest, board) ?? `${shortDigest(digest)}…`);
   });

@@ -7,6 +7,7 @@ import { isRead } from '../../../core/kernel/reads.ts';
 import { readWords } from '../../../core/text/commands.ts';
 import { memberChangeWords } from '../../../core/text/member-changes.ts';
 import { shortDigest } from '../../../core/text/names.ts';
+import { NO_OP } from '../../frames/letters.ts';
 
 export type ReadOperation = Application['readOperation'];
 
@@ -49,6 +50,10 @@ export function valuesInWords(
   });
 }
 
+function emptyWords(digest: Digest): string {
+  return digest === NO_OP ? 'a no-op' : 'an empty block';
+}
+
 function describeValue({ digest, requests }: RequestBatch, readOperation: ReadOperation): ValueText | null {
   if (requests === null) return null;
   const [request, ...more] = requests;
@@ -57,6 +62,6 @@ function describeValue({ digest, requests }: RequestBatch, readOperation: ReadOp
   if (change) return { short: memberChangeWords(changeIn(change.operation)), digest, request, read: null };
   const read = request === undefined ? null : readOperation(request.operation);
   const other = request && isRead(request.operation) ? readWords(request.operation) : 'unreadable operation';
-  const first = request === undefined ? 'nothing' : (read?.short ?? other);
+  const first = request === undefined ? emptyWords(digest) : (read?.short ?? other);
   return { short: more.length === 0 ? first : `${first}, and ${more.length} more`, digest, request, read };
 }

@@ -86,9 +86,6 @@ export function letterOf(digest: Digest | null, { run, frame }: Telling): string
   if (digest === null) return null;
   const { board, letters, smallLetters, viewer, contested, cursor } = frame;
   const block = board && 'blocks' in board ? board.blocks.find(({ id }) => id === digest) : undefined;
-  // A tree leaves out the letter of an empty block that has no rival in sight.
-  const isEmptyBlock = block && 'form' in block && block.form !== 'empty' && block.payment === undefined;
-  if (isEmptyBlock) return block.letter ?? null;
   const known =
     viewer === undefined
       ? run.recording.log.values.letterAt(digest, cursor)

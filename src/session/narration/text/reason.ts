@@ -1,10 +1,12 @@
 /** The words in the bubble of a reason, and the whole reason as sentences for screen readers. */
+
 import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
 import type { Comparison, Operand, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { formatCount, groupDigits, sentenceCase } from '../../../core/text/names.ts';
+import { NO_OP } from '../../frames/letters.ts';
 import type {
   MissingCause,
   MissingMessage,
@@ -193,5 +195,6 @@ function withRemarks(text: string, remarks: readonly (string | undefined)[]): st
 }
 
 function valueName(value: Digest | null, names: Names): string {
+  if (value === NO_OP) return 'a no-op';
   return value === null ? 'nothing' : names[value] || 'a value without a letter';
 }
