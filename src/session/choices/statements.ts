@@ -11,7 +11,7 @@ import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 import { hasValue } from '../frames/letters.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { listControlled } from './control.ts';
+import { listCommandsBefore, listControlled } from './control.ts';
 
 export interface Spoken {
   readonly liar: ReplicaId;
