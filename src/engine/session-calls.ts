@@ -6,6 +6,7 @@ import { accountabilityService } from '../session/accountability/service.ts';
 import { actsService } from '../session/branches/acts-service.ts';
 import { comparisonService } from '../session/branches/comparison-service.ts';
 import { branchService } from '../session/branches/service.ts';
+import { withoutFaultService } from '../session/branches/without/service.ts';
 import { choiceService } from '../session/choices/service.ts';
 import { faultService } from '../session/faults/service.ts';
 import { insideService } from '../session/inspection/inside/service.ts';
@@ -21,6 +22,7 @@ export const sessionServices = [
   choiceService,
   branchService,
   comparisonService,
+  withoutFaultService,
   timelineService,
   inspectionService,
   insideService,

@@ -12,6 +12,7 @@ import { endpointNames, formatCount, plural } from '../../core/text/names.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import type { Obstacle } from '../../session/verdicts/obstacle.ts';
 import { Told } from '../parts/term.tsx';
+import { FaultList } from './fault-list.tsx';
 import { IndicatorFace, type TopicProps } from './indicator.tsx';
 import { hasFaultyLinks, isViolated, type JudgedMoment, listWarnings, STATUS_OF } from './status.ts';
 import { VerdictList, type VerdictListProps } from './verdict-list.tsx';
@@ -44,6 +45,7 @@ export function TopicEvidence({
       <p>
         <Told text={SUMMARIES[topic](moment).filter(Boolean).join(' ')} />
       </p>
+      {topic === 'faults' && <FaultList onLeave={list.onLeave} />}
       <p className="guarantee-assumes">
         {topic === 'faults'
           ? guaranteeNames.map((name) => describeLimit(faulty, name)).join(' ')

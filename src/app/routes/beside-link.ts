@@ -1,7 +1,8 @@
 /**
  * Writes the second stage into a link. For another branch: the number of first acts that both branches share,
  * followed by the other branch's remaining acts, encoded like a session. For another protocol: its name. For
- * one replica's knowledge: the replica's name. Older versions of the page ignore it with a message.
+ * one replica's knowledge: the replica's name. For the run without a fault: `without-` and the fault's id.
+ * Older versions of the page ignore it with a message.
  */
 import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import type { EngineApi } from '../../engine/engine.ts';
@@ -11,12 +12,15 @@ import { selectCursor, type UiState, type UiStore } from '../store/state/state.t
 /** The encoded data: `[shared, …remaining acts of the other branch]`. */
 type PackedBranch = readonly [number, ...unknown[]];
 
+const WITHOUT = 'without-';
+
 /** Null if there is no second stage, or if it cannot be expressed in a link. */
 export async function formatBesideParam({
   info,
   beside,
 }: Pick<UiState, 'info' | 'beside'>): Promise<string | null> {
   if (beside?.viewer !== undefined) return `R${beside.viewer}`;
+  if (beside?.without !== undefined) return WITHOUT + beside.without.fault.id;
   const other = info?.branches.find(({ id }) => id === beside?.branch);
   if (info === null || other === undefined) return null;
   // The open run may have left out a part of the other one's script. From a link, that part would be lost.
@@ -32,6 +36,10 @@ export async function openBesideParam(
   text: string,
 ): Promise<string | null> {
   if (text.startsWith('R')) return showLocalViewBeside(store, Number(text.slice(1)));
+  if (text.startsWith(WITHOUT)) {
+    const isShown = await store.getState().actions.compareWithout(text.slice(WITHOUT.length), true);
+    return isShown ? null : 'The link also asks for the run without a fault that this run does not have.';
+  }
   if (/^[a-z]/.test(text)) {
     const taken = await store.getState().actions.compareProtocol(text);
     return taken ? null : 'The protocol beside it could not be opened.';

@@ -10,8 +10,11 @@ import { ViewLink } from '../parts/view-link.tsx';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { Button, LinkButton } from '../widgets/button.tsx';
 import { DropDown } from '../widgets/drop-down.tsx';
+import { lazyPart } from '../widgets/lazy-part.tsx';
 import { GstStatus } from './gst-status.tsx';
 import './stage-foot.css';
+
+const WithoutFaultButton = lazyPart(() => import('../guarantees/fault-list.tsx'), 'WithoutFaultButton');
 
 export function StageFoot() {
   const frame = useUi((state) => state.frame);
@@ -24,6 +27,7 @@ export function StageFoot() {
         <PinnedSlot frame={frame} />
         <Remark frame={frame} />
         <HeldBack frame={frame} />
+        {info.interventions.length > 0 && <WithoutFaultButton />}
         <BranchChip />
         <ChangeChip frame={frame} info={info} />
       </div>

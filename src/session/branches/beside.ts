@@ -11,6 +11,7 @@ import { evenCursors, type WayBeside } from '../frames/way.ts';
 import { limits } from '../limits.ts';
 import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { shareLetters } from './shared-letters.ts';
 
 const divergedAt = new WeakMap<PageRun, WeakMap<PageRun, number>>();
 
@@ -33,6 +34,7 @@ export async function framesOfOtherRun(
   const begun = other.length;
   const isFar = (): boolean => other.assembly.engine.state.now > at;
   await other.extend(() => isFar() || other.length - begun >= limits.eventsBeside);
+  shareLetters(open, other);
   const first = placeBeside(open, other, Math.min(from, to));
   const last = at > timeAt(open, to) ? cursorAt(other, at) : placeBeside(open, other, to);
   const frames = evenCursors(first, last, max).map((cursor) => withBoard(other, other.frame(cursor)));

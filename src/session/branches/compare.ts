@@ -5,15 +5,18 @@ import type { TraceEvent } from '../../core/kernel/trace.ts';
 import type { Milestone, WhatDiffers } from '../frames/difference.ts';
 import { explainEvent } from '../frames/text/explain.ts';
 import { limits } from '../limits.ts';
+import { cursorAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { isSameProtocol, sharedEvents } from './beside.ts';
+import { findDifferentStep } from './first-step.ts';
+import { shareLetters } from './shared-letters.ts';
 
 export interface BranchComparison {
   /** The number of events that both runs have in common, from the start. */
   readonly shared: number;
   /** The time up to which both runs are compared. */
   readonly until: TimeUs;
-  /** In order of time, up to a limit. The first one is where the traces diverge. */
+  /** In order of time, up to a limit. Between two branches, the first is where the traces diverge. */
   readonly differences: readonly BranchDifference[];
 }
 
@@ -33,6 +36,7 @@ export interface BranchDifference {
 /** First simulates the shorter run further, so that a missing event is not reported too early. */
 export async function compareRuns(here: PageRun, there: PageRun, upTo: TimeUs): Promise<BranchComparison> {
   await reachSameTime(here, there, upTo);
+  shareLetters(here, there);
   const until = Math.min(knownUntil(here), knownUntil(there));
   const same = isSameProtocol(here, there);
   const shared = same ? sharedEvents(here, there) : 0;
@@ -40,6 +44,20 @@ export async function compareRuns(here: PageRun, there: PageRun, upTo: TimeUs): 
   const milestones = milestoneDifferences(here, there, { shared, until, same });
   const all = [...(first === null ? [] : [first]), ...milestones];
   return { shared, until, differences: all.slice(0, limits.differences) };
+}
+
+/** The traces diverge at the fault's own command, so this comparison begins with its first effect. */
+export async function compareWithout(here: PageRun, there: PageRun, upTo: TimeUs): Promise<BranchComparison> {
+  const { shared, until, differences } = await compareRuns(here, there, upTo);
+  const milestones = differences.filter(({ what }) => 'milestone' in what);
+  const step = findDifferentStep(here, there, shared, Math.min(until, milestones[0]?.at ?? until));
+  if (step === null) return { shared, until, differences: milestones };
+  const { at, replica, what } = step;
+  const cursors = { here: cursorAt(here, at), there: cursorAt(there, at) };
+  // The open run may have no event at that time. Then only the clock can go there.
+  const side = cursors.here > cursorAt(here, at - 1) ? 'both' : 'there';
+  const first = { at, side, ...cursors, where: replica, what } as const;
+  return { shared, until, differences: [first, ...milestones.filter((later) => later.at > at)] };
 }
 
 async function reachSameTime(here: PageRun, there: PageRun, upTo: TimeUs): Promise<void> {
@@ -159,7 +177,7 @@ function collectMilestones(
   const executed = work.executions.slice(work.executionsUpTo(shared)).flatMap((execution) => {
     const { replica, slot, digest, cursor } = execution;
     if (digest === undefined) return [];
-    const outcome = digest === null ? 'null' : `${digest.slice(0, 4)}…`;
+    const outcome = (digest && log.values.letterAt(digest, cursor)) ?? 'no request';
     const milestone = { does: 'executes', replica, slot } as const;
     return [{ ...at(cursor), key: `executed ${replica} ${slot}`, where: replica, milestone, outcome }];
   });

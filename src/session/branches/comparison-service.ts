@@ -1,21 +1,27 @@
 /** The calls that show another branch beside the open one, and compare the two. */
 
 import type { TimeUs } from '../../core/kernel/ids.ts';
-import type { WayBeside } from '../frames/way.ts';
+import { type FaultLeftOut, type WayBeside, WITHOUT_FAULT } from '../frames/way.ts';
 import { localInfo, visibleFrame } from '../local-view/shown.ts';
-import type { KeptBranch } from '../open/branches.ts';
+import type { KeptBranch, RunWithout } from '../open/branches.ts';
 import { defineCall, LIAR_HIDDEN, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { RunInfo } from '../open/run-info.ts';
 import { runInfo } from '../open/run-info-of.ts';
+import { moveFrom } from '../playback/moves.ts';
 import { isSameRun } from '../run/session-data.ts';
+import type { PageVerdict } from '../verdicts/obstacle.ts';
+import { verdictsAt } from '../verdicts/verdicts-at.ts';
 import { framesOfOtherRun, isSameProtocol } from './beside.ts';
-import { type BranchComparison, compareRuns } from './compare.ts';
+import { type BranchComparison, compareRuns, compareWithout } from './compare.ts';
 import { underProtocol } from './under-protocol.ts';
+import { currentRunWithout } from './without/service.ts';
 
 export interface BranchBeside extends WayBeside {
   /** Present if another protocol runs in that branch, so that its frames read differently. */
   readonly info?: RunInfo;
+  /** Present for the run without a fault. */
+  readonly without?: FaultLeftOut;
 }
 
 export const comparisonService = (session: OpenSession) => ({
@@ -41,6 +47,7 @@ export const comparisonService = (session: OpenSession) => ({
         max,
         at,
       );
+      if ('fault' in branch) return { ...way, without: { fault: branch.fault, leftOut: branch.leftOut } };
       branch.seen = Math.max(branch.seen, way.frames.at(-1)?.cursor ?? 0);
       if (isSameProtocol(session.run, branch.run)) return way;
       return { ...way, info: runInfo(branch.run, session.branches) };
@@ -48,18 +55,37 @@ export const comparisonService = (session: OpenSession) => ({
     // The other branch is shown as the same replica knows it.
     async local({ replica }, full, id) {
       const way = await full();
-      const run = session.branches.find(id)?.run;
+      const run = session.branches.findRun(id);
       if ('problem' in way || run === undefined) return way;
       const view = { replica, run, hidesLiar: session.hidesLiar(run) };
       const frames = way.frames.map((frame) => visibleFrame(view, frame));
       return { ...way, frames, ...(way.info && { info: localInfo(way.info, replica, run) }) };
     },
   }),
+  /** The verdicts of the run beside the open one, at one of its own cursors. */
+  verdictsBeside: defineCall({
+    full(id: number, cursor: number): readonly PageVerdict[] {
+      const run = session.branches.findRun(id);
+      return run === undefined || session.hidesLiar(run) ? [] : verdictsAt(run, Math.min(cursor, run.length));
+    },
+    local: () => [],
+  }),
+  /** When the next delivery of the run beside the open one ends. Null if that run has nothing left to do. */
+  nextDeliveryBeside: defineCall({
+    async full(id: number, cursor: number): Promise<TimeUs | null> {
+      const run = session.branches.findRun(id);
+      if (run === undefined || cursor > run.length) return null;
+      const arrival = await moveFrom(run, cursor, { kind: 'round' });
+      return arrival.cursor > cursor ? run.recording.log.index.timeOf(arrival.cursor - 1) : null;
+    },
+    local: () => null,
+  }),
   /** Compares the open branch with another one, as far as both are simulated and at least up to `upTo`. */
   compare: defineCall({
     async full(id: number, upTo: TimeUs = 0): Promise<BranchComparison | Problem> {
       const branch = await branchBeside(session, id);
-      return 'problem' in branch ? branch : compareRuns(session.run, branch.run, upTo);
+      if ('problem' in branch) return branch;
+      return ('fault' in branch ? compareWithout : compareRuns)(session.run, branch.run, upTo);
     },
     async local({ replica }, full) {
       const found = await full();
@@ -70,7 +96,11 @@ export const comparisonService = (session: OpenSession) => ({
 });
 
 /** A branch to show beside the open one. Under another protocol it plays all acts of the open one. */
-async function branchBeside(session: OpenSession, id: number): Promise<KeptBranch | Problem> {
+async function branchBeside(session: OpenSession, id: number): Promise<KeptBranch | RunWithout | Problem> {
+  if (id === WITHOUT_FAULT) {
+    const without = session.view === null ? await currentRunWithout(session) : null;
+    return without ?? { problem: 'expected a fault to leave out, found none' };
+  }
   const branch = session.branches.find(id);
   if (branch === null) return { problem: `expected a branch that is kept, found ${id}` };
   const { plays, run } = branch;

@@ -282,7 +282,7 @@ export class RunLog {
   private addArrow(event: TraceEvent, envelope: Envelope, fate: Parameters<ArrowLog['push']>[2]): void {
     const summary = this.manifest.summary(envelope.message);
     const rank = this.values.indexOf(summary);
-    const named = hasValue(summary) ? this.values.names.find(summary.digest) : undefined;
+    const named = hasValue(summary) ? this.values.names.findOwn(summary.digest) : undefined;
     // A block without a rival has the letter of its payment, as on the board.
     const number = (rank < 0 ? named?.original : named?.number) ?? -1;
     this.arrows.push(event, envelope, fate, summary, { rank, letter: number + 1 });

@@ -38,6 +38,8 @@ export class ValueNames {
   /** The values that have one of these names. */
   private reserved: readonly Named[] = [];
   private revealed = new Map<Digest, Revealed>();
+  /** While the run stands beside another one: the number that each of its own numbers is shown as. */
+  shownNumbers: ReadonlyMap<number, number> | null = null;
 
   constructor(given: readonly string[] = []) {
     this.given = given;
@@ -83,6 +85,13 @@ export class ValueNames {
   }
 
   find(digest: Digest, cursor = Number.POSITIVE_INFINITY): Named | undefined {
+    const named = this.findOwn(digest, cursor);
+    const number = named && this.shownNumbers?.get(named.number);
+    return named && number !== undefined ? { ...named, number } : named;
+  }
+
+  /** The value with the number that this run has given it, whichever run stands beside it. */
+  findOwn(digest: Digest, cursor = Number.POSITIVE_INFINITY): Named | undefined {
     for (const position of this.positions.get(digest) ?? []) {
       const entry = this.named.at(position);
       if (entry?.digest !== digest || entry.cursor > cursor) continue;

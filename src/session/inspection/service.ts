@@ -107,7 +107,7 @@ export const inspectionService = (session: OpenSession) => ({
 
 /** The page's own local view holds on both sides. */
 function boardSourceAt(session: OpenSession, cursor: number, side: BoardSide | undefined): BoardSource {
-  const other = side && side.viewer === undefined ? session.branches.find(side.branch)?.run : undefined;
+  const other = side && side.viewer === undefined ? session.branches.findRun(side.branch) : undefined;
   const run = other ?? session.run;
   const frame = run.frame(Number.isInteger(cursor) ? Math.min(Math.max(0, cursor), run.length) : 0);
   const replica = session.view?.replica ?? side?.viewer;

@@ -4,6 +4,7 @@
  * to the branch it was forked from.
  */
 import { invariant } from '../../core/kernel/assert.ts';
+import { type FaultLeftOut, WITHOUT_FAULT } from '../frames/way.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
@@ -34,7 +35,17 @@ export interface KeptBranch {
   plays?: PageSession;
 }
 
+/** The open run without one of its faults. It can stand beside the open run, but it is no branch. */
+export interface RunWithout extends FaultLeftOut {
+  /** Finds the fault again after the user has acted. */
+  readonly key: string;
+  /** The session with the fault. */
+  readonly plays: PageSession;
+  readonly run: PageRun;
+}
+
 export class Branches {
+  without: RunWithout | null = null;
   private kept: KeptBranch[] = [];
   private open: KeptBranch | null = null;
   private count = 0;
@@ -56,6 +67,11 @@ export class Branches {
     return this.kept.find((branch) => branch.id === id) ?? null;
   }
 
+  /** The run of a branch, or the run without a fault. */
+  findRun(id: number): PageRun | undefined {
+    return (id === WITHOUT_FAULT ? this.without : this.find(id))?.run;
+  }
+
   /**
    * Opens another session. Only the acts in `past` are kept from the old one.
    * @param continues true if the new session holds all that the open branch of the old one held
@@ -64,6 +80,7 @@ export class Branches {
     if (!continues || this.kept.length > 1) this.generation += 1;
     for (const branch of this.kept) branch.run.close();
     this.kept = [];
+    this.without = null;
     this.count = 0;
     this.add(run, { forkedCursor: 0, from: null, past: past.slice(-limits.undoDepth) });
   }
@@ -148,6 +165,7 @@ export class Branches {
   select(branch: KeptBranch): void {
     if (branch !== this.open) this.open?.run.close();
     this.open = branch;
+    branch.run.recording.log.values.names.shownNumbers = null;
   }
 
   private replace(run: PageRun, history: Pick<KeptBranch, 'past' | 'future'>, seen: number): void {

@@ -55,7 +55,10 @@ async function openAsked(
   const absent = asked.place === undefined ? null : applyPlace(store, asked.place);
   const { seat = null } = asked.place ?? {};
   if (seat !== null && seat < (store.getState().info?.replicas ?? 0)) await actions.setLocalView(seat);
+  // A comparison closes the other views, but a link may ask for both.
+  const { side, swapped, cover } = store.getState();
   const beside = asked.place?.beside ? await openBesideParam({ store, engine }, asked.place.beside) : null;
+  store.setState({ side, swapped, cover });
   const remarks = [asked.remark ?? null, absent, beside].filter((remark) => remark !== null);
   if (remarks.length > 0) await refuse(store, { text: remarks.join(' ') });
   else actions.notify('address', null);

@@ -3,6 +3,7 @@
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Intervention } from '../../../session/branches/intervention.ts';
 import type { Fault } from '../../../session/frames/fault-tools.ts';
+import { WITHOUT_FAULT } from '../../../session/frames/way.ts';
 import type { Moved, Problem } from '../../../session/open/call.ts';
 import { actWords, keptWords } from '../../../session/open/text/acts.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
@@ -163,6 +164,16 @@ function runActions(dependencies: Dependencies, store: UiStore, controller: Play
         }),
       ),
     standBeside: async (id) => (await controller.loadBeside())?.showBranch(id),
+    async compareWithout(fault, stays = false) {
+      const isReady = await controller.jump('branches', () =>
+        engine.leaveOutFault(selectCursor(get()), fault),
+      );
+      const beside = isReady ? await controller.loadBeside() : undefined;
+      if (beside === undefined) return false;
+      await beside.showBranch(WITHOUT_FAULT);
+      if (!stays && beside.isBeforeFirstDifference()) await get().actions.walkDifference(false);
+      return true;
+    },
     async compareProtocol(protocol) {
       const kept = await controller.jump('scenario', () =>
         controller.loadBeside().then(() => engine.keepProtocol(selectCursor(get()), protocol)),

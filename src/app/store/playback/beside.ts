@@ -6,14 +6,15 @@ import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { BranchDifference } from '../../../session/branches/compare.ts';
 import type { BranchBeside } from '../../../session/branches/comparison-service.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import { WITHOUT_FAULT } from '../../../session/frames/way.ts';
 import type { Moved } from '../../../session/open/call.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { selectCursor, type UiState, type UiStore } from '../state/state.ts';
 import type { Beside } from '../state/tools.ts';
-import { standingWords, walkedWords } from './branch-names.ts';
-import { differenceFrom, moveToDifference } from './step-differences.ts';
+import { sideWords, standingWords, walkedWords } from './branch-names.ts';
+import { differenceFrom, moveToDifference, reachedDifferences } from './step-differences.ts';
 
 /** Most frames of the other branch that one move shows. */
 const MAX_FRAMES = 60;
@@ -48,7 +49,9 @@ export class BesideBranch {
     await this.begin(branch === null ? null : { branch, way: [], comparison: null });
     const { beside, info } = this.store.getState();
     if (info === null) return;
-    this.store.setState({ spoken: beside === null ? 'One branch alone.' : standingWords(info, beside) });
+    this.store.setState({
+      spoken: beside === null ? 'The comparison is closed.' : standingWords(info, beside),
+    });
   }
 
   /** Shows the open branch as one replica knows it, beside the true state. */
@@ -63,7 +66,8 @@ export class BesideBranch {
   }
 
   private async begin(beside: Beside | null): Promise<void> {
-    this.store.setState({ beside });
+    // Two stages need the whole width.
+    this.store.setState({ beside, ...(beside !== null && { side: null, swapped: false, cover: null }) });
     const { frame, info } = this.store.getState();
     if (frame !== null && info !== null) await this.follow({ frame, info });
   }
@@ -73,14 +77,38 @@ export class BesideBranch {
     const { beside } = this.store.getState();
     if (beside === null) return;
     const { branch, viewer } = beside;
-    if (viewer === undefined && !info.branches.some(({ id, current }) => id === branch && !current)) {
+    const isBranch = viewer === undefined && branch !== WITHOUT_FAULT;
+    if (isBranch && !info.branches.some(({ id, current }) => id === branch && !current)) {
       this.store.setState({ beside: null });
       return;
     }
     const { cursor } = frame;
     const way = await this.fetchFrames(beside, { from: cursor, to: cursor, ...(at !== undefined && { at }) });
-    if (way.length > 0) this.update(beside, { way });
-    if (viewer === undefined) await this.compare(beside, info, frame.at);
+    const last = way.at(-1);
+    if (last === undefined) {
+      // The user has undone the fault, or has opened a branch that does not have it.
+      if (branch === WITHOUT_FAULT && this.isCurrent(beside)) this.store.setState({ beside: null });
+      return;
+    }
+    this.update(beside, { way });
+    if (viewer !== undefined) return;
+    const verdicts = await this.dependencies.engine.verdictsBeside(branch, last.cursor);
+    this.update(beside, { landed: { frame: last, verdicts } });
+    await this.compare(beside, info, at ?? frame.at);
+  }
+
+  /** When the other run's next delivery ends. Null if it has none, or if it is only a local view. */
+  async nextDelivery(): Promise<TimeUs | null> {
+    const { beside } = this.store.getState();
+    if (beside?.landed === undefined) return null;
+    return this.dependencies.engine.nextDeliveryBeside(beside.branch, beside.landed.frame.cursor);
+  }
+
+  isBeforeFirstDifference(): boolean {
+    const { beside, displayTime } = this.store.getState();
+    const differences = beside?.comparison?.differences ?? [];
+    const playhead = { cursor: selectCursor(this.store.getState()), at: displayTime };
+    return differences.length > 0 && reachedDifferences(differences, playhead) === 0;
   }
 
   /** Frames of the other branch for a move that is about to be animated; empty without another branch. */
@@ -104,8 +132,9 @@ export class BesideBranch {
   async walk(back: boolean, go: (move: PlayheadMove, spoken: string) => Promise<boolean>): Promise<boolean> {
     if (this.store.getState().beside?.viewer !== undefined) return false;
     const wanted = this.nextDifference(back) ?? (back ? null : await this.searchAhead());
-    const { differences = [], until = 0 } = this.store.getState().beside?.comparison ?? {};
-    const spoken = walkedWords(differences, wanted, until);
+    const { beside } = this.store.getState();
+    const { differences = [], until = 0 } = beside?.comparison ?? {};
+    const spoken = walkedWords(differences, wanted, until, sideWords(beside));
     if (wanted === null) {
       this.store.setState({ spoken });
       return false;
@@ -154,7 +183,8 @@ export class BesideBranch {
           ? await engine.wayBeside(branch, from, to, MAX_FRAMES, at)
           : await engine.localFrames(viewer, from, to, MAX_FRAMES);
       if ('problem' in way) break;
-      const { info } = way as BranchBeside;
+      const { info, without } = way as BranchBeside;
+      if (without !== undefined) this.update(beside, { without });
       if (info !== undefined) this.update(beside, { info });
       if (!way.behind || looks === LOOKS - 1) return way.frames;
     }
@@ -166,7 +196,7 @@ export class BesideBranch {
     const { branch } = beside;
     const key = `${branch} ${acts(info)}`;
     if (known !== null && key === this.comparedAs && at <= known.until) return;
-    const comparison = await this.dependencies.engine.compare(branch);
+    const comparison = await this.dependencies.engine.compare(branch, at);
     if ('problem' in comparison) return;
     this.comparedAs = key;
     this.update(beside, { comparison });

@@ -1,7 +1,11 @@
 /** Branches and their differences as text. */
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import type { BranchDifference } from '../../../session/branches/compare.ts';
-import { divergenceWords } from '../../../session/branches/text/differences.ts';
+import {
+  divergenceWords,
+  type SideWords,
+  WITH_AND_WITHOUT,
+} from '../../../session/branches/text/differences.ts';
 import type { Branch, RunInfo } from '../../../session/open/run-info.ts';
 import { formatCount, inMs } from '../../format/names.ts';
 import type { Beside } from '../state/tools.ts';
@@ -17,11 +21,21 @@ export function forkWords({ from, forkedAt, forkedCursor }: Branch): string {
     : `leaves branch ${from} at ${inMs(forkedAt)}, event ${forkedCursor}`;
 }
 
+/** Absent for two branches, which are "here" and "there". */
+export function sideWords(beside: Beside | null): SideWords | undefined {
+  return beside?.without && WITH_AND_WITHOUT;
+}
+
 /** The result of a comparison in one sentence. */
-export function comparedWords({ comparison, info }: Beside): string {
+export function comparedWords({ comparison, info, without }: Beside): string {
   if (comparison === null) return 'Comparing …';
   const { differences, shared, until } = comparison;
   const far = untilWords(until);
+  if (without !== undefined) {
+    const [first] = differences;
+    if (first === undefined) return `The replicas do the same with and without the fault${far}.`;
+    return `First difference: ${divergenceWords(first.what, WITH_AND_WITHOUT)}`;
+  }
   if (info !== undefined) {
     if (differences.length === 0) return `Clients get the same answers at the same times${far}.`;
     const answers = formatCount(differences.length, 'answer comes', 'answers come');
@@ -33,6 +47,8 @@ export function comparedWords({ comparison, info }: Beside): string {
 
 /** The announcement for screen readers when a second branch opens. */
 export function standingWords(info: RunInfo, beside: Beside): string {
+  if (beside.without !== undefined)
+    return `The run without ${beside.without.fault.name} is shown beside this one. ${comparedWords(beside)}`;
   const open = info.branches.find(({ current }) => current);
   return `Branch ${beside.branch} stands beside branch ${open?.id ?? 1}. ${comparedWords(beside)}`;
 }
@@ -42,12 +58,13 @@ export function walkedWords(
   differences: readonly BranchDifference[],
   reached: BranchDifference | null,
   until: TimeUs,
+  sides?: SideWords,
 ): string {
   if (reached !== null) {
     const place = `Difference ${differences.indexOf(reached) + 1} of ${differences.length}`;
-    return `${place}: ${divergenceWords(reached.what)}`;
+    return `${place}: ${divergenceWords(reached.what, sides)}`;
   }
-  if (differences.length === 0) return 'The two branches do not differ yet.';
+  if (differences.length === 0) return 'The two runs do not differ yet.';
   const far = until === 0 ? '' : untilWords(until);
   return far === '' ? 'No further difference.' : `No further difference${far}; go on to look further.`;
 }

@@ -71,6 +71,7 @@ export class PlaybackController {
       const begun = performance.now();
       const moved = await this.findTarget(this.withCaptions(goal));
       if (moved === null) return false;
+      if (goal.kind === 'round' && !goal.back && (await this.deliverBeside(moved))) return true;
       this.send('move');
       if (!(await this.show(moved, goal, begun))) return false;
       this.settle(moved);
@@ -134,6 +135,19 @@ export class PlaybackController {
     return { ...move, ...(captioned && { toCaption: true }), ...(skipsRoutine && { skipsRoutine }) };
   }
 
+  /**
+   * If the open run has nothing left to deliver, the run beside it may still have. The clock then follows
+   * that one. False if this was not the case.
+   */
+  private async deliverBeside(moved: Moved): Promise<boolean> {
+    const cursor = selectCursor(this.store.getState());
+    const at = moved.frame.cursor === cursor ? await this.beside?.nextDelivery() : null;
+    if (at == null || at <= this.store.getState().displayTime) return false;
+    const waited = await this.dependencies.engine.move(cursor, { kind: 'time', target: at });
+    await this.arrive({ ...waited, stopped: null }, { displayTime: at });
+    return true;
+  }
+
   /** Searches in parts. Null after a problem or a stop, with the reason in a notice. */
   private async findTarget(move: PlayheadMove): Promise<Moved | null> {
     const { setState: set, getState: get } = this.store;
@@ -161,7 +175,10 @@ export class PlaybackController {
     clock.set(more.displayTime ?? frame.at);
     const [displayTime, reach] = [frame.at, info.length];
     this.store.setState({ frame, info, reach, landed: frame, displayTime, stopped, spoken: '', ...more });
-    const [verdicts] = await Promise.all([engine.verdicts(frame.cursor), this.beside?.follow(moved)]);
+    const [verdicts] = await Promise.all([
+      engine.verdicts(frame.cursor),
+      this.beside?.follow(moved, more.displayTime),
+    ]);
     this.store.setState({ verdicts });
     this.arrivedAt = performance.now();
   }
@@ -259,6 +276,10 @@ export class PlaybackController {
       if (fastest) await pause(loop, 0);
       else if (reducedMotion()) await pause(loop, roundPause(speed));
       if (!this.isPlaying) return void (await engine.pausedAt(cursor));
+      if (await this.deliverBeside(moved)) {
+        await pause(loop, fastest ? 0 : roundPause(speed));
+        continue;
+      }
       if (!(await this.show(moved, 'play'))) return;
       if (moved.info.ended !== null || (moved.stopped !== null && brokenHere(moved.frame) !== null))
         this.settle(moved);

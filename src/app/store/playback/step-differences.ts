@@ -38,6 +38,15 @@ export function differenceAt(
   return differences.findLast((difference) => isAt(difference, standing)) ?? null;
 }
 
+/** The difference to tell and to mark: the one at the playhead, or else the first once it has happened. */
+export function shownDifference(
+  differences: readonly BranchDifference[],
+  standing: PlayheadPosition,
+): BranchDifference | null {
+  const [first] = differences;
+  return differenceAt(differences, standing) ?? (first && isReached(first, standing) ? first : null);
+}
+
 /** The move to the moment at which the difference begins. */
 export function moveToDifference({ here, side, at }: BranchDifference): PlayheadMove {
   return here === null || side === 'there' ? { kind: 'time', target: at } : { kind: 'event', target: here };

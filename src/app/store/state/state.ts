@@ -170,6 +170,11 @@ export interface RunActions {
   switchBranch(id: number): Promise<boolean>;
   /** Shows a branch on the second stage; null closes the second stage. */
   standBeside(id: number | null): Promise<void>;
+  /**
+   * Shows the run without this fault beside the open one.
+   * @param stays keeps the playhead where it is, even if the first difference is still to come
+   */
+  compareWithout(fault: string, stays?: boolean): Promise<boolean>;
   /** Shows the same run under another protocol beside the open one. */
   compareProtocol(protocol: string): Promise<boolean>;
   /** Shows this replica's knowledge beside the true state; null shows the true state alone. */

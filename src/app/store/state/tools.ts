@@ -9,9 +9,11 @@ import type { Minimised, MinimiseProgress } from '../../../explore/minimise/type
 import type { BranchComparison } from '../../../session/branches/compare.ts';
 import type { Fault, FaultTarget, FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { FaultLeftOut } from '../../../session/frames/way.ts';
 import type { LieTarget } from '../../../session/lies/lie-sheet.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { EventQuery } from '../../../session/timeline/search.ts';
+import type { PageVerdict } from '../../../session/verdicts/obstacle.ts';
 import { type Filter, NO_FILTER } from './filter.ts';
 import type { UntilGoal } from './goals.ts';
 
@@ -39,6 +41,10 @@ export interface Beside {
   readonly way: readonly Frame[];
   /** Set if another protocol runs there. */
   readonly info?: RunInfo;
+  /** Set if it shows the open run without one of its faults. */
+  readonly without?: FaultLeftOut;
+  /** Its frame and its verdicts at the end of the last move. */
+  readonly landed?: { readonly frame: Frame; readonly verdicts: readonly PageVerdict[] };
   /** Null until it has been computed. */
   readonly comparison: BranchComparison | null;
 }

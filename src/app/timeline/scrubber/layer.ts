@@ -68,6 +68,15 @@ export class ScrubberLayer {
     return this.painting;
   }
 
+  /** Moves an element to a time, and hides it if that time is out of sight. */
+  placeAt(element: HTMLElement, time: TimeUs, zoom: number): void {
+    const scene = this.painting?.scene;
+    if (!scene?.axis.map) return;
+    const x = scene.view.applyX(scene.axis.map.position(time));
+    element.hidden = x < scene.geometry.head || x > scene.geometry.along;
+    element.style.transform = `translateX(${(x * zoom).toFixed(1)}px)`;
+  }
+
   isOnOverview(y: number): boolean {
     const scene = this.painting?.scene;
     return scene !== undefined && hasOverview(scene) && y > scene.geometry.across - OVERVIEW_REACH;

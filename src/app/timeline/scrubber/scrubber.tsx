@@ -11,7 +11,7 @@ import {
 import type { Frame } from '../../../session/frames/frame.ts';
 import { laneMarkWords } from '../../../session/history/text/marks.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
-import { useActions, usePage } from '../../store/hooks/use-store.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
 import type { UiState } from '../../store/state/state.ts';
 import { useSize } from '../../widgets/use-size.ts';
 import { type PlacedFault, placeFaults } from '../drawing/draw-faults.ts';
@@ -74,6 +74,8 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
   const messages = useRef<HTMLCanvasElement>(null);
   const playhead = useRef<HTMLDivElement>(null);
   const labels = useRef<HTMLCanvasElement>(null);
+  const difference = useRef<HTMLSpanElement>(null);
+  const differsAt = useUi(({ beside }) => beside?.comparison?.differences[0]?.at ?? null);
   const [layer] = useState(() => new ScrubberLayer());
   const size = useSize(box);
   const zoom = useMemo(() => (size === null ? 1 : textZoom(box.current)), [size]);
@@ -89,6 +91,7 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
     if (!input.current || !messages.current || !playhead.current || !labels.current) return;
     const elements = { messages: messages.current, playhead: playhead.current, labels: labels.current, zoom };
     const painting = layer.paint(elements, input.current, clock.time(), flags);
+    if (difference.current !== null && differsAt !== null) layer.placeAt(difference.current, differsAt, zoom);
     if (painting === null) return;
     // These are written directly, because another render would ask for another painting.
     box.current?.setAttribute('aria-label', describe(painting));
@@ -99,6 +102,9 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
   });
   useEffect(() => loop.paint(() => paint()), [loop]);
   useEffect(() => clock.subscribe(loop.invalidate), [loop, clock]);
+  useEffect(() => {
+    if (differsAt !== null) loop.invalidate();
+  }, [loop, differsAt]);
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
     const time = layer.dragTime(offsetX / zoom);
     if (time !== null) (seekInClip ?? scrubTo)(time, 'time');
@@ -125,6 +131,11 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
       <canvas ref={messages} data-zoom={zoom} />
       <div ref={playhead} className="scrubber-playhead" />
       <canvas ref={labels} data-zoom={zoom} />
+      {differsAt !== null && (
+        <span ref={difference} className="scrubber-difference" hidden>
+          ≠
+        </span>
+      )}
       <span className="scrubber-note small-text">Only a sample of the messages is drawn.</span>
     </div>
   );

@@ -5,8 +5,8 @@
 
 import { Picture } from '../../picture/picture.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { CloseButton } from '../../widgets/close-button.tsx';
 import { Select } from '../../widgets/fields/select.tsx';
+import { BackButton } from './back-button.tsx';
 import { BesideStage } from './beside-stage.tsx';
 import './branches.css';
 
@@ -48,7 +48,7 @@ function Head({ viewer }: { readonly viewer: number }) {
         The other replicas appear as its last message from them described them. It knows which messages it
         sent, but not whether they arrived.
       </p>
-      <CloseButton label="Close the comparison" onClose={() => void setLocalViewBeside(null)} />
+      <BackButton onClick={() => void setLocalViewBeside(null)} />
     </section>
   );
 }

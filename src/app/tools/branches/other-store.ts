@@ -43,6 +43,7 @@ function otherState(store: UiStore, frame: Frame | null): UiState & { readonly a
     ...(state.beside?.viewer !== undefined &&
       state.frame !== null && { pinnedSlot: focusSlot(state.frame, state.pinnedSlot) }),
     selection: shared,
+    activeTool: null,
     actions: looking(actions, () => store.getState()),
   };
 }
@@ -54,8 +55,9 @@ function looking(actions: UiActions, state: () => Pick<UiState, 'beside' | 'info
     const { beside, info } = state();
     const text = inLocalView()
       ? 'This side shows what one replica knows. Act on the left.'
-      : beside?.info?.unplayed !== undefined && info?.unplayed === undefined
-        ? 'Act on the left: what you do there happens on both sides.'
+      : beside?.without !== undefined ||
+          (beside?.info?.unplayed !== undefined && info?.unplayed === undefined)
+        ? 'Act on the first run. What you do there happens in both.'
         : 'Actions only apply to the open branch, so open this branch first.';
     actions.notify('branches', { tone: 'info', text });
   };
@@ -71,12 +73,13 @@ function looking(actions: UiActions, state: () => Pick<UiState, 'beside' | 'info
       }
       const text = inLocalView()
         ? 'This side shows what one replica knows. Open messages on the left.'
-        : 'Only the open branch opens messages. Open this branch first.';
+        : 'You can open messages only in the first of the two runs.';
       actions.notify('branches', { tone: 'info', text });
     },
     openFaultMenu: refuse,
     intervene: refuseAction,
     interveneAll: refuseAction,
+    applyFault: refuseAction,
     move: refuseAction,
   };
 }

@@ -8,7 +8,8 @@ import './stages.css';
 import { lazyPart } from '../../widgets/lazy-part.tsx';
 
 const PairHead = lazyPart(() => import('./pair.tsx'), 'PairHead');
-const HereOverlay = lazyPart(() => import('./pair.tsx'), 'HereOverlay');
+const HereTitle = lazyPart(() => import('./pair.tsx'), 'HereTitle');
+const HereMarks = lazyPart(() => import('./pair.tsx'), 'HereMarks');
 const KnownAndTrue = lazyPart(() => import('./known-and-true.tsx'), 'KnownAndTrue');
 const OtherStage = lazyPart(() => import('./pair.tsx'), 'OtherStage', <div className="stages-seat" />);
 
@@ -20,7 +21,8 @@ export function Stages({ editable = true }: { readonly editable?: boolean }) {
     <div className={beside ? 'stages is-pair' : 'stages'} data-figure={beside ? 'two branches' : undefined}>
       {beside && <PairHead />}
       <div className="stages-seat">
-        <Picture editable={editable}>{beside && <HereOverlay />}</Picture>
+        {beside && <HereTitle />}
+        <Picture editable={editable}>{beside && <HereMarks />}</Picture>
       </div>
       {beside && <OtherStage />}
     </div>

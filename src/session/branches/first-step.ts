@@ -1,0 +1,117 @@
+/**
+ * Finds the first moment at which a replica acts differently in two runs: it sends something else, or it
+ * reaches another state. Commands, resends and idle traffic do not count.
+ */
+import type { Digest, Endpoint, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { ReplicaEvent } from '../../core/kernel/trace.ts';
+import type { Sending, WhatDiffers } from '../frames/difference.ts';
+import { hasValue } from '../frames/letters.ts';
+import { limits } from '../limits.ts';
+import { cursorAt } from '../playback/moves.ts';
+import type { PageRun } from '../run/page-run.ts';
+
+export interface DifferentStep {
+  readonly at: TimeUs;
+  readonly replica: ReplicaId;
+  readonly what: WhatDiffers;
+}
+
+/** One copy of a message. Equal keys mean that both runs send it. */
+interface SentCopy {
+  readonly key: string;
+  readonly type: string;
+  readonly value: string | null;
+  readonly to: Endpoint;
+}
+
+/** @param shared the number of events that both runs have in common */
+export function findDifferentStep(
+  here: PageRun,
+  there: PageRun,
+  shared: number,
+  until: TimeUs,
+): DifferentStep | null {
+  let at = Math.min(timeOfEvent(here, shared), timeOfEvent(there, shared));
+  while (at <= until && cursorAt(here, at - 1) - shared < limits.eventsToCompare) {
+    const ours = stepsAt(here, at);
+    const theirs = stepsAt(there, at);
+    for (const replica of [...new Set([...ours.keys(), ...theirs.keys()])].sort((a, b) => a - b)) {
+      const steps = { here: ours.get(replica) ?? [], there: theirs.get(replica) ?? [] };
+      const what =
+        compareSent(replica, at, listSent(here, steps.here), listSent(there, steps.there)) ??
+        compareStates(replica, at, steps.here, steps.there);
+      if (what !== null) return { at, replica, what };
+    }
+    at = Math.min(timeOfEvent(here, cursorAt(here, at)), timeOfEvent(there, cursorAt(there, at)));
+  }
+  return null;
+}
+
+function timeOfEvent({ recording, length }: PageRun, index: number): TimeUs {
+  return index < length ? recording.log.index.timeOf(index) : Number.POSITIVE_INFINITY;
+}
+
+function stepsAt(run: PageRun, at: TimeUs): ReadonlyMap<ReplicaId, readonly ReplicaEvent[]> {
+  const events = run.recording.slice(cursorAt(run, at - 1), cursorAt(run, at));
+  const steps = events.filter((event) => event.kind === 'replica');
+  return groupBy(steps, ({ replica }) => replica);
+}
+
+function listSent({ assembly, recording }: PageRun, steps: readonly ReplicaEvent[]): readonly SentCopy[] {
+  const { manifest } = assembly;
+  const amongLiars = manifest.messages.filter((style) => style.amongLiars).map(({ type }) => type);
+  const ignored = new Set([...manifest.idleTypes, ...amongLiars]);
+  const envelopes = steps.flatMap(({ sent }) => sent);
+  return envelopes
+    .filter(({ message, resend }) => !resend && !ignored.has(message.type))
+    .map(({ message, to }) => {
+      const summary = manifest.summary(message);
+      const { type, view, slot, digest } = summary;
+      const value = hasValue(summary)
+        ? recording.log.values.letterAt(summary.digest, recording.length)
+        : null;
+      return { key: [type, view, slot, value ?? digest, to].join(), type, value, to };
+    });
+}
+
+function compareSent(
+  replica: ReplicaId,
+  at: TimeUs,
+  ours: readonly SentCopy[],
+  theirs: readonly SentCopy[],
+): WhatDiffers | null {
+  const onlyHere = missingFrom(theirs, ours);
+  const onlyThere = missingFrom(ours, theirs);
+  if (onlyHere.length + onlyThere.length === 0) return null;
+  return { replica, at, sends: { here: firstSending(onlyHere), there: firstSending(onlyThere) } };
+}
+
+function missingFrom(known: readonly SentCopy[], copies: readonly SentCopy[]): readonly SentCopy[] {
+  const keys = new Set(known.map(({ key }) => key));
+  return copies.filter(({ key }) => !keys.has(key));
+}
+
+function firstSending(copies: readonly SentCopy[]): Sending | null {
+  const [first] = copies;
+  if (first === undefined) return null;
+  const { type, value } = first;
+  const receivers = copies.filter((copy) => copy.type === type && copy.value === value).map(({ to }) => to);
+  return { type, value, to: [...new Set(receivers)] };
+}
+
+/** If only one run executes something, the milestones of the comparison report that. */
+function compareStates(
+  replica: ReplicaId,
+  at: TimeUs,
+  ours: readonly ReplicaEvent[],
+  theirs: readonly ReplicaEvent[],
+): WhatDiffers | null {
+  const here = lastRoot(ours);
+  const there = lastRoot(theirs);
+  return here === null || there === null || here === there ? null : { replica, at, roots: { here, there } };
+}
+
+function lastRoot(steps: readonly ReplicaEvent[]): Digest | null {
+  return steps.findLast(({ root }) => root !== null)?.root ?? null;
+}
