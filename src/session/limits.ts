@@ -64,7 +64,7 @@ export const limits = {
   /** The most events that a comparison simulates so that both branches reach the same time. */
   eventsToCompare: 20_000,
   /** The search for the first effect of a fault doubles its time this often, from one network delay. */
-  looksForDifference: 10,
+  looksForDifference: 8,
   /** Two runs side by side agree on the letters of this many values. */
   sharedLetters: 5_000,
   /** The most differences listed between two branches. */

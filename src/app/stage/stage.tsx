@@ -10,6 +10,7 @@ import { formatFlights } from '../../session/frames/text/flights.ts';
 import { createLetterLookup } from '../format/values.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
+import type { UiState } from '../store/state/state.ts';
 import { onArrows } from '../widgets/arrows.ts';
 import type { Box } from '../widgets/geometry/boxes.ts';
 import { type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
@@ -65,6 +66,7 @@ export function Stage(props: StageProps) {
   const size = useSize(box);
   // A lesson needs the whole height for its ring, and seldom shows a bubble.
   const isInLesson = useUi((state) => state.focus !== null);
+  const isCompared = useUi(selectIsCompared);
   const choice = useOpenChoice();
   // Once a choice has needed the dock, the ring leaves it free, so that it does not jump at every choice.
   const [crowded, setCrowded] = useState<string | null>(null);
@@ -74,6 +76,7 @@ export function Stage(props: StageProps) {
   const hasDock =
     useGestures().editable === true &&
     !isInLesson &&
+    !isCompared &&
     size !== null &&
     (hasChoiceDock || needsDock(size, box.current));
   // The words are fitted again when the spacing changes.
@@ -110,6 +113,11 @@ export function Stage(props: StageProps) {
   );
 }
 
+/** Two runs side by side have rings of one size, and no room for bubbles. */
+function selectIsCompared({ beside }: UiState): boolean {
+  return beside !== null && beside.viewer === undefined;
+}
+
 /** A list of rules below the stage moves into the dock, so the height is that of both together. */
 function needsDock({ width }: Size, stage: HTMLElement | null): boolean {
   return width < DOCK_BELOW_WIDTH && (stage?.parentElement?.clientHeight ?? 0) >= DOCK_FROM_HEIGHT;
@@ -134,7 +142,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: StageScene & StageP
   const [bubble, setBubble] = useState<OpenBubble | null>(null);
   // The code that draws reasons is loaded only when there is one to draw.
   const hasReason = useUi(
-    (state) => state.frame?.narration?.reason !== undefined || state.reasonChoice !== null,
+    (state) => !selectIsCompared(state) && (state.frame?.narration?.reason !== undefined || state.reasonChoice !== null),
   );
   const drawReason = (taken: readonly Box[]) =>
     hasReason && <ReasonLayer frame={frame} layout={layout} taken={taken} onPlaced={setBubble} />;

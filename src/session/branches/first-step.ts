@@ -2,6 +2,7 @@
  * Finds the first moment at which a replica acts differently in two runs: it sends something else, or it
  * reaches another state. Commands, resends and idle traffic do not count.
  */
+import { fingerprint } from '../../core/kernel/crypto/hash.ts';
 import type { Digest, Endpoint, ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
 import { groupBy } from '../../core/kernel/maps/group-by.ts';
 import type { ReplicaEvent } from '../../core/kernel/trace.ts';
@@ -17,9 +18,12 @@ export interface DifferentStep {
   readonly what: WhatDiffers;
 }
 
-/** One copy of a message. Equal keys mean that both runs send it. */
+/** One copy of a message. */
 interface SentCopy {
-  readonly key: string;
+  /** Its type, view, slot and value. */
+  readonly statement: string;
+  /** The digest of the whole message. */
+  readonly contents: Digest;
   readonly type: string;
   readonly value: string | null;
   readonly to: Endpoint;
@@ -71,7 +75,8 @@ function listSent({ assembly, recording }: PageRun, steps: readonly ReplicaEvent
       const value = hasValue(summary)
         ? recording.log.values.letterAt(summary.digest, recording.length)
         : null;
-      return { key: [type, view, slot, value ?? digest, to].join(), type, value, to };
+      const statement = [type, view, slot, value ?? digest].join();
+      return { statement, contents: fingerprint(message).digest, type, value, to };
     });
 }
 
@@ -81,19 +86,32 @@ function compareSent(
   ours: readonly SentCopy[],
   theirs: readonly SentCopy[],
 ): WhatDiffers | null {
-  const onlyHere = missingFrom(theirs, ours);
-  const onlyThere = missingFrom(ours, theirs);
-  if (onlyHere.length + onlyThere.length === 0) return null;
-  return { replica, at, sends: { here: firstSending(onlyHere), there: firstSending(onlyThere) } };
+  // Another value or receiver says more than some other difference in the contents.
+  for (const part of ['statement', 'contents'] as const) {
+    const onlyHere = missingFrom(theirs, ours, part);
+    const onlyThere = missingFrom(ours, theirs, part);
+    if (onlyHere.length + onlyThere.length === 0) continue;
+    const inBoth = onlyHere.find(({ type }) => onlyThere.some((copy) => copy.type === type));
+    const sends = {
+      here: firstSending(onlyHere, inBoth?.type),
+      there: firstSending(onlyThere, inBoth?.type),
+    };
+    return { replica, at, sends };
+  }
+  return null;
 }
 
-function missingFrom(known: readonly SentCopy[], copies: readonly SentCopy[]): readonly SentCopy[] {
-  const keys = new Set(known.map(({ key }) => key));
-  return copies.filter(({ key }) => !keys.has(key));
+function missingFrom(
+  known: readonly SentCopy[],
+  copies: readonly SentCopy[],
+  part: 'statement' | 'contents',
+): readonly SentCopy[] {
+  const keys = new Set(known.map((copy) => `${copy.to} ${copy[part]}`));
+  return copies.filter((copy) => !keys.has(`${copy.to} ${copy[part]}`));
 }
 
-function firstSending(copies: readonly SentCopy[]): Sending | null {
-  const [first] = copies;
+function firstSending(copies: readonly SentCopy[], preferredType: string | undefined): Sending | null {
+  const first = copies.find(({ type }) => type === preferredType) ?? copies[0];
   if (first === undefined) return null;
   const { type, value } = first;
   const receivers = copies.filter((copy) => copy.type === type && copy.value === value).map(({ to }) => to);

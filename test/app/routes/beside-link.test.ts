@@ -27,8 +27,8 @@ async function openTwoBranches() {
   await actions.move({ kind: 'event', target: cursor });
   await actions.intervene({ do: 'pause', replica: 2 });
   await actions.move({ kind: 'round' });
-  actions.showSide('branches');
   await actions.standBeside(1);
+  actions.showSide('branches');
   return here;
 }
 
@@ -58,6 +58,34 @@ describe('a link to what one replica knows', () => {
     expect(there.getState().frame?.viewer).toBeUndefined();
     expect(there.getState().beside?.viewer).toBe(2);
     expect(there.getState().beside?.way.at(-1)).toEqual(here.getState().beside?.way.at(-1));
+  });
+});
+
+describe('the run without a fault', () => {
+  it('opens at its first difference, adds no branch, and travels in a link', async () => {
+    const here = await page();
+    await here.actions.open({ kind: 'catalogue', id: 'first-light' });
+    await here.actions.intervene({ do: 'crash', replica: 0 });
+    here.actions.showSide('events');
+    for (let presses = 0; presses < 3; presses++) await here.actions.compareWithout('1');
+    const mine = here.getState();
+    expect([mine.side, mine.info?.branches.length, mine.info?.undoKind]).toEqual([null, 1, 'crash']);
+    expect(mine.displayTime).toBe(mine.beside?.comparison?.differences[0]?.at);
+    const there = await page();
+    await openAddress(there, (await hashNow(mine)) ?? '');
+    expect(there.getState().beside?.without).toEqual(mine.beside?.without);
+    expect(there.getState().beside?.way.at(-1)?.replicas).toEqual(mine.beside?.way.at(-1)?.replicas);
+    await there.actions.undo();
+    expect(there.getState().beside).toBeNull();
+  });
+
+  it('plays to its end although the run with the fault has nothing left to do', async () => {
+    const { actions, getState } = await page();
+    await actions.open({ kind: 'catalogue', id: 'first-light' });
+    await actions.interveneAll([0, 1, 2, 3].map((replica) => ({ do: 'crash', replica })));
+    await actions.compareWithout('1');
+    for (let presses = 0; presses < 10; presses++) { await actions.move({ kind: 'round' }); console.log(getState().displayTime, getState().frame.cursor, getState().beside?.without, getState().beside?.landed?.frame.cursor) }
+    expect(getState().beside?.landed?.frame.clients[0]?.accepted).toBe(1);
   });
 });
 
@@ -104,6 +132,7 @@ describe('a link to two branches', () => {
     ['of a newer kind', 'beside=9.AAAAAAAA', 'branch beside this one is damaged'],
     ['of a seat that nobody has', 'beside=R9', 'asks for the seat of R9, which does not exist here'],
     ['with a seat that nobody has', 'seat=R9', 'asks for the seat of R9, which does not exist here'],
+    ['of a fault that is not there', 'beside=without-1', 'a fault that this run does not have'],
     ['nonsense', 'beside=(*)', 'expected "beside=" and a folded branch'],
     ['an unknown tool', 'tool=saw', 'expected "tool=" and one of why, search, branches'],
   ])('that is %s says so, and the session opens', async (_name, query, words) => {

@@ -13,7 +13,7 @@ import {
 import { NO_FILTER, toQuery } from '../../../src/app/store/state/filter.ts';
 import { differingSeats } from '../../../src/app/tools/branches/differing.ts';
 import type { BranchDifference } from '../../../src/session/branches/compare.ts';
-import { divergenceWords } from '../../../src/session/branches/text/differences.ts';
+import { divergenceWords, WITH_AND_WITHOUT } from '../../../src/session/branches/text/differences.ts';
 import type { WhatDiffers } from '../../../src/session/frames/difference.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
 import { goldenWords } from '../../support/golden-words.ts';
@@ -76,9 +76,18 @@ describe('differences of two branches', () => {
       milestone: { does: 'executes', replica: 2, slot: 3 },
       here: 80_000,
       there: 80_000,
-      outcomes: { here: 'null', there: '9f2c…' },
+      outcomes: { here: 'no request', there: 'B' },
     },
   ])('say what happens when: $milestone.does', (what) => says(divergenceWords(what)));
+
+  it('say what a replica does with and without a fault', () => {
+    const forA = { type: 'PREPARE', value: 'A', to: [0, 3] };
+    const viewChange = { type: 'VIEW-CHANGE', value: null, to: [0, 1, 3, 4] };
+    const step = { replica: 2, at: 40_000 };
+    for (const here of [null, forA, { ...forA, value: 'B' }, viewChange])
+      says(divergenceWords({ ...step, sends: { here, there: forA } }, WITH_AND_WITHOUT));
+    says(divergenceWords({ ...step, roots: { here: '1', there: '2' } }, WITH_AND_WITHOUT));
+  });
 });
 
 describe('one moment of two branches', () => {

@@ -51,7 +51,7 @@ test(
       ]);
       await expectNoAxeViolations(branches);
       await branches.getByRole('button', { name: 'Side by side with branch 1' }).click();
-      await expect(comparisonRegion(page)).toContainText('First difference of');
+      await expect(comparisonRegion(page)).toContainText('First difference:');
       await expect(comparisonRegion(page)).toContainText('Here: R3 crashes.');
       await expect(differs(page).first()).toHaveAccessibleName(/R3.*crashed here.*up there/);
       await expect(differs(page).last()).toHaveAccessibleName(/R3.*up here.*crashed there/);
@@ -62,10 +62,10 @@ test(
       await expectNoAxeViolations(areas(page, 'stage'));
 
       await button(page, 'Next difference').click();
-      await expect(comparisonRegion(page)).toContainText('Difference 2 of');
-      await expect(comparisonRegion(page)).toContainText('not here');
+      await expect(comparisonRegion(page)).toContainText('Difference 2:');
+      await expect(comparisonRegion(page)).toContainText('only there');
       await button(page, 'Previous difference').click();
-      await expect(comparisonRegion(page)).toContainText('First difference of');
+      await expect(comparisonRegion(page)).toContainText('First difference:');
       await comparisonRegion(page).getByRole('button', { name: 'Close the comparison' }).click();
       await expect(other(page)).toHaveCount(0);
 
@@ -76,6 +76,28 @@ test(
       await button(page, 'Redo: R3 crashes').click();
       await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
       await expect(branches.getByRole('listitem').last()).toContainText('open');
+    },
+    'a fault offers the run without it, over the full width': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await crash(page, 0);
+      await button(page, 'Without this fault: R0’s crash').click();
+      const without = page.getByRole('region', { name: 'Without R0’s crash, for comparison' });
+      await expect(comparisonRegion(page)).toContainText(/First difference:.*R0.*PRE-PREPARE/);
+      await expect(page.getByRole('region', { name: 'Details' })).toHaveCount(0);
+      await expect(page.locator('.unequal.is-focus')).toHaveCount(2);
+      await expect(page.locator('.scrubber-difference')).toBeVisible();
+      await waitForMove(page, () => button(page, 'Deliver').click());
+      await expect(without).toContainText('1 request answered');
+      await expect.poll(() => overlaps(page)).toEqual([]);
+      await expectNoAxeViolations(areas(page, 'stage'));
+      await button(page, 'Close the comparison').click();
+      await expect(without).toHaveCount(0);
+
+      await button(page, '1 crashed').click();
+      await page.getByRole('list', { name: 'Faults of this run' }).getByRole('button').click();
+      await expect(without).toBeVisible();
+      await button(page, 'Undo the crash: R0 crashes').click();
+      await expect(without).toHaveCount(0);
     },
     'each note below the ring stays on one line': async (page) => {
       await openPage(page, '#/pbft/primary-crash');
@@ -212,7 +234,7 @@ test(
 );
 
 function comparisonRegion(page: Page) {
-  return page.getByRole('region', { name: 'Two branches compared' });
+  return page.getByRole('region', { name: 'Two runs compared' });
 }
 
 function other(page: Page) {

@@ -148,6 +148,20 @@ describe('with several actions', () => {
     expect(frame.faulty.now).toEqual([1 - liar]);
   });
 
+  it('the choices of a liar go with its lie, and its payments stay', async () => {
+    const page = await sandbox('first-light');
+    const target = { kind: 'replica', replica: 0 };
+    await page.press(page.engine.applyFault(page.now().frame.cursor, { tool: 'lie', target, byHand: true }));
+    await page.play(1);
+    const [{ liar, about }] = page.now().frame.choices;
+    await page.press(page.engine.choose(page.now().frame.cursor, { liar, about, hears: { 1: 'silence' } }));
+    await page.play();
+    expect(await page.engine.listFaults()).toHaveLength(1);
+    const { frame, leftOut } = await without(page, 0, page.now().frame.at);
+    expect([leftOut, frame.faulty.now]).toEqual([[], []]);
+    expect(frame.clients.map(({ request }) => request.state)).toEqual(['accepted', 'rejected']);
+  });
+
   it('a later action happens in both runs, and undoing the fault ends the comparison', async () => {
     const page = await sandbox('first-light');
     await page.use('crash', 3);
@@ -178,6 +192,17 @@ it('leaves out the fault of a scenario', async () => {
   const { frame } = await without(page, 0, 3_000_000);
   expect(page.now().frame.replicas[1].glyph.view).toBe(1);
   expect(frame.replicas.map(({ glyph }) => glyph.view)).toEqual([0, 0, 0, 0]);
+});
+
+it.each([
+  ['bug-short-prepare-quorum', 'bugs'],
+  ['ledger-signature-unchecked', 'ledger'],
+])('%s violates nothing without its setting %s', async (scenario, id) => {
+  const page = await sandbox(scenario);
+  const place = (await page.engine.listFaults()).findIndex((fault) => fault.id === id);
+  const { frame } = await without(page, place, 1_000_000);
+  expect(page.now().frame.broken ?? page.now().frame.violated).toBeDefined();
+  expect(frame.broken ?? frame.violated).toBeUndefined();
 });
 
 it('tells nothing about the faults in a local view', async () => {

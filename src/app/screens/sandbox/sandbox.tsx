@@ -54,6 +54,7 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
+  const isPair = useUi(({ beside }) => beside !== null);
   const { setSkipsRoutine, setOffersChoices } = useActions();
   useTitle(title);
   useEffect(() => {
@@ -61,9 +62,10 @@ function Laboratory() {
     return () => setSkipsRoutine(false);
   }, [setSkipsRoutine]);
   useEffect(() => {
-    setOffersChoices(true);
+    // Two stages have no room for a liar's choice, so they play what is selected.
+    setOffersChoices(!isPair);
     return () => setOffersChoices(false);
-  }, [setOffersChoices]);
+  }, [setOffersChoices, isPair]);
   return (
     <main className="sandbox flex-column">
       <h1 className="visually-hidden">Sandbox</h1>

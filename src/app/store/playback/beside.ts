@@ -140,7 +140,7 @@ export class BesideBranch {
       return false;
     }
     if (!(await go(moveToDifference(wanted), spoken))) return false;
-    await this.waitUntil(wanted.at);
+    if (this.store.getState().stopped?.kind !== 'choice') await this.waitUntil(wanted.at);
     return true;
   }
 

@@ -141,7 +141,8 @@ export class PlaybackController {
    */
   private async deliverBeside(moved: Moved): Promise<boolean> {
     const cursor = selectCursor(this.store.getState());
-    const at = moved.frame.cursor === cursor ? await this.beside?.nextDelivery() : null;
+    const isIdle = moved.frame.cursor === cursor && moved.stopped?.kind !== 'choice';
+    const at = isIdle ? await this.beside?.nextDelivery() : null;
     if (at == null || at <= this.store.getState().displayTime) return false;
     const waited = await this.dependencies.engine.move(cursor, { kind: 'time', target: at });
     await this.arrive({ ...waited, stopped: null }, { displayTime: at });
@@ -263,9 +264,10 @@ export class PlaybackController {
     for (let isRead = performance.now() - this.arrivedAt > FRESH_MS; this.isPlaying; isRead = false) {
       if (!isRead && restingTime(this.store.getState()) > 0) await waitForReading(loop, this.store);
       if (!this.isPlaying) return;
-      const { speed, info, offersChoices } = this.store.getState();
+      const { speed, info, offersChoices, frame } = this.store.getState();
       const cursor = selectCursor(this.store.getState());
       // Only a round can send a choice.
+      isSending ||= !offersChoices && frame?.choices !== undefined;
       const fastest = !Number.isFinite(speed) && !isSending;
       const round = { kind: 'round', ...(offersChoices && !isSending && { waitsForChoice: true }) } as const;
       isSending = false;
@@ -283,7 +285,7 @@ export class PlaybackController {
       if (!(await this.show(moved, 'play'))) return;
       if (moved.info.ended !== null || (moved.stopped !== null && brokenHere(moved.frame) !== null))
         this.settle(moved);
-      else if (this.isPlaying && moved.stopped?.kind === 'choice') this.waitForChoice('stopped');
+      else if (this.isPlaying && offersChoices && moved.stopped?.kind === 'choice') this.waitForChoice('stopped');
       else if (moved.frame.cursor === cursor) this.send('pause');
     }
   }

@@ -17,8 +17,12 @@ interface MarksProps {
 
 /** An unequal sign at every replica or client that differs. The sign of the current difference is filled. */
 export function Marks({ frame, differing, focus }: MarksProps) {
-  const box = useRef<HTMLDivElement>(null);
-  const size = useSize(box);
+  // A list of rules takes room from the stage, so the marks measure the stage and not their own box.
+  const stage = useRef<Element | null>(null);
+  const findStage = (box: HTMLElement | null): void => {
+    stage.current = box?.parentElement?.querySelector('.stage') ?? null;
+  };
+  const size = useSize(stage);
   const seats = new Set([...differing.map(({ seat }) => seat), ...(focus === null ? [] : [focus])]);
   const [replicas, clients] = [frame.replicas.length, frame.clients.length];
   const layout = useMemo(
@@ -27,7 +31,7 @@ export function Marks({ frame, differing, focus }: MarksProps) {
   );
   const drawn = layout !== null && replicas < MATRIX_FROM;
   return (
-    <div className="pair-marks" ref={box}>
+    <div className="pair-marks" ref={findStage} style={{ height: size?.height }}>
       {drawn && (
         <svg
           viewBox={`0 0 ${layout.width} ${layout.height}`}

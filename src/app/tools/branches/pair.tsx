@@ -37,6 +37,7 @@ export function PairHead(): ReactNode {
   const cursor = useCursor();
   const at = useUi((state) => state.displayTime);
   const shown = useUi(selectShownDifference);
+  const isAtChoice = useUi(({ stopped }) => stopped?.kind === 'choice');
   const { walkDifference, standBeside } = useActions();
   if (beside === null || info === null) return null;
   const reached = reachedDifferences(beside.comparison?.differences ?? [], { cursor, at });
@@ -44,6 +45,9 @@ export function PairHead(): ReactNode {
     <section className="pair-head flex-line" aria-label="Two runs compared">
       <div className="pair-sentence">
         <p>{shown === null ? comparedWords(beside) : <Difference beside={beside} difference={shown} />}</p>
+        {isAtChoice && (
+          <p className="hint">Deliver sends what is selected for the liar. Close the comparison to change it.</p>
+        )}
         {listOmissions(info, beside).map((sentence) => (
           <p key={sentence} className="hint">
             {sentence}

@@ -18,7 +18,7 @@ export function divergenceWords(what: WhatDiffers, sides: SideWords = HERE_AND_T
   if ('events' in what) return `The traces part. Here: ${what.events.here} There: ${what.events.there}`;
   if ('sends' in what) return `At ${inMs(what.at)}, R${what.replica} sends ${sendsWords(what.sends, sides)}.`;
   if ('roots' in what)
-    return `At ${inMs(what.at)}, R${what.replica} executes in both runs, but its ledger ends up different.`;
+    return `At ${inMs(what.at)}, R${what.replica}’s ledger reaches another state ${sides.here} than ${sides.there}.`;
   const { milestone, here, there, outcomes } = what;
   const does = milestoneWords(milestone);
   if (here === null || there === null)
@@ -34,6 +34,9 @@ function sendsWords(sends: Readonly<Record<keyof SideWords, Sending | null>>, si
   if (here === null) return `${there}, but only ${sides.there}`;
   if (there === null) return `${here}, but only ${sides.here}`;
   if (here === there) return `${here} in both runs, but with different contents`;
+  const value = sends.there?.value;
+  const isOnlyValue = sends.here?.value && value && sendingWords({ ...sends.here, value }) === there;
+  if (isOnlyValue) return `${here} ${sides.here}, but for ${value} ${sides.there}`;
   return `${here} ${sides.here}, but ${there} ${sides.there}`;
 }
 

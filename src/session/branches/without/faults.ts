@@ -36,11 +36,20 @@ const SETTING_FAULTS: readonly SettingFault[] = [
     removeFrom: (scenario) => ({ ...scenario, applicationBugs: [] }),
   },
   {
-    id: 'losses',
-    name: 'the network’s losses',
-    isIn: ({ network }) => network.lossRate > 0 || network.links.some((link) => link.cut || link.lossRate),
+    id: 'cuts',
+    name: 'the links cut from the start',
+    isIn: ({ network }) => network.links.some(({ cut }) => cut),
     removeFrom: (scenario) => {
-      const links = scenario.network.links.map((link) => ({ ...link, cut: false, lossRate: 0 }));
+      const links = scenario.network.links.map(({ cut: _cut, ...link }) => link);
+      return { ...scenario, network: { ...scenario.network, links } };
+    },
+  },
+  {
+    id: 'losses',
+    name: 'the network’s random losses',
+    isIn: ({ network }) => network.lossRate > 0 || network.links.some(({ lossRate }) => lossRate),
+    removeFrom: (scenario) => {
+      const links = scenario.network.links.map(({ lossRate: _lossRate, ...link }) => link);
       return { ...scenario, network: { ...scenario.network, lossRate: 0, links } };
     },
   },

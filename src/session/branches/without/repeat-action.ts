@@ -2,7 +2,7 @@
  * Repeats an action of one run in another run that has taken a different course. Commands count the events
  * of their instant and name messages by their numbers, and both of these differ between the two runs.
  */
-import { affects, hasTrait } from '../../../core/kernel/commands/traits.ts';
+import { affects } from '../../../core/kernel/commands/traits.ts';
 import { endpointIndex } from '../../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
 import type { SingleCommand } from '../../../core/scenario/operators.ts';
@@ -75,8 +75,7 @@ function findSamePlace(command: SingleCommand, original: PageRun, cursor: number
   if (next === undefined) return end;
   const turn = turnOf(next);
   const earlier = original.recording.slice(cursorAt(original, at - 1), cursor);
-  // A liar may speak after fewer messages than before, and what it is told must not come too late.
-  const done = hasTrait(command, 'isLie') ? 0 : earlier.filter((event) => turnOf(event) === turn).length;
+  const done = earlier.filter((event) => turnOf(event) === turn).length;
   const events = other.recording.slice(start, end);
   const sameTurn = events.filter((event) => turnOf(event) === turn);
   const following = sameTurn[done] ?? events.find((event) => turnOf(event) > turn);
