@@ -5,6 +5,7 @@ import { hashNow } from '../../../src/app/routes/view-state.ts';
 import { openAddress } from '../../../src/app/screens/sandbox/open-address.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { firstScenarios } from '../../support/app/sandbox.ts';
 
 async function page() {
   const engine = createEngine();
@@ -80,12 +81,18 @@ describe('the run without a fault', () => {
   });
 
   it('plays to its end although the run with the fault has nothing left to do', async () => {
-    const { actions, getState } = await page();
-    await actions.open({ kind: 'catalogue', id: 'first-light' });
-    await actions.interveneAll([0, 1, 2, 3].map((replica) => ({ do: 'crash', replica })));
-    await actions.compareWithout('1');
-    for (let presses = 0; presses < 10; presses++) { await actions.move({ kind: 'round' }); console.log(getState().displayTime, getState().frame.cursor, getState().beside?.without, getState().beside?.landed?.frame.cursor) }
-    expect(getState().beside?.landed?.frame.clients[0]?.accepted).toBe(1);
+    const { actions, engine, getState } = await page();
+    for (const id of firstScenarios) {
+      await actions.open({ kind: 'catalogue', id });
+      const { task, replicas } = getState().frame;
+      // A client would go on sending its request.
+      if (task === undefined) continue;
+      await actions.applyFault({ commands: replicas.map(({ id: replica }) => ({ do: 'crash', replica })) });
+      const fault = (await engine.listFaults()).at(-1);
+      await actions.compareWithout(fault.id);
+      for (let presses = 0; presses < 10; presses++) await actions.move({ kind: 'round' });
+      expect(getState().beside.landed.frame.replicas.some(({ decided }) => decided), id).toBe(true);
+    }
   });
 });
 
