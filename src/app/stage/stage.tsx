@@ -142,7 +142,9 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: StageScene & StageP
   const [bubble, setBubble] = useState<OpenBubble | null>(null);
   // The code that draws reasons is loaded only when there is one to draw.
   const hasReason = useUi(
-    (state) => !selectIsCompared(state) && (state.frame?.narration?.reason !== undefined || state.reasonChoice !== null),
+    (state) =>
+      !selectIsCompared(state) &&
+      (state.frame?.narration?.reason !== undefined || state.reasonChoice !== null),
   );
   const drawReason = (taken: readonly Box[]) =>
     hasReason && <ReasonLayer frame={frame} layout={layout} taken={taken} onPlaced={setBubble} />;

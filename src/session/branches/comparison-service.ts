@@ -8,7 +8,7 @@ import { defineCall, LIAR_HIDDEN, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import type { RunInfo } from '../open/run-info.ts';
 import { runInfo } from '../open/run-info-of.ts';
-import { moveFrom } from '../playback/moves.ts';
+import { cursorAt, moveFrom } from '../playback/moves.ts';
 import { isSameRun } from '../run/session-data.ts';
 import type { PageVerdict } from '../verdicts/obstacle.ts';
 import { verdictsAt } from '../verdicts/verdicts-at.ts';
@@ -72,9 +72,10 @@ export const comparisonService = (session: OpenSession) => ({
   }),
   /** When the next delivery of the run beside the open one ends. Null if that run has nothing left to do. */
   nextDeliveryBeside: defineCall({
-    async full(id: number, cursor: number): Promise<TimeUs | null> {
+    async full(id: number, after: TimeUs): Promise<TimeUs | null> {
       const run = session.branches.findRun(id);
-      if (run === undefined || cursor > run.length) return null;
+      if (run === undefined) return null;
+      const cursor = cursorAt(run, after);
       const arrival = await moveFrom(run, cursor, { kind: 'round' });
       return arrival.cursor > cursor ? run.recording.log.index.timeOf(arrival.cursor - 1) : null;
     },

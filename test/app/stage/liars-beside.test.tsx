@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { TopicEvidence } from '../../../src/app/guarantees/evidence.tsx';
-import { OutcomeList } from '../../../src/app/tools/branches/pair.tsx';
+import { Outcome } from '../../../src/app/tools/branches/pair.tsx';
 import { crashCluster } from '../../../src/core/kernel/cluster.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
 import { scriptedFrame } from '../../support/app/fake-script.ts';
@@ -38,11 +38,11 @@ it('says above two stages what came of each run', async () => {
   const faulty = { ...faultyWith({ lied: [2] }, crashCluster), lied: true };
   const broken = { property: 'agreement', headline, because: '', faulty, slot: 2 } as never;
   const paid = frame.clients.map((client) => ({ ...client, accepted: 2 }));
-  const runs = [
-    { name: 'Raft', frame: { ...frame, clients: paid, broken } },
-    { name: 'PBFT', frame: { ...frame, clients: [] } },
-  ];
-  const [raft = '', pbft = ''] = textOf(await markup(<OutcomeList runs={runs} />)).split('PBFT');
+  const info = await runInfo();
+  const describe = async (more: Partial<Frame>) =>
+    textOf(await markup(<Outcome moment={{ frame: { ...frame, ...more }, info, verdicts: [] }} />));
+  const raft = await describe({ clients: paid, broken });
+  const pbft = await describe({ clients: [] });
   expect(raft).toContain(headline);
   expect(raft).toContain(String(2 * paid.length));
   expect(pbft).not.toContain(headline);

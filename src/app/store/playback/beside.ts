@@ -99,9 +99,9 @@ export class BesideBranch {
 
   /** When the other run's next delivery ends. Null if it has none, or if it is only a local view. */
   async nextDelivery(): Promise<TimeUs | null> {
-    const { beside } = this.store.getState();
-    if (beside?.landed === undefined) return null;
-    return this.dependencies.engine.nextDeliveryBeside(beside.branch, beside.landed.frame.cursor);
+    const { beside, displayTime } = this.store.getState();
+    if (beside === null || beside.viewer !== undefined) return null;
+    return this.dependencies.engine.nextDeliveryBeside(beside.branch, displayTime);
   }
 
   isBeforeFirstDifference(): boolean {

@@ -33,7 +33,7 @@ export function comparedWords({ comparison, info, without }: Beside): string {
   const far = untilWords(until);
   if (without !== undefined) {
     const [first] = differences;
-    if (first === undefined) return `The replicas do the same with and without the fault${far}.`;
+    if (first === undefined) return `This fault changes nothing that a replica sends or executes${far}.`;
     return `First difference: ${divergenceWords(first.what, WITH_AND_WITHOUT)}`;
   }
   if (info !== undefined) {

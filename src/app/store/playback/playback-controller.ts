@@ -143,7 +143,7 @@ export class PlaybackController {
     const cursor = selectCursor(this.store.getState());
     const isIdle = moved.frame.cursor === cursor && moved.stopped?.kind !== 'choice';
     const at = isIdle ? await this.beside?.nextDelivery() : null;
-    if (at == null || at <= this.store.getState().displayTime) return false;
+    if (at == null) return false;
     const waited = await this.dependencies.engine.move(cursor, { kind: 'time', target: at });
     await this.arrive({ ...waited, stopped: null }, { displayTime: at });
     return true;
@@ -195,7 +195,11 @@ export class PlaybackController {
       await this.stopOnTheWay(stoppedAt, moved);
       return false;
     }
-    await this.arrive(moved);
+    // The run beside the open one may have gone on alone. A move that leads nowhere must not rewind it.
+    const { beside, frame, displayTime } = this.store.getState();
+    const isForward = move === 'play' || (move.kind === 'round' && !move.back);
+    const keepsTime = beside !== null && isForward && moved.frame.cursor === frame?.cursor;
+    await this.arrive(moved, keepsTime && pace === null ? { displayTime } : {});
     return true;
   }
 
@@ -285,7 +289,8 @@ export class PlaybackController {
       if (!(await this.show(moved, 'play'))) return;
       if (moved.info.ended !== null || (moved.stopped !== null && brokenHere(moved.frame) !== null))
         this.settle(moved);
-      else if (this.isPlaying && offersChoices && moved.stopped?.kind === 'choice') this.waitForChoice('stopped');
+      else if (this.isPlaying && offersChoices && moved.stopped?.kind === 'choice')
+        this.waitForChoice('stopped');
       else if (moved.frame.cursor === cursor) this.send('pause');
     }
   }

@@ -46,7 +46,9 @@ export function PairHead(): ReactNode {
       <div className="pair-sentence">
         <p>{shown === null ? comparedWords(beside) : <Difference beside={beside} difference={shown} />}</p>
         {isAtChoice && (
-          <p className="hint">Deliver sends what is selected for the liar. Close the comparison to change it.</p>
+          <p className="hint">
+            Deliver sends what is selected for the liar. Close the comparison to change it.
+          </p>
         )}
         {listOmissions(info, beside).map((sentence) => (
           <p key={sentence} className="hint">
@@ -177,7 +179,7 @@ function RunName({ side, beside, info }: RunNameProps): ReactNode {
 }
 
 /** The guarantees of one run, and what has come of it so far. */
-function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
+export function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
   const { answered, broken } = outcomeBeside(moment.frame);
   return (
     <p className="pair-guarantees flex-line">
@@ -186,11 +188,8 @@ function Outcome({ moment }: { readonly moment: JudgedMoment }): ReactNode {
           <IndicatorFace topic={topic} moment={moment} />
         </span>
       ))}
-      {broken === null ? (
-        <span>{sentenceCase(answered)}</span>
-      ) : (
-        <strong className="pair-broken">{broken}</strong>
-      )}
+      <span>{sentenceCase(answered)}</span>
+      {broken !== null && <strong className="pair-broken">{broken}</strong>}
     </p>
   );
 }
