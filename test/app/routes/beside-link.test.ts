@@ -90,7 +90,10 @@ describe('the run without a fault', () => {
       await actions.applyFault({ commands: replicas.map(({ id: replica }) => ({ do: 'crash', replica })) });
       const fault = (await engine.listFaults()).at(-1);
       await actions.compareWithout(fault.id);
-      for (let presses = 0; presses < 30; presses++) await actions.move({ kind: 'round' });
+      for (let before = -1; getState().displayTime > before; ) {
+        before = getState().displayTime;
+        await actions.move({ kind: 'round' });
+      }
       expect(
         getState().beside.landed.frame.replicas.some(({ decided }) => decided),
         id,

@@ -99,6 +99,15 @@ test(
       await button(page, 'Undo the crash: R0 crashes').click();
       await expect(without).toHaveCount(0);
     },
+    'a comparison plays past the choices of a liar': async (page) => {
+      await openPage(page, '#/pbft/first-light');
+      await page.evaluate(() => quorumscope.store.getState().actions.pickTool('lie'));
+      await clickOn(page, 0);
+      await button(page, 'Without this fault: R0’s lie').click();
+      await expect(comparisonRegion(page)).toContainText('First difference:');
+      await button(page, 'Play').click();
+      await expect(page.locator('.pair-guarantees').first()).toContainText('1 request answered');
+    },
     'each note below the ring stays on one line': async (page) => {
       await openPage(page, '#/pbft/primary-crash');
       await page.evaluate(async () => {
