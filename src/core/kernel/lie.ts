@@ -22,6 +22,8 @@ export interface Behaviour<S = unknown> {
    * applies, `parameters.isChosen` is true. A choice of `b` for all does not stand: the lie decides again.
    */
   readonly sideLabels?: { readonly a: string; readonly b: string };
+  /** What the user should know at such a choice. The cited rule fills its blanks. */
+  readonly choiceSentence?: string;
   /**
    * Only the lie that the Lie tool gives has this, if the protocol has one of its own. It returns the
    * parameters for one of the liars. The tool adds the clients of its two payments, `client` and `rival`.

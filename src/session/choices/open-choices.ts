@@ -44,7 +44,8 @@ function describeChoice(
   spoken: Spoken,
   honest: readonly ReplicaId[],
 ): OpenChoice {
-  const { kind, receivers, options } = findOptions(run, cursor, spoken, honest);
+  const found = findOptions(run, cursor, spoken, honest);
+  const { kind, receivers, options } = found;
   const chosen = findChosen(run, spoken);
   if (chosen === undefined) {
     const told = rehearse(run, cursor, spoken, receivers, null);
@@ -56,9 +57,8 @@ function describeChoice(
       return (options.find((option) => option.version && option.value === value) ?? options[0])?.id ?? 'a';
     };
     return {
+      ...found,
       spoken,
-      kind,
-      options,
       receivers: receivers.map((replica) => ({ replica, hears: hears(replica) })),
     };
   }
@@ -70,9 +70,9 @@ function describeChoice(
   });
   const edited = chosen.versions.find((version) => optionFor(version) === 'edited');
   const edits = edited?.edits;
-  if (edits === undefined) return { spoken, kind, options, receivers: selected };
+  if (edits === undefined) return { ...found, spoken, receivers: selected };
   const withEdited = options.toSpliced(-1, 0, createEditedOption(edited, edits));
-  return { spoken, kind, options: withEdited, receivers: selected, edits };
+  return { ...found, spoken, options: withEdited, receivers: selected, edits };
 }
 
 /** What the user has chosen for this statement in its instant. */

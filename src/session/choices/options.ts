@@ -5,11 +5,13 @@
 import type { ChosenVersion, Side } from '../../core/kernel/choice.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
+import { fill } from '../../core/text/fill.ts';
 import type { ChoiceOption, LiarChoice } from '../frames/liar-choice.ts';
+import { citesOf } from '../narration/replica-facts.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { findCarried, findHiding, findOtherValue } from './edits.ts';
 import { type Rehearsal, rehearse, type Told } from './rehearse.ts';
-import { findSideLabels, type Spoken } from './statements.ts';
+import { findBehaviour, type Spoken } from './statements.ts';
 import { optionLabels, whyImpossible } from './text/options.ts';
 
 /** An option with the means to carry it out. */
@@ -20,7 +22,7 @@ export interface Option extends ChoiceOption {
   readonly message?: Message;
 }
 
-export interface Options {
+export interface Options extends Pick<LiarChoice, 'situation'> {
   readonly kind: LiarChoice['kind'];
   readonly receivers: readonly ReplicaId[];
   readonly options: readonly Option[];
@@ -41,11 +43,17 @@ export function findOptions(
   spoken: Spoken,
   honest: readonly ReplicaId[],
 ): Options {
-  const labels = findSideLabels(run, spoken.event);
-  if (labels !== undefined) {
-    const value = findCarried(run, spoken.message);
-    const options = SIDES.map((side) => ({ id: side, value, label: labels[side], version: { side } }));
-    return { kind: 'block', receivers: honest, options };
+  const { sideLabels, choiceSentence } = findBehaviour(run, spoken.event) ?? {};
+  if (sideLabels !== undefined) {
+    const options = SIDES.map((side) => ({
+      id: side,
+      value: null,
+      label: sideLabels[side],
+      version: { side },
+    }));
+    const cite = citesOf(spoken.event).find(({ withheld }) => withheld === spoken.message);
+    const situation = choiceSentence && cite && fill(choiceSentence, cite.because);
+    return { kind: 'block', receivers: honest, options, ...(situation && { situation }) };
   }
   const rehearsals = SIDES.map((side) => rehearse(run, cursor, spoken, honest, side));
   const receivers = honest.filter((id) => rehearsals.some((told) => told.has(id)));

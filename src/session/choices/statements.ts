@@ -40,7 +40,7 @@ export function listSpokenIn(run: PageRun, event: TraceEvent | undefined): reado
   const isLiar = recording.log.standingAt(event.index)?.faults.lied.includes(event.replica) === true;
   if (!isLiar || listMessages(event).length === 0) return [];
   // A lie with named sides says itself when there is something to choose, also about an empty or old block.
-  const asksItself = findSideLabels(run, event) !== undefined;
+  const asksItself = findBehaviour(run, event)?.sideLabels !== undefined;
   const spoken = (asksItself ? listWithheld(event) : listMessages(event)).flatMap((message) => {
     const about = statementOf(assembly.manifest.summary(message));
     const style = listMessageStyles(assembly.manifest).find(({ type }) => type === about.type);
@@ -51,11 +51,12 @@ export function listSpokenIn(run: PageRun, event: TraceEvent | undefined): reado
   return spoken.filter((candidate) => asksItself || !isRepeated(run, candidate));
 }
 
-export function findSideLabels(run: PageRun, { replica, index }: ReplicaEvent): Behaviour['sideLabels'] {
+/** The lie that a replica tells in this step. */
+export function findBehaviour(run: PageRun, { replica, index }: ReplicaEvent): Behaviour | undefined {
   const lies = listCommandsBefore(run, index).flatMap(({ command }) =>
     command.do === 'behave' && command.replica === replica && command.also !== true ? command.as : [],
   );
-  return run.assembly.manifest.behaviours[lies.at(-1) ?? '']?.sideLabels;
+  return run.assembly.manifest.behaviours[lies.at(-1) ?? ''];
 }
 
 function listWithheld({ effects }: ReplicaEvent): readonly Message[] {

@@ -11,7 +11,14 @@ import { type Fault, listLiars, type Sides, sidesAgainst, whyNotTarget } from '.
 import type { Frame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { conflictingPayment, freeClients, immediatePayment, submitBy, withNonce } from './payments.ts';
+import {
+  conflictingPayment,
+  findUnproposedTransfer,
+  freeClients,
+  immediatePayment,
+  submitBy,
+  withNonce,
+} from './payments.ts';
 
 interface DoubleSpend {
   /** The client that sends the second payment. */
@@ -107,20 +114,6 @@ function planLieOfOne(
   if (waiting === undefined) commands.push({ ...submitBy(run, firstClient, withNonce(first)), to });
   else if (!isOnItsWay) commands.push({ do: 'retry', client: firstClient, to });
   return [...commands, { ...submitBy(run, client, conflictingPayment(run, first)), to }];
-}
-
-/** A transfer whose client waits for an answer, and that no replica has proposed yet. */
-function findUnproposedTransfer(
-  run: PageRun,
-  { clients, cursor }: Frame,
-): { readonly client: number; readonly transfer: OperationReading } | undefined {
-  const proposed = run.recording.log.values.names.recentAt(cursor).flatMap(({ requests }) => requests ?? []);
-  for (const [client, { id, request }] of clients.entries()) {
-    if (request?.state !== 'waiting' || request.operation?.row.kind !== 'transfer') continue;
-    const isProposed = proposed.some((other) => other.client === id && other.timestamp === request.timestamp);
-    if (!isProposed) return { client, transfer: request.operation };
-  }
-  return undefined;
 }
 
 /**

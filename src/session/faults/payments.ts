@@ -58,6 +58,20 @@ export function conflictingPayment(run: PageRun, first: OperationReading): Opera
   return { ...row, to: to ?? 0 };
 }
 
+/** A transfer whose client waits for an answer, and that no replica has proposed yet. */
+export function findUnproposedTransfer(
+  run: PageRun,
+  { clients, cursor }: Frame,
+): { readonly client: number; readonly transfer: OperationReading } | undefined {
+  const proposed = run.recording.log.values.names.recentAt(cursor).flatMap(({ requests }) => requests ?? []);
+  for (const [client, { id, request }] of clients.entries()) {
+    if (request?.state !== 'waiting' || request.operation?.row.kind !== 'transfer') continue;
+    const isProposed = proposed.some((other) => other.client === id && other.timestamp === request.timestamp);
+    if (!isProposed) return { client, transfer: request.operation };
+  }
+  return undefined;
+}
+
 /** Three clients that would send a request at once. A client sends one at a time, so they may be new ones. */
 export function freeClients(
   { assembly: { plan } }: PageRun,

@@ -7,7 +7,14 @@ import type { Intervention } from '../branches/intervention.ts';
 import { listLiars } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { conflictingPayment, freeClients, immediatePayment, submitBy, withNonce } from './payments.ts';
+import {
+  conflictingPayment,
+  findUnproposedTransfer,
+  freeClients,
+  immediatePayment,
+  submitBy,
+  withNonce,
+} from './payments.ts';
 
 interface Payments {
   readonly clients: { readonly client?: unknown; readonly rival?: unknown };
@@ -47,20 +54,17 @@ function continuePayments({ client, rival }: Readonly<Record<string, unknown>>):
   };
 }
 
-/** It uses a transfer that is on its way to the liar, if there is one. */
+/** It uses a transfer that is in no block yet, if there is one. */
 function planPayments(run: PageRun, frame: Frame, to: ReplicaId): Payments | null {
-  const payer = frame.clients.find(
-    ({ id, request }) =>
-      request?.operation?.row.kind === 'transfer' &&
-      frame.inFlight.some((flight) => flight.from === id && flight.to === to && !flight.resend),
-  );
-  const payment = payer?.request?.operation ?? immediatePayment(run, frame.cursor);
+  const waiting = findUnproposedTransfer(run, frame);
+  const payment = waiting?.transfer ?? immediatePayment(run, frame.cursor);
   if (payment === null) return null;
   const [one, other] = freeClients(run, frame);
-  const rival = payer ? one : other;
+  const client = waiting?.client ?? one;
+  const rival = waiting ? one : other;
   const secret = { ...submitBy(run, rival, conflictingPayment(run, payment)), to };
   return {
-    clients: { client: payer?.id ?? `c${one}`, rival: `c${rival}` },
-    commands: payer ? [secret] : [submitBy(run, one, withNonce(payment)), secret],
+    clients: { client: `c${client}`, rival: `c${rival}` },
+    commands: waiting ? [secret] : [submitBy(run, client, withNonce(payment)), secret],
   };
 }

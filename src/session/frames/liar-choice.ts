@@ -14,6 +14,8 @@ export interface LiarChoice {
   readonly about: Statement;
   /** A `report` is sent in a view change. A `block` is published or kept secret. */
   readonly kind: 'proposal' | 'vote' | 'report' | 'block';
+  /** What the liar knows that bears on the choice, such as the score of a race. */
+  readonly situation?: string;
   /** In the order in which they are shown. */
   readonly options: readonly ChoiceOption[];
   /** The honest replicas that can hear it, each with its selected option. */

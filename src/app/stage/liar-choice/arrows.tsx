@@ -19,14 +19,17 @@ interface ArrowsProps {
 
 const HEAD = 9;
 const BADGE = 16;
+const SILENCE: NamedOption = { id: 'silence', value: null, letter: null, words: null, name: 'Silence' };
 
 export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): ReactNode {
   const colourOf = useValueColours();
   const { crowd } = layout.level;
   const arrows = choice.receivers.map(({ replica, hears }) => {
-    const option = options.find(({ id }) => id === hears);
+    // A block that is kept secret reaches nobody, so it is drawn as silence.
+    const isKept = choice.kind === 'block' && hears === 'b';
+    const option = isKept ? SILENCE : options.find(({ id }) => id === hears);
     const arrow = computeArrow(layout, choice.liar, replica);
-    const look = { 'data-colour': colourOf(option?.letter), 'data-option': hears };
+    const look = { 'data-colour': colourOf(option?.letter), 'data-option': option?.id };
     return { replica, option, arrow, look };
   });
   return (
@@ -41,6 +44,7 @@ export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): Rea
         </g>
       ))}
       {hasBadges &&
+        choice.kind !== 'block' &&
         arrows.map(({ replica, option, arrow, look }) => (
           <g key={replica} {...look}>
             {option && <Badge option={option} at={crowd ? arrow.to : badgePlace(arrow)} />}

@@ -57,7 +57,7 @@ function keepFocusOnStage(): void {
     document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
 }
 
-function LiarButtons({ choice: { liar, about } }: ChoiceProps): ReactNode {
+function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode {
   const choices = useUi(selectChoices);
   const choosing = useUi((state) => state.choosing);
   const { choose, stopLying, editLie, showChoice, play } = useActions();
@@ -76,9 +76,11 @@ function LiarButtons({ choice: { liar, about } }: ChoiceProps): ReactNode {
       >
         Keep lying like this
       </Button>
-      <Button look="quiet" onClick={() => editLie({ liar, about })}>
-        Edit the message
-      </Button>
+      {kind !== 'block' && (
+        <Button look="quiet" onClick={() => editLie({ liar, about })}>
+          Edit the message
+        </Button>
+      )}
       <Button
         look="quiet"
         aria-label={`Stop lying (R${liar})`}

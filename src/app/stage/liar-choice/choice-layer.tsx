@@ -42,7 +42,7 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
   const { liar, about, receivers } = choice;
   const options = useMemo(() => nameOptions(choice, frame), [choice, frame]);
   const ids = receivers.map(({ replica }) => replica);
-  const places = placePickers(layout, liar, ids, measurePicker(options));
+  const places = choice.kind === 'block' ? null : placePickers(layout, liar, ids, measurePicker(options));
   const isMatrix = frame.replicas.length >= MATRIX_FROM;
   const needsDock = places === null && layout.dock === undefined && !isMatrix;
   useLayoutEffect(() => {
@@ -103,9 +103,9 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
       <div className="choice-foot">
         <p>
           {label === null && <b>{title}</b>}
-          {places === null && isGrouped(receivers) && <span>Click a replica to change its group.</span>}
+          {places === null && isGrouped(choice) && <span>Click a replica to change its group.</span>}
         </p>
-        {places === null && <Dock receivers={receivers} layout={layout} drawPicker={drawPicker} />}
+        {places === null && <Dock choice={choice} layout={layout} drawPicker={drawPicker} />}
         {!hasKeyCorner && <p className="choice-key">{key}</p>}
       </div>
       {refusal !== null && <RefusalTip {...refusal} />}

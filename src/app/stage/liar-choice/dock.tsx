@@ -10,7 +10,7 @@ import { groupWords } from '../links/sides.ts';
 import { firstGroups, type Group, isGrouped, regroup } from './groups.ts';
 
 interface DockProps {
-  readonly receivers: LiarChoice['receivers'];
+  readonly choice: LiarChoice;
   readonly layout: Layout;
   readonly drawPicker: (group: Group) => ReactNode;
 }
@@ -23,14 +23,15 @@ export function nameGroup(replicas: readonly ReplicaId[]): string {
   return names.length <= MAX_NAMES_LENGTH ? names : formatCount(replicas.length, 'replica');
 }
 
-export function Dock({ receivers, layout, drawPicker }: DockProps): ReactNode {
-  const groups = useGroups(receivers);
+export function Dock({ choice, layout, drawPicker }: DockProps): ReactNode {
+  const { receivers } = choice;
+  const groups = useGroups(choice);
   const singles = receivers
     .toSorted((a, b) => endpointPosition(layout, a.replica).x - endpointPosition(layout, b.replica).x)
     .map(({ replica, hears }) => ({ replicas: [replica], hears }));
   return (
     <div className="choice-groups">
-      {(isGrouped(receivers) ? groups : singles).map((group, index) => (
+      {(isGrouped(choice) ? groups : singles).map((group, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a group keeps its place while its members change.
         <div key={index}>
           <p aria-hidden="true">To {nameGroup(group.replicas)}</p>
@@ -41,8 +42,9 @@ export function Dock({ receivers, layout, drawPicker }: DockProps): ReactNode {
   );
 }
 
-function useGroups(receivers: LiarChoice['receivers']): readonly Group[] {
-  const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(receivers) }));
+function useGroups(choice: LiarChoice): readonly Group[] {
+  const { receivers } = choice;
+  const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(receivers, choice.kind) }));
   if (known.receivers !== receivers) setKnown({ receivers, groups: regroup(known.groups, receivers) });
   return known.groups;
 }

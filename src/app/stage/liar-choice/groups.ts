@@ -16,9 +16,9 @@ type Receivers = LiarChoice['receivers'];
 /** The place below the ring has room for this many pickers. */
 const MAX_GROUPS = 3;
 
-/** False if each receiver can have a picker of its own there. */
-export function isGrouped(receivers: Receivers): boolean {
-  return receivers.length > MAX_GROUPS;
+/** False if each receiver can have a picker of its own there. A block is usually published to all at once. */
+export function isGrouped({ receivers, kind }: LiarChoice): boolean {
+  return kind === 'block' || receivers.length > MAX_GROUPS;
 }
 
 /** A replica that no longer hears what most of its group hears joins another group, or begins a new one. */
@@ -41,9 +41,9 @@ export function regroup(before: readonly Group[], receivers: Receivers): readonl
 }
 
 /** The groups to begin with. If all hear the same, they are two halves, so that one click can divide them. */
-export function firstGroups(receivers: Receivers): readonly Group[] {
+export function firstGroups(receivers: Receivers, kind?: LiarChoice['kind']): readonly Group[] {
   const groups = groupByOption(receivers);
-  if (groups.length > 1) return groups;
+  if (groups.length > 1 || kind === 'block') return groups;
   const half = Math.ceil(receivers.length / 2);
   return [receivers.slice(0, half), receivers.slice(half)].flatMap(groupByOption);
 }

@@ -19,7 +19,7 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
     rest: 'You can hide what you have seen, but you cannot forge the messages of others.',
   },
   block: {
-    headline: 'Who gets to see your block?',
+    headline: 'Do you publish your secret chain?',
     rest: 'The others can build only on the blocks that they have seen.',
   },
 };
@@ -28,12 +28,16 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
 const NEWS: readonly FactKind[] = ['decision', 'takeover', 'timeout', 'refusal', 'quorum', 'proposal'];
 
 /** The question takes the caption's place, so its second line tells what the others have just done. */
-export function askQuestion({ liar, kind }: LiarChoice, frame: Frame, { play }: Choosing): CaptionWords {
+export function askQuestion(
+  { liar, kind, situation }: LiarChoice,
+  frame: Frame,
+  { play }: Choosing,
+): CaptionWords {
   const question = QUESTIONS[kind];
   const headline = `You are R${liar}. ${question.headline}`;
   if (play === 'pressed')
     return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };
-  return { headline, rest: findNews(frame) ?? question.rest };
+  return { headline, rest: situation ?? findNews(frame) ?? question.rest };
 }
 
 /** The narrator speaks of the liar's messages as sent, so its sentences about those are left out. */
@@ -52,9 +56,9 @@ export function describeStatement(choice: LiarChoice, frame: Frame): string {
 }
 
 /** "view 1, slot 3". The first view goes without saying if there is a slot. */
-export function describePlace({ liar, about }: LiarChoice, frame: Frame): string {
+export function describePlace({ liar, about, kind }: LiarChoice, frame: Frame): string {
   const viewWord = frame.replicas[liar]?.glyph?.viewWord ?? 'view';
-  const hasSlot = about.slot !== undefined && frame.task === undefined;
+  const hasSlot = about.slot !== undefined && frame.task === undefined && kind !== 'block';
   const hasView = about.view !== undefined && viewWord !== '' && (about.view > 0 || !hasSlot);
   const parts = [hasView && `${viewWord} ${about.view}`, hasSlot && `slot ${about.slot}`];
   return parts.filter((part) => part !== false).join(', ');

@@ -67,7 +67,8 @@ const racer: Pick<Required<Behaviour<NakamotoState>>, 'hears' | 'outbound'> = {
     const starts = isPayment(input, parameters) || isRivalPayment(input, parameters);
     const isOn = memory === null ? starts : memory !== 'over';
     const outcome = isOn ? runRace(turn) : turn;
-    return { effects: withScaledTimers(turn, outcome.effects), memory: outcome.memory };
+    const state = isOn && memory === null ? forgetPayment(turn) : turn.state;
+    return { effects: withScaledTimers(turn, outcome.effects), memory: outcome.memory, state };
   },
 };
 
@@ -81,6 +82,8 @@ export const race: Behaviour<NakamotoState> = {
     for: { kind: 'replicas', optional: true, inFilesOnly: true, says: 'The one liar for which it mines.' },
   },
   sideLabels: { a: 'Publish', b: 'Keep secret' },
+  choiceSentence:
+    'Your chain has {length:block}, and the public one {others:block}. The payment is {payment}.',
   textbook([first, ...helpers], self, isNew) {
     if (self !== first) return { for: [first] };
     return { ...(isNew && { percent: textbookPercent }), ...(helpers.length > 0 && { with: helpers }) };
@@ -127,6 +130,12 @@ function startRace({ before: { tip } }: MinerTurn): Race {
   return { copy: null, fork: tip.length, others: tip.length, isPaid: false, sent: {}, isOvertime: false };
 }
 
+/** The liar may have received the public payment while it was still honest. */
+function forgetPayment({ state, parameters }: MinerTurn): NakamotoState {
+  const waiting = state.waiting.filter(({ request }) => request.client !== getPayer(parameters));
+  return { ...state, waiting };
+}
+
 /** The honest copy hears all that is public, and speaks for the liar. It never mines. */
 function followPublicChain(turn: MinerTurn, race: Race): { race: Race; effects: readonly Effect[] } {
   const { input, parameters, ctx } = turn;
@@ -158,7 +167,8 @@ function citeDecision(turn: MinerTurn, race: Race, audience: readonly ReplicaId[
   const { length, digest: block } = state.tip;
   const { others } = race;
   const said = { ctx, effects: [] as Effect[] };
-  const score = { self: ctx.self, length, others, block };
+  const payment = race.isPaid ? 'confirmed' : 'not confirmed yet';
+  const score = { self: ctx.self, length, others, block, payment };
   if (audience.length > 0) {
     const blocks = length - Math.min(...audience.map((to) => race.sent[to] ?? race.fork));
     const because = { ...score, blocks, audience, case: nameOutlook(length, race) };

@@ -80,6 +80,7 @@ it('after a no, the user can still publish with the next block', async () => {
   const page = await control(0);
   await untilDue(page);
   expect(choiceOf(page).flights).toHaveLength(4 * 3);
+  expect(choiceOf(page).situation).toMatch(/4 blocks.* 3 blocks/);
   await answer(page, KEEP);
   expect([selected(page), choiceOf(page).flights]).toEqual([[KEEP, KEEP, KEEP], []]);
   expect(told(page)).toMatchObject({ case: 'waits', length: 4, others: 3 });

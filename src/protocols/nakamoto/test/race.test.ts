@@ -82,6 +82,15 @@ it.each([
   }
 });
 
+it('a liar that has already received the payment leaves it out of its chain', async () => {
+  const page = await sandbox('nakamoto-first');
+  await page.play(1);
+  await page.use('lie', 2);
+  const last = (await playRace(page)).at(-1);
+  expect(last.clients).toHaveLength(2);
+  expect(listValues(last).map(({ words }) => words.at(-1))).toEqual(['2', '0']);
+});
+
 it('a liar that joins later extends the chain, which stays secret', async () => {
   const page = await sandbox('nakamoto-first');
   await page.play(5);
