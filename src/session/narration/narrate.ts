@@ -19,6 +19,7 @@ import {
   leaderTrouble,
   lieOutcome,
   quorumTrouble,
+  refusedPaymentWords,
   unstableWords,
   waitingWords,
 } from './sentences/causes.ts';
@@ -139,6 +140,7 @@ function listCauses(top: Fact, telling: Telling): readonly Candidate[] {
     telling.frame.replicas.some((replica) => who.includes(replica.id) && isAbsent(replica));
   return [
     earlyTimeoutWords(top, telling),
+    refusedPaymentWords(top, telling),
     top.kind === 'refusal' && factCause(top, telling),
     first('equivocation', 'lie', 'refusal'),
     (top.kind === 'leader' ? !first('timeout') : top.kind === 'decision' && !top.code) && first('quorum'),

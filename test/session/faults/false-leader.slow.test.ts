@@ -114,6 +114,31 @@ describe.each(scenarios)('%s', (id) => {
     expect(page.now().frame.broken?.property).toBe(forks ? 'agreement' : undefined);
   });
 
+  it('the caption gives the ledger’s reason when the losing payment is executed', async () => {
+    const page = await openAfter(id, 3, 20);
+    const fault = {
+      tool: 'lie',
+      target: { kind: 'replica', replica: 1 },
+      sides: { a: [0, 2], b: [] },
+    } as const;
+    await page.press(page.engine.applyFault(page.now().frame.cursor, fault));
+    const isRefused = () => page.now().frame.board.rows[0].cells.some((cell) => cell.isRefused);
+    for (let left = 20; left > 0 && !isRefused(); left--) await page.play(1);
+    const { board, narration } = page.now().frame;
+    expect(narration.sentences.join(' ')).toContain(board.key.at(-1).refused);
+  });
+
+  it('an older request of the first client is not taken for its payment', async () => {
+    const page = await sandbox(id);
+    await page.press(page.engine.restart({ delayMs: { min: 5, max: 40 }, seed: 6 }, 0));
+    while (page.now().frame.clients[0].request?.state !== 'accepted') await page.play(1);
+    const paid = page.now().frame.board.key.map(({ letter }) => letter);
+    await page.use('lie', 0);
+    await page.play();
+    const { contested } = page.now().frame;
+    expect(contested.filter(({ letter }) => !paid.includes(letter))).toHaveLength(2);
+  });
+
   it('a replica that has missed its version gets the same one later', async () => {
     const page = await openAfter(id, 3, 20);
     await page.use('lie', 1);

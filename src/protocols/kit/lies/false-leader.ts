@@ -116,10 +116,10 @@ function withoutPayments<State extends ClientRecords>(state: State, parameters: 
   return waiting.length === state.waiting.length ? state : { ...state, waiting };
 }
 
-/** The payments of the two clients that are signed and not executed yet. */
-function collect({ input, before, state, memory, parameters, ctx }: LieTurn<ClientRecords>): Memory {
+/** The payments of the two clients that have come since the lie began, and are not executed yet. */
+function collect({ input, state, memory, parameters, ctx }: LieTurn<ClientRecords>): Memory {
   const { first, second } = (memory ?? {}) as Memory;
-  const known = [first, second, ...before.waiting.map(({ request }) => request), messageOf(input)];
+  const known = [first, second, messageOf(input)];
   const open = known
     .filter(isRequest)
     .filter((request) => ['new', 'waits'].includes(standingOf(state, request)))

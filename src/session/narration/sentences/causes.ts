@@ -13,7 +13,7 @@ import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { narrationOf, styleOf } from '../replica-facts.ts';
 import { about, groupName, isAbsent, needsElection } from '../text/replicas.ts';
-import { fillFact, type Telling, valueNames, versionWords } from './facts.ts';
+import { fillFact, letterOf, type Telling, valueNames, versionWords } from './facts.ts';
 
 /** A rule's own sentence serves as a cause only up to this many characters. */
 const LONGEST_CAUSE = 140;
@@ -117,7 +117,14 @@ function clientWords(fact: Fact, { run }: Telling): string {
 export function lieOutcome(top: Fact, telling: Telling): string {
   const { run, frame, earlier } = telling;
   const isAlone = top.kind === 'proposal' && top.who.length === 1;
-  if (isAlone && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate')
+  // The value that has lost an earlier slot is proposed again, and needs no rival.
+  const isLeftOver = earlier.some(
+    ({ kind, values, message }) =>
+      kind === 'equivocation' &&
+      message?.slot !== top.message?.slot &&
+      values?.includes(top.message?.digest ?? ''),
+  );
+  if (isAlone && !isLeftOver && frame.replicas[Number(top.who[0])]?.behaviour === 'equivocate')
     return about(top.who, '{who} wants to equivocate, but it sends no second value for this proposal.');
   const backed: readonly unknown[] = top.because?.digest ? [top.because.digest] : (top.values ?? []);
   const lies = earlier.filter(
@@ -152,6 +159,17 @@ export function lieOutcome(top: Fact, telling: Telling): string {
   const only = `${groupName(lie.who)} sent ${valueNames([values[loser] ?? null], telling)} only to`;
   const why = `${only} ${groupName(misled)}, which is not enough for a quorum.`;
   return top.kind === 'decision' && run.assembly.plan.bugs.length === 0 ? `The lie has failed: ${why}` : why;
+}
+
+/** A replica can execute a payment that pays nothing. The board then calls it "refused". */
+export function refusedPaymentWords({ kind, values = [] }: Fact, telling: Telling): string {
+  const key = kind === 'decision' ? (telling.frame.board?.key ?? []) : [];
+  for (const digest of values) {
+    const refused = key.find(({ letter }) => letter === letterOf(digest, telling))?.refused;
+    if (refused)
+      return `The ledger refuses ${valueNames([digest], telling)} (${refused}), so it pays nothing.`;
+  }
+  return '';
 }
 
 /** Why no quorum can form. */
