@@ -87,8 +87,10 @@ export const limits = {
   lieTrialUntil: 20_000,
   /** How far back the search for an earlier copy of a liar's statement goes, in events. */
   statementSearch: 5_000,
-  /** The most ordinary payments that it adds to bring about a liar's turn. */
-  paymentsBeforeLie: 2,
+  /** How far back the legend looks for the request that a digest stands for, in events. */
+  requestSearch: 500,
+  /** The most ordinary payments that the Lie tool adds to bring about a liar's turn. */
+  paymentsBeforeLie: 3,
   /** How far the search for an event's consequences goes, in events. */
   consequencesWithin: 5_000,
   /** The most events in a chain of causes. */

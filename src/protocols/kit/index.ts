@@ -293,7 +293,7 @@ export {
   type KnownDigest,
 } from './lies/editing.ts';
 export { type FalseLeader, type TwoPayments, withFalseLeader } from './lies/false-leader.ts';
-export { replacing, requestName, sendTo, sides } from './lies/lie-kit.ts';
+export { replacing, requestName, rivalClient, sendTo, sides } from './lies/lie-kit.ts';
 
 // Verdicts. They judge the trace, and share no code with the steps that they judge.
 

@@ -5,10 +5,12 @@ import {
   defineEdits,
   type Effect,
   fixedField,
+  type LieOutcome,
   type LieTurn,
   type Message,
   perCopy,
   replicasIn,
+  rivalClient,
   sendTo,
   sides,
   sidesOrHalves,
@@ -36,16 +38,13 @@ export const edits = defineEdits<MysticetiMessage, MysticetiState>(messages, {
 export const behaviours: Readonly<Record<string, Behaviour<MysticetiState>>> = {
   equivocate: {
     title: 'signs two blocks in one round, one for each side',
-    parameters: sides('Who is shown the first block.', 'Who is shown the second block.'),
-    outbound(turn) {
-      const { a, b } = sidesOrHalves(turn.parameters, turn.ctx);
-      const effects = turn.effects.flatMap((effect): readonly Effect[] => {
-        const block = effect.kind === 'broadcast' && isBlock(effect.message) ? effect.message : null;
-        const rival = block && createRival(block, turn);
-        return block && rival ? [...sendTo(a, [block]), ...sendTo(b, [rival])] : [effect];
-      });
-      return { effects, memory: turn.memory };
+    parameters: {
+      ...sides('Who is shown the first block.', 'Who is shown the second block.'),
+      ...rivalClient(
+        'The client whose request its first twin waits for. It then makes no twins of empty blocks.',
+      ),
     },
+    outbound: equivocate,
   },
   'withhold-block': {
     title: 'shows the block with which it leads only to some',
@@ -93,6 +92,36 @@ export const behaviours: Readonly<Record<string, Behaviour<MysticetiState>>> = {
   },
 };
 
+/** The block that side `b` has not got yet. Null before the wait for a rival, and "over" after it. */
+type Wait = Block | 'over' | null;
+
+/** A request starts a block at once, so a rival that was sent at the same time comes a moment too late. */
+function equivocate(turn: Turn): LieOutcome {
+  const { state, parameters, ctx } = turn;
+  const { a, b } = sidesOrHalves(parameters, ctx);
+  const isRivalLate =
+    parameters.rival !== undefined &&
+    !state.waiting.some(({ request }) => request.client === parameters.rival);
+  let wait = turn.memory as Wait; // as the last turn returned it
+  const effects: Effect[] = [];
+  if (isBlock(wait) && (!isRivalLate || state.round > wait.round)) {
+    effects.push(...sendTo(b, [createRival(wait, turn) ?? wait]));
+    wait = 'over';
+  }
+  for (const effect of turn.effects) {
+    const block = effect.kind === 'broadcast' && isBlock(effect.message) ? effect.message : null;
+    const rival = block && createRival(block, turn);
+    if (block === null || rival === null) {
+      effects.push(effect);
+      continue;
+    }
+    const startsWait = wait === null && isRivalLate;
+    effects.push(...sendTo(a, [block]), ...sendTo(startsWait ? [] : b, [rival]));
+    if (parameters.rival !== undefined) wait = startsWait ? block : (wait ?? 'over');
+  }
+  return { effects, memory: wait };
+}
+
 function isBlock(message: unknown): message is Block {
   return (message as Message | null)?.type === 'BLOCK' && messages.isWellFormed(message);
 }
@@ -106,9 +135,10 @@ function targetLeader({ parameters, ctx }: Pick<Turn, 'parameters' | 'ctx'>): nu
 }
 
 /** The same block with other requests. Null where a second block would change nothing. */
-function createRival(block: Block, { state, ctx }: Turn): Block | null {
+function createRival(block: Block, { state, parameters, ctx }: Turn): Block | null {
   const { round, parents, payload } = block;
   const other = state.waiting.map(({ request }) => request).findLast((request) => !payload.includes(request));
-  if (payload.length === 0 && (other === undefined || !leads(block, ctx))) return null;
+  const twinsEmptyBlock = other !== undefined && leads(block, ctx) && parameters.rival === undefined;
+  if (payload.length === 0 && !twinsEmptyBlock) return null;
   return sign(ctx, BLOCK, { round, parents, payload: other === undefined ? [] : [other] });
 }

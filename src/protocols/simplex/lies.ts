@@ -9,6 +9,8 @@ import {
   type KnownDigest,
   type LieTurn,
   type Message,
+  notInChain,
+  rivalClient,
   sendTo,
   sides,
   sidesOrHalves,
@@ -51,12 +53,14 @@ function namedBlocks({ tree, height }: SimplexState): readonly KnownDigest[] {
 export const behaviours: Readonly<Record<string, Behaviour<SimplexState>>> = {
   equivocate: {
     title: 'proposes one block to one side and another to the other',
-    parameters: sides('Who is shown the first block.', 'Who is shown the second block.'),
+    parameters: {
+      ...sides('Who is shown the first block.', 'Who is shown the second block.'),
+      ...rivalClient('The client whose request fills the second block, if the first has no room for it.'),
+    },
     outbound: (turn) =>
       instead(turn, (block) => {
         const { a, b } = sidesOrHalves(turn.parameters, turn.ctx);
-        const waiting = turn.state.waiting.map(({ request }) => request);
-        const payload = block.payload.length > 0 ? block.payload.slice(1) : waiting.slice(0, 1);
+        const payload = otherPayload(turn, block);
         return [
           ...sendTo(a, withOwnVote(turn, block)),
           ...sendTo(b, withOwnVote(turn, { ...block, payload })),
@@ -82,6 +86,12 @@ export const behaviours: Readonly<Record<string, Behaviour<SimplexState>>> = {
     },
   },
 };
+
+function otherPayload({ state, parameters }: Turn, { payload }: Propose): Propose['payload'] {
+  const rival = notInChain(state, state.tip).find(({ client }) => client === parameters.rival);
+  if (rival !== undefined && !payload.includes(rival)) return [rival];
+  return payload.length > 0 ? payload.slice(1) : state.waiting.slice(0, 1).map(({ request }) => request);
+}
 
 /** Replaces the liar's own proposal, and its vote for it. */
 function instead({ effects, memory }: Turn, lie: (block: Propose) => readonly Effect[]) {

@@ -12,6 +12,7 @@ import {
   perCopy,
   replacing,
   requestName,
+  rivalClient,
   sendTo,
   sides,
   sidesOrHalves,
@@ -47,7 +48,10 @@ export const edits = defineEdits<TendermintMessage, TendermintState>(messages, {
 export const behaviours: Readonly<Record<string, Behaviour<TendermintState>>> = {
   equivocate: {
     title: 'tells some replicas another value, in proposals and votes',
-    parameters: sides('Who is told the truth, as all others are.', 'Who is told the other request.'),
+    parameters: {
+      ...sides('Who is told the truth, as all others are.', 'Who is told the other request.'),
+      ...rivalClient('The client whose request it prefers as the other one. It then hides its valid round.'),
+    },
     outbound: equivocate,
   },
   amnesia: {
@@ -68,6 +72,9 @@ export const behaviours: Readonly<Record<string, Behaviour<TendermintState>>> = 
  */
 function equivocate({ effects, state, parameters, ctx, memory }: Turn): LieOutcome {
   const { b } = sidesOrHalves(parameters, ctx);
+  const { rival } = parameters;
+  // The polka of a valid round is for the real value, so nobody would prevote another one that names it.
+  const asNew = rival !== undefined && { validRound: -1 };
   const isCurrent = ({ slot, round }: Signed): boolean => slot === state.h && round === state.round;
   const earlier = ((memory ?? []) as readonly Signed[]).filter(isCurrent); // as the last turn returned it
   const withheld = new Map<Signed['type'], Signed>();
@@ -76,7 +83,8 @@ function equivocate({ effects, state, parameters, ctx, memory }: Turn): LieOutco
     if (message.replica !== ctx.self || copy.kind === 'reply' || !b.includes(copy.to)) return [copy];
     const digest = id(message);
     if (digest === nil) return [copy];
-    const other = state.waiting.find((request) => request.digest !== digest);
+    const others = state.waiting.filter((request) => request.digest !== digest);
+    const other = others.find(({ request }) => request.client === rival) ?? others[0];
     const isProposal = message.type === 'PROPOSAL';
     if (other === undefined) {
       if (!isCurrent(message) || !(isProposal || withheld.has('PROPOSAL'))) return [copy];
@@ -84,7 +92,7 @@ function equivocate({ effects, state, parameters, ctx, memory }: Turn): LieOutco
       return [];
     }
     const lie = isProposal
-      ? sign(ctx, proposal, { ...message, request: other.request })
+      ? sign(ctx, proposal, { ...message, ...asNew, request: other.request })
       : voteFor(other.digest, message, ctx);
     return [{ ...copy, message: lie }];
   });

@@ -160,7 +160,8 @@ function buildLegend(
   // While a slot is open, one of its values may be on its way, or be one that a liar can still send.
   const isOpen = ({ slot }: Pick<BoardEntry, 'slot'>): boolean =>
     lines.some(({ isHonest, isUp, executed }) => isHonest && isUp && executed < slot);
-  const rivals = source.frame.contested.filter((value) => inWindow(value) && isOpen(value));
+  const isTable = slots.length === 0;
+  const rivals = source.frame.contested.filter((value) => (isTable || inWindow(value)) && isOpen(value));
   const gone = lines
     .flatMap(({ lost }) => lost.filter(inWindow))
     .filter(({ value }) => !isHeld(lines, value));

@@ -1,10 +1,12 @@
 /** The letters of the values on a board, and the key that says what each one pays. */
+import { isRequest, requestDigest } from '../../core/kernel/crypto/signed.ts';
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import { letterOfNumber } from '../../core/text/letters.ts';
 import { shortDigest } from '../../core/text/names.ts';
 import type { BoardValue } from '../frames/board.ts';
 import { valuesInWords } from '../history/text/values.ts';
 import type { Named } from '../history/value-names.ts';
+import { limits } from '../limits.ts';
 import type { BoardSource } from './source.ts';
 
 /**
@@ -58,7 +60,13 @@ export function buildKey(source: BoardSource, digests: Iterable<Digest>): readon
     const named = run.recording.log.values.names.find(digest, frame.cursor);
     const letter = letterOf(source, digest);
     if (named === undefined || letter === null) return [];
-    return [{ ...named, letter, requests: isUnread(digest) ? null : named.requests }];
+    return [
+      {
+        ...named,
+        letter,
+        requests: isUnread(digest) ? null : (named.requests ?? findSentRequest(source, digest)),
+      },
+    ];
   });
   if (frame.viewer === undefined) values.sort((a, b) => a.number - b.number);
   const words = valuesInWords(values, run.assembly.application.readOperation);
@@ -66,4 +74,13 @@ export function buildKey(source: BoardSource, digests: Iterable<Digest>): readon
     letter,
     words: words[index] ?? `known only by its hash ${shortDigest(digest)}`,
   }));
+}
+
+/** A liar may vote for a request that nobody has proposed. Only its client's message tells what it pays. */
+function findSentRequest({ run, frame }: BoardSource, digest: Digest): Named['requests'] {
+  if (frame.viewer !== undefined) return null;
+  for (let index = frame.cursor - 1; index >= Math.max(0, frame.cursor - limits.requestSearch); index--)
+    for (const { message } of run.recording.glance(index)?.sent ?? [])
+      if (isRequest(message) && requestDigest(message) === digest) return [message];
+  return null;
 }

@@ -59,7 +59,7 @@ export function withChoices(run: PageRun, frame: Frame): Frame {
   );
   const open = listOpenChoices(run, frame.cursor);
   if (open.length === 0) return { ...frame, replicas };
-  const choices = open.map((choice) => showChoice(choice, frame));
+  const choices = open.map((choice) => showChoice(run, choice, frame));
   const letters = withOptionLetters(run, frame, choices);
   return { ...frame, replicas, letters, choices: choices.map((choice) => sortByLetter(choice, letters)) };
 }
@@ -72,8 +72,12 @@ function sortByLetter(choice: LiarChoice, letters: Readonly<Record<Digest, strin
   return isSwapped ? { ...choice, options: [second, first, ...rest] } : choice;
 }
 
-function showChoice({ spoken, options, ...rest }: OpenChoice, { inFlight, at }: Frame): LiarChoice {
+function showChoice(run: PageRun, { spoken, options, ...rest }: OpenChoice, frame: Frame): LiarChoice {
+  const { inFlight, at, cursor } = frame;
   const { liar, about } = spoken;
+  // A certificate may be for an empty block, which has no letter and will not get one.
+  const hasLetter = (value: Digest | null): boolean =>
+    rest.kind !== 'report' || (value !== null && run.recording.log.values.letterAt(value, cursor) !== null);
   // A block is published together with the secret blocks before it.
   const isPart = ({ summary }: Flight): boolean =>
     rest.kind === 'block' ? summary.type === about.type : isSameStatement(statementOf(summary), about);
@@ -82,7 +86,9 @@ function showChoice({ spoken, options, ...rest }: OpenChoice, { inFlight, at }: 
     ...rest,
     liar,
     about,
-    options: options.map(({ version: _version, message: _message, ...option }) => option),
+    options: options.map(({ version: _version, message: _message, ...option }) =>
+      hasLetter(option.value) ? option : { ...option, value: null },
+    ),
     flights: flights.map(({ id }) => id),
   };
 }
@@ -95,9 +101,13 @@ function withOptionLetters(
 ): Record<Digest, string> {
   const { values } = run.recording.log;
   const letters = { ...frame.letters };
+  // On a chain, a block that takes up an older payment has that payment's letter.
+  const blocks = frame.board?.kind === 'tree' || frame.board?.kind === 'graph' ? frame.board.blocks : [];
+  const drawn = new Map(blocks.map(({ id, letter }) => [id, letter]));
   let unused = values.names.countAt(frame.cursor);
   for (const { value } of choices.flatMap(({ options }) => options))
     if (value !== null)
-      letters[value] ||= values.letterAt(value, frame.cursor) ?? values.names.letterOf(unused++);
+      letters[value] ||=
+        drawn.get(value) ?? values.letterAt(value, frame.cursor) ?? values.names.letterOf(unused++);
   return letters;
 }

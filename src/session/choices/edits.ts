@@ -1,12 +1,16 @@
 /** Searches the lie kit for the edits that give a message another value, or hide what it carries. */
+import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { LieEdits, LieField, LieValue } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { findValueField } from '../../core/kernel/verdicts/values.ts';
-import { hasValue } from '../frames/letters.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Told } from './rehearse.ts';
 import type { Spoken } from './statements.ts';
+import { findCarried, findValue } from './values.ts';
+
+/** A field that names an earlier view has this number if there is none. */
+const NO_VIEW = -1;
 
 export interface Edited {
   readonly edits: LieEdits;
@@ -14,50 +18,78 @@ export interface Edited {
 }
 
 /**
- * A version with another value that the liar can sign. It prefers a rival of the same slot, and never takes
- * a value that stands for nothing.
+ * A version with another value that the liar can sign. It prefers a rival of the same slot, and then another
+ * payment. An empty block is the last resort.
  */
 export function findOtherValue(run: PageRun, cursor: number, spoken: Spoken, told: Told): Edited | null {
   const { recording, assembly } = run;
-  const { summary } = assembly.manifest;
-  const { values } = recording.log;
-  const own = summary(told.message).digest;
-  const contested = values.contestedAt(cursor, assembly.application.readOperation);
+  const own = findValue(run, told.message);
+  const contested = recording.log.values.contestedAt(cursor, assembly.application.readOperation);
   const place = contested.findLast(({ digest }) => digest === own);
   const rivals = contested
     .filter(({ slot, author, digest }) => slot === place?.slot && author === place.author && digest !== own)
     .map(({ digest }) => digest);
   const fields = listFields(run, spoken, told);
   // A proposal must bring its value along, so a digest alone would make no sense there.
-  const digests = spoken.style.hue === 'proposal' ? [] : rivals;
-  const versions = applyEach(run, spoken, told, listValueEdits(run, told.message, fields, digests));
-  const otherValueOf = ({ message }: Edited): Digest | null => {
-    const said = summary(message);
-    return hasValue(said) && said.digest !== own ? said.digest : null;
-  };
-  const isRequest = ({ edits }: Edited): boolean => Object.values(edits).flat().some(isRequestName);
+  const isProposal = spoken.style.hue === 'proposal';
+  // What the liar has seen in an earlier view backs only the first value, so the other one cannot cite it.
+  const uncited = Object.fromEntries(fields.filter(citesView).map(({ field }) => [field, NO_VIEW]));
+  const valueEdits = listValueEdits(run, told.message, fields, isProposal ? [] : rivals);
+  const emptied = isProposal ? fields.filter(listsRequests).map(({ field }) => ({ [field]: [] })) : [];
+  const findOthers = (all: readonly LieEdits[]): readonly Edited[] =>
+    applyEach(run, spoken, told, all).filter(({ message }) => ![own, null].includes(findValue(run, message)));
+  const versions = findOthers(valueEdits.map((edits) => ({ ...edits, ...uncited })));
   return (
-    versions.find((version) => rivals.some((rival) => rival === otherValueOf(version))) ??
-    versions.find((version) => otherValueOf(version) !== null && isRequest(version)) ??
+    versions.find(({ message }) => rivals.some((rival) => rival === findValue(run, message))) ??
+    versions.find(({ edits }) => Object.values(edits).flat().some(isRequestName)) ??
+    findOthers(emptied)[0] ??
     null
   );
 }
 
-/** A version of a report that carries no value any more. */
+/**
+ * A version of a report that carries no value any more. It prefers one that honest replicas accept: a report
+ * may also name its certificate's view, and must then deny that too.
+ */
 export function findHiding(run: PageRun, spoken: Spoken, told: Told): Edited | null {
-  const blanks = listFields(run, spoken, told).flatMap(({ field, edit }): readonly LieEdits[] => {
+  const fields = listFields(run, spoken, told);
+  const blanks = fields.flatMap(({ field, edit }): readonly LieEdits[] => {
     if (edit?.kind === 'subset') return [{ [field]: [] }];
     return edit?.kind === 'choice' ? edit.choices.map(({ value }) => ({ [field]: value })) : [];
   });
-  const versions = applyEach(run, spoken, told, blanks);
-  return versions.find(({ message }) => findCarried(run, message) === null) ?? null;
+  const lowered = fields.flatMap(({ field, edit }): readonly LieEdits[] =>
+    edit?.kind === 'number' ? [{ [field]: edit.least }] : [],
+  );
+  const denials = blanks.flatMap((blank) => lowered.map((number) => ({ ...blank, ...number })));
+  const versions = applyEach(run, spoken, told, [...blanks, ...denials]).filter(
+    ({ message }) =>
+      findCarried(run, message) === null &&
+      isSameStatement(statementOf(run.assembly.manifest.summary(message)), spoken.about),
+  );
+  const usual = listRefusals(run, spoken, told.message);
+  const isAccepted = ({ message }: Edited): boolean =>
+    listRefusals(run, spoken, message).every((why) => usual.includes(why));
+  return versions.find(isAccepted) ?? versions[0] ?? null;
 }
 
-/** The value that a message speaks for, or else the first one in its certificates. */
-export function findCarried({ assembly }: PageRun, message: Message): Digest | null {
-  const said = assembly.manifest.summary(message);
-  const value = hasValue(said) ? said.digest : said.carried?.[0];
-  return value === undefined || /^0+$/.test(value) ? null : value;
+/** Why an honest replica that is up would refuse this message if it arrived now. */
+function listRefusals(run: PageRun, { liar, event }: Spoken, message: Message): readonly string[] {
+  const { host, plan } = run.assembly;
+  for (let id = 0; id < plan.replicas; id++) {
+    const state = run.recording.stateAt(id, event.index);
+    if (!state || state.behaviour) continue;
+    const { effects } = host.rehearse(id, state, event.at, { kind: 'message', from: liar, message });
+    return effects.flatMap((effect) => (effect.kind === 'refuse' ? effect.why : []));
+  }
+  return [];
+}
+
+function citesView({ edit, value }: LieField): boolean {
+  return edit?.kind === 'number' && edit.least === NO_VIEW && value !== NO_VIEW;
+}
+
+function listsRequests({ edit }: LieField): boolean {
+  return edit?.kind === 'subset' && edit.members.some(({ value }) => isRequestName(value));
 }
 
 function listFields(run: PageRun, { liar }: Spoken, { message, state }: Told): readonly LieField[] {

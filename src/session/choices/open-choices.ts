@@ -6,11 +6,11 @@ import type { LieEdits } from '../../core/kernel/lie.ts';
 import type { LiarChoice, OptionId } from '../frames/liar-choice.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { listCommandsBefore } from './control.ts';
-import { findCarried } from './edits.ts';
 import { findOptions, type Option, type Options } from './options.ts';
 import { rehearse } from './rehearse.ts';
 import { listSpokenAt, type Spoken } from './statements.ts';
 import { optionLabels } from './text/options.ts';
+import { findValue } from './values.ts';
 
 export interface OpenChoice extends Omit<Options, 'receivers'>, Pick<LiarChoice, 'receivers' | 'edits'> {
   readonly spoken: Spoken;
@@ -53,7 +53,7 @@ function describeChoice(
       const message = told.get(replica)?.message;
       if (kind === 'block') return told.get(replica)?.at === spoken.event.at ? 'a' : 'b';
       if (message === undefined) return 'silence';
-      const value = findCarried(run, message);
+      const value = findValue(run, message);
       return (options.find((option) => option.version && option.value === value) ?? options[0])?.id ?? 'a';
     };
     return {

@@ -9,10 +9,11 @@ import { fill } from '../../core/text/fill.ts';
 import type { ChoiceOption, LiarChoice } from '../frames/liar-choice.ts';
 import { citesOf } from '../narration/replica-facts.ts';
 import type { PageRun } from '../run/page-run.ts';
-import { findCarried, findHiding, findOtherValue } from './edits.ts';
+import { findHiding, findOtherValue } from './edits.ts';
 import { type Rehearsal, rehearse, type Told } from './rehearse.ts';
 import { findBehaviour, type Spoken } from './statements.ts';
 import { optionLabels, whyImpossible } from './text/options.ts';
+import { findCarried, findValue, labelIfEmpty } from './values.ts';
 
 /** An option with the means to carry it out. */
 export interface Option extends ChoiceOption {
@@ -88,7 +89,8 @@ function listValues(
 ): readonly Option[] {
   const toOption = ({ side, told: { message } }: SideVersion): Option => ({
     id: side,
-    value: findCarried(run, message),
+    value: findValue(run, message),
+    ...labelIfEmpty(run, message),
     version: { side },
     message,
   });
@@ -98,15 +100,15 @@ function listValues(
   const differs = rival !== undefined && rival.value !== own.value;
   if (differs && second?.told.at === first.told.at) return [own, rival];
   const edited = findOtherValue(run, cursor, spoken, first.told);
+  // An edit leaves at once, but it may stand in for the later version only if it has the same value.
+  if (differs && (edited === null || findValue(run, edited.message) !== rival.value)) return [own, rival];
   if (edited === null)
-    return [
-      own,
-      differs ? rival : { id, value: null, label: optionLabels.other, cannot: whyNoOther(run, spoken) },
-    ];
+    return [own, { id, value: null, label: optionLabels.other, cannot: whyNoOther(run, spoken) }];
   const { edits, message } = edited;
   const other = {
     id,
-    value: findCarried(run, message),
+    value: findValue(run, message),
+    ...labelIfEmpty(run, message),
     version: { side: id, copyOf: first.side, edits },
     message,
   };

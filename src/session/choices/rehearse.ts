@@ -74,7 +74,7 @@ function listInputs({ recording }: PageRun, cursor: number, { liar, event }: Spo
     return [{ at: step.at, input: { kind: 'message', from, message } }];
   });
   const coming = [...recording.pictureAt(cursor).flights.values()]
-    .filter(({ to, sentAt, held }) => to === liar && sentAt < event.at && !held)
+    .filter(({ to, sentAt, held }) => to === liar && sentAt <= event.at && !held)
     .sort((one, other) => one.dueAt - other.dueAt)
     .map(
       ({ dueAt, from, message }): TimedInput => ({ at: dueAt, input: { kind: 'message', from, message } }),

@@ -8,10 +8,10 @@ import type { Behaviour } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { listMessageStyles, type MessageStyle } from '../../core/kernel/present.ts';
 import type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
-import { hasValue } from '../frames/letters.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { listCommandsBefore, listControlled } from './control.ts';
+import { findValue } from './values.ts';
 
 export interface Spoken {
   readonly liar: ReplicaId;
@@ -26,11 +26,26 @@ export interface Spoken {
 export function listSpokenAt(run: PageRun, cursor: number): readonly Spoken[] {
   const spoken: Spoken[] = [];
   const start = cursor === 0 ? 0 : run.recording.log.index.instantStart(cursor - 1);
-  for (const event of run.recording.slice(start, cursor))
+  const events = run.recording.slice(start, cursor);
+  for (const event of events)
     for (const found of listSpokenIn(run, event))
       if (!spoken.some(({ liar, about }) => liar === found.liar && isSameStatement(about, found.about)))
-        spoken.push(found);
+        spoken.push({ ...found, event: findFirstStep(run, events, found) });
   return spoken;
+}
+
+/** An empty version of the statement may have left a little earlier. The choice must cover it too. */
+function findFirstStep(run: PageRun, events: readonly TraceEvent[], spoken: Spoken): ReplicaEvent {
+  const isAbout = (message: Message): boolean =>
+    isSameStatement(statementOf(run.assembly.manifest.summary(message)), spoken.about);
+  const steps = events.filter((event) => event.kind === 'replica');
+  const first = steps.find(
+    (step) =>
+      step.replica === spoken.liar &&
+      listMessages(step).some(isAbout) &&
+      listControlled(run, step.index).has(spoken.liar),
+  );
+  return first ?? spoken.event;
 }
 
 /** The statements of one event that the user is asked about. */
@@ -48,7 +63,9 @@ export function listSpokenIn(run: PageRun, event: TraceEvent | undefined): reado
     return isAsked ? { liar: event.replica, about, event, message, style } : [];
   });
   if (spoken.length === 0 || !listControlled(run, event.index).has(event.replica)) return [];
-  return spoken.filter((candidate) => asksItself || !isRepeated(run, candidate));
+  return spoken.filter(
+    (candidate) => asksItself || !(isRepeated(run, candidate) || isOutdated(run, candidate)),
+  );
 }
 
 /** The lie that a replica tells in this step. */
@@ -70,13 +87,31 @@ function listMessages(event: ReplicaEvent): readonly Message[] {
   return [...new Set([...kept, ...told.map(({ message }) => message)])];
 }
 
-function matters({ assembly, recording }: PageRun, message: Message, style: MessageStyle): boolean {
-  const { idleTypes, summary } = assembly.manifest;
+function matters(run: PageRun, message: Message, style: MessageStyle): boolean {
+  const { idleTypes, summary } = run.assembly.manifest;
   if (idleTypes.includes(message.type) || style.hue === 'neutral' || style.small === true) return false;
   // A hollow message of a view change only turns a request down.
-  if (style.hue === 'change') return style.hollow !== true;
+  if (style.hue === 'change' && style.hollow === true) return false;
   const said = summary(message);
-  return hasValue(said) && recording.log.values.names.find(said.digest)?.requests?.length !== 0;
+  // A message that passes on values and names no view is evidence, and no part of a view change.
+  if (style.hue === 'change') return said.view !== null || said.carried === undefined;
+  // Votes for nil are how some protocols change the view.
+  if (said.forNone === true) return true;
+  if (said.hollow || (said.digest === null && style.hue === 'proposal')) return false;
+  const value = findValue(run, message);
+  if (value === null) return false;
+  // Every value that has a place gets a name when it is sent, except an empty block.
+  const named = run.recording.log.values.names.find(value);
+  return named === undefined ? (said.view ?? said.slot) === null : named.requests?.length !== 0;
+}
+
+/** True for a message about a view change that every honest replica has already completed. */
+function isOutdated({ assembly, recording }: PageRun, { about: { view }, event, style }: Spoken): boolean {
+  if (style.hue !== 'change' || view === undefined) return false;
+  const states = Array.from({ length: assembly.plan.replicas }, (_, id) =>
+    recording.stateAt(id, event.index),
+  );
+  return states.every((state) => !state || state.behaviour || assembly.manifest.view(state.protocol) > view);
 }
 
 /**
@@ -93,7 +128,7 @@ function isRepeated(run: PageRun, { liar, about, event, message }: Spoken): bool
   for (let index = start - 1; index >= Math.max(0, start - limits.statementSearch); index--) {
     const earlier = recording.log.index.isAt(index, liar) ? recording.glance(index) : undefined;
     if (earlier?.kind !== 'replica') continue;
-    const isRecent = event.at - earlier.at < assembly.plan.network.delay.max;
+    const isRecent = event.at - earlier.at <= assembly.plan.network.delay.max;
     const versions = listMessages(earlier).map(summary);
     if (
       versions.some(

@@ -4,6 +4,8 @@
  */
 import type { Endpoint, TimeUs } from '../../core/kernel/ids.ts';
 import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
+import type { MessageSummary } from '../../core/kernel/present.ts';
+import { hasValue } from '../frames/letters.ts';
 import { limits } from '../limits.ts';
 import { PageRun } from '../run/page-run.ts';
 import type { PageSession } from '../run/page-session.ts';
@@ -11,9 +13,19 @@ import type { PageSession } from '../run/page-session.ts';
 /** Earlier plans give the clearer picture, so a later one must show its lie this many delays sooner. */
 const DELAYS_SOONER = 4;
 
+/** The first time that a liar has sent two messages that differ only in their value. */
+interface Equivocation {
+  readonly at: TimeUs;
+  /** Neither value is empty, and both are on their way at the same time. */
+  readonly isClear: boolean;
+  readonly isProposal: boolean;
+}
+
+const NEVER: Equivocation = { at: Number.POSITIVE_INFINITY, isClear: false, isProposal: false };
+
 /**
  * The index of the first session in which several liars break a guarantee. Otherwise it is the one in which
- * a liar sends two values soonest, or null if there is none.
+ * a liar sends two values soonest, or null if there is none. A clear lie goes before any other.
  */
 export async function chooseLie(
   run: PageRun,
@@ -27,16 +39,18 @@ export async function chooseLie(
   const from = before.at === 0 ? 0 : cursor;
   const end = cursor + before.inFlight.length + limits.lieTrial;
   const margin = DELAYS_SOONER * run.assembly.plan.network.delay.max;
-  let [best, soonest]: [number | null, TimeUs] = [null, Number.POSITIVE_INFINITY];
+  let best: number | null = null;
+  let toBeat = NEVER;
   for (const [index, candidate] of candidates.entries()) {
     // Payments for the liar alone are the last resort.
     const isDirect = candidates.length > 1 && 'to' in (candidate.interventions.at(-1) ?? {});
-    if (isDirect && best !== null) break;
+    if (isDirect && toBeat.isClear) break;
     const trial = await PageRun.begin(candidate, null, { run, cursor: from });
     const { state } = trial.assembly.engine;
-    const liedAt = watchEquivocation(trial, from, liars);
+    const findLie = watchEquivocation(trial, from, liars);
+    const deadline = toBeat.isClear ? toBeat.at : NEVER.at;
     const isDecided = (): boolean =>
-      liars.length === 1 && !isDirect && state.now >= Math.min(soonest, liedAt());
+      liars.length === 1 && !isDirect && state.now >= Math.min(deadline, findLie().at);
     await trial.extend(() => trial.length >= end || isDecided());
     const { broken } = trial.frame(trial.length);
     if (liars.length > 1 && broken?.kind === 'always' && broken.event >= cursor) return index;
@@ -44,25 +58,37 @@ export async function chooseLie(
     const mayStall = isDirect
       ? state.clients.some(({ outstanding }) => outstanding?.to !== undefined)
       : liars.length > 1 && best !== null;
-    if (!mayStall && liedAt() < soonest) [best, soonest] = [index, liedAt() - margin];
+    const lie = findLie();
+    // Payments for the liar alone are worth their detour only if it proposes both.
+    const isNeedless = isDirect && best !== null && !(lie.isClear && lie.isProposal);
+    const isBetter = lie.isClear === toBeat.isClear ? lie.at < toBeat.at : lie.isClear;
+    if (mayStall || isNeedless || !isBetter) continue;
+    best = index;
+    toBeat = { ...lie, at: lie.at - margin };
   }
   return best;
 }
 
-/** The result tells when a liar first sent two messages that differ only in their value, or else Infinity. */
-function watchEquivocation(trial: PageRun, cursor: number, liars: readonly Endpoint[]): () => TimeUs {
-  const values = new Map<string, string>();
-  let [next, first] = [cursor, Number.POSITIVE_INFINITY];
+/** The result reads the trial's new events each time that it is called. */
+function watchEquivocation(trial: PageRun, cursor: number, liars: readonly Endpoint[]): () => Equivocation {
+  const { manifest, plan } = trial.assembly;
+  const firstVersions = new Map<string, MessageSummary & { readonly at: TimeUs }>();
+  let next = cursor;
+  let found = NEVER;
   return () => {
     for (const { sent, at } of trial.recording.slice(next, trial.length))
       for (const { from, to, message } of sent) {
-        if (!liars.includes(from) || typeof to !== 'number') continue;
-        const { type, view, slot, digest } = trial.assembly.manifest.summary(message);
+        if (found !== NEVER || !liars.includes(from) || typeof to !== 'number') continue;
+        const said = manifest.summary(message);
+        const { type, view, slot, digest } = said;
         if (digest === null || (view ?? slot) === null) continue;
-        if (getOrInsert(values, `${from} ${type} ${view} ${slot}`, () => digest) !== digest)
-          first = Math.min(first, at);
+        const first = getOrInsert(firstVersions, `${from} ${type} ${view} ${slot}`, () => ({ ...said, at }));
+        if (first.digest === digest) continue;
+        const isTogether = at - first.at < plan.network.delay.max;
+        const isProposal = manifest.messages.some((style) => style.type === type && style.hue === 'proposal');
+        found = { at, isClear: isTogether && hasValue(first) && hasValue(said), isProposal };
       }
     next = Math.max(next, trial.length);
-    return first;
+    return found;
   };
 }

@@ -70,14 +70,18 @@ export function planLies(
     ...(liars.length > 1 && { with: liars.filter((other) => other !== lie.replica) }),
     ...(spend && { client: `c${spend.client}` }),
   }));
-  const plans = equivocate?.parameters?.b === undefined ? [copies] : spend ? [copies, own] : [own];
+  const ownFor = (client: number): readonly Intervention[] =>
+    equivocate?.parameters?.rival ? own.map((lie) => ({ ...lie, rival: `c${client}` })) : own;
+  const plans =
+    equivocate?.parameters?.b === undefined ? [copies] : spend ? [copies, ownFor(spend.client)] : [own];
   // In a graph, two copies would sign two blocks in every round, even empty ones.
   if (run.assembly.manifest.board?.graph && liars.length === 1) plans.reverse();
   const [liar = 0] = liars;
   const direct = liars.length === 1 && isUnknownLeader(run, frame, liar) && { to: liar };
   const now = spend?.commands.map((command) => ({ ...command, ...direct })) ?? [];
   const later = plans.length > 1 && liars.length === 1 ? planForNextTurn(run, frame, liar) : [];
-  return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...own, ...payments])];
+  const laterLies = ownFor(freeClients(run, frame)[1]);
+  return [...plans.map((lies) => [...lies, ...now]), ...later.map((payments) => [...laterLies, ...payments])];
 }
 
 /** Where replicas pass on a sender's value round by round, that sender listens to none of them. */

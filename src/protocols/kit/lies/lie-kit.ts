@@ -67,6 +67,11 @@ export function sides(a: string, b: string): Readonly<Record<'a' | 'b', LieParam
   return { a: { kind: 'side', optional: true, says: a }, b: { kind: 'side', optional: true, says: b } };
 }
 
+/** The parameter by which the Lie tool names the client of its second payment. */
+export function rivalClient(says: string): Readonly<Record<'rival', LieParameter>> {
+  return { rival: { kind: 'client', optional: true, inFilesOnly: true, says } };
+}
+
 /** Sends every message to every replica of a side. */
 export function sendTo(side: readonly ReplicaId[], messages: readonly Message[]): readonly Effect[] {
   return side.flatMap((to) => messages.map((message): Effect => ({ kind: 'send', to, message })));

@@ -84,5 +84,6 @@ it('the Lie tool makes no twins of empty blocks, and the values have different c
   await page.play(6);
   const { frame } = page.now();
   expect(frame.contested.map(({ letter }) => letter)).toEqual(['A', 'B']);
-  expect(new Set(frame.board.key.map(({ letter }) => valueColour(frame, letter))).size).toBe(5);
+  const colours = new Set(frame.board.key.map(({ letter }) => valueColour(frame, letter)));
+  expect(colours.size).toBe(frame.board.key.length);
 });

@@ -1,12 +1,20 @@
 /** The labels of a liar's options, and the sentences that say why one is impossible. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 
-export const optionLabels = { send: 'Send', show: 'Show', hide: 'Hide', other: 'Other', edited: 'Edited' };
+export const optionLabels = {
+  send: 'Send',
+  show: 'Show',
+  hide: 'Hide',
+  other: 'Other',
+  empty: 'Empty',
+  edited: 'Edited',
+};
 
 export const whyImpossible = {
   noSecondRequest: (liar: ReplicaId): string =>
     `R${liar} has no second payment to propose, and it cannot forge a client’s signature.`,
-  noOtherValue: (liar: ReplicaId): string => `R${liar} has not seen any other value that it could vote for.`,
+  noOtherValue: (liar: ReplicaId): string =>
+    `R${liar} has not seen a second proposal that competes with this one.`,
   noSignatures: (liar: ReplicaId): string =>
     `This message needs the signatures of others. R${liar} has not seen enough of them for another value, ` +
     'and it cannot forge them.',

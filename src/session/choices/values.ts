@@ -1,0 +1,34 @@
+/** The value that a liar's message stands for, and the name of one that is no payment. */
+import type { Digest } from '../../core/kernel/ids.ts';
+import type { Message } from '../../core/kernel/message.ts';
+import { listMessageStyles } from '../../core/kernel/present.ts';
+import { hasValue } from '../frames/letters.ts';
+import type { PageRun } from '../run/page-run.ts';
+import { optionLabels } from './text/options.ts';
+
+/** The value that a message speaks for, or else the first one in its certificates. */
+export function findCarried({ assembly }: PageRun, message: Message): Digest | null {
+  const said = assembly.manifest.summary(message);
+  return withoutZeros(hasValue(said) ? said.digest : said.carried?.[0]);
+}
+
+/** The same, except that an empty block stands for itself, and not for the block that it builds on. */
+export function findValue(run: PageRun, message: Message): Digest | null {
+  const { manifest } = run.assembly;
+  const { type, digest } = manifest.summary(message);
+  const isProposal = listMessageStyles(manifest).find((style) => style.type === type)?.hue === 'proposal';
+  return isProposal && digest !== null ? withoutZeros(digest) : findCarried(run, message);
+}
+
+/** The label of a message for nil or for an empty block. A payment needs none, because it has a letter. */
+export function labelIfEmpty(run: PageRun, message: Message): { readonly label?: string } {
+  const { answer, hollow } = run.assembly.manifest.summary(message);
+  if (answer !== undefined) return { label: answer };
+  const value = findValue(run, message);
+  const named = value === null ? undefined : run.recording.log.values.names.find(value);
+  return hollow || named?.requests?.length === 0 ? { label: optionLabels.empty } : {};
+}
+
+function withoutZeros(value: Digest | undefined): Digest | null {
+  return value === undefined || /^0+$/.test(value) ? null : value;
+}

@@ -1,0 +1,116 @@
+/** Every replica of every protocol as the liar: what the default choice sends, and what the others would. */
+import { afterAll, describe, expect, it } from 'vitest';
+import { known, setCustomProtocols } from '../../../src/assembly/known.ts';
+import { isSameStatement } from '../../../src/core/kernel/choice.ts';
+import { defineProtocol } from '../../../src/protocols/kit/index.ts';
+import { expandProtocol } from '../../../src/protocols/kit/small/protocol.ts';
+import { listValues } from '../../../src/session/frames/letters.ts';
+import { answer, listChoices, takeLiar } from '../../support/app/liar.ts';
+import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
+import { scenarioOf, use } from '../../support/problems/runs.ts';
+
+const MAX_DELIVERIES = 30;
+
+function listPossibleValues({ options }): string[] {
+  return [...new Set<string>(options.flatMap(({ value, cannot }) => (value && !cannot ? value : [])))];
+}
+
+/** The first choice that has two values for at least two receivers. */
+async function playToTwoValues(page: Sandbox) {
+  for (let left = MAX_DELIVERIES; left > 0; left--) {
+    const choice = listChoices(page).find(
+      (open) => listPossibleValues(open).length === 2 && open.receivers.length > 1,
+    );
+    if (choice !== undefined) return choice;
+    await page.play(1);
+  }
+  return undefined;
+}
+
+function listSentValues(page: Sandbox, { liar, about }): string[] {
+  const { flights, receivers } = listChoices(page).find(
+    (open) => open.liar === liar && isSameStatement(open.about, about),
+  );
+  const own = page
+    .now()
+    .frame.inFlight.filter(
+      ({ id, to }) => flights.includes(id) && receivers.some(({ replica }) => replica === to),
+    );
+  return [...new Set(own.map(({ summary }) => summary.digest ?? summary.carried?.[0]))].sort();
+}
+
+async function expectTwoValues(page: Sandbox, choice): Promise<void> {
+  const { frame } = page.now();
+  const values = listPossibleValues(choice).sort();
+  expect(listSentValues(page, choice)).toEqual(values);
+  // Inputs have names, and need no legend.
+  const names =
+    frame.task?.values ??
+    listValues(frame)
+      .filter(({ words }) => /\d\s(USD|BTC)/.test(words))
+      .map(({ letter }) => letter);
+  expect(names).toEqual(expect.arrayContaining(values.map((value) => frame.letters[value])));
+
+  for (const { id, value } of choice.options) {
+    await answer(page, choice, Object.fromEntries(choice.receivers.map(({ replica }) => [replica, id])));
+    expect(listSentValues(page, choice), id).toEqual(value === null ? [] : [value]);
+  }
+}
+
+describe.each(firstScenarios)('%s', (id) => {
+  it('with any replica as the liar, the default choice sends two values that the legend explains', async () => {
+    const { frame: start, info } = (await sandbox(id)).now();
+    const isMined = known.protocols[info.protocol.id].cluster.work;
+    const speakers: number[] = [];
+    const honest = start.replicas
+      .filter(({ behaviour }) => behaviour === 'honest')
+      .map((replica) => replica.id);
+    for (const liar of honest) {
+      const page = await sandbox(id);
+      // The scenario may have a liar of its own, which would leave too few receivers.
+      for (const { id: other } of start.replicas.filter((replica) => !honest.includes(replica.id)))
+        await page.act([{ do: 'behave', replica: other, as: 'honest' }]);
+      await takeLiar(page, liar);
+      const choice = await playToTwoValues(page);
+      if (choice === undefined) continue;
+      speakers.push(liar);
+      await expectTwoValues(page, choice);
+    }
+    // A miner chooses when to publish, and not what.
+    expect(speakers).toEqual(isMined ? [] : honest);
+  });
+});
+
+describe('a protocol of the user', () => {
+  afterAll(() => {
+    unload();
+    setCustomProtocols();
+  });
+
+  const small = expandProtocol({
+    id: 'mine',
+    messages: { PROPOSE: { value: 'value' }, VOTE: { value: 'value' } },
+    start(me) {
+      if (me.id === me.leader) me.broadcast('PROPOSE', { value: me.input });
+    },
+    on: {
+      PROPOSE: (me, { value }) => me.broadcast('VOTE', { value }),
+      VOTE(me, { value }) {
+        if (me.got('VOTE', { value }).length === me.quorum) me.decide(value);
+      },
+    },
+  });
+
+  it.each([
+    ['the small API', 0, () => defineProtocol(small)],
+    ['the small API', 1, () => defineProtocol(small)],
+    ['the kit', 0, () => loadFiles({ 'protocol.ts': template })],
+  ])('written with %s, R%i sends two values', async (_, liar, define) => {
+    use({ ...(await define()), id: 'mine' });
+    const page = await sandbox('first-light');
+    await page.press(page.engine.open({ kind: 'json', value: scenarioOf({}) }, 'inline'));
+    await takeLiar(page, liar);
+    await expectTwoValues(page, await playToTwoValues(page));
+  });
+});
