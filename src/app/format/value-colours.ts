@@ -35,17 +35,24 @@ function letterColour(contested: Frame['contested'], letter: string): number | n
   return own === null ? null : (rivalColours(contested).get(letter) ?? own);
 }
 
-/** An empty twin block pays nothing, so it takes no turn and leaves the few colours to the payments. */
+/**
+ * An empty twin block pays nothing, and a repeat pays nothing new. So they take no turn, and leave the few
+ * colours to the payments.
+ */
 function turnOf(contested: Frame['contested'], letter: string): number | null {
   const number = numberOfLetter(letter);
-  const empty = emptyTwins(contested);
-  if (number === null || empty.includes(number)) return null;
-  return number - empty.filter((other) => other < number).length;
+  const skipped = listSkipped(contested);
+  if (number === null || skipped.includes(number)) return null;
+  return number - skipped.filter((other) => other < number).length;
 }
 
-const emptyTwins = remembered((contested: Frame['contested']): readonly number[] =>
-  contested.flatMap(({ letter, isEmptyTwin }) => (isEmptyTwin ? (numberOfLetter(letter) ?? []) : [])),
-);
+const listSkipped = remembered((contested: Frame['contested']): readonly number[] => {
+  const empty = contested.filter(({ isEmptyTwin }) => isEmptyTwin).map(({ letter }) => letter);
+  const repeats = contested.flatMap((value) => value.repeats ?? []);
+  // A twin keeps its own letter, even if it repeats a payment.
+  const merged = repeats.filter((letter) => !contested.some((twin) => twin.letter === letter));
+  return [...empty, ...merged].flatMap((letter) => numberOfLetter(letter) ?? []);
+});
 
 /** By letter. A value whose colour an earlier value of its slot has takes the next free one. */
 const rivalColours = remembered((contested: Frame['contested']): ReadonlyMap<string, number> => {

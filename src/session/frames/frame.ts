@@ -160,6 +160,8 @@ export interface ContestedValue {
   readonly author?: ReplicaId;
   /** Such a block that holds no request. */
   readonly isEmptyTwin?: true;
+  /** The letters of later blocks with the same payments. The graph draws them with this twin's letter. */
+  readonly repeats?: readonly string[];
 }
 
 export interface ReplicaFrame {

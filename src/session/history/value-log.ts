@@ -153,6 +153,7 @@ export class ValueLog {
         if (number === undefined) return [];
         const input = this.inputs[number];
         const asks = input ?? words[rank];
+        const repeats = this.byAuthor ? this.names.listRepeats(number, cursor) : [];
         return {
           slot: this.byAuthor ? Math.floor(slot / AUTHORS) : slot,
           digest,
@@ -162,6 +163,7 @@ export class ValueLog {
           ...(this.byView && { byView: true as const }),
           ...(this.byAuthor && { author: slot % AUTHORS }),
           ...(this.byAuthor && requests?.length === 0 && { isEmptyTwin: true as const }),
+          ...(repeats.length > 0 && { repeats }),
         };
       });
     });

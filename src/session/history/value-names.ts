@@ -112,6 +112,14 @@ export class ValueNames {
     return this.named.slice(Math.max(0, count - RECENT), count);
   }
 
+  /** The letters of the later values that have the same requests as the value with this number. */
+  listRepeats(number: number, cursor: number): readonly string[] {
+    return this.named
+      .slice(number + 1, number + 1 + COMPARED)
+      .filter((later) => later.original === number && later.cursor <= cursor)
+      .map((later) => this.letterOf(later.number));
+  }
+
   private originalOf(requests: RequestBatch['requests']): number | undefined {
     if (!requests?.length) return undefined;
     const isSame = (other: Request, index: number): boolean => sameRequest(other, requests[index]);
