@@ -1,6 +1,6 @@
 /**
- * The bar's menu: share, files, notes, recent sessions, keys and theme. A choice with more to say replaces the
- * list.
+ * The bar's menu: share, files, notes, recent sessions, keys and theme. A choice with more to say replaces
+ * the list.
  */
 import { CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';

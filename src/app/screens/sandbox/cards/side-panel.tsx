@@ -99,7 +99,7 @@ function ViewLinks({ views, shown }: ViewLinksProps): ReactNode {
     return (
       <LinkButton
         key={view}
-        look="side-link"
+        look="side-link is-short"
         aria-label={title}
         title={title}
         aria-current={view === shown}
