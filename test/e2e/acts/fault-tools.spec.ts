@@ -86,6 +86,8 @@ test(
       await expect(button(page, 'Stop lying (R0)')).toBeVisible();
       await round(page);
       await pollFrame(page, 'contested').toMatchObject([{ letter: 'A' }, { letter: 'B' }]);
+      await expect(page.locator('.caption').first()).toContainText('term 2');
+      await expect(page.locator('.board svg').first()).toContainText('account 0');
       await round(page);
       await pollFrame(page, 'broken').toMatchObject({ property: 'agreement' });
     },

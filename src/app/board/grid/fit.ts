@@ -265,10 +265,16 @@ function describeOmitted(
   return parts.length === 0 ? '' : `not shown: ${parts.join(', ')}`;
 }
 
+function lettersIn(cells: readonly BoardCell[]): ReadonlySet<string | undefined> {
+  return new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
+}
+
 /** The key and the note for the columns that are shown. */
 export function footerText(board: GridBoard, { columns, isTall }: Fit, hasDots = false): LegendContent {
   const cells = columns.flatMap(({ index }) => columnCells(board, index));
-  const letters = new Set(cells.flatMap(({ letter = '', lost }) => [...letter.split(' '), lost]));
+  const letters = lettersIn(cells);
+  // A value that no row has is still on its way from a liar.
+  const held = lettersIn(board.rows.flatMap((row) => row.cells));
   const notes = [
     board.overview !== undefined && `A box is a slot, with the ${board.overview} of its entry.`,
     ...board.notes,
@@ -282,7 +288,7 @@ export function footerText(board: GridBoard, { columns, isTall }: Fit, hasDots =
   ];
   return {
     ...(board.outlook && { outlook: board.outlook }),
-    key: board.overview ? [] : board.key.filter(({ letter }) => letters.has(letter)),
+    key: board.overview ? [] : board.key.filter(({ letter }) => letters.has(letter) || !held.has(letter)),
     notes: notes.filter((note) => note !== false),
   };
 }

@@ -1,4 +1,5 @@
 /** The words of a choice: its question, and the name of the message that it is about. */
+import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import type { Fact, FactKind } from '../../../session/frames/narration.ts';
@@ -46,6 +47,8 @@ function findNews({ narration, replicas }: Frame): string | undefined {
   const isByHonest = ({ who }: Fact): boolean =>
     who.some((id) => typeof id === 'number' && replicas[id]?.behaviour === 'honest');
   const [first] = facts;
+  // A false leader should know why the others will listen to it. The first two sentences say that.
+  if (first?.code === PRETENCE_RULE) return sentences.slice(0, 2).join(' ');
   if (first === undefined || !NEWS.includes(first.kind) || !isByHonest(first)) return undefined;
   return facts.every(isByHonest) ? sentences.join(' ') : sentences[0];
 }

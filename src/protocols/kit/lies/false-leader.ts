@@ -36,7 +36,7 @@ export interface FalseLeader<M, State, Recheck> {
   propose(turn: TurnOf<State, Recheck>, request: Request): Slot;
   /** One of the leader's messages as a side hears it. */
   tell(message: M, side: 'a' | 'b', payments: TwoPayments): M;
-  /** A message for the liar's own replica, which knows only the first payment. Absent: none needs a change. */
+  /** A message for the liar's own replica, which knows only the first payment. Absent: as it came. */
   mishear?(message: Readonly<Record<string, unknown>>, payments: TwoPayments): unknown;
 }
 
