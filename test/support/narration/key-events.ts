@@ -37,6 +37,8 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
     for (const cite of step.cites) {
       const row = rowOf(manifest, cite);
       if (!row?.isKey) continue;
+      // A miner that switches chains later in the same delivery is not said to have seen a fork first.
+      if (manifest.cluster.work && row.kind === 'step' && switchesLater(delivery, replica, index)) continue;
       // The headline is followed by its cause. That cause assumes all rules, so a planted bug suppresses it.
       const isHeadline = recognise(shown[0], manifest).some((found) =>
         tellsCite(found, cite, step, delivery),
@@ -54,6 +56,12 @@ export function checkKeyEvents(delivery: Delivery, shown: readonly string[], aud
       audit.claim('key rule is told', isTold, where(ruleName(cite)));
     }
   }
+}
+
+function switchesLater({ run, steps }: Delivery, replica: number, index: number): boolean {
+  const later = steps.filter((step) => step.replica === replica && step.index > index);
+  const rows = later.flatMap(({ cites }) => cites.map((cite) => rowOf(run.assembly.manifest, cite)));
+  return rows.some((row) => row?.isKey && row.kind !== 'step');
 }
 
 /** @param text a sentence and the next one, which gives its cause */

@@ -83,7 +83,7 @@ export const race: Behaviour<NakamotoState> = {
   },
   sideLabels: { a: 'Publish', b: 'Keep secret' },
   choiceSentence:
-    'Your chain has {length:block}, and the public one {others:block}. The payment is {payment}.',
+    'Your chain has {length:block}, and the public one has {others:block}. The payment is {payment}.',
   textbook([first, ...helpers], self, isNew) {
     if (self !== first) return { for: [first] };
     return { ...(isNew && { percent: textbookPercent }), ...(helpers.length > 0 && { with: helpers }) };
