@@ -50,6 +50,9 @@ export async function recordSandbox({ page, go }: Visit, file: string): Promise<
     if (frames.length > MAX_FRAMES)
       throw new Error(`expected a fork within ${MAX_FRAMES} frames, found none`);
     frames.push(await photograph(page));
+    if (!(await button(page, 'Close the choice').isVisible())) continue;
+    await hold(1);
+    await click(page.getByRole('button', { name: /^Deliver/ }));
   }
   await hold(4.5);
 

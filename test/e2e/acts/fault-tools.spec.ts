@@ -4,9 +4,16 @@ import { expectNoAxeViolations } from '../support/axe.ts';
 import { clickOn, middleOf } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
-import { button, replica, round, useTool } from '../support/page.ts';
+import { button, caption, cursor, expectCursor, replica, round, spoken, useTool } from '../support/page.ts';
 
 const hint = (page: Page) => page.getByRole('region', { name: 'What the tool needs' });
+const option = (page: Page, to: string, name: string) =>
+  page.getByRole('radiogroup', { name: `To ${to}` }).getByRole('radio', { name, exact: true });
+const choice = (page: Page, name: string) => page.locator('.stage').getByRole('group', { name });
+const pollHeard = (page: Page) =>
+  expect.poll(() =>
+    page.evaluate(() => quorumscope.store.getState().frame.choices?.[0].receivers.map(({ hears }) => hears)),
+  );
 const pollFrame = (page: Page, key: string) =>
   expect.poll(() => page.evaluate((name) => quorumscope.store.getState().frame[name], key));
 
@@ -47,6 +54,7 @@ test(
       await expect(button(page, 'Stop lying (R0)')).toBeVisible();
       await round(page);
       await pollFrame(page, 'contested').toHaveLength(2);
+      await expect(choice(page, 'PRE-PREPARE')).toBeVisible();
       await button(page, 'Drop').press('Enter');
       await expect(replica(page, 0)).toBeFocused();
       await page.keyboard.press('ArrowUp');
@@ -73,6 +81,63 @@ test(
       expect(during.isBusy).toBe(true);
       await expect(hint(page)).toBeHidden();
       await expect(page.locator('.cure')).toHaveAccessibleName('Stop lying (R0)');
+    },
+    'the run stops for the liar, and mouse and keys choose what each replica hears': async (page) => {
+      await round(page);
+      await expect(option(page, 'R3', 'B')).toBeChecked();
+      await expect(spoken(page)).toContainText('You are R0');
+      await expectNoAxeViolations(page.locator('.sandbox-stage'));
+      await clickOn(page, 3);
+      await pollHeard(page).toEqual(['a', 'a', 'silence']);
+      await option(page, 'R1', 'B').click();
+      await pollHeard(page).toEqual(['b', 'a', 'silence']);
+      await page.keyboard.press('Tab');
+      await page.keyboard.press('ArrowRight');
+      await pollHeard(page).toEqual(['b', 'b', 'silence']);
+      await expect(option(page, 'R2', 'B')).toBeFocused();
+    },
+    'Escape closes the choice, Play sends nothing, and a reload loses nothing': async (page) => {
+      const events = await cursor(page);
+      await page.keyboard.press('Escape');
+      await expect(choice(page, 'PRE-PREPARE')).toBeHidden();
+      await button(page, 'Choose what to send').click();
+      await button(page, 'Close the choice').click();
+      await button(page, 'Play').click();
+      await expect(caption(page)).toContainText('Deliver');
+      await expectCursor(page, events);
+      await expect(page).toHaveURL(new RegExp(`at=${events}\\b`));
+      await page.reload();
+      await expect(option(page, 'R3', 'Silence')).toBeChecked();
+      await pollHeard(page).toEqual(['b', 'b', 'silence']);
+    },
+    'the key of Deliver sends from a picker, and the liar can be released and taken over': async (page) => {
+      await button(page, 'Play').click();
+      await expect(caption(page)).toContainText('Deliver');
+      await option(page, 'R1', 'B').press('Shift+ArrowRight');
+      await expect(choice(page, 'COMMIT')).toBeVisible();
+      await button(page, 'Keep lying like this').click();
+      await button(page, 'Take control (R0)').press('Enter');
+      await expect(button(page, 'Take control (R0)')).toBeHidden();
+    },
+    'an impossible option says why, and is not selected': async (page) => {
+      await openPage(page);
+      await useTool(page, 'Lie', 1);
+      await expect(button(page, 'Stop lying (R1)')).toBeVisible();
+      await button(page, 'Play').click();
+      const impossible = page.getByRole('radio', { disabled: true }).first();
+      await impossible.click({ force: true });
+      await expect(page.locator('.choice-refusal')).toContainText('R1');
+      await expect(impossible).not.toBeChecked();
+    },
+    'many replicas are chosen for in groups': async (page) => {
+      await page.evaluate(() => quorumscope.store.getState().actions.restart({ replicas: 16 }));
+      await useTool(page, 'Lie', 0);
+      await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await round(page);
+      await option(page, 'R9–R15', 'Silence').click();
+      await pollHeard(page).toEqual([...Array(8).fill('a'), ...Array(7).fill('silence')]);
+      await clickOn(page, 1);
+      await expect(page.getByRole('radiogroup', { name: /^To R/ })).toHaveCount(3);
     },
     'beside the matrix, the replicas are buttons': async (page) => {
       await page.evaluate(() => quorumscope.store.getState().actions.restart({ replicas: 64 }));

@@ -77,7 +77,7 @@ export function Transport() {
 function DeliverButton(): ReactNode {
   const choices = useUi(selectChoices);
   const open = useUi(selectOpenChoice);
-  const count = open !== null && choices.length > 1 && `${choices.indexOf(open) + 1} of ${choices.length}`;
+  const count = open !== null && choices.length > 1 && `${choices.indexOf(open) + 1}/${choices.length}`;
   return (
     <MoveButton move={{ kind: 'round' }} look="primary" title="Deliver the messages in flight (Shift →)">
       Deliver {count || <ChevronsRight size={16} />}

@@ -27,7 +27,7 @@ interface ChoiceLayerProps {
   readonly onNeedsDock: () => void;
 }
 
-/** The key to the values takes the clients' corner if that is at least this wide. */
+/** The key to the values takes the clients' corner if that is this wide, and has two lines. */
 const KEY_WIDTH = 160;
 
 export function ChoiceLayer(props: ChoiceLayerProps): ReactNode {
@@ -64,8 +64,8 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
   );
   const title = describeStatement(choice, frame);
   const label = fitLabel(choice, describePlace(choice, frame), layout);
-  const { left, top, right } = layout.clientLabel;
-  const hasKeyCorner = places !== null && right - left >= KEY_WIDTH;
+  const { left, top, right, bottom } = layout.clientLabel;
+  const hasKeyCorner = !isMatrix && right - left >= KEY_WIDTH && bottom - top >= 2 * LEADING;
   const key = <ValueKey options={options} frame={frame} />;
   return (
     <fieldset

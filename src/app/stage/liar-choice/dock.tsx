@@ -19,7 +19,7 @@ interface DockProps {
 const MAX_NAMES_LENGTH = 17;
 
 export function nameGroup(replicas: readonly ReplicaId[]): string {
-  const names = groupWords(replicas);
+  const names = groupWords(replicas).replaceAll(' ', ', ');
   return names.length <= MAX_NAMES_LENGTH ? names : formatCount(replicas.length, 'replica');
 }
 

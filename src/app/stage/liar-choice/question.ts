@@ -25,6 +25,12 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
   },
 };
 
+/** Orders, echoes and relayed values are neither proposals nor votes. */
+const ABOUT_INPUTS: CaptionWords = {
+  headline: 'What do you tell each replica?',
+  rest: 'None of them sees what you tell the others.',
+};
+
 /** What the user should know before choosing. */
 const NEWS: readonly FactKind[] = ['decision', 'takeover', 'timeout', 'refusal', 'quorum', 'proposal'];
 
@@ -34,7 +40,7 @@ export function askQuestion(
   frame: Frame,
   { play }: Choosing,
 ): CaptionWords {
-  const question = QUESTIONS[kind];
+  const question = frame.task !== undefined && kind !== 'report' ? ABOUT_INPUTS : QUESTIONS[kind];
   const headline = `You are R${liar}. ${question.headline}`;
   if (play === 'pressed')
     return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };

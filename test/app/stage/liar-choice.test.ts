@@ -1,0 +1,65 @@
+/** The pickers of a liar's choice cover nothing, and its groups stay as the user has made them. */
+import { expect, it } from 'vitest';
+import { firstGroups, regroup } from '../../../src/app/stage/liar-choice/groups.ts';
+import { placePickers } from '../../../src/app/stage/liar-choice/places.ts';
+import { nextOption } from '../../../src/app/store/state/choosing.ts';
+import { gapTo, intersects } from '../../../src/app/widgets/geometry/boxes.ts';
+import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
+
+const PICKER = { width: 108, height: 38 };
+
+function receiversOf(...options) {
+  return options.map((hears, index) => ({ replica: index + 1, hears }));
+}
+
+it.each([3, 4, 5, 7])('finds room for the pickers of %i replicas on a laptop, whoever lies', (count) => {
+  const layout = stageLayout(count, 2, 700, 370);
+  const ids = [...layout.replicas.keys()];
+  for (const liar of ids) {
+    const receivers = ids.filter((id) => id !== liar);
+    const boxes = placePickers(layout, liar, receivers, PICKER);
+    expect(boxes).toHaveLength(count - 1);
+    for (const box of boxes) {
+      expect(boxes.filter((other) => intersects(box, other))).toEqual([box]);
+      expect(layout.replicas.filter((place) => gapTo(box, place) < layout.level.glyph / 2)).toEqual([]);
+    }
+  }
+});
+
+it('finds no room on the ring of a phone, or in a crowd', () => {
+  expect(placePickers(stageLayout(4, 2, 372, 255, 0, true), 0, [1, 2, 3], PICKER)).toBeNull();
+  expect(placePickers(stageLayout(16, 2, 1100, 640), 0, [1, 2, 3], PICKER)).toBeNull();
+});
+
+it('begins with two halves if all hear the same', () => {
+  expect(firstGroups(receiversOf('a', 'a', 'a', 'a')).map(({ replicas }) => replicas)).toEqual([
+    [1, 2],
+    [3, 4],
+  ]);
+});
+
+it('keeps two groups apart while they hear the same', () => {
+  const groups = firstGroups(receiversOf('a', 'a', 'a', 'b'));
+  expect(regroup(groups, receiversOf('b', 'b', 'b', 'b'))).toEqual([
+    { replicas: [1, 2, 3], hears: 'b' },
+    { replicas: [4], hears: 'b' },
+  ]);
+});
+
+it('moves a replica to the group that hears the same, or to a new one', () => {
+  const groups = firstGroups(receiversOf('a', 'a', 'a', 'b'));
+  expect(regroup(groups, receiversOf('b', 'a', 'a', 'b'))).toEqual([
+    { replicas: [2, 3], hears: 'a' },
+    { replicas: [4, 1], hears: 'b' },
+  ]);
+  expect(regroup(groups, receiversOf('silence', 'a', 'a', 'b'))[2]).toEqual({
+    replicas: [1],
+    hears: 'silence',
+  });
+});
+
+it('passes over an impossible option when a receiver is clicked', () => {
+  const options = [{ id: 'a' }, { id: 'b', cannot: 'It cannot.' }, { id: 'silence' }];
+  const choice = { options, receivers: receiversOf('a', 'silence') };
+  expect([0, 1, 2].map((replica) => nextOption(choice, replica))).toEqual([null, 'silence', 'a']);
+});
