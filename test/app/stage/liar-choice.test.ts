@@ -32,14 +32,16 @@ it('finds no room on the ring of a phone, or in a crowd', () => {
 });
 
 it('begins with two halves if all hear the same', () => {
-  expect(firstGroups(receiversOf('a', 'a', 'a', 'a')).map(({ replicas }) => replicas)).toEqual([
+  expect(
+    firstGroups({ kind: 'vote', receivers: receiversOf('a', 'a', 'a', 'a') }).map(({ replicas }) => replicas),
+  ).toEqual([
     [1, 2],
     [3, 4],
   ]);
 });
 
 it('keeps two groups apart while they hear the same', () => {
-  const groups = firstGroups(receiversOf('a', 'a', 'a', 'b'));
+  const groups = firstGroups({ kind: 'vote', receivers: receiversOf('a', 'a', 'a', 'b') });
   expect(regroup(groups, receiversOf('b', 'b', 'b', 'b'))).toEqual([
     { replicas: [1, 2, 3], hears: 'b' },
     { replicas: [4], hears: 'b' },
@@ -47,7 +49,7 @@ it('keeps two groups apart while they hear the same', () => {
 });
 
 it('moves a replica to the group that hears the same, or to a new one', () => {
-  const groups = firstGroups(receiversOf('a', 'a', 'a', 'b'));
+  const groups = firstGroups({ kind: 'vote', receivers: receiversOf('a', 'a', 'a', 'b') });
   expect(regroup(groups, receiversOf('b', 'a', 'a', 'b'))).toEqual([
     { replicas: [2, 3], hears: 'a' },
     { replicas: [4, 1], hears: 'b' },

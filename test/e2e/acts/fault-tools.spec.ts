@@ -121,12 +121,13 @@ test(
     },
     'an impossible option says why, and is not selected': async (page) => {
       await openPage(page);
-      await useTool(page, 'Lie', 1);
-      await expect(button(page, 'Stop lying (R1)')).toBeVisible();
+      await useTool(page, 'Crash', 0);
+      await useTool(page, 'Lie', 2);
+      await expect(button(page, 'Stop lying (R2)')).toBeVisible();
       await button(page, 'Play').click();
       const impossible = page.getByRole('radio', { disabled: true }).first();
       await impossible.click({ force: true });
-      await expect(page.locator('.choice-refusal')).toContainText('R1');
+      await expect(page.locator('.choice-refusal')).toContainText('R2');
       await expect(impossible).not.toBeChecked();
     },
     'many replicas are chosen for in groups': async (page) => {

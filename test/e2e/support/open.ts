@@ -41,12 +41,12 @@ function hurry(haste: number): void {
 /** Runs in the page: gives its store the state that it had when it was loaded, and then follows the link. */
 async function startOver(hash: string): Promise<void> {
   const { store } = quorumscope;
-  const { actions, catalogue } = store.getState();
+  const { actions, catalogue, offersChoices } = store.getState();
   const cursor = store.getState().frame?.cursor ?? 0;
   // The engine answers in order. An answer that was still due would bring the last run back.
   actions.pause();
   await actions.move({ kind: 'event', target: cursor });
-  store.setState({ ...store.getInitialState(), catalogue }, true);
+  store.setState({ ...store.getInitialState(), catalogue, offersChoices }, true);
   localStorage.clear();
   await new Promise(requestAnimationFrame);
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();

@@ -19,17 +19,14 @@ interface ArrowsProps {
 
 const HEAD = 9;
 const BADGE = 16;
-const SILENCE: NamedOption = { id: 'silence', value: null, letter: null, words: null, name: 'Silence' };
 
 export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): ReactNode {
   const colourOf = useValueColours();
   const { crowd } = layout.level;
   const arrows = choice.receivers.map(({ replica, hears }) => {
-    // A block that is kept secret reaches nobody, so it is drawn as silence.
-    const isKept = choice.kind === 'block' && hears === 'b';
-    const option = isKept ? SILENCE : options.find(({ id }) => id === hears);
+    const option = options.find(({ id }) => id === hears);
     const arrow = computeArrow(layout, choice.liar, replica);
-    const look = { 'data-colour': colourOf(option?.letter), 'data-option': option?.id };
+    const look = { 'data-colour': colourOf(option?.letter), 'data-silent': option?.isSilent };
     return { replica, option, arrow, look };
   });
   return (
@@ -40,11 +37,10 @@ export function Arrows({ choice, options, layout, hasBadges }: ArrowsProps): Rea
     >
       {arrows.map(({ replica, option, arrow, look }) => (
         <g key={replica} {...look}>
-          <ArrowView arrow={arrow} hasHead={!crowd && option?.id !== 'silence'} />
+          <ArrowView arrow={arrow} hasHead={!crowd && !option?.isSilent} />
         </g>
       ))}
       {hasBadges &&
-        choice.kind !== 'block' &&
         arrows.map(({ replica, option, arrow, look }) => (
           <g key={replica} {...look}>
             {option && <Badge option={option} at={crowd ? arrow.to : badgePlace(arrow)} />}
@@ -81,7 +77,7 @@ function Badge({ option, at }: { readonly option: NamedOption; readonly at: Poin
   return (
     <g className="choice-badge" transform={`translate(${at.x} ${at.y})`}>
       <rect x={-BADGE / 2} y={-BADGE / 2} width={BADGE} height={BADGE} rx={4} />
-      {option.id === 'silence' ? (
+      {option.isSilent ? (
         <VolumeX x={-TEXT / 2} y={-TEXT / 2} size={TEXT} />
       ) : (
         <text y={0.36 * TEXT} fontSize={TEXT}>

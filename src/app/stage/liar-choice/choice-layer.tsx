@@ -11,7 +11,7 @@ import { Label } from '../glyphs/label.tsx';
 import { fitLines, type LabelLine } from '../glyphs/lines.ts';
 import { Arrows } from './arrows.tsx';
 import { Dock, nameGroup } from './dock.tsx';
-import { type Group, isGrouped } from './groups.ts';
+import { type Group, needsGroups } from './groups.ts';
 import { type NamedOption, nameOptions } from './options.ts';
 import { Picker, type Refusal } from './picker.tsx';
 import { measurePicker, placePickers } from './places.ts';
@@ -29,6 +29,7 @@ interface ChoiceLayerProps {
 
 /** The key to the values takes the clients' corner if that is this wide, and has two lines. */
 const KEY_WIDTH = 160;
+const DOCK_GAP = 8;
 
 export function ChoiceLayer(props: ChoiceLayerProps): ReactNode {
   const { liar, about } = props.choice;
@@ -42,7 +43,10 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
   const { liar, about, receivers } = choice;
   const options = useMemo(() => nameOptions(choice, frame), [choice, frame]);
   const ids = receivers.map(({ replica }) => replica);
-  const places = choice.kind === 'block' ? null : placePickers(layout, liar, ids, measurePicker(options));
+  const size = measurePicker(options);
+  const places = choice.kind === 'block' ? null : placePickers(layout, liar, ids, size);
+  const isGrouped =
+    places === null && needsGroups(choice, Math.floor(layout.width / (size.width + DOCK_GAP)));
   const isMatrix = frame.replicas.length >= MATRIX_FROM;
   const needsDock = places === null && layout.dock === undefined && !isMatrix;
   useLayoutEffect(() => {
@@ -103,9 +107,11 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
       <div className="choice-foot">
         <p>
           {label === null && <b>{title}</b>}
-          {places === null && isGrouped(choice) && <span>Click a replica to change its group.</span>}
+          {isGrouped && <span>Click a replica to change its group.</span>}
         </p>
-        {places === null && <Dock choice={choice} layout={layout} drawPicker={drawPicker} />}
+        {places === null && (
+          <Dock choice={choice} isGrouped={isGrouped} layout={layout} drawPicker={drawPicker} />
+        )}
         {!hasKeyCorner && <p className="choice-key">{key}</p>}
       </div>
       {refusal !== null && <RefusalTip {...refusal} />}
@@ -129,6 +135,8 @@ function fitLabel({ liar, about }: LiarChoice, place: string, layout: Layout) {
 
 /** The board explains only the values that a replica holds, and a phone does not show it beside the ring. */
 function ValueKey({ options, frame }: { readonly options: readonly NamedOption[]; readonly frame: Frame }) {
+  // The name of an input explains itself.
+  if (frame.task !== undefined) return null;
   const payments = new Map(options.map(({ letter, value }) => [letter, value && frame.payments[value]]));
   return [...payments].map(
     ([letter, payment]) =>

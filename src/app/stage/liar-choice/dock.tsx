@@ -7,10 +7,11 @@ import { formatCount } from '../../../core/text/names.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { groupWords } from '../links/sides.ts';
-import { firstGroups, type Group, isGrouped, regroup } from './groups.ts';
+import { firstGroups, type Group, regroup } from './groups.ts';
 
 interface DockProps {
   readonly choice: LiarChoice;
+  readonly isGrouped: boolean;
   readonly layout: Layout;
   readonly drawPicker: (group: Group) => ReactNode;
 }
@@ -23,15 +24,14 @@ export function nameGroup(replicas: readonly ReplicaId[]): string {
   return names.length <= MAX_NAMES_LENGTH ? names : formatCount(replicas.length, 'replica');
 }
 
-export function Dock({ choice, layout, drawPicker }: DockProps): ReactNode {
-  const { receivers } = choice;
+export function Dock({ choice, isGrouped, layout, drawPicker }: DockProps): ReactNode {
   const groups = useGroups(choice);
-  const singles = receivers
+  const singles = choice.receivers
     .toSorted((a, b) => endpointPosition(layout, a.replica).x - endpointPosition(layout, b.replica).x)
     .map(({ replica, hears }) => ({ replicas: [replica], hears }));
   return (
     <div className="choice-groups">
-      {(isGrouped(choice) ? groups : singles).map((group, index) => (
+      {(isGrouped ? groups : singles).map((group, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a group keeps its place while its members change.
         <div key={index}>
           <p aria-hidden="true">To {nameGroup(group.replicas)}</p>
@@ -44,7 +44,7 @@ export function Dock({ choice, layout, drawPicker }: DockProps): ReactNode {
 
 function useGroups(choice: LiarChoice): readonly Group[] {
   const { receivers } = choice;
-  const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(receivers, choice.kind) }));
+  const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(choice) }));
   if (known.receivers !== receivers) setKnown({ receivers, groups: regroup(known.groups, receivers) });
   return known.groups;
 }

@@ -16,9 +16,12 @@ type Receivers = LiarChoice['receivers'];
 /** The place below the ring has room for this many pickers. */
 const MAX_GROUPS = 3;
 
-/** False if each receiver can have a picker of its own there. A block is usually published to all at once. */
-export function isGrouped({ receivers, kind }: LiarChoice): boolean {
-  return kind === 'block' || receivers.length > MAX_GROUPS;
+/**
+ * False if each receiver can have a picker of its own there. A block is mostly published to all or to none.
+ * @param fitting the number of pickers that fit side by side
+ */
+export function needsGroups({ kind, receivers }: LiarChoice, fitting: number): boolean {
+  return kind === 'block' || receivers.length > Math.min(fitting, MAX_GROUPS);
 }
 
 /** A replica that no longer hears what most of its group hears joins another group, or begins a new one. */
@@ -41,7 +44,7 @@ export function regroup(before: readonly Group[], receivers: Receivers): readonl
 }
 
 /** The groups to begin with. If all hear the same, they are two halves, so that one click can divide them. */
-export function firstGroups(receivers: Receivers, kind?: LiarChoice['kind']): readonly Group[] {
+export function firstGroups({ kind, receivers }: Pick<LiarChoice, 'kind' | 'receivers'>): readonly Group[] {
   const groups = groupByOption(receivers);
   if (groups.length > 1 || kind === 'block') return groups;
   const half = Math.ceil(receivers.length / 2);

@@ -9,19 +9,16 @@ export interface NamedOption extends ChoiceOption {
   readonly words: string | null;
   /** For screen readers. */
   readonly name: string;
+  /** True if the receiver gets no message. */
+  readonly isSilent: boolean;
 }
 
-export function nameOptions({ options }: LiarChoice, frame: Frame): readonly NamedOption[] {
+export function nameOptions({ kind, options }: LiarChoice, frame: Frame): readonly NamedOption[] {
   return options.map((option) => {
-    const letter = (option.value !== null && frame.letters?.[option.value]) || null;
-    const words = option.label ?? defaultWords(option, letter);
+    const isSilent = option.id === (kind === 'block' ? 'b' : 'silence');
+    const letter = (!isSilent && option.value !== null && frame.letters?.[option.value]) || null;
+    const words = option.label ?? (isSilent || letter !== null ? null : 'Empty');
     const name = [words, letter].filter((part) => part !== null).join(' ') || 'Silence';
-    return { ...option, letter, words, name };
+    return { ...option, letter, words, name, isSilent };
   });
-}
-
-function defaultWords({ id, value, cannot }: ChoiceOption, letter: string | null): string | null {
-  if (id === 'edited') return 'Edited';
-  if (id === 'silence' || letter !== null) return null;
-  return value === null && cannot !== undefined ? 'Other' : 'Empty';
 }

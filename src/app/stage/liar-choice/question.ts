@@ -67,6 +67,7 @@ export function describeStatement(choice: LiarChoice, frame: Frame): string {
 /** "view 1, slot 3". The first view goes without saying if there is a slot. */
 export function describePlace({ liar, about, kind }: LiarChoice, frame: Frame): string {
   const viewWord = frame.replicas[liar]?.glyph?.viewWord ?? 'view';
+  // A block's height is its slot.
   const hasSlot = about.slot !== undefined && frame.task === undefined && kind !== 'block';
   const hasView = about.view !== undefined && viewWord !== '' && (about.view > 0 || !hasSlot);
   const parts = [hasView && `${viewWord} ${about.view}`, hasSlot && `slot ${about.slot}`];

@@ -26,12 +26,12 @@ export function ReceiverGrid({ choice, options }: ReceiverGridProps): ReactNode 
             key={replica}
             data-replica={replica}
             data-colour={colourOf(option.letter)}
-            data-option={hears}
+            data-silent={option.isSilent}
             aria-label={`R${replica}, ${option.name}`}
             onClick={({ currentTarget }) => onReplica(replica, currentTarget)}
           >
             R{replica}
-            <b>{hears === 'silence' ? <VolumeX size="1em" /> : initialOf(option.letter ?? option.name)}</b>
+            <b>{option.isSilent ? <VolumeX size="1em" /> : initialOf(option.letter ?? option.name)}</b>
           </Button>
         );
       })}
