@@ -51,7 +51,7 @@ export const narration: ProtocolNarration = {
         kind: 'takeover',
         isKey: true,
         says: 'The payment in {left} vanishes at {who}, although {it|they} had confirmed it.',
-        why: 'A longer chain has replaced that block, and does not contain the payment.',
+        why: 'The longer chain does not contain it.',
       },
     },
   },

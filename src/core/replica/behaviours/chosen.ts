@@ -61,7 +61,7 @@ export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behavi
   };
 }
 
-/** A lie with named sides carries the choice out itself. It runs once, so a choice does not change its luck. */
+/** A lie with named sides carries the choice out itself. It runs only once, so its luck stays the same. */
 function outboundByLabel(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome {
   const { choices = [] } = lie;
   const last = choices.at(-1);

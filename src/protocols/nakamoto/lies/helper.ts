@@ -1,6 +1,6 @@
 /**
  * A liar that mines for the secret chain of another one, as a member of a mining pool does. The other liar
- * sends it that chain and decides when to publish. The helper adds empty blocks to it, and mines nothing else.
+ * sends it that chain and decides when to publish. The helper only adds empty blocks to it.
  */
 import {
   type Behaviour,

@@ -54,7 +54,8 @@ export function raceSentences(commands: readonly FaultCommand[], { faulty }: Fra
   if (lies.length === 0 || lies.length + others < commands.length || faulty.work === undefined) return [];
   const liars = groupName(lies.map(({ replica }) => replica));
   const share = `${faulty.work} % of the mining power`;
-  const headline = `${liars} now ${plural(lies.length, 'lies, and is given', 'lie together, with')} ${share}.`;
+  const lie = plural(lies.length, 'lies, and is given', 'lie together, with');
+  const headline = `${liars} now ${lie} ${share}.`;
   const chain = 'a secret chain that sends the same money to somebody else';
   return [
     headline,

@@ -3,6 +3,7 @@
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { groupName } from '../text/replicas.ts';
+import { factCause } from './causes.ts';
 import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
 
 /** That the block forks the chain, and from whom its miner keeps it. Empty unless a block is mined. */
@@ -25,7 +26,9 @@ export function undoneWords(telling: Telling): readonly string[] {
   const { run, ranked } = telling;
   const undone = ranked.find(({ kind, isKey }) => kind === 'takeover' && isKey);
   const isViolation = run.assembly.manifest.cluster.work && ranked[0]?.kind === 'violation';
-  return isViolation && undone ? [factWords(undone, telling)] : [];
+  return isViolation && undone
+    ? [factWords(undone, telling), factCause(undone, telling)].filter(Boolean)
+    : [];
 }
 
 /** A miner that receives a whole chain sees a fork, and leaves its own chain in the same moment. */
