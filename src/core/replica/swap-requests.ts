@@ -1,6 +1,6 @@
 /**
- * The edit `withRequests` of the command `alter`. A lie kit knows only the requests in the protocol's state, but
- * a lie may keep others aside, for example in a twin's second copy. This edit can use all of them.
+ * The edit `withRequests` of the command `alter`. A lie kit knows only the requests in the protocol's state,
+ * but a lie may keep others aside, for example in a twin's second copy. This edit can use all of them.
  */
 import { isRecord, isRequest, requestDigest } from '../kernel/crypto/signed.ts';
 import type { LieRefusal } from '../kernel/lie.ts';

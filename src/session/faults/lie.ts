@@ -7,7 +7,7 @@ import type { OperationReading } from '../../core/kernel/application.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { OperationRow } from '../../core/kernel/operation.ts';
 import type { Intervention } from '../branches/intervention.ts';
-import { type Fault, listLiars, type Sides, sidesAgainst, whyNotTarget } from '../frames/fault-tools.ts';
+import { listLiars, type Sides, sidesAgainst } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
@@ -24,20 +24,6 @@ interface DoubleSpend {
   /** The client that sends the second payment. */
   readonly client: number;
   readonly commands: readonly Intervention[];
-}
-
-/** An equivocation from a replica's menu is the Lie tool, unless it asks for more than two sides. */
-export function asLieTool(fault: Fault, frame: Frame): Fault {
-  const [command, ...others] = 'commands' in fault ? fault.commands : [];
-  if (command?.as !== 'equivocate' || others.length > 0) return fault;
-  const { do: _do, as: _as, replica, a, b, ...rest } = command;
-  const target = { kind: 'replica', replica: Number(replica) } as const;
-  if (Object.keys(rest).length > 0 || whyNotTarget('lie', target, frame) !== null) return fault;
-  if (!Array.isArray(a) || !Array.isArray(b)) return { tool: 'lie', target };
-  if (a.length + b.length < frame.replicas.length - 1) return fault;
-  const isHonest = (id: ReplicaId): boolean => !listLiars(frame).includes(id);
-  const sides = { a: a.filter(isHonest), b: b.filter(isHonest) };
-  return { tool: 'lie', target, ...(a.some(isHonest) && b.some(isHonest) && { sides }) };
 }
 
 /**

@@ -17,7 +17,6 @@ import { openingCursor } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { forkedAt, type PageSession, withInterventions } from '../run/page-session.ts';
 import { isBeforeStart } from '../run/run-start.ts';
-import { asLieTool } from './lie.ts';
 import { chooseLie } from './lie-trial.ts';
 import { planFault } from './plan.ts';
 import { kindAt } from './repairs.ts';
@@ -35,9 +34,8 @@ function isLie(fault: Fault): boolean {
   return 'tool' in fault ? fault.tool === 'lie' : fault.commands.some((part) => hasTrait(part, 'isLie'));
 }
 
-async function applyFault(session: OpenSession, cursor: number, asked: Fault): Promise<Moved | Problem> {
+async function applyFault(session: OpenSession, cursor: number, fault: Fault): Promise<Moved | Problem> {
   const { run, branches } = session;
-  const fault = asLieTool(asked, run.frame(cursor));
   const plans = planFault(run, cursor, fault);
   if ('problem' in plans) return plans;
   const now = placeCommand(run.recording, cursor, { do: '' });

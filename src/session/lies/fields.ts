@@ -1,4 +1,4 @@
-/** Gives the fields of a lie kit the names that the stage uses, so that no hash or request number is shown. */
+/** Names the values in the fields of a lie kit as the stage does, instead of by hash or request number. */
 
 import { requestDigest } from '../../core/kernel/crypto/signed.ts';
 import { isDigest } from '../../core/kernel/form.ts';

@@ -1,4 +1,4 @@
-/** What a liar can change in one of its messages: the value, and the other fields of the protocol's lie kit. */
+/** What a liar can change in one of its messages: the value, and the other fields of the lie kit. */
 
 import { isSameStatement, type Statement } from '../../core/kernel/choice.ts';
 import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';

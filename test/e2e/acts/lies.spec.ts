@@ -7,22 +7,34 @@ import { button, chooseLie, replica, useTool, waitForMove } from '../support/pag
 
 const panel = (page: Page) => page.getByRole('region', { name: 'Details' });
 
-/** The letters of the proposals in flight, by receiver. */
+/** The letter and slot of each proposal in flight, by receiver. */
 function proposals(page: Page): Promise<Record<string, string>> {
   return page.evaluate(() => {
     const { inFlight, letters } = quorumscope.store.getState().frame;
     const sent = inFlight.filter(({ summary }) => summary.type === 'PRE-PREPARE');
-    return Object.fromEntries(sent.map(({ to, summary }) => [to, letters[summary.digest]]));
+    return Object.fromEntries(sent.map(({ to, summary }) => [to, letters[summary.digest] + summary.slot]));
   });
 }
 
 test(
   'the editor of lies',
   journey({
-    'a liar’s message in flight gets the value B': async (page) => {
+    'at a choice, R1 hears B with another slot': async (page) => {
       await openPage(page, '#/pbft/first-light');
       await waitForMove(page, () => useTool(page, 'Lie', 0));
       await waitForMove(page, () => page.getByRole('button', { name: /^Deliver/ }).click());
+      await button(page, 'Edit the message').click();
+      await panel(page)
+        .getByRole('radio', { name: /^B 25 USD/ })
+        .check();
+      await panel(page).getByRole('checkbox', { name: 'R1' }).check();
+      await panel(page).getByText('Other fields').click();
+      await panel(page).getByRole('textbox', { name: 'slot' }).fill('2');
+      await expectNoAxeViolations(panel(page));
+      await waitForMove(page, () => button(page, 'Change the message').click());
+      expect(await proposals(page)).toEqual({ 1: 'B2', 2: 'A1', 3: 'B1' });
+    },
+    'a liar’s message in flight gets the value B': async (page) => {
       await page.evaluate(() =>
         quorumscope.store.getState().actions.select({ kind: 'message', id: 'r0>2#1' }),
       );
@@ -32,10 +44,10 @@ test(
         .check();
       await panel(page).getByText('Other fields').click();
       await expect(panel(page)).toContainText('own key');
-      await expect(panel(page)).not.toContainText(/digest|c0/);
+      await expect(panel(page).getByRole('form', { name: /to R2/ })).not.toContainText(/digest|c0/);
       await expectNoAxeViolations(panel(page));
       await waitForMove(page, () => button(page, 'Change the message').click());
-      expect(await proposals(page)).toEqual({ 1: 'A', 2: 'B', 3: 'B' });
+      expect(await proposals(page)).toEqual({ 1: 'B2', 2: 'B1', 3: 'B1' });
     },
     'an address opens the editor, and a named lie takes one press': async (page) => {
       await openPage(page, '#/pbft/proving-ground?tool=compose');

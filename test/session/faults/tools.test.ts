@@ -153,9 +153,14 @@ it('an added client knows the new leader, so both of its proposals leave at once
   expect(hasRivals(valuesFrom(page, 1))).toBe(true);
 });
 
-it('Equivocate in the menu misleads the chosen sides, and a second liar forks the log', async () => {
+it('Lie misleads the chosen sides, and a second liar forks the log', async () => {
   const page = await sandbox('first-light');
-  await apply(page, [{ do: 'behave', replica: 0, as: 'equivocate', a: [1, 3], b: [2] }]);
+  const fault = {
+    tool: 'lie',
+    target: { kind: 'replica', replica: 0 },
+    sides: { a: [1, 3], b: [2] },
+  } as const;
+  await page.press(page.engine.applyFault(page.now().frame.cursor, fault));
   await page.play(1);
   const told = Object.fromEntries(valuesFrom(page, 0).map(({ to, digest }) => [to, digest]));
   expect([told[1] === told[3], told[1] === told[2]]).toEqual([true, false]);

@@ -56,7 +56,7 @@ it('lets a second liar vote for a value that it has never received', async () =>
 });
 
 /** In these protocols, the Lie tool does not send two versions of one message in the first rounds. */
-const WITHOUT_RIVALS = ['ben-or', 'gasper', 'nakamoto', 'raft'];
+const WITHOUT_RIVALS = ['ben-or', 'gasper', 'nakamoto'];
 const packs = Object.values(registry).filter(({ definition }) => !WITHOUT_RIVALS.includes(definition.id));
 
 it.each(packs.map(({ scenarios }) => scenarios[0].id))(

@@ -9,20 +9,16 @@ interface SidesProps<Side extends string> {
   readonly sides: readonly Side[];
   readonly sideOf: (replica: ReplicaId) => Side;
   readonly onPut: (replica: ReplicaId, side: Side) => void;
-  /** Follows the replica's name: "R2 hears". */
-  readonly verb?: string;
 }
 
-export function Sides<Side extends string>({ replicas, sides, sideOf, onPut, verb }: SidesProps<Side>) {
+export function Sides<Side extends string>({ replicas, sides, sideOf, onPut }: SidesProps<Side>) {
   const name = useId();
   return (
     <div className="sides flex-wrap">
       {replicas.map((replica) => (
         <fieldset key={replica}>
           <legend className="beside">
-            <span>
-              {endpointName(replica)} {verb}
-            </span>
+            <span>{endpointName(replica)}</span>
           </legend>
           {sides.map((side) => (
             <label key={side}>
