@@ -113,6 +113,8 @@ test(
       const menu = page.getByRole('dialog', { name: /^Message/ });
       await menu.getByRole('button', { name: 'Delay…' }).press('Enter');
       await menu.getByRole('button', { name: 'Delay it' }).press('Enter');
+      await expect(menu.getByRole('button', { name: 'Delay it' })).toHaveCount(0);
+      await page.keyboard.press('Escape');
       await expect.poll(() => twin(page)).toMatch(/in flight, held back/);
     },
     'a message that a cut takes is in the table with its fate': async (page) => {
