@@ -17,3 +17,9 @@ export function SkipToStage() {
     </Button>
   );
 }
+
+/** Gives the focus to the stage if the button that had it has gone away. */
+export function restoreFocus(): void {
+  if (document.activeElement === document.body)
+    document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
+}

@@ -45,7 +45,7 @@ test(
       await expect(page.getByText('branch 2 of 2')).toBeVisible();
 
       const branches = await side(page, 'Branches');
-      await expect(branches.getByRole('listitem')).toHaveText([
+      await expect(branches.locator('ol > li')).toHaveText([
         /^Branch 1.*first run/,
         /^Branch 2.*R3 crashes.*open/,
       ]);
@@ -71,11 +71,11 @@ test(
 
       await button(page, 'Undo the crash: R3 crashes').click();
       await expect(replica(page, 3)).not.toHaveAccessibleName(/^R\d+, down/);
-      await expect(branches.getByRole('listitem').first()).toContainText('open');
+      await expect(branches.locator('ol > li').first()).toContainText('open');
       await moreMoves(page);
       await button(page, 'Redo: R3 crashes').click();
       await expect(replica(page, 3)).toHaveAccessibleName(/^R\d+, down/);
-      await expect(branches.getByRole('listitem').last()).toContainText('open');
+      await expect(branches.locator('ol > li').last()).toContainText('open');
     },
     'a fault offers the run without it, over the full width': async (page) => {
       await openPage(page, '#/pbft/first-light');
@@ -118,7 +118,7 @@ test(
         actions.pinSlot(1);
       });
       const notes = page.locator('.stage-foot-notes > *');
-      await expect(notes).toHaveCount(2);
+      await expect(notes).toHaveCount(3);
       const countLines = (note: Element): number => {
         const range = document.createRange();
         const walker = document.createTreeWalker(note, NodeFilter.SHOW_TEXT);
@@ -177,7 +177,7 @@ test(
       await page.keyboard.press('Shift+n');
       await expect(spoken(page)).toContainText(/^Difference 1 of/);
       // Going over changes sides: what was there is here now.
-      await tabTo(page, page.getByRole('button', { name: 'Switch to branch 1' }).first());
+      await tabTo(page, button(page, 'Switch to it'));
       await page.keyboard.press('Enter');
       await expect(page.getByRole('region', { name: 'Branch 2, for comparison' })).toBeVisible();
       await expect(differs(page).first()).toHaveAccessibleName(/R3.*up here.*crashed there/);

@@ -8,7 +8,7 @@ import {
   whyUnavailable,
 } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
+import { restoreFocus } from '../../parts/skip-to-stage.tsx';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
 import type { ActiveTool } from '../../store/state/tools.ts';
 import { Button } from '../../widgets/button.tsx';
@@ -35,12 +35,6 @@ function hintFor({ tool, refusal, isBusy }: ActiveTool, frame: Frame): Hint {
     return ['Choose another liar.', 'The liars will work together to mislead the honest replicas.'];
   const isMatrix = frame.replicas.length >= MATRIX_FROM;
   return [title, tool === 'partition' && isMatrix ? 'They will only reach each other.' : detail];
-}
-
-/** A button that had the focus may have gone away with the tool. */
-function restoreFocus(): void {
-  if (document.activeElement === document.body)
-    document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
 }
 
 export function ToolHint(): ReactNode {

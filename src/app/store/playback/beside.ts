@@ -38,6 +38,8 @@ export class BesideBranch {
   private readonly store: UiStore;
   /** The acts in all branches at the last comparison. */
   private comparedAs = '';
+  /** Two stages need the whole width, so the panel's view is closed until the comparison ends. */
+  private closedView: UiState['side'] = null;
 
   constructor(dependencies: Dependencies, store: UiStore) {
     this.dependencies = dependencies;
@@ -66,8 +68,14 @@ export class BesideBranch {
   }
 
   private async begin(beside: Beside | null): Promise<void> {
-    // Two stages need the whole width.
-    this.store.setState({ beside, ...(beside !== null && { side: null, swapped: false, cover: null }) });
+    const { beside: before, side } = this.store.getState();
+    if (beside === null) {
+      this.store.setState({ beside, side: side ?? this.closedView });
+      this.closedView = null;
+      return;
+    }
+    if (before === null) this.closedView = side;
+    this.store.setState({ beside, side: null, swapped: false, cover: null });
     const { frame, info } = this.store.getState();
     if (frame !== null && info !== null) await this.follow({ frame, info });
   }
