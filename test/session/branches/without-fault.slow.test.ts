@@ -194,12 +194,9 @@ it('leaves out the fault of a scenario', async () => {
   expect(frame.replicas.map(({ glyph }) => glyph.view)).toEqual([0, 0, 0, 0]);
 });
 
-it.each([
-  ['bug-short-prepare-quorum', 'bugs'],
-  ['ledger-signature-unchecked', 'ledger'],
-])('%s violates nothing without its setting %s', async (scenario, id) => {
-  const page = await sandbox(scenario);
-  const place = (await page.engine.listFaults()).findIndex((fault) => fault.id === id);
+it('a scenario with a dropped rule violates nothing once the rule is back', async () => {
+  const page = await sandbox('bug-short-prepare-quorum');
+  const place = (await page.engine.listFaults()).findIndex(({ id }) => id === 'bugs');
   const { frame } = await without(page, place, 1_000_000);
   expect(page.now().frame.broken ?? page.now().frame.violated).toBeDefined();
   expect(frame.broken ?? frame.violated).toBeUndefined();

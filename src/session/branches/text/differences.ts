@@ -17,8 +17,10 @@ const MAX_NAMED = 3;
 export function divergenceWords(what: WhatDiffers, sides: SideWords = HERE_AND_THERE): string {
   if ('events' in what) return `The traces part. Here: ${what.events.here} There: ${what.events.there}`;
   if ('sends' in what) return `At ${inMs(what.at)}, R${what.replica} sends ${sendsWords(what.sends, sides)}.`;
-  if ('roots' in what)
-    return `At ${inMs(what.at)}, R${what.replica}’s ledger reaches another state ${sides.here} than ${sides.there}.`;
+  if ('roots' in what) {
+    const ledger = `R${what.replica}’s ledger`;
+    return `At ${inMs(what.at)}, ${ledger} reaches another state ${sides.here} than ${sides.there}.`;
+  }
   const { milestone, here, there, outcomes } = what;
   const does = milestoneWords(milestone);
   if (here === null || there === null)
