@@ -11,6 +11,8 @@ export function createFaultToolActions({
     pickTool(tool) {
       // A moving message is hard to hit.
       if (tool !== null && selectPlaying(get())) get().actions.pause();
+      // The pickers would hide what the tool does to the messages, and the button that ends its fault.
+      if (tool !== null && tool !== 'lie' && get().frame?.choices) get().actions.closeChoice();
       set({ activeTool: tool && { tool, side: [] }, faultMenu: null });
     },
     async pickTarget(target) {
