@@ -18,7 +18,7 @@ import { branchName, comparedWords, sideWords } from '../../store/playback/branc
 import { reachedDifferences, shownDifference } from '../../store/playback/step-differences.ts';
 import { selectCursor, type UiState } from '../../store/state/state.ts';
 import type { Beside } from '../../store/state/tools.ts';
-import { Button, IconButton, LinkButton } from '../../widgets/button.tsx';
+import { Button, IconButton } from '../../widgets/button.tsx';
 import { BackButton } from './back-button.tsx';
 import { BesideStage } from './beside-stage.tsx';
 import { differingSeats } from './differing.ts';
@@ -138,7 +138,7 @@ export function OtherStage(): ReactNode {
     <section className="stages-seat" aria-label={`${name}, for comparison`}>
       <div className="pair-name flex-line">
         <RunName side="there" beside={beside} info={info} />
-        {isBranch && <LinkButton onClick={() => void switchBranch(branch)}>Switch to it</LinkButton>}
+        {isBranch && <Button onClick={() => void switchBranch(branch)}>Switch to it</Button>}
         {landed && <Outcome moment={{ ...landed, info: beside.info ?? info }} />}
       </div>
       <BesideStage>
