@@ -50,7 +50,7 @@ const MatrixStage = lazyPart(() => import('./matrix/matrix.tsx'), 'MatrixStage')
 const RoundClock = lazyPart(() => import('./round-clock.tsx'), 'RoundClock');
 const FaultOverlay = lazyPart(() => import('./fault-overlay/fault-overlay.tsx'), 'FaultOverlay');
 const ReasonLayer = lazyPart(() => import('./reason/reason-layer.tsx'), 'ReasonLayer');
-const ChoiceLayer = lazyPart(() => import('./liar-choice/index.ts'), 'ChoiceLayer');
+const ChoiceLayer = lazyPart(() => import('./liar-choice/choice-layer.tsx'), 'ChoiceLayer');
 const MessageMenu = lazyPart(() => import('../controls/faults/message-menu.tsx'), 'MessageMenu');
 
 type StageProps = Pick<LabelContext, 'replacesBoard'> & {

@@ -147,6 +147,9 @@ test(
     },
     'a follower of Raft pretends to lead, and forks the log with two payments': async (page) => {
       await openPage(page, '#/raft/raft-first');
+      // Only a freshly loaded page lets Deliver pass over routine rounds, as it does for a visitor.
+      await page.reload();
+      await expect(replica(page, 0)).toBeVisible();
       for (let done = 0; done < 3; done++) await round(page);
       await useTool(page, 'Lie', 0);
       await expect(button(page, 'Stop lying (R0)')).toBeVisible();

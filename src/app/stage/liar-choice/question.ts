@@ -3,10 +3,14 @@ import { PRETENCE_RULE } from '../../../core/kernel/lie.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import type { Fact, FactKind } from '../../../session/frames/narration.ts';
-import type { CaptionWords } from '../../picture/caption/words.ts';
 import type { Choosing } from '../../store/state/choosing.ts';
 
-const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
+interface Question {
+  readonly headline: string;
+  readonly rest: string;
+}
+
+const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
   proposal: {
     headline: 'What do you propose to each replica?',
     rest: 'You can say anything, but only in your own name.',
@@ -26,7 +30,7 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], CaptionWords>> = {
 };
 
 /** Orders, echoes and relayed values are neither proposals nor votes. */
-const ABOUT_INPUTS: CaptionWords = {
+const ABOUT_INPUTS: Question = {
   headline: 'What do you tell each replica?',
   rest: 'None of them sees what you tell the others.',
 };
@@ -39,7 +43,7 @@ export function askQuestion(
   { liar, kind, situation }: LiarChoice,
   frame: Frame,
   { play }: Choosing,
-): CaptionWords {
+): Question {
   const question = frame.task !== undefined && kind !== 'report' ? ABOUT_INPUTS : QUESTIONS[kind];
   const headline = `You are R${liar}. ${question.headline}`;
   if (play === 'pressed')

@@ -28,12 +28,8 @@ const SMALL_WINDOW = 'screen and (max-width: 900px), screen and (max-height: 500
 const FaultToolbar = lazyPart(() => import('./controls.ts'), 'FaultToolbar');
 const PayAgainButton = lazyPart(() => import('./pay-again.tsx'), 'PayAgainButton');
 const SidePanel = lazyPart(() => import('./controls.ts'), 'SidePanel', <div className="side surface" />);
-const ChoiceQuestion = lazyPart(
-  () => import('../../../stage/liar-choice/index.ts'),
-  'ChoiceQuestion',
-  <Caption />,
-);
-const ChoiceButtons = lazyPart(() => import('../../../stage/liar-choice/index.ts'), 'ChoiceButtons');
+const ChoiceQuestion = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceQuestion', <Caption />);
+const ChoiceButtons = lazyPart(() => import('./choice-controls.tsx'), 'ChoiceButtons');
 const NoteStrip = lazyPart(() => import('../../../../course/lecture/ui/note-strip.tsx'), 'NoteStrip');
 const Timeline = lazyPart(() => import('../../../timeline/timeline.tsx'), 'Timeline');
 const ChangeStory = lazyPart(() => import('../../../tools/view-change/change-story.tsx'), 'ChangeStory');

@@ -1,17 +1,17 @@
 /** The question above the stage, and the buttons below it, while the playhead rests at a choice. */
 import { ChevronLeft, ChevronRight, VenetianMask } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
-import type { Frame } from '../../../session/frames/frame.ts';
-import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
-import { withoutMarks } from '../../../session/narration/text/values.ts';
-import { STAGE_ID } from '../../parts/skip-to-stage.tsx';
-import { Caption } from '../../picture/caption.tsx';
-import { useActions, useUi } from '../../store/hooks/use-store.ts';
-import { selectChoices, selectOpenChoice } from '../../store/state/choosing.ts';
-import { Button, IconButton } from '../../widgets/button.tsx';
-import { CloseButton } from '../../widgets/close-button.tsx';
-import { askQuestion, describeStatement } from './question.ts';
-import './liar-choice.css';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import type { LiarChoice } from '../../../../session/frames/liar-choice.ts';
+import { withoutMarks } from '../../../../session/narration/text/values.ts';
+import { STAGE_ID } from '../../../parts/skip-to-stage.tsx';
+import { Caption } from '../../../picture/caption.tsx';
+import { askQuestion, describeStatement } from '../../../stage/liar-choice/question.ts';
+import { useActions, useUi } from '../../../store/hooks/use-store.ts';
+import { selectChoices, selectOpenChoice } from '../../../store/state/choosing.ts';
+import { Button, IconButton } from '../../../widgets/button.tsx';
+import { CloseButton } from '../../../widgets/close-button.tsx';
+import '../../../stage/liar-choice/liar-choice.css';
 
 interface ChoiceProps {
   readonly choice: LiarChoice;
