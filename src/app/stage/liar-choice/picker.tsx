@@ -53,7 +53,7 @@ export function Picker({ label, options, selected, style, onSelect, onRefusal }:
             onFocus={({ currentTarget }) => explain(option, currentTarget)}
             onMouseEnter={({ currentTarget }) => explain(option, currentTarget)}
             onBlur={() => onRefusal(null)}
-            onMouseLeave={() => onRefusal(null)}
+            onMouseLeave={({ currentTarget }) => currentTarget.matches(':focus') || onRefusal(null)}
           />
           <OptionFace option={option} />
         </label>

@@ -66,6 +66,7 @@ function selectOnlyCard(state: UiState): CardName {
 
 /** @param only the card that a small window shows in the ring's place; null in a large window */
 function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
+  const isChoosing = useUi((state) => selectOpenChoice(state) !== null);
   const hasChoices = useUi((state) => selectChoices(state).length > 0);
   const showsRing = useUi(selectShowsRing);
   const isCovered = useUi(({ cover }) => cover !== null);
@@ -90,8 +91,8 @@ function StageCard({ only }: { readonly only: CardName | null }): ReactNode {
       <div className="sandbox-foot flex-line" data-not-in-figure>
         {only !== null && <CardSwitch shown={only} />}
         {hasChoices && <ChoiceButtons />}
-        <StageFoot />
-        {only === null && isAlone && (
+        {!isChoosing && <StageFoot />}
+        {only === null && isAlone && !isChoosing && (
           <Button look="quiet" onClick={() => showSide('inside')}>
             <PanelRight size={14} /> Details
           </Button>
