@@ -137,7 +137,7 @@ function applyLater(
   return [edits && isSameType ? edit(copy, edits, turn, manifest) : copy];
 }
 
-/** The copy as the choice wants it. A receiver that is to hear nothing does not get it in a wrapper either. */
+/** The copy as it was chosen. A receiver that is to hear nothing does not get it in a wrapper either. */
 function tell(choice: Choice, copy: OutgoingCopy, turn: LieTurn, manifest: Manifest): readonly Effect[] {
   if (copy.kind !== 'send') return [copy];
   const isSilent = choice.nothing?.includes(copy.to) === true;
