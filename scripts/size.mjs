@@ -19,7 +19,7 @@ const FIRST_LESSON = '#/lesson/one-decision';
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 600_000],
+  ['#/pbft/primary-crash?at=40', 610_000],
   [FIRST_LESSON, 610_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];

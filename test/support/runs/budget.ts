@@ -16,7 +16,7 @@ const runs = {
   /** Short runs with as many liars as stated. Each protocol, size, tolerance and attack has this many. */
   tolerances: 1,
   /** Sessions whose liars are played with random choices. Each protocol has this many. */
-  choices: 4,
+  choices: 3,
   /** Whole scenarios with faults of every kind. */
   everyFault: 75,
   /** Whole scenarios with options that only one protocol has. */

@@ -3,11 +3,18 @@
  * makes their messages as it always does. It may also edit these messages, or leave them out. So a liar that
  * is played by hand can say only what its lie and its protocol's lie kit can make.
  */
-import { CHOSEN_RULE, type Choice, isSameStatement, type Side, statementOf } from '../../kernel/choice.ts';
+import {
+  CHOSEN_RULE,
+  type Choice,
+  type ChosenVersion,
+  isSameStatement,
+  type Side,
+  statementOf,
+} from '../../kernel/choice.ts';
 import { withoutRelayed } from '../../kernel/commands/relayed.ts';
 import type { Effect } from '../../kernel/effect.ts';
-import type { ReplicaId, TimeUs } from '../../kernel/ids.ts';
-import type { Behaviour, LieOutcome, LieTurn } from '../../kernel/lie.ts';
+import type { Endpoint, ReplicaId, TimeUs } from '../../kernel/ids.ts';
+import type { Behaviour, LieEdits, LieOutcome, LieTurn } from '../../kernel/lie.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
 import { behaviourFor, type Lie, listLies } from './combined.ts';
@@ -87,31 +94,49 @@ function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome
   const sides = sidesAfter(lie, choices, ctx);
   const outcome = runLie({ ...sides, isChosen });
   let effects = outcome.effects;
-  for (const choice of choices.toReversed()) {
+  for (const choice of choices) {
     const isOutdated = choices.some((later) => later.at > choice.at && isSameStatement(later, choice));
-    if (isOutdated) continue;
-    if (choice.at !== ctx.now) {
+    if (choice.at !== ctx.now && !isOutdated)
       effects = perCopy(effects, ctx, (copy) => applyLater(choice, copy, sides, turn, manifest));
-      continue;
-    }
-    // The statement is taken from a run of its own, because two choices of one step may name other sides.
-    const before = sidesAfter(lie, choices.slice(0, choices.indexOf(choice)), ctx);
-    const own = runLie({ ...moveSides(before, choice, 'copyOf'), isChosen }).effects;
-    const said = listCopies(own, choice, turn, manifest).flatMap((copy) =>
-      tell(choice, copy, turn, manifest),
-    );
-    const others = perCopy(effects, ctx, (copy) =>
-      isAbout(choice, copy.message, manifest) ? [] : tell(choice, copy, turn, manifest),
-    );
-    effects = [...said, ...others];
   }
   if (current.length === 0) return { ...outcome, effects };
 
-  const everybody = [...sides.a, ...sides.b];
-  const possibilities = [{}, { a: everybody, b: [] }, { a: [], b: everybody }];
-  const unchosen = possibilities.flatMap((parameters) => runLie(parameters).effects);
-  const records = current.flatMap((choice) => recordVersions(choice, unchosen, turn, manifest));
+  // A side's version is what the lie says if everybody is on that side, as when the options were found.
+  const named = current.flatMap(({ versions }) => versions.flatMap(({ to }) => to));
+  const everybody = [...new Set([...sides.a, ...sides.b, ...named])];
+  const bySide = {
+    a: runLie({ a: everybody, b: [], isChosen }).effects,
+    b: runLie({ a: [], b: everybody, isChosen }).effects,
+  };
+  for (const choice of current.toReversed()) effects = applyNow(choice, effects, bySide, turn, manifest);
+  const possible = [...runLie({}).effects, ...bySide.a, ...bySide.b];
+  const records = current.flatMap((choice) => recordVersions(choice, possible, turn, manifest));
   return { ...outcome, effects: [...effects, ...records] };
+}
+
+/** In its own instant, a choice gives each receiver the messages of the side that was chosen for it. */
+function applyNow(
+  choice: Choice,
+  effects: readonly Effect[],
+  bySide: Readonly<Record<Side, readonly Effect[]>>,
+  turn: LieTurn,
+  manifest: Manifest,
+): readonly Effect[] {
+  const sourceFor = ({ to }: OutgoingCopy): Side | undefined => {
+    const version = findVersion(choice, to);
+    return version?.copyOf ?? version?.side;
+  };
+  const chosen = (['a', 'b'] as const).flatMap((side) =>
+    listCopies(bySide[side], choice, turn, manifest).filter((copy) => sourceFor(copy) === side),
+  );
+  const others = perCopy(effects, turn.ctx, (copy) =>
+    isAbout(choice, copy.message, manifest) && sourceFor(copy) !== undefined ? [] : [copy],
+  );
+  return perCopy([...chosen, ...others], turn.ctx, (copy) => tell(choice, copy, turn, manifest));
+}
+
+function findVersion({ versions }: Choice, receiver: Endpoint): ChosenVersion | undefined {
+  return versions.find(({ to }) => to.some((id) => id === receiver));
 }
 
 /** After its instant, a choice applies to resends and late versions. If it stands, it applies to all. */
@@ -123,7 +148,7 @@ function applyLater(
   manifest: Manifest,
 ): readonly Effect[] {
   if (copy.kind !== 'send') return [copy];
-  const version = choice.versions.find(({ to }) => to.includes(copy.to));
+  const version = findVersion(choice, copy.to);
   if (isAbout(choice, copy.message, manifest)) {
     const source = version?.copyOf ?? version?.side;
     const isFromOtherSide = source !== undefined && !sides[source].includes(copy.to);
@@ -142,7 +167,7 @@ function tell(choice: Choice, copy: OutgoingCopy, turn: LieTurn, manifest: Manif
   if (copy.kind !== 'send') return [copy];
   const isSilent = choice.nothing?.includes(copy.to) === true;
   if (isAbout(choice, copy.message, manifest)) {
-    const edits = choice.versions.find(({ to }) => to.includes(copy.to))?.edits;
+    const edits = findVersion(choice, copy.to)?.edits;
     return isSilent ? [] : [edits ? edit(copy, edits, turn, manifest) : copy];
   }
   const relayed = manifest.summary(copy.message).relayed ?? [];
@@ -154,7 +179,7 @@ function tell(choice: Choice, copy: OutgoingCopy, turn: LieTurn, manifest: Manif
 /** If the lie kit refuses the edits, the result says why, and nothing is sent in place of the message. */
 function edit(
   copy: OutgoingCopy & { kind: 'send' },
-  edits: NonNullable<Choice['versions'][number]['edits']>,
+  edits: LieEdits,
   { state, ctx }: LieTurn,
   { lies }: Manifest,
 ): Effect {
@@ -214,12 +239,12 @@ function listeningSides(lie: ChosenLie, ctx: LieTurn['ctx']): Sides {
 function sidesAfter(lie: ChosenLie, choices: readonly Choice[], cluster: Cluster): Sides {
   const { parameters } = listLies(lie).find((part) => 'a' in part.parameters) ?? lie;
   const first = lie.sides ?? sidesOrHalves(parameters, cluster, replicasIn(parameters.with, cluster));
-  return choices.reduce((sides, choice) => moveSides(sides, choice, 'side'), first);
+  return choices.reduce((sides, choice) => moveSides(sides, choice), first);
 }
 
-function moveSides(sides: Sides, { versions }: Choice, field: 'side' | 'copyOf'): Sides {
+function moveSides(sides: Sides, { versions }: Choice): Sides {
   const movedTo = (side: Side): readonly ReplicaId[] =>
-    versions.flatMap((version) => ((version[field] ?? version.side) === side ? version.to : []));
+    versions.flatMap((version) => (version.side === side ? version.to : []));
   const moved = [...movedTo('a'), ...movedTo('b')];
   const membersOf = (side: Side): readonly ReplicaId[] =>
     [...sides[side].filter((id) => !moved.includes(id)), ...movedTo(side)].sort((x, y) => x - y);
