@@ -17,7 +17,7 @@ import './caption/caption.css';
 interface CaptionProps {
   /** Offers a way on when the run rests after a fault. Absent: the visitor cannot act here. */
   readonly Offer?: ComponentType<{ readonly rest: IdleReason }>;
-  /** Take the place of what the run has to tell. */
+  /** These words replace the run's own caption. */
   readonly words?: CaptionWords;
 }
 

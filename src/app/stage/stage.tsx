@@ -10,7 +10,7 @@ import { formatFlights } from '../../session/frames/text/flights.ts';
 import { createLetterLookup } from '../format/values.ts';
 import { useUnused } from '../store/hooks/use-focus.ts';
 import { useUi } from '../store/hooks/use-store.ts';
-import type { UiState } from '../store/state/state.ts';
+import { selectIsCompared } from '../store/state/state.ts';
 import { onArrows } from '../widgets/arrows.ts';
 import type { Box } from '../widgets/geometry/boxes.ts';
 import { type Layout, stageLayout } from '../widgets/geometry/geometry.ts';
@@ -66,6 +66,7 @@ export function Stage(props: StageProps) {
   const size = useSize(box);
   // A lesson needs the whole height for its ring, and seldom shows a bubble.
   const isInLesson = useUi((state) => state.focus !== null);
+  // Two runs side by side have rings of one size, and no room for bubbles.
   const isCompared = useUi(selectIsCompared);
   const choice = useOpenChoice();
   // Once a choice has needed the dock, the ring leaves it free, so that it does not jump at every choice.
@@ -111,11 +112,6 @@ export function Stage(props: StageProps) {
       )}
     </section>
   );
-}
-
-/** Two runs side by side have rings of one size, and no room for bubbles. */
-function selectIsCompared({ beside }: UiState): boolean {
-  return beside !== null && beside.viewer === undefined;
 }
 
 /** A list of rules below the stage moves into the dock, so the height is that of both together. */

@@ -34,6 +34,7 @@ const CALM = {
   selection: null,
   reasonChoice: null,
   activeTool: null,
+  offersChoices: false,
   cover: null,
   mode: 'paused',
 } as const;

@@ -72,11 +72,11 @@ async function movePlayhead(session: OpenSession, from: number, move: PlayheadMo
   return cursor > from && routineUntil ? { ...moved, routineUntil } : moved;
 }
 
-/** Ends a move where a liar that the user controls is about to speak. A local view does not show that. */
+/** Ends a move where a liar that the user controls is about to speak. */
 async function moveToChoice(session: OpenSession, from: number, move: PlayheadMove): Promise<Arrival> {
-  const { run, view, choices, branches } = session;
+  const { run, choices, branches } = session;
   const arrival = await moveToCaption(session, from, move);
-  if (choices === null || view !== null || arrival.cursor <= from) return arrival;
+  if (choices === null || arrival.cursor <= from) return arrival;
   return choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
 }
 

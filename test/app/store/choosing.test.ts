@@ -56,6 +56,35 @@ it('Play after a rewind does not send the open choice', async () => {
   expect(state().frame.cursor).toBe(cursor);
 });
 
+const OTHER_VIEWS = {
+  'a local view': (actions) => actions.setLocalView(1),
+  'a lecture': (actions) => actions.setLecture({ revealed: false, diagram: false, cue: null }),
+  'a comparison': (actions) => actions.compareWithout('1', true),
+};
+
+it.each(Object.keys(OTHER_VIEWS))('Play in %s does not send the open choice, but Deliver does', async (view) => {
+  const { actions, state, open, waitUntil } = await withLiars([0]);
+  await actions.move(DELIVER);
+  const { cursor } = state().frame;
+  await OTHER_VIEWS[view](actions);
+  expect(open()).toBeNull();
+
+  actions.play();
+  await waitUntil(() => state().choosing.play !== undefined || state().frame.cursor > cursor);
+  expect(state()).toMatchObject({ frame: { cursor }, stopped: { kind: 'choice' }, mode: 'paused' });
+  expect(state().notices.faults !== undefined).toBe(view !== 'a comparison');
+
+  void actions.move(DELIVER);
+  await waitUntil(() => state().frame.cursor > cursor);
+});
+
+it('Play passes the choices on a screen that only replays the run', async () => {
+  const { actions, state, waitUntil } = await withLiars([0]);
+  actions.setOffersChoices(false);
+  actions.play();
+  await waitUntil(() => state().frame.clients.some(({ accepted }) => accepted > 0));
+});
+
 it('does not take a Deliver from before the question as its answer', async () => {
   const { actions, open } = await withLiars([0]);
   await Promise.all([actions.move(DELIVER), actions.move(DELIVER)]);

@@ -99,14 +99,19 @@ test(
       await button(page, 'Undo the crash: R0 crashes').click();
       await expect(without).toHaveCount(0);
     },
-    'a comparison plays past the choices of a liar': async (page) => {
+    'a comparison waits for Deliver at the choices of a liar': async (page) => {
       await openPage(page, '#/pbft/first-light');
       await page.evaluate(() => quorumscope.store.getState().actions.pickTool('lie'));
       await clickOn(page, 0);
       await button(page, 'Without this fault: R0’s lie').click();
       await expect(comparisonRegion(page)).toContainText('First difference:');
       await button(page, 'Play').click();
-      await expect(page.locator('.pair-guarantees').first()).toContainText('1 request answered');
+      await expect(comparisonRegion(page)).toContainText('Deliver sends what is selected');
+      await expect(async () => {
+        await button(page, 'Deliver').click();
+        const outcome = page.locator('.pair-guarantees').first();
+        await expect(outcome).toContainText('1 request answered', { timeout: 2000 });
+      }).toPass();
     },
     'each note below the ring stays on one line': async (page) => {
       await openPage(page, '#/pbft/primary-crash');

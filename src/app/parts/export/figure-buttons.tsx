@@ -3,10 +3,12 @@
  * that moment.
  */
 import { useEffect, useId, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { EngineApi } from '../../../engine/engine.ts';
 import { inMs } from '../../format/names.ts';
 import { hashNow } from '../../routes/view-state.ts';
 import { usePage } from '../../store/hooks/use-store.ts';
+import { selectOpenChoice } from '../../store/state/choosing.ts';
 import { selectCursor, type UiState } from '../../store/state/state.ts';
 import { Button } from '../../widgets/button.tsx';
 import { download, fileName } from '../../widgets/download.ts';
@@ -33,6 +35,8 @@ export function FigureButtons() {
   const figure = figures[chosen] ?? figures[0];
   const save = async (format: Format) => {
     if (figure === undefined) return;
+    // An open choice hides the clients and the labels, and is itself no part of the figure.
+    if (selectOpenChoice(store.getState()) !== null) flushSync(store.getState().actions.closeChoice);
     const layout = hasColumn && forColumn ? 'column' : 'sheet';
     setSaid(await saveFigure({ figure, format, layout }, store.getState(), engine));
   };

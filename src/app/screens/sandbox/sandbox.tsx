@@ -31,7 +31,12 @@ export function Sandbox() {
   const page = usePage();
   const faultMenu = useUi((state) => state.faultMenu);
   const lecture = useUi((state) => state.lecture);
+  const { setOffersChoices } = useActions();
   usePreparedWorkers();
+  useEffect(() => {
+    setOffersChoices(true);
+    return () => setOffersChoices(false);
+  }, [setOffersChoices]);
   // The replay must start before the URL's session opens, because the engine handles requests in order.
   useEffect(() => replayCaughtLiars(page.engine), [page]);
   useEffect(() => syncWithUrl(page), [page]);
@@ -54,18 +59,12 @@ export function Sandbox() {
 
 function Laboratory() {
   const title = useUi((state) => state.info?.scenario.title ?? 'Sandbox');
-  const isPair = useUi(({ beside }) => beside !== null);
-  const { setSkipsRoutine, setOffersChoices } = useActions();
+  const { setSkipsRoutine } = useActions();
   useTitle(title);
   useEffect(() => {
     setSkipsRoutine(true);
     return () => setSkipsRoutine(false);
   }, [setSkipsRoutine]);
-  useEffect(() => {
-    // Two stages have no room for a liar's choice, so they play what is selected.
-    setOffersChoices(!isPair);
-    return () => setOffersChoices(false);
-  }, [setOffersChoices, isPair]);
   return (
     <main className="sandbox flex-column">
       <h1 className="visually-hidden">Sandbox</h1>

@@ -39,9 +39,8 @@ function liftsOf(rule: StandingRule): readonly Cure[] {
   return sender === null ? [] : [{ label, replicas: [sender], commands: [{ do: 'lift', ...rule.pattern }] }];
 }
 
-/** No cure, but it stands beside the cure of a liar that the user does not control. */
-export function listTakeovers({ replicas, viewer }: Frame): readonly Cure[] {
-  if (viewer !== undefined) return [];
+/** The button "Take control" for each liar that the user does not control. It is placed like a cure. */
+export function listTakeovers({ replicas }: Frame): readonly Cure[] {
   const liars = replicas
     .filter(
       ({ status, behaviour, isControlled }) =>

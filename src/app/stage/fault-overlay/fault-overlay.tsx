@@ -24,6 +24,7 @@ import {
 } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
+import { selectCanChoose } from '../../store/state/choosing.ts';
 import { Button, IconButton } from '../../widgets/button.tsx';
 import { type Box, boxAround, gapTo } from '../../widgets/geometry/boxes.ts';
 import { type Curve, type Point, pointAt } from '../../widgets/geometry/curve.ts';
@@ -80,8 +81,8 @@ export function FaultOverlay({ layer, ...scene }: FaultOverlayProps): ReactNode 
 function StageButtons(scene: FaultOverlayProps): ReactNode {
   const { applyFault, openFaultMenu } = useActions();
   const selected = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : 0));
-  const offersChoices = useUi((state) => state.offersChoices);
-  const cures = [...listCures(scene.frame), ...(offersChoices ? listTakeovers(scene.frame) : [])];
+  const canChoose = useUi(selectCanChoose);
+  const cures = [...listCures(scene.frame), ...(canChoose ? listTakeovers(scene.frame) : [])];
   const places = usePlaces(scene, cures, selected);
   const { zoom } = scene.layout;
   const styleOf = (box?: Box): CSSProperties | undefined =>

@@ -10,15 +10,18 @@ interface Question {
   readonly rest: string;
 }
 
+/** It fits votes, and also acknowledgements, decisions, orders and relayed values. */
+const GENERAL_QUESTION: Question = {
+  headline: 'What do you tell each replica?',
+  rest: 'Each replica can act only on what reaches it.',
+};
+
 const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
   proposal: {
     headline: 'What do you propose to each replica?',
     rest: 'You can say anything, but only in your own name.',
   },
-  vote: {
-    headline: 'Which vote does each replica get?',
-    rest: 'Each replica counts only the vote that reaches it.',
-  },
+  vote: GENERAL_QUESTION,
   report: {
     headline: 'What do you report?',
     rest: 'You can hide what you have seen, but you cannot forge the messages of others.',
@@ -27,12 +30,6 @@ const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
     headline: 'Do you publish your secret chain?',
     rest: 'The others can build only on the blocks that they have seen.',
   },
-};
-
-/** Orders, echoes and relayed values are neither proposals nor votes. */
-const ABOUT_INPUTS: Question = {
-  headline: 'What do you tell each replica?',
-  rest: 'None of them sees what you tell the others.',
 };
 
 /** What the user should know before choosing. */
@@ -44,7 +41,7 @@ export function askQuestion(
   frame: Frame,
   { play }: Choosing,
 ): Question {
-  const question = frame.task !== undefined && kind !== 'report' ? ABOUT_INPUTS : QUESTIONS[kind];
+  const question = frame.task !== undefined && kind !== 'report' ? GENERAL_QUESTION : QUESTIONS[kind];
   const headline = `You are R${liar}. ${question.headline}`;
   if (play === 'pressed')
     return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };

@@ -1,7 +1,10 @@
 /** Opening and closing the choices of the liars that the user controls. */
 import { brokenHere } from '../../../session/frames/broken-here.ts';
-import { type ChoosingActions, FIRST_CHOICE } from '../state/choosing.ts';
-import type { UiStore } from '../state/state.ts';
+import { type ChoosingActions, FIRST_CHOICE, selectCanChoose } from '../state/choosing.ts';
+import { selectIsCompared, type UiStore } from '../state/state.ts';
+
+const HIDDEN_CHOICE =
+  'Your liar is about to speak. Press Deliver to send what is selected, or leave this view to choose.';
 
 export function createChoosingActions({ getState: get, setState: set, subscribe }: UiStore): ChoosingActions {
   subscribe(({ landed }, { landed: before }) => {
@@ -10,6 +13,12 @@ export function createChoosingActions({ getState: get, setState: set, subscribe 
     if (before?.choices !== undefined && before.at === landed.at) return;
     // The question must not hide the news of a violation.
     set({ choosing: { ...FIRST_CHOICE, isClosed: brokenHere(landed) !== null } });
+  });
+  subscribe((state, before) => {
+    const hasStopped = state.stopped !== before.stopped && state.stopped?.kind === 'choice';
+    // A comparison says this above its stages.
+    if (hasStopped && state.offersChoices && !selectCanChoose(state) && !selectIsCompared(state))
+      state.actions.notify('faults', { tone: 'info', text: HIDDEN_CHOICE });
   });
   return {
     setOffersChoices: (offersChoices) => set({ offersChoices }),

@@ -1,5 +1,6 @@
 /** Picking a fault tool, and then its target. */
 import { partitionOff, whyNotTarget } from '../../../session/frames/fault-tools.ts';
+import { selectCanChoose } from '../state/choosing.ts';
 import { selectPlaying, type UiStore } from '../state/state.ts';
 import type { ToolActions } from '../state/tools.ts';
 
@@ -24,7 +25,7 @@ export function createFaultToolActions({
       const refusal = whyNotTarget(tool, target, frame);
       if (refusal !== null) return set({ activeTool: { ...activeTool, refusal } });
       if (tool !== 'partition' || target.kind !== 'replica') {
-        const byHand = tool === 'lie' && get().offersChoices;
+        const byHand = tool === 'lie' && selectCanChoose(get());
         const applied = actions.applyFault({ tool, target, ...(byHand && { byHand }) });
         if (tool === 'lie') set({ activeTool: { tool, side: [], isBusy: true } });
         await applied;

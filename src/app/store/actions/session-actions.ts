@@ -10,7 +10,7 @@ import type { PlayheadMove } from '../../../session/playback/move.ts';
 import { correctedWords, stopWords } from '../../../session/playback/text/stops.ts';
 import type { SessionSource } from '../../../session/run/sources.ts';
 import { PlaybackController } from '../playback/playback-controller.ts';
-import { selectChoices, selectOpenChoice, sendsChoice } from '../state/choosing.ts';
+import { selectChoices, selectWaitingChoices, sendsChoice } from '../state/choosing.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { NO_FILTER } from '../state/filter.ts';
 import { goalId, listGoals, moveTo } from '../state/goals.ts';
@@ -38,17 +38,16 @@ function moveActions({ engine }: Dependencies, store: UiStore, controller: Playb
     move: async (goal) => {
       // The hint of a tool would hide the caption of the move.
       set({ activeTool: null });
-      if (sendsChoice(goal) && selectOpenChoice(get()) !== null) {
-        const { choosing, actions } = get();
-        // All choices of one moment are sent together, so the user sees each of them first.
-        if (choosing.index + 1 < selectChoices(get()).length) {
-          actions.showChoice(choosing.index + 1);
-          return false;
-        }
-        if (choosing.play !== undefined && goal.kind === 'round') {
-          controller.play({ sendsChoice: true });
-          return true;
-        }
+      const { choosing, actions } = get();
+      const isAnswer = sendsChoice(goal) && selectWaitingChoices(get()).length > 0;
+      // All choices of one moment are sent together, so the user sees each of them first.
+      if (isAnswer && !choosing.isClosed && choosing.index + 1 < selectChoices(get()).length) {
+        actions.showChoice(choosing.index + 1);
+        return false;
+      }
+      if (isAnswer && choosing.play !== undefined && goal.kind === 'round') {
+        controller.play({ sendsChoice: true });
+        return true;
       }
       return controller.move(fromStart(goal, get().info?.start));
     },

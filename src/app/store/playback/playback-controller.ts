@@ -10,7 +10,7 @@ import type { Moved, Problem } from '../../../session/open/call.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { Pace } from '../../../session/playback/pace.ts';
 import { reportLoadFailure } from '../../widgets/load-failure.ts';
-import { type Choosing, sendsChoice } from '../state/choosing.ts';
+import { type Choosing, selectCanChoose, sendsChoice } from '../state/choosing.ts';
 import type { Dependencies } from '../state/dependencies.ts';
 import { modeAfter, type PlayerEvent } from '../state/player.ts';
 import { type ControlId, selectCursor, selectPlaying, type UiState, type UiStore } from '../state/state.ts';
@@ -49,8 +49,8 @@ export class PlaybackController {
   }
 
   private get isAtChoice(): boolean {
-    const { offersChoices, frame } = this.store.getState();
-    return offersChoices && frame?.choices !== undefined;
+    const state = this.store.getState();
+    return selectCanChoose(state) && state.frame?.choices !== undefined;
   }
 
   async loadBeside(): Promise<BesideBranch | undefined> {

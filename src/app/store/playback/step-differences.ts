@@ -38,7 +38,7 @@ export function differenceAt(
   return differences.findLast((difference) => isAt(difference, standing)) ?? null;
 }
 
-/** The difference to tell and to mark: the one at the playhead, or else the first once it has happened. */
+/** The difference to describe and mark: the one at the playhead, or else the first once it has happened. */
 export function shownDifference(
   differences: readonly BranchDifference[],
   standing: PlayheadPosition,

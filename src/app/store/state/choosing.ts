@@ -17,7 +17,7 @@ export interface Choosing {
 export const FIRST_CHOICE: Choosing = { index: 0, isClosed: false };
 
 export interface ChoosingState {
-  /** True while the screen has the controls for a choice. */
+  /** True in the sandbox. Other screens only replay a run, so they play what is selected. */
   readonly offersChoices: boolean;
   readonly choosing: Choosing;
 }
@@ -33,6 +33,8 @@ interface ShownState extends ChoosingState {
   readonly landed: Frame | null;
   readonly mode: PlayerMode;
   readonly activeTool: object | null;
+  readonly beside: object | null;
+  readonly lecture: object | null;
 }
 
 /** Only Deliver and Step pass a choice. The engine lets no other move do so. */
@@ -42,11 +44,21 @@ export function sendsChoice({ kind, back }: PlayheadMove): boolean {
 
 const NONE: readonly LiarChoice[] = [];
 
-/** The choices at which the playhead rests, whether they are open or closed. */
-export function selectChoices({ offersChoices, frame, landed, mode }: ShownState): readonly LiarChoice[] {
-  if (!offersChoices || frame === null || frame.viewer !== undefined) return NONE;
+/** A comparison, a lecture and a local view wait at a choice too, but they cannot show it. */
+export function selectCanChoose({ offersChoices, beside, lecture, frame }: ShownState): boolean {
+  return offersChoices && beside === null && lecture === null && frame?.viewer === undefined;
+}
+
+/** The choices at which the playhead rests, even if the page cannot show them. */
+export function selectWaitingChoices({ frame, landed, mode }: ShownState): readonly LiarChoice[] {
+  if (frame === null) return NONE;
   if (landed?.cursor !== frame.cursor || mode === 'moving' || mode === 'playing') return NONE;
   return frame.choices ?? NONE;
+}
+
+/** The choices that the user can answer now, whether they are open or closed. */
+export function selectChoices(state: ShownState): readonly LiarChoice[] {
+  return selectCanChoose(state) ? selectWaitingChoices(state) : NONE;
 }
 
 /** A fault tool needs the ring for its targets, so the choice waits until the tool is put away. */

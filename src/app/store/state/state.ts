@@ -238,6 +238,11 @@ export function selectPlaying({ mode }: Pick<UiState, 'mode'>): boolean {
   return mode === 'playing';
 }
 
+/** True if two runs are shown side by side. A replica's knowledge beside the truth is only one run. */
+export function selectIsCompared({ beside }: Pick<UiState, 'beside'>): boolean {
+  return beside !== null && beside.viewer === undefined;
+}
+
 /** The notices with one control's notice replaced, or removed for null. */
 export function withNotice(
   state: Pick<UiState, 'notices'>,

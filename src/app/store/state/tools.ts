@@ -108,7 +108,7 @@ export interface ToolActions {
   pickTarget(target: FaultTarget): Promise<void>;
   /** Opens the editor of lies. */
   editLie(target: LieTarget): void;
-  /** Opens the mailbox with the order of delivery at this receiver. */
+  /** Opens the view Order of arrival for this receiver. */
   openMailbox(receiver: Endpoint | null): void;
   /** Covers the stage, or shows it again for null. */
   coverStage(cover: StageOverlay | null): void;

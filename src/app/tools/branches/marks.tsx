@@ -11,7 +11,7 @@ import type { SeatDifference } from './differing.ts';
 interface MarksProps {
   readonly frame: Frame;
   readonly differing: readonly SeatDifference[];
-  /** Where the difference is that the header tells. */
+  /** The place of the difference that the header describes. */
   readonly focus: Endpoint | null;
 }
 
@@ -24,7 +24,8 @@ export function Marks({ frame, differing, focus }: MarksProps) {
   };
   const size = useSize(stage);
   const seats = new Set([...differing.map(({ seat }) => seat), ...(focus === null ? [] : [focus])]);
-  const [replicas, clients] = [frame.replicas.length, frame.clients.length];
+  const replicas = frame.replicas.length;
+  const clients = frame.clients.length;
   const layout = useMemo(
     () => (size === null ? null : stageLayout(replicas, clients, size.width, size.height)),
     [size, replicas, clients],

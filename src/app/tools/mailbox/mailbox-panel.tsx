@@ -1,4 +1,4 @@
-/** The mailbox: the order of delivery at one receiver. */
+/** The view Order of arrival, which addresses call `mailbox`. */
 import { NoticeFor } from '../../parts/notice-for.tsx';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { ArrivalOrder } from './arrival-order.tsx';

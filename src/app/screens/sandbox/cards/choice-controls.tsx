@@ -4,7 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import type { Frame } from '../../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../../session/frames/liar-choice.ts';
 import { withoutMarks } from '../../../../session/narration/text/values.ts';
-import { STAGE_ID } from '../../../parts/skip-to-stage.tsx';
+import { restoreFocus } from '../../../parts/skip-to-stage.tsx';
 import { Caption } from '../../../picture/caption.tsx';
 import { askQuestion, describeStatement } from '../../../stage/liar-choice/question.ts';
 import { useActions, useUi } from '../../../store/hooks/use-store.ts';
@@ -33,8 +33,9 @@ export function ChoiceButtons(): ReactNode {
   const open = useUi(selectOpenChoice);
   const isClosed = useUi((state) => state.choosing.isClosed);
   const { showChoice, closeChoice } = useActions();
-  useEffect(keepFocusOnStage);
-  useEffect(() => keepFocusOnStage, []);
+  // A picker or a button that had the focus may have gone away with the choice.
+  useEffect(restoreFocus);
+  useEffect(() => restoreFocus, []);
   if (isClosed)
     return (
       <Button look="choice-reopen" onClick={() => showChoice(0)}>
@@ -49,12 +50,6 @@ export function ChoiceButtons(): ReactNode {
       <CloseButton label="Close the choice" onClose={closeChoice} />
     </div>
   );
-}
-
-/** A picker or a button that had the focus may have gone away with the choice. */
-function keepFocusOnStage(): void {
-  if (document.activeElement === document.body)
-    document.getElementById(STAGE_ID)?.focus({ preventScroll: true });
 }
 
 function LiarButtons({ choice: { liar, about, kind } }: ChoiceProps): ReactNode {
