@@ -62,21 +62,24 @@ const OTHER_VIEWS = {
   'a comparison': (actions) => actions.compareWithout('1', true),
 };
 
-it.each(Object.keys(OTHER_VIEWS))('Play in %s does not send the open choice, but Deliver does', async (view) => {
-  const { actions, state, open, waitUntil } = await withLiars([0]);
-  await actions.move(DELIVER);
-  const { cursor } = state().frame;
-  await OTHER_VIEWS[view](actions);
-  expect(open()).toBeNull();
+it.each(Object.keys(OTHER_VIEWS))(
+  'Play in %s does not send the open choice, but Deliver does',
+  async (view) => {
+    const { actions, state, open, waitUntil } = await withLiars([0]);
+    await actions.move(DELIVER);
+    const { cursor } = state().frame;
+    await OTHER_VIEWS[view](actions);
+    expect(open()).toBeNull();
 
-  actions.play();
-  await waitUntil(() => state().choosing.play !== undefined || state().frame.cursor > cursor);
-  expect(state()).toMatchObject({ frame: { cursor }, stopped: { kind: 'choice' }, mode: 'paused' });
-  expect(state().notices.faults !== undefined).toBe(view !== 'a comparison');
+    actions.play();
+    await waitUntil(() => state().choosing.play !== undefined || state().frame.cursor > cursor);
+    expect(state()).toMatchObject({ frame: { cursor }, stopped: { kind: 'choice' }, mode: 'paused' });
+    expect(state().notices.faults !== undefined).toBe(view !== 'a comparison');
 
-  void actions.move(DELIVER);
-  await waitUntil(() => state().frame.cursor > cursor);
-});
+    void actions.move(DELIVER);
+    await waitUntil(() => state().frame.cursor > cursor);
+  },
+);
 
 it('Play passes the choices on a screen that only replays the run', async () => {
   const { actions, state, waitUntil } = await withLiars([0]);

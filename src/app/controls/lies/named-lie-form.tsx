@@ -4,7 +4,7 @@ import { type ReactNode, useId, useState } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { LieParameter } from '../../../core/kernel/lie.ts';
 import { plural } from '../../../core/text/names.ts';
-import type { Frame } from '../../../session/frames/frame.ts';
+import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointName, endpointNames, othersThan } from '../../format/names.ts';
 import { useActions, useUi } from '../../store/hooks/use-store.ts';
@@ -14,7 +14,7 @@ import { Select } from '../../widgets/fields/select.tsx';
 import { Sides } from '../../widgets/fields/sides.tsx';
 import { useSubmit } from '../../widgets/use-submit.ts';
 import { listConditions } from '../faults/status.ts';
-import { listNamedLies, type NamedLie } from './named-lies.ts';
+import { listNamedLies, type NamedLie, planNamedLie } from './named-lies.ts';
 import {
   assignSide,
   chosenValues,
@@ -58,7 +58,7 @@ export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNod
       {lie.id === 'say' && info.task ? (
         <SayForm replica={liar} task={info.task} onDone={close} />
       ) : (
-        <ParameterForm key={lie.id} replica={liar} lie={lie} info={info} isLiar={!!told} onDone={close} />
+        <ParameterForm key={lie.id} liar={replica} lie={lie} info={info} isLiar={!!told} onDone={close} />
       )}
       {told && <p className="hint">{told.text}</p>}
     </div>
@@ -66,16 +66,17 @@ export function NamedLieForm({ liar, frame, info }: NamedLieFormProps): ReactNod
 }
 
 interface ParameterFormProps {
-  readonly replica: ReplicaId;
+  readonly liar: ReplicaFrame;
   readonly lie: NamedLie;
   readonly info: RunInfo;
   readonly isLiar: boolean;
   readonly onDone: () => void;
 }
 
-function ParameterForm({ replica, lie, info, isLiar, onDone }: ParameterFormProps): ReactNode {
+function ParameterForm({ liar, lie, info, isLiar, onDone }: ParameterFormProps): ReactNode {
   const { applyFault } = useActions();
   const { parameters } = lie;
+  const replica = liar.id;
   const [values, setValues] = useState<ParameterValues>(() => firstValues(parameters, replica, info));
   const [also, setAlso] = useState(false);
   const sides = sideNames(parameters);
@@ -84,14 +85,20 @@ function ParameterForm({ replica, lie, info, isLiar, onDone }: ParameterFormProp
   );
   const onSubmit = useSubmit(async () => {
     if (oneSided) return;
-    const chosen = chosenValues(values, parameters, info);
-    const commands = [{ do: 'behave', replica, as: lie.id, ...chosen, ...(also && { also }) }];
-    if (await applyFault(lie.fault ?? { commands })) onDone();
+    const chosen = { ...chosenValues(values, parameters, info), ...(also && { also }) };
+    if (await applyFault(planNamedLie(lie, liar, chosen))) onDone();
   });
   return (
     <form className="stack" onSubmit={onSubmit}>
       {sides.length > 0 && (
-        <SideQuestion {...{ replica, parameters, info, values, sides }} onChange={setValues} />
+        <SideQuestion
+          replica={replica}
+          parameters={parameters}
+          info={info}
+          values={values}
+          sides={sides}
+          onChange={setValues}
+        />
       )}
       {Object.entries(parameters).map(([name, parameter]) => (
         <Question
@@ -113,7 +120,9 @@ function ParameterForm({ replica, lie, info, isLiar, onDone }: ParameterFormProp
   );
 }
 
-interface SideQuestionProps extends Pick<ParameterFormProps, 'replica' | 'info'> {
+interface SideQuestionProps {
+  readonly replica: ReplicaId;
+  readonly info: RunInfo;
   readonly parameters: Parameters;
   readonly values: ParameterValues;
   readonly sides: readonly string[];

@@ -1,12 +1,11 @@
 /** The named lies that the editor offers: those of the protocol, and those that every protocol has. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { Fault } from '../../../session/frames/fault-tools.ts';
-import { sidesAgainst, whyNotTarget } from '../../../session/frames/fault-tools.ts';
+import { type Fault, sidesAgainst, whyNotTarget } from '../../../session/frames/fault-tools.ts';
 import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import { endpointNames } from '../../format/names.ts';
 import { enoughToFork } from '../faults/collusion.ts';
-import type { Parameters } from './parameters.ts';
+import type { Parameters, ParameterValues } from './parameters.ts';
 
 export interface NamedLie {
   /** The name of its behaviour, or `conspiracy`, or `say` for a message that the user makes up. */
@@ -33,6 +32,14 @@ export function listNamedLies(frame: Frame, info: RunInfo, liar: ReplicaId): rea
   return [...say, ...behaviours, ...(conspiracy ? [conspiracy] : [])];
 }
 
+/** A new lie would end the user's control of the liar, so the control is taken again. */
+export function planNamedLie(lie: NamedLie, liar: ReplicaFrame, values: ParameterValues): Fault {
+  const { id: replica, isControlled } = liar;
+  if (lie.fault !== undefined) return lie.fault;
+  const behave = { do: 'behave', replica, as: lie.id, ...values };
+  return { commands: isControlled && !values.also ? [behave, { do: 'control', replica }] : [behave] };
+}
+
 /**
  * A group of liars that can break agreement. Replicas that already lie are chosen first, then the leader.
  * Null if too few replicas would stay honest.
@@ -50,5 +57,8 @@ function planConspiracy(frame: Frame, liar: ReplicaId): NamedLie | null {
   const fellows = liars.slice(1);
   const together = fellows.length === 0 ? '' : `, together with ${endpointNames(fellows)}`;
   const title = `tells two halves different things${together}`;
-  return { id: 'conspiracy', title, parameters: {}, fault: { tool: 'lie', target, fellows } };
+  // All liars get a new lie, which would end the user's control of them.
+  const byHand = frame.replicas.some(({ isControlled }) => isControlled);
+  const fault = { tool: 'lie', target, fellows, ...(byHand && { byHand }) } as const;
+  return { id: 'conspiracy', title, parameters: {}, fault };
 }
