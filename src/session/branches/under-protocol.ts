@@ -11,6 +11,7 @@ import type { Manifest } from '../../core/kernel/protocol.ts';
 import { findCommandsError } from '../../core/scenario/checks/cross-check.ts';
 import { findChangeError, findWeightsError } from '../../core/scenario/checks/members-check.ts';
 import { singleCommands } from '../../core/scenario/operators.ts';
+import { countClients } from '../../core/scenario/rows/workload.ts';
 import type { Scenario, ScenarioCommand } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
 import { withoutCommentary } from '../../core/scenario/without-commentary.ts';
@@ -46,8 +47,11 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
   };
   const empty = validateScenario({ ...rest, protocol, commands: [] }, known);
   if (!empty.ok) return { problem: empty.problem };
+  // A lie may name a client that only a later command adds.
+  const clients = countClients(scenario, [...commands, ...interventions]);
+  const there = { ...empty.value, workload: { ...empty.value.workload, clients } };
   const playableCommands = (script: readonly ScenarioCommand[]) =>
-    script.flatMap((command) => adaptCommand(empty.value, command) ?? []);
+    script.flatMap((command) => adaptCommand(there, command) ?? []);
   const session: PageSession = {
     scenario: { ...empty.value, commands: playableCommands(commands) },
     fromCatalogue: false,
@@ -56,7 +60,7 @@ export function underProtocol(open: PageSession, id: string): PageSession | Prob
     interventions: [],
     notes,
     edition,
-    unplayed: findUnplayed(empty.value, scenario, [...commands, ...interventions]),
+    unplayed: findUnplayed(there, scenario, [...commands, ...interventions]),
   };
   return withInterventions(session, playableCommands(interventions));
 }
@@ -68,10 +72,17 @@ function adaptCommand(scenario: Scenario, command: ScenarioCommand): ScenarioCom
     return findChangeError(command.set, scenario.protocol, getManifest(scenario.protocol.id).cluster.members)
       ? null
       : command;
-  if (command.do !== 'behave' || findCommandsError(scenario, known, [command], []) === null) return command;
+  if (command.do !== 'behave' || isPlayable(scenario, command)) return command;
+  // Only some protocols' equivocations are told whose payments to use. The others find their own.
+  const { client: _client, firstClient: _firstClient, rival: _rival, ...plain } = command;
+  if (command.as === 'equivocate' && isPlayable(scenario, plain)) return plain;
   const { atMs, after, joins, replica } = command;
   const when = { atMs, ...(after !== undefined && { after }), ...(joins && { joins }) };
   return { ...when, do: 'behave', replica, as: 'silent' };
+}
+
+function isPlayable(scenario: Scenario, command: ScenarioCommand): boolean {
+  return findCommandsError(scenario, known, [command], []) === null;
 }
 
 function findUnplayed(there: Scenario, here: Scenario, script: readonly ScenarioCommand[]): Unplayed {
@@ -108,7 +119,6 @@ function behaviourTitle({ behaviours }: Manifest, name: string): string {
 
 /** Each protocol has its own messages and timers. */
 function isOwn(there: Scenario, command: ScenarioCommand): boolean {
-  if (affects(command, 'links') && 'type' in command)
-    return findCommandsError(there, known, [command], []) !== null;
-  return 'message' in command || command.do === 'expire';
+  if (affects(command, 'links') && 'type' in command) return !isPlayable(there, command);
+  return 'message' in command || command.do === 'expire' || command.do === 'choose';
 }
