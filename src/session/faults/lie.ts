@@ -13,9 +13,9 @@ import { limits } from '../limits.ts';
 import type { PageRun } from '../run/page-run.ts';
 import {
   conflictingPayment,
-  findUnproposedTransfer,
   freeClients,
   immediatePayment,
+  planPaymentPair,
   submitBy,
   withNonce,
 } from './payments.ts';
@@ -34,20 +34,18 @@ export function planLies(
   run: PageRun,
   frame: Frame,
   added: readonly ReplicaId[],
-  sides?: Sides,
 ): readonly (readonly Intervention[])[] {
   const { collude, equivocate } = run.assembly.manifest.behaviours;
   const liars = [...new Set([...added, ...listLiars(frame)])];
   const alone =
-    equivocate?.parameters?.firstClient &&
-    planLieOfOne(run, frame, added, sides ?? sidesAgainst(liars, frame));
+    equivocate?.parameters?.firstClient && planLieOfOne(run, frame, added, sidesAgainst(liars, frame));
   if (alone) return [alone];
   const spend = frame.task ? null : planDoubleSpend(run, frame);
   const own = liars.map((replica) => ({
     do: 'behave',
     replica,
     as: 'equivocate',
-    ...(sides ?? sidesAgainst([...liars, ...listDeaf(run, frame)], frame)),
+    ...sidesAgainst([...liars, ...listDeaf(run, frame)], frame),
   }));
   const copies = own.map((lie) => ({
     ...lie,
@@ -87,23 +85,20 @@ function planLieOfOne(
   sides: Sides,
 ): readonly Intervention[] | null {
   const [to = 0] = added;
-  const waiting = findUnproposedTransfer(run, frame);
-  const first = waiting?.transfer ?? immediatePayment(run, frame.cursor);
-  if (first === null) return null;
-  const [one, other] = freeClients(run, frame);
-  const firstClient = waiting?.client ?? one;
-  const client = waiting ? one : other;
-  const parameters = { ...sides, firstClient: `c${firstClient}`, client: `c${client}` };
+  const pair = planPaymentPair(run, frame);
+  if (pair === null) return null;
+  const firstClient = `c${pair.client}`;
+  const parameters = { ...sides, firstClient, client: `c${pair.rival}` };
   const commands: Intervention[] = added.map((replica) => ({
     do: 'behave',
     replica,
     as: 'equivocate',
     ...parameters,
   }));
-  const isOnItsWay = frame.inFlight.some((flight) => flight.from === `c${firstClient}` && flight.to === to);
-  if (waiting === undefined) commands.push({ ...submitBy(run, firstClient, withNonce(first)), to });
-  else if (!isOnItsWay) commands.push({ do: 'retry', client: firstClient, to });
-  return [...commands, { ...submitBy(run, client, conflictingPayment(run, first)), to }];
+  const isOnItsWay = frame.inFlight.some((flight) => flight.from === firstClient && flight.to === to);
+  if (pair.submit) commands.push({ ...pair.submit, to });
+  else if (!isOnItsWay) commands.push({ do: 'retry', client: pair.client, to });
+  return [...commands, { ...pair.submitRival, to }];
 }
 
 /**

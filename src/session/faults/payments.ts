@@ -58,8 +58,33 @@ export function conflictingPayment(run: PageRun, first: OperationReading): Opera
   return { ...row, to: to ?? 0 };
 }
 
+/** A payment, and a rival that spends the same money. Each has a client of its own. */
+export interface PaymentPair {
+  readonly client: number;
+  /** Null if the client has sent the payment already. */
+  readonly submit: Intervention | null;
+  readonly rival: number;
+  readonly submitRival: Intervention;
+}
+
+/** It uses a transfer that nobody has proposed yet, if there is one. Null if no account can pay. */
+export function planPaymentPair(run: PageRun, frame: Frame): PaymentPair | null {
+  const waiting = findUnproposedTransfer(run, frame);
+  const payment = waiting?.transfer ?? immediatePayment(run, frame.cursor);
+  if (payment === null) return null;
+  const [one, other] = freeClients(run, frame);
+  const client = waiting?.client ?? one;
+  const rival = waiting ? one : other;
+  return {
+    client,
+    submit: waiting ? null : submitBy(run, client, withNonce(payment)),
+    rival,
+    submitRival: submitBy(run, rival, conflictingPayment(run, payment)),
+  };
+}
+
 /** A transfer whose client waits for an answer, and that no replica has proposed yet. */
-export function findUnproposedTransfer(
+function findUnproposedTransfer(
   run: PageRun,
   { clients, cursor }: Frame,
 ): { readonly client: number; readonly transfer: OperationReading } | undefined {

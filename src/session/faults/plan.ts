@@ -22,7 +22,7 @@ export function planFault(
   fault: Fault,
 ): readonly (readonly Intervention[])[] | Problem {
   if ('commands' in fault) return fault.commands.length > 0 ? [fault.commands] : [];
-  const { tool, target, fellows = [], sides, byHand } = fault;
+  const { tool, target, fellows = [], byHand } = fault;
   const frame = run.frame(cursor);
   const problem = whyNotTarget(tool, target, frame);
   if (problem !== null) return { problem };
@@ -38,7 +38,7 @@ export function planFault(
     case 'lie': {
       const added = [replica, ...fellows];
       const textbook = planTextbookLie(run, frame, added);
-      const plans = textbook === null ? planLies(run, frame, added, sides) : [textbook];
+      const plans = textbook === null ? planLies(run, frame, added) : [textbook];
       return byHand ? plans.map(withControl) : plans;
     }
     case 'corrupt':

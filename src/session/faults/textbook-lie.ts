@@ -7,14 +7,7 @@ import type { Intervention } from '../branches/intervention.ts';
 import { listLiars } from '../frames/fault-tools.ts';
 import type { Frame } from '../frames/frame.ts';
 import type { PageRun } from '../run/page-run.ts';
-import {
-  conflictingPayment,
-  findUnproposedTransfer,
-  freeClients,
-  immediatePayment,
-  submitBy,
-  withNonce,
-} from './payments.ts';
+import { planPaymentPair } from './payments.ts';
 
 interface Payments {
   readonly clients: { readonly client?: unknown; readonly rival?: unknown };
@@ -54,17 +47,12 @@ function continuePayments({ client, rival }: Readonly<Record<string, unknown>>):
   };
 }
 
-/** It uses a transfer that is in no block yet, if there is one. */
 function planPayments(run: PageRun, frame: Frame, to: ReplicaId): Payments | null {
-  const waiting = findUnproposedTransfer(run, frame);
-  const payment = waiting?.transfer ?? immediatePayment(run, frame.cursor);
-  if (payment === null) return null;
-  const [one, other] = freeClients(run, frame);
-  const client = waiting?.client ?? one;
-  const rival = waiting ? one : other;
-  const secret = { ...submitBy(run, rival, conflictingPayment(run, payment)), to };
+  const pair = planPaymentPair(run, frame);
+  if (pair === null) return null;
+  const secret = { ...pair.submitRival, to };
   return {
-    clients: { client: `c${client}`, rival: `c${rival}` },
-    commands: waiting ? [secret] : [submitBy(run, client, withNonce(payment)), secret],
+    clients: { client: `c${pair.client}`, rival: `c${pair.rival}` },
+    commands: pair.submit ? [pair.submit, secret] : [secret],
   };
 }

@@ -19,12 +19,11 @@ export type Sides = Readonly<Record<'a' | 'b', readonly ReplicaId[]>>;
 
 /** A tool with its target, or commands that are known already, such as those of a stroke or a cure. */
 export type Fault =
-  /** With Lie, the `fellows` begin to lie too, and `sides` says who is told which value. */
+  /** With Lie, the `fellows` begin to lie too. */
   | {
       readonly tool: FaultTool;
       readonly target: FaultTarget;
       readonly fellows?: readonly ReplicaId[];
-      readonly sides?: Sides;
       /** The user takes control of the liars. */
       readonly byHand?: true;
     }

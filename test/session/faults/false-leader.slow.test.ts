@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { PRETENCE_RULE } from '../../../src/core/kernel/lie.ts';
 import * as registry from '../../../src/protocols/registry.ts';
+import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
 const scenarios = Object.values(registry)
@@ -75,9 +76,8 @@ describe.each(scenarios)('%s', (id) => {
   it.each(['a', 'b'])('all replicas agree if all of them are on side %s', async (side) => {
     const page = await openAfter(id, 5, 20);
     const [{ glyph }] = page.now().frame.replicas;
-    const sides = { a: [], b: [], [side]: [0, 2, 3, 4] };
-    const fault = { tool: 'lie', target: { kind: 'replica', replica: 1 }, sides } as const;
-    await page.press(page.engine.applyFault(page.now().frame.cursor, fault));
+    await takeLiar(page, 1);
+    await answer(page, await playToChoice(page), { 0: side, 2: side, 3: side, 4: side }, { stands: true });
     await page.play();
     const { replicas, broken } = page.now().frame;
     const honest = replicas.filter(({ behaviour }) => behaviour === 'honest');

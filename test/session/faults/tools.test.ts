@@ -153,17 +153,12 @@ it('an added client knows the new leader, so both of its proposals leave at once
   expect(hasRivals(valuesFrom(page, 1))).toBe(true);
 });
 
-it('Lie misleads the chosen sides, and a second liar forks the log', async () => {
+it('Lie misleads two sides, and a second liar forks the log', async () => {
   const page = await sandbox('first-light');
-  const fault = {
-    tool: 'lie',
-    target: { kind: 'replica', replica: 0 },
-    sides: { a: [1, 3], b: [2] },
-  } as const;
-  await page.press(page.engine.applyFault(page.now().frame.cursor, fault));
+  await page.use('lie', 0);
   await page.play(1);
   const told = Object.fromEntries(valuesFrom(page, 0).map(({ to, digest }) => [to, digest]));
-  expect([told[1] === told[3], told[1] === told[2]]).toEqual([true, false]);
+  expect([told[1] === told[2], told[1] === told[3]]).toEqual([true, false]);
   await page.use('lie', 1);
   await page.play();
   expect(page.now().frame.broken?.property).toBe('agreement');
