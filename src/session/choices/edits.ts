@@ -4,6 +4,7 @@ import type { Digest } from '../../core/kernel/ids.ts';
 import type { LieEdits, LieField, LieValue } from '../../core/kernel/lie.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { findValueField } from '../../core/kernel/verdicts/values.ts';
+import { listOffered } from '../lies/draft.ts';
 import type { PageRun } from '../run/page-run.ts';
 import type { Told } from './rehearse.ts';
 import type { Spoken } from './statements.ts';
@@ -112,11 +113,11 @@ function listValueEdits(
     return field === undefined ? [] : inputs.map((name) => ({ [field]: name }));
   }
   const byName = new Map<unknown, Record<string, LieValue>>();
-  for (const { field, edit } of fields) {
-    const offered = edit?.kind === 'choice' ? edit.choices : edit?.kind === 'subset' ? edit.members : [];
-    for (const { value } of offered)
+  for (const field of fields) {
+    const isList = field.edit?.kind === 'subset';
+    for (const { value } of listOffered(field))
       if (isRequestName(value))
-        byName.set(value, { ...byName.get(value), [field]: edit?.kind === 'subset' ? [value] : value });
+        byName.set(value, { ...byName.get(value), [field.field]: isList ? [value] : value });
   }
   const choices = fields.filter(({ edit }) => edit?.kind === 'choice');
   const byDigest = choices.flatMap(({ field }) => digests.map((digest) => ({ [field]: digest })));

@@ -153,6 +153,8 @@ function insertCommands(
     .slice(first)
     .map((act) => (isBefore(act, step) ? act : { ...act, after: (act.after ?? 0) + added }));
   // The schema checks the new commands.
-  const placed = parts.map((part) => ({ ...part, ...place }) as ScenarioCommand);
+  const placed = parts.map(
+    (part, index) => ({ ...part, ...place, ...(index > 0 && { joins: true }) }) as ScenarioCommand,
+  );
   return { commands: [...kept.slice(0, first), ...placed, ...later], first, added };
 }

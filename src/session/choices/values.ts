@@ -2,7 +2,7 @@
 import type { Digest } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { listMessageStyles } from '../../core/kernel/present.ts';
-import { hasValue } from '../frames/letters.ts';
+import { hasValue, NO_OP } from '../frames/letters.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { optionLabels } from './text/options.ts';
 
@@ -20,10 +20,11 @@ export function findValue(run: PageRun, message: Message): Digest | null {
   return isProposal && digest !== null ? withoutZeros(digest) : findCarried(run, message);
 }
 
-/** The label of a message for nil or for an empty block. A payment needs none, because it has a letter. */
+/** The label of a message for nil, a no-op or an empty block. A payment has a letter instead. */
 export function labelIfEmpty(run: PageRun, message: Message): { readonly label?: string } {
-  const { answer, hollow } = run.assembly.manifest.summary(message);
+  const { answer, digest, hollow } = run.assembly.manifest.summary(message);
   if (answer !== undefined) return { label: answer };
+  if (digest === NO_OP) return { label: optionLabels.noOp };
   const value = findValue(run, message);
   const named = value === null ? undefined : run.recording.log.values.names.find(value);
   return hollow || named?.requests?.length === 0 ? { label: optionLabels.empty } : {};

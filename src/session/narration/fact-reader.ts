@@ -13,11 +13,13 @@ import { markAt } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
 import { MissedMessages } from './missed-messages.ts';
 import {
+  type Cite,
   citesOf,
   isOrdering,
   listSendings,
   messageKey,
   replicaFacts,
+  type Sending,
   styleOf,
   type Tallies,
 } from './replica-facts.ts';
@@ -214,7 +216,22 @@ export class FactReader {
     return citesOf(event)
       .filter(({ rule }) => rule.startsWith('lie/') && rule !== CHOSEN_RULE && rule !== PRETENCE_RULE)
       .filter(({ rule, because }) => rule !== 'lie/untold' || isNewRefusal(this.refusedLies, because))
-      .map(({ rule, because }) => ({ kind: 'lie', ...head, code: rule, because }));
+      .map((cite) => ({
+        kind: 'lie',
+        ...head,
+        code: cite.rule,
+        because: cite.because,
+        ...this.sentToOthers(cite, event),
+      }));
+  }
+
+  /** If the user has chosen silence for some receivers: the message that the others get. */
+  private sentToOthers({ rule, because: { type, to } }: Cite, event: ReplicaEvent): Sending | undefined {
+    const isChosen = citesOf(event).some((cite) => cite.rule === CHOSEN_RULE);
+    if (rule !== 'lie/nothing' || !isChosen || !Array.isArray(to)) return undefined;
+    return listSendings(this.run.assembly.manifest, event.sent).find(
+      ({ message, others }) => message.type === type && !others.some((end) => to.includes(end)),
+    );
   }
 }
 

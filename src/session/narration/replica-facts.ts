@@ -15,7 +15,7 @@ import type { Fact } from '../frames/narration.ts';
 import { membersAtCursor } from '../run/members-at.ts';
 import type { PageRun } from '../run/page-run.ts';
 
-type Cite = Extract<Effect, { readonly kind: 'cite' }>;
+export type Cite = Extract<Effect, { readonly kind: 'cite' }>;
 /** A fact without its event and its replica. */
 type Found = Omit<Fact, 'event' | 'who'>;
 

@@ -37,7 +37,7 @@ export function longerLoad(
 }
 
 /** The fields of commands and links that name replicas. Each holds one, a list, or a list of lists. */
-const NAMING = ['replica', 'from', 'to', 'a', 'b', 'with', 'groups'];
+const NAMING = ['replica', 'from', 'to', 'a', 'b', 'with', 'for', 'groups', 'nothing'];
 
 /**
  * Takes the missing replicas out of the commands and links. One is left out if it is about nobody who
@@ -51,12 +51,17 @@ export function withFewerReplicas({ commands, network }: Scenario, replicas: num
     Array.isArray(value) ? value.filter((member) => !isEmptied(member)).map(remaining) : value;
   const withoutMissingReplicas = (entry: object): readonly object[] => {
     const named = Object.entries(entry).filter(([name]) => NAMING.includes(name));
-    if (named.some(([name, value]) => ['replica', 'from', 'to'].includes(name) && isEmptied(value)))
+    if (named.some(([name, value]) => ['replica', 'from', 'to', 'for'].includes(name) && isEmptied(value)))
       return [];
     return [{ ...entry, ...Object.fromEntries(named.map(([name, value]) => [name, remaining(value)])) }];
   };
+  const resized = commands.map((command) =>
+    command.do === 'choose'
+      ? { ...command, versions: command.versions.flatMap(withoutMissingReplicas) }
+      : command,
+  );
   return {
-    commands: commands.flatMap(withoutMissingReplicas),
+    commands: resized.flatMap(withoutMissingReplicas),
     links: network.links.flatMap(withoutMissingReplicas),
   };
 }

@@ -1,6 +1,8 @@
 /** A liar that the user plays by hand: where the run stops, what can be chosen, and what is then sent. */
 import { describe, expect, it } from 'vitest';
 import { chooseFaults } from '../../../src/app/controls/settings/replica-count.tsx';
+import { findSource } from '../../../src/assembly/catalogue/catalogue.ts';
+import { known } from '../../../src/assembly/known.ts';
 import { answer, heardFrom, listChoices, optionFor, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { sandbox } from '../../support/app/sandbox.ts';
 
@@ -132,6 +134,57 @@ it('two liars are played together, and fork the log along the chosen sides', asy
   await page.play();
   await page.play(1);
   expect(page.now().frame.broken?.property).toBe('agreement');
+});
+
+it('after a reload, undo takes back a choice of two liars as a whole', async () => {
+  const { page, choice } = await atProposal([0, 1]);
+  await answer(page, choice, { 2: 'B', 3: 'A' });
+  const { frame, info } = page.now();
+  await page.press(page.engine.open({ kind: 'json', value: info.session }, 'inline', frame.cursor));
+  await page.press(page.engine.undo());
+  expect(commandsOf(page).filter((command) => command.do === 'choose')).toEqual([]);
+});
+
+it('the caption of a chosen silence also tells what the others get', async () => {
+  const { page, choice } = await atProposal();
+  await answer(page, choice, { 3: 'silence' });
+  expect(page.now().frame.narration.facts[0]).toMatchObject({
+    message: { type: 'PRE-PREPARE' },
+    others: [1, 2],
+    because: { to: [3] },
+  });
+});
+
+it.each([
+  ['first-light', 'raft', 'twin'],
+  ['raft-first', 'pbft', 'equivocate'],
+])('beside %s, %s plays the lie without its choices', async (id, protocol, lie) => {
+  const page = await sandbox(id);
+  await takeLiar(page, 0);
+  await answer(page, await playToChoice(page), { 1: 'silence' });
+  await page.press(page.engine.keepProtocol(cursorOf(page), protocol));
+  const other = page.now().info.branches.at(-1).id;
+  const { frames } = await page.engine.wayBeside(other, 0, cursorOf(page), 1);
+  expect(frames.at(-1).replicas[0].behaviour).toBe(lie);
+});
+
+it('a restart with fewer replicas takes the missing ones out of the choices of a scenario', async () => {
+  const source = findSource('first-light', known);
+  const choice = { atMs: 20, do: 'choose', replica: 0, type: 'PRE-PREPARE', view: 0, slot: 1 };
+  const versions = [
+    { to: [1, 4], side: 'a' },
+    { to: [5], side: 'b' },
+  ];
+  const commands = [
+    { atMs: 0, do: 'behave', replica: 0, as: 'twin' },
+    { ...choice, versions, nothing: [2, 6] },
+  ];
+  const value = { ...source, id: 'seven', protocol: { ...source.protocol, replicas: 7 }, commands };
+  const page = await sandbox('first-light');
+  await page.press(page.engine.open({ kind: 'json', value }, 'inline'));
+  await page.press(page.engine.restart({ replicas: 4, faults: 1 }, 0));
+  await page.play(1);
+  expect(heardFrom(page, 0, 'PRE-PREPARE')).toEqual({ 1: 'A', 3: 'A' });
 });
 
 it('a choice that stands ends the stops, and its silence lasts until the user takes control again', async () => {

@@ -6,6 +6,7 @@ export const optionLabels = {
   show: 'Show',
   hide: 'Hide',
   other: 'Other',
+  noOp: 'No-op',
   empty: 'Empty',
   edited: 'Edited',
 };

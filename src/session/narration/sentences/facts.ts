@@ -130,6 +130,7 @@ function generalWords(fact: Fact, telling: Telling): string {
     case 'equivocation':
       return `{who} lies: it ${versionWords(fact, telling, ['proposes', 'sends'])}.`;
     case 'lie':
+      if (message) return `{who} sends ${type}${value} to ${groupName(others)}, but nothing to {to}.`;
       return LIES[code] ?? run.assembly.manifest.rules[code]?.sentence ?? '{who} lies.';
     case 'decision':
       return frame.task?.did === 'delivered'
