@@ -295,6 +295,27 @@ describe('with workers', () => {
     expect(log.started.length).toBeGreaterThan(started);
   });
 
+  it.each(['first-light', 'raft-first'])(
+    '%s: a choice, and its change on a branch, run there',
+    async (id) => {
+      const { engine } = pages();
+      let at = good(await engine.open({ kind: 'catalogue', id }, 'workers'));
+      const target = { kind: 'replica', replica: 0 } as const;
+      at = good(await engine.applyFault(at.frame.cursor, { tool: 'lie', target, byHand: true }));
+      at = good(await engine.move(at.frame.cursor, { kind: 'quiet' }));
+      const [{ liar, about }] = at.frame.choices;
+      for (const option of ['silence', 'b'] as const) {
+        at = good(await engine.choose(at.frame.cursor, { liar, about, hears: { 1: option } }));
+        const sent = good(await engine.move(at.frame.cursor, { kind: 'round' }));
+        const inline = good(await engine.replay('inline', sent.info.length));
+        const live = good(await engine.replay('workers', sent.info.length));
+        expect([sent.info.host, live.traceHash]).toEqual(['workers', inline.traceHash]);
+        expect(sent.info.traceHash).toBe(inline.traceHash);
+      }
+      expect(at.info.branches).toHaveLength(2);
+    },
+  );
+
   it('the first move starts the threads, not the opening of a run', async () => {
     const { engine, log } = pages();
     const at = good(await engine.open({ kind: 'catalogue', id: 'first-light' }, 'workers', 30));
