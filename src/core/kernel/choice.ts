@@ -1,5 +1,5 @@
 /** What the user has chosen for a liar to say. The command `choose` carries it. */
-import type { ReplicaId, Slot, View } from './ids.ts';
+import type { Digest, ReplicaId, Slot, View } from './ids.ts';
 import type { LieEdits } from './lie.ts';
 import type { MessageSummary } from './present.ts';
 
@@ -31,6 +31,8 @@ export interface Choice extends Statement {
   readonly nothing?: readonly ReplicaId[];
   /** The choice also holds for what the liar says later. */
   readonly stands?: boolean;
+  /** The values that get their letters before an edited version does. They change nothing in the run. */
+  readonly values?: readonly Digest[];
 }
 
 /** The rule that records a version of a chosen statement, whether or not anybody hears it. */

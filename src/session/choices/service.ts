@@ -3,13 +3,13 @@
  * instant runs again. So the trace holds only what the user has chosen, and the link holds every click.
  */
 import { type Choice, isSameStatement } from '../../core/kernel/choice.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { forkRun } from '../branches/fork.ts';
 import { type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
 import { actionKind } from '../frames/action-kind.ts';
-import type { ChoiceAnswer } from '../frames/liar-choice.ts';
+import type { ChoiceAnswer, ChoiceOption } from '../frames/liar-choice.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, LIAR_HIDDEN, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -37,11 +37,11 @@ async function choose(session: OpenSession, cursor: number, answer: ChoiceAnswer
   const open = listOpenChoices(run, cursor).filter(({ spoken }) => spoken.liar === liar);
   const answered = open.find(({ spoken }) => isSameStatement(spoken.about, about));
   if (answered === undefined) return { problem: `expected a choice of R${liar}’s ${about.type}, found none` };
-  const choice = toChoice(answered, answer);
+  const choice = toChoice(run, answered, answer);
   if ('problem' in choice) return choice;
 
   // A choice moves receivers between the sides, which must not change what the liar has said before it.
-  const earlier = open.slice(0, open.indexOf(answered)).map((other) => toChoice(other));
+  const earlier = open.slice(0, open.indexOf(answered)).map((other) => toChoice(run, other));
   const own = [...earlier, { ...choice, ...(stands && { stands }) }];
   const commands = own.map((part) => ({ do: 'choose', replica: liar, ...part }));
   // Liars that work together follow the proposal, so that their votes are preselected to match it.
@@ -59,7 +59,7 @@ async function stopLying(session: OpenSession, cursor: number, liar: ReplicaId):
 }
 
 /** The selection of an open choice, with the changes of an answer. */
-function toChoice(open: OpenChoice, answer?: ChoiceAnswer): Choice | Problem {
+function toChoice(run: PageRun, open: OpenChoice, answer?: ChoiceAnswer): Choice | Problem {
   const { edits, editOf } = answer ?? {};
   const plain = open.options.filter(({ id }) => id !== 'edited');
   const base = plain.find(({ id }) => id === editOf) ?? findUnedited(plain);
@@ -78,11 +78,19 @@ function toChoice(open: OpenChoice, answer?: ChoiceAnswer): Choice | Problem {
     selected.flatMap((receiver) => (receiver.id === id ? receiver.replica : []));
   const versions = options.flatMap(({ id, version }) => (version ? { to: hearersOf(id), ...version } : []));
   const nothing = hearersOf('silence');
+  const isEdited = hearersOf('edited').length > 0;
   return {
     ...open.spoken.about,
     versions: versions.filter(({ to }) => to.length > 0),
     ...(nothing.length > 0 && { nothing }),
+    ...(isEdited && { values: listNamedValues(run, plain) }),
   };
+}
+
+/** An edited version may leave before the second value does, and must not take that value's letter. */
+function listNamedValues({ recording }: PageRun, options: readonly ChoiceOption[]): readonly Digest[] {
+  const named = options.flatMap(({ value }) => (value && recording.log.values.names.find(value)) || []);
+  return named.sort((one, other) => one.number - other.number).map(({ digest }) => digest);
 }
 
 /** Puts commands before a liar's statement, as one act, and returns to the same moment of the new run. */

@@ -101,7 +101,7 @@ export class RunLog {
     const step = this.clock.stepOf(event, this.index, this.manifest.idleTypes);
     this.index.add(event, step);
     if (event.kind === 'command') this.commands.push(event);
-    if (event.kind === 'replica') this.addChosen(event);
+    this.addChosen(event);
     if (event.kind === 'replica' && this.manifest.cluster.work) this.nameSecretBlocks(event);
     if (event.sent.length > 0) this.addSent(event);
     if (event.kind === 'replica') this.nameDecided(event);
@@ -203,7 +203,11 @@ export class RunLog {
   }
 
   /** The values that the user chooses between get their letters in the same order, whoever hears them. */
-  private addChosen(event: ReplicaEvent): void {
+  private addChosen(event: TraceEvent): void {
+    if (event.kind === 'command' && event.command.do === 'choose')
+      for (const digest of event.command.values ?? [])
+        this.values.names.add({ digest, requests: null }, event.index + 1);
+    if (event.kind !== 'replica') return;
     for (const effect of event.effects)
       if (effect.kind === 'cite' && effect.rule === CHOSEN_RULE && effect.withheld !== undefined)
         this.addValues(this.manifest.summary(effect.withheld), effect.withheld, event);

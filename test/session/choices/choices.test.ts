@@ -242,6 +242,15 @@ it('an edited message goes only to those who were chosen for it', async () => {
   expect(selection(listChoices(page)[0])).toEqual(['a', 'edited', 'b']);
 });
 
+it('an invented value takes the letter of neither payment', async () => {
+  const { page, choice } = await atProposal();
+  const { letters } = page.now().frame;
+  await answer(page, choice, {}, { hears: { 1: 'edited' }, edits: { digest: 'invented' } });
+  expect(page.now().frame.letters).toMatchObject(letters);
+  expect(heardFrom(page, 0, 'PRE-PREPARE')).toEqual({ 1: 'C', 2: 'A', 3: 'B' });
+  expect(page.now().frame.contested.find(({ letter }) => letter === 'B').asks).toContain('account 0');
+});
+
 it('among three generals, a lieutenant makes the other one disobey the commander', async () => {
   const page = await sandbox('generals-first');
   await page.press(page.engine.restart({ replicas: 3, faults: chooseFaults(page.now().info, 3) }, 0));

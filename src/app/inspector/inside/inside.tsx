@@ -125,7 +125,7 @@ interface NeedsProps {
 /** What the replica waits for, or else what its state means. */
 function Needs({ inside, shown, region }: NeedsProps): ReactNode {
   if (inside.hasCopies)
-    return <p className="inside-needs">This liar runs two copies. The board shows only one.</p>;
+    return <p className="inside-needs">The liar runs one copy for each side. This is the first.</p>;
   const { active, timer } = inside.charts[shown] ?? {};
   const needs = shown === inside.main || !active ? inside.needs : null;
   const meaning = region?.states.find(({ path }) => path === active)?.says;

@@ -156,9 +156,10 @@ export function lieOutcome(top: Fact, telling: Telling): string {
     !weighsChains && earlier.some(({ kind, event }) => kind === 'quorum' && event > lie.event);
   if (frame.faulty.agreement.broken.length > 0 || votes >= members.quorum || !isProposal || !countsVotes)
     return told;
-  const only = `${groupName(lie.who)} sent ${valueNames([values[loser] ?? null], telling)} only to`;
+  const only = `${groupName(lie.who)} proposed ${valueNames([values[loser] ?? null], telling)} only to`;
   const why = `${only} ${groupName(misled)}, which is not enough for a quorum.`;
-  return top.kind === 'decision' && run.assembly.plan.bugs.length === 0 ? `The lie has failed: ${why}` : why;
+  if (top.kind !== 'decision' || run.assembly.plan.bugs.length > 0) return why;
+  return `The lie has failed: ${why} Any two quorums share an honest replica, so no other split works.`;
 }
 
 /** A replica can execute a payment that pays nothing. The board then calls it "refused". */
