@@ -104,11 +104,16 @@ const CROWD_NOTES: readonly (readonly [number, string])[] = [
   [6, 'among many messages, a broadcast is one line with one mark: point at it to see its messages'],
 ];
 
+const CHOICE_NOTE =
+  'You choose only when the protocol lets the liar speak. A real liar could send anything at any time.';
+
 function Simplified({ info }: { readonly info: RunInfo }) {
+  const hasChoices = useUi(({ frame }) => frame?.replicas.some(({ isControlled }) => isControlled) === true);
   const notes = [
     'the clock is simulated',
     info.authenticator === 'simulated' ? 'signatures are simulated' : null,
     crowdNote(info.replicas),
+    hasChoices ? CHOICE_NOTE : null,
     ...info.protocol.simplified,
   ].filter((note) => note !== null);
   const label = 'What is simplified';
