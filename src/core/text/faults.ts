@@ -152,16 +152,19 @@ function beyondWords({ kind, replicas, relays }: Beyond, faulty: Faulty, name: T
   }[kind];
 }
 
+export function describeWorkShare({ work = 0, now, liars }: Faulty): string {
+  if (work === 0) return 'Honest miners do all the work.';
+  if (now.length > liars.length) return `Faulty miners do ${work} % of the work.`;
+  return `The ${plural(liars.length, 'liar does', 'liars do')} ${work} % of the work.`;
+}
+
 /**
  * The work of liars, and what the protocol promises with it.
  * @param ofClients also say what it promises a client
  */
 export function workWords(faulty: Faulty, ofClients = false): string {
   const { work = 0, protocol } = faulty;
-  const share =
-    work === 0
-      ? 'Honest miners do all the work.'
-      : `Miners that lie or have lost their chain do ${work} % of the work.`;
+  const share = describeWorkShare(faulty);
   const reply = ofClients && work > 0 ? ' A client believes the first reply, also that of a liar.' : '';
   const chance = `${protocol} is then safe only with a probability.`;
   if (endangersOnlyClients(faulty)) return `${share} ${chance} ${describeBroken(faulty, 'safety')}`;

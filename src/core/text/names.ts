@@ -91,6 +91,7 @@ export function timerName(timer: string): string {
     .replace(/^twin\//, 'second copy’s ')
     .replace('idle-', '')
     .replace(/\btimeout([A-Z][a-z]+)$/, (_, step: string) => `${step.toLowerCase()} timeout`)
+    .replace(/\bovertime$/, 'mining')
     .replace(/\bagain$/, 'resend');
   return name.includes('timeout') ? name : `${name} timer`;
 }

@@ -137,10 +137,13 @@ function undo(turn: Turn, slot: number): Done {
     .slice(slot)
     .map((place) => atPlace(tree, place));
   const last = at(own, slot - 1) ?? placeOf(tree.genesis);
-  const lost = findLostPayment(state, gone, slot);
-  const special = lost && { case: 'payment', left: lost.digest };
+  const added = chainAbove(tree, atPlace(tree, state.tip), slot);
+  const lost = findMissingPayment(gone, added);
+  const rival = lost && findMissingPayment(added, gone);
+  const instead = rival && { rival: rival.digest, miner: (rival.proposal as Block).replica };
+  const special = lost && { case: 'payment', left: lost.digest, ...instead };
   cite(turn, 'undone', { self: turn.ctx.self, slot, blocks: gone.length, ...special }, () =>
-    undoes(state, gone, lost),
+    undoes(state, gone, lost, rival),
   );
   turn.effects.push({ kind: 'restore', slot, snapshot: saved.snapshot });
   turn.state = {
@@ -156,15 +159,14 @@ function undo(turn: Turn, slot: number): Done {
   keepEarlier(turn, gone.flatMap(paymentsOf));
 }
 
-/** The first of these blocks with a payment that the longest chain lacks after the slot of their fork. */
-function findLostPayment(
-  { tree, tip }: NakamotoState,
-  gone: readonly BlockState[],
-  slot: number,
+/** The first of these blocks with a payment that the other blocks lack. */
+function findMissingPayment(
+  blocks: readonly BlockState[],
+  others: readonly BlockState[],
 ): BlockState | undefined {
   const nameOf = ({ client, timestamp }: Request): string => `${client} ${timestamp}`;
-  const kept = new Set(chainAbove(tree, atPlace(tree, tip), slot).flatMap(paymentsOf).map(nameOf));
-  return gone.find((block) => paymentsOf(block).some((request) => !kept.has(nameOf(request))));
+  const kept = new Set(others.flatMap(paymentsOf).map(nameOf));
+  return blocks.find((block) => paymentsOf(block).some((request) => !kept.has(nameOf(request))));
 }
 
 function paymentsOf({ proposal }: BlockState): readonly Request[] {

@@ -22,7 +22,7 @@ const miner = setup({
       states: {
         resting: {
           meta: { label: 'idle' },
-          description: 'No payment waits, so nobody mines.',
+          description: 'No payment waits here. Only a liar would go on mining.',
           on: { waited: { target: 'mining', meta: { label: 'a payment waits' } } },
         },
         mining: {

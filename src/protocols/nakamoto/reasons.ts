@@ -70,14 +70,17 @@ export function confirms({ tree, tip }: NakamotoState, head: BlockState, needed:
 /**
  * @param gone the confirmed blocks that the longest chain lacks
  * @param lost the first of them with a payment that this chain lacks too
+ * @param rival the block with the payment that this chain has instead
  */
 export function undoes(
   { tree, tip }: NakamotoState,
   gone: readonly BlockState[],
   lost: BlockState | undefined,
+  rival: BlockState | undefined,
 ): Reason {
   const before = { label: 'Was confirmed', log: showBlocks(gone) };
-  const after = showChain('Now the longest', tree, atPlace(tree, tip));
+  const longest = showChain('Now the longest', tree, atPlace(tree, tip));
+  const after = rival ? { ...longest, label: 'In the longest chain', log: showBlocks([rival]) } : longest;
   return {
     parts: [{ form: 'change', before, after }],
     outcome: lost ? `takes back the payment in ${lost.digest}` : `undoes ${blocksText(gone.length)}`,

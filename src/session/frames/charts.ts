@@ -63,6 +63,10 @@ export function conditionOf({ label, on, timer }: ChartMove): string {
 
 /** The conditions of the transitions that one step took, in their order. */
 export function listConditions(moves: readonly ChartMove[]): string {
+  const [first, , third] = moves;
+  // A step that only goes back and forth after its first transition has changed nothing more.
+  const isDetour = moves.length === 3 && first?.from !== first?.to && first?.from === third?.from;
+  if (first && isDetour && first.to === third?.to) return conditionOf(first);
   return moves.map(conditionOf).join(', then ');
 }
 

@@ -26,7 +26,7 @@ import {
 import { factWords, type Telling } from './sentences/facts.ts';
 import { absenceWords, missedMessageFact } from './sentences/follow-up.ts';
 import { lastEventWords } from './sentences/last-event.ts';
-import { isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
+import { doubleSpendWords, isOvertaken, miningWords, undoneWords } from './sentences/mining.ts';
 import { alarmWords, violationReason, violationWords } from './sentences/violations.ts';
 import { differingHashes, isAbsent, needsElection } from './text/replicas.ts';
 
@@ -76,6 +76,11 @@ function tellWaiting(telling: Telling): Narration {
 function tell(top: Fact, telling: Telling): Narration {
   const { ranked, frame } = telling;
   const facts = ranked.filter(({ kind }) => kind === 'violation');
+  const doubleSpend = doubleSpendWords(telling);
+  if (doubleSpend.length > 0) {
+    const keyFacts = ranked.filter((fact) => fact.isKey && !isOvertaken(fact, telling));
+    return { facts: [...facts, ...keyFacts], sentences: doubleSpend };
+  }
   const sentences = [...undoneWords(telling), ...violationWords(facts, telling)];
   const add = (said: Candidate, isEssential = false): void => {
     if (!said || facts.some((fact) => fact === said)) return;

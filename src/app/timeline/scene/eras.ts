@@ -54,6 +54,13 @@ export function currentEra(info: RunInfo, { cursor, replicas }: Frame): string {
     const number = replicas[viewer]?.glyph?.view;
     return number === undefined ? '' : eraName({ number }, protocol.viewWord);
   }
+  if (info.cluster.byWork) {
+    // A liar's chain may be secret, so the height is that of the honest miners.
+    const heights = replicas.flatMap(({ glyph, behaviour }) =>
+      glyph && behaviour === 'honest' ? glyph.view : [],
+    );
+    if (heights.length > 0) return eraName({ number: Math.max(...heights) }, protocol.viewWord);
+  }
   // A view that replicas are only asking for has not begun.
   const isPending = (view: number | undefined): boolean => {
     const inView = replicas.flatMap(({ glyph }) => (glyph && glyph.view === view ? glyph : []));

@@ -1,6 +1,7 @@
 /** The user controls the miner, and keeps each block secret or publishes it. */
 import { expect, it } from 'vitest';
 import { sandbox } from '../../../../test/support/app/sandbox.ts';
+import { listConditions } from '../../../session/frames/charts.ts';
 
 const PUBLISH = 'a';
 const KEEP = 'b';
@@ -63,6 +64,14 @@ it('publishing the first block wins the race before anybody is cheated', async (
   expect(clients.map(({ request }) => request.state)).toEqual(['rejected', 'accepted']);
 });
 
+it('a confirmed payment that the ledger refuses is told as refused', async () => {
+  const page = await control(0);
+  await nextChoice(page);
+  await answer(page, PUBLISH);
+  await deliverUntil(page, () => page.now().frame.board.blocks.some(({ isRefused }) => isRefused));
+  expect(page.now().frame.narration.sentences[1]).toContain('refuses');
+});
+
 it('a chain that is not longer changes nothing, and the race goes on', async () => {
   const page = await sandbox('nakamoto-first');
   await page.play(1);
@@ -87,6 +96,18 @@ it('after a no, the user can still publish with the next block', async () => {
   await nextChoice(page);
   expect(told(page)).toMatchObject({ case: 'due', length: 5 });
   await deliverUntil(page, () => isUndone(page), 1);
+});
+
+it('Inside names the liar’s timer and transition plainly, and counts the published blocks', async () => {
+  const page = await control(0);
+  const inside = () => page.engine.inside(page.now().frame.cursor, 0, null);
+  await deliverUntil(page, () => choiceOf(page)?.about.slot === 4);
+  const { steps, charts } = await inside();
+  expect(steps.map(({ input }) => input).join()).not.toContain('overtime');
+  const { moves } = charts[0].entered;
+  expect([moves.length, listConditions(moves)]).toEqual([3, moves[0].label]);
+  await untilDue(page);
+  expect((await inside()).steps.map(({ effect }) => effect).join()).toContain('3 other BLOCKs');
 });
 
 it('an earlier answer about the same block does not decide the publication', async () => {

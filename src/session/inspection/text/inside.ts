@@ -12,7 +12,7 @@ import type { Message } from '../../../core/kernel/message.ts';
 import type { Ring } from '../../../core/kernel/present.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import type { Waiting } from '../../../core/kernel/shown/waiting.ts';
-import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import type { Envelope, ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { fill, type NameOf } from '../../../core/text/fill.ts';
 import {
   endpointName,
@@ -200,8 +200,16 @@ function sentWords({ sent }: ReplicaEvent, wording: StepWording): string {
       ? `${endpointNames(receivers.slice(0, 1))} and ${receivers.length - 1} others`
       : endpointNames(receivers);
   });
-  const parts = [...byReceivers].map(
-    ([to, messages]) => `${joinWithAnd(messages.map(([name]) => name))} to ${to}`,
-  );
+  const parts = [...byReceivers].map(([to, messages]) => `${listMessages(messages)} to ${to}`);
   return (parts.length > 2 ? joinWithAnd(parts) : parts.join(', and ')) || 'nothing';
+}
+
+/** Counts messages without a letter if one of their type has one: "BLOCK B and 3 other BLOCKs". */
+function listMessages(groups: readonly (readonly [string, readonly Envelope[]])[]): string {
+  const names = groups.map(([name, envelopes]) => {
+    if (!groups.some(([other]) => other.startsWith(`${name} `))) return name;
+    const count = envelopes.filter(({ to }) => to === envelopes[0]?.to).length;
+    return `${count} other ${plural(count, name, pluralOf(name))}`;
+  });
+  return joinWithAnd(names);
 }

@@ -1,5 +1,6 @@
 /** What nobody but the narrator can say about a block that has just been mined. */
 
+import { describeWorkShare } from '../../../core/text/faults.ts';
 import { cachedSummary } from '../../frames/frame-of.ts';
 import type { Fact } from '../../frames/narration.ts';
 import { groupName } from '../text/replicas.ts';
@@ -9,16 +10,46 @@ import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
 /** That the block forks the chain, and from whom its miner keeps it. Empty unless a block is mined. */
 export function miningWords(fact: Fact, telling: Telling): readonly string[] {
   if (!telling.run.assembly.manifest.cluster.work) return [];
-  if (fact.kind === 'decision') return newPaymentWords(telling);
+  if (fact.kind === 'decision') return [...refusedBlockWords(fact, telling), ...newPaymentWords(telling)];
   const digest = fact.because?.digest;
   if (fact.kind !== 'proposal' || typeof digest !== 'string' || telling.frame.viewer !== undefined) return [];
   return [forkWords(digest, telling), withheldWords(fact, digest, telling)].filter(Boolean);
+}
+
+/** A payment whose money is already spent can be mined and confirmed, but it moves nothing. */
+function refusedBlockWords({ values = [] }: Fact, telling: Telling): readonly string[] {
+  const { board } = telling.frame;
+  const blocks = board?.kind === 'tree' ? board.blocks : [];
+  const refused = blocks.filter(({ id, isRefused }) => isRefused && values.includes(id)).map(({ id }) => id);
+  if (refused.length === 0) return [];
+  return [`But the ledger refuses ${valueNames(refused, telling)}, so no money moves.`];
 }
 
 /** The block that confirms one payment may hold the next one, whose letter would then go unexplained. */
 function newPaymentWords(telling: Telling): readonly string[] {
   const mined = telling.ranked.find(({ kind, because }) => kind === 'proposal' && because?.requests);
   return mined === undefined ? [] : [factWords(mined, telling)];
+}
+
+/** The whole caption when a liar's secret chain replaces a confirmed payment. Otherwise it is empty. */
+export function doubleSpendWords(telling: Telling): readonly string[] {
+  const { run, frame, ranked, earlier } = telling;
+  const undone = ranked.find(({ kind, because }) => kind === 'takeover' && because?.rival);
+  const { rival, miner } = undone?.because ?? {};
+  if (undone === undefined || typeof rival !== 'string' || ranked[0]?.kind !== 'violation') return [];
+  // A missing rule may be the cause, and the usual caption names it.
+  if (run.assembly.plan.bugs.length > 0 || !frame.faulty.liars.some((id) => id === miner)) return [];
+  const hiding = earlier.findLast(({ event: index }) => {
+    const event = run.recording.glance(index);
+    return event?.kind === 'replica' && event.effects.some((effect) => 'withheld' in effect);
+  });
+  if (hiding === undefined) return [];
+  const payment = valueNames([rival], telling);
+  return [
+    factWords(undone, telling),
+    `${groupName(hiding.who)}’s secret chain is longer, and contains ${payment} instead.`,
+    describeWorkShare(frame.broken?.faulty ?? frame.faulty),
+  ];
 }
 
 /** What a longer chain has undone. It says more than the violation that it causes, so it is told first. */
