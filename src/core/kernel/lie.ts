@@ -24,6 +24,8 @@ export interface Behaviour<S = unknown> {
   readonly sideLabels?: { readonly a: string; readonly b: string };
   /** What the user should know at such a choice. The cited rule fills its blanks. */
   readonly choiceSentence?: string;
+  /** At a choice between values: a sentence about what else the message claims, or null. */
+  describeClaim?(message: Message): string | null;
   /**
    * Only the lie that the Lie tool gives has this, if the protocol has one of its own. It returns the
    * parameters for one of the liars. The tool adds the clients of its two payments, `client` and `rival`.

@@ -129,7 +129,7 @@ function beyondWords({ kind, replicas, relays }: Beyond, faulty: Faulty, name: T
     count: `${excess}.`,
     size: isImpossible
       ? `The cluster is too small for f = ${limit}.`
-      : `${excess} when n = ${total} and f = ${limit}.`,
+      : `${excess}, because n = ${total} is too small for f = ${limit}.`,
     'quorum-size': isImpossible
       ? `A quorum needs more than all ${total} replicas.`
       : `${excess} with this quorum.`,

@@ -35,7 +35,7 @@ export const narration: ProtocolNarration = {
   tie: {
     kind: 'decision',
     isKey: true,
-    says: '{who} {falls|fall} back on {value}.',
+    says: '{who} cannot tell whom to believe, so {it falls|they fall} back on {value}.',
     why: '{It counts|Each counts} {attacks:vote} for each order, which is a tie.',
   },
 };

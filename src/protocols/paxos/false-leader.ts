@@ -21,6 +21,8 @@ import { entriesAfter, noBallot, type PaxosState, type Recheck, type Turn } from
 export const falseLeader: FalseLeader<PaxosMessage, PaxosState, Recheck> = {
   viewWord: 'ballot',
   whyBelieved: 'Paxos believes it, because nobody checks that it has collected promises.',
+  describeClaim: ({ type }) =>
+    type === 'DECIDE' ? 'Your message claims that a quorum has chosen the value, and needs no proof.' : null,
   viewLed: (state) => (roleOf(state) === 'leader' ? state.promised : null),
   propose,
   tell,

@@ -79,5 +79,6 @@ export const narration: ProtocolNarration = {
     kind: 'decision',
     says: '{who} {executes|execute} {value}.',
     why: 'R{from} has reported what was chosen.',
+    whyMisled: 'The liar says that a quorum has chosen its value, and learners believe that without proof.',
   },
 };

@@ -21,10 +21,17 @@ import type { RaftState, Recheck, Turn } from './state.ts';
 export const falseLeader: FalseLeader<RaftMessage, RaftState, Recheck> = {
   viewWord: 'term',
   whyBelieved: 'Raft believes it, because nobody checks an election.',
+  describeClaim,
   viewLed: (state) => (roleOf(state) === 'leader' ? state.currentTerm : null),
   propose,
   tell,
 };
+
+function describeClaim(message: RaftMessage): string | null {
+  if (message.type !== 'APPEND-ENTRIES' || message.entries.length === 0) return null;
+  const isCommitted = message.commit >= message.prevSlot + message.entries.length;
+  return isCommitted ? 'Your message also claims that the entry is already committed.' : null;
+}
 
 /** If the request has just got an entry, even a leader needs a new term to replace that entry. */
 function propose(turn: Turn, request: Request): Slot {

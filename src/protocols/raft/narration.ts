@@ -93,5 +93,8 @@ export const narration: ProtocolNarration = {
     kind: 'decision',
     says: '{who} {executes|execute} {value}.',
     why: 'The leader has reported that this part of the log is committed.',
+    whyMisled:
+      'The liar calls its entry committed, and followers believe a leader’s entries and commit index ' +
+      'without proof.',
   },
 };

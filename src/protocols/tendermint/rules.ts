@@ -11,7 +11,7 @@ function rule(title: string, state?: string) {
   return { title, source: 'Buchman, Kwon and Milosevic 2018, Algorithm 1', ...(state && { state }) };
 }
 
-const beyondThePaper = 'all protocols with rounds';
+const beyondThePaper = 'Quorumscope’s rules for rounds';
 
 const memberRules = changeRules(
   'CometBFT specification, ABCI, Updating the Validator Set',

@@ -44,7 +44,7 @@ export function findOptions(
   spoken: Spoken,
   honest: readonly ReplicaId[],
 ): Options {
-  const { sideLabels, choiceSentence } = findBehaviour(run, spoken.event) ?? {};
+  const { sideLabels, choiceSentence, describeClaim } = findBehaviour(run, spoken.event) ?? {};
   if (sideLabels !== undefined) {
     const options = SIDES.map((side) => ({
       id: side,
@@ -66,7 +66,8 @@ export function findOptions(
     kind === 'report'
       ? listReports(run, spoken, first, second)
       : listValues(run, cursor, spoken, first, second);
-  return { kind, receivers, options: [...versions, silence] };
+  const situation = describeClaim?.(first.told.message);
+  return { kind, receivers, options: [...versions, silence], ...(situation && { situation }) };
 }
 
 /** A version that can leave at once comes first, and then one that carries a value. */

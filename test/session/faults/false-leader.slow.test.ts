@@ -5,6 +5,7 @@ import * as registry from '../../../src/protocols/registry.ts';
 import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
+const definitions = Object.values(registry).map(({ definition }) => definition);
 const scenarios = Object.values(registry)
   .filter(({ definition }) => definition.behaviours.equivocate?.parameters?.firstClient)
   .map(({ scenarios: [first] }) => first.id);
@@ -71,6 +72,22 @@ describe.each(scenarios)('%s', (id) => {
     await page.play(1);
     const told = page.now().frame.narration.facts.map(({ kind, code }) => code ?? kind);
     expect(told).toEqual(leads ? ['equivocation'] : [PRETENCE_RULE, 'equivocation']);
+  });
+
+  it.each([true, false])('the choice and the fork tell of the false claim (leads: %s)', async (leads) => {
+    const page = await openAfter(id, 3, 20);
+    const liar = page.now().frame.board.rows.findIndex((row) => row.leads === leads);
+    await takeLiar(page, liar);
+    let lastChoice = await playToChoice(page);
+    for (let left = 6; left > 0 && !page.now().frame.broken; left--) {
+      lastChoice = page.now().frame.choices?.[0] ?? lastChoice;
+      await page.play(1);
+    }
+    const { frame, info } = page.now();
+    const { narration } = definitions.find((definition) => definition.id === info.protocol.id);
+    const [cause] = Object.values(narration).flatMap((row) => row.whyMisled ?? []);
+    expect(lastChoice.situation).toBeDefined();
+    expect(frame.narration.alarm.at(-1)).toContain(cause);
   });
 
   it.each(['a', 'b'])('all replicas agree if all of them are on side %s', async (side) => {

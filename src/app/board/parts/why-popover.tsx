@@ -43,7 +43,7 @@ export function WhyPopover({ anchor, why, side, onClose }: WhyPopoverProps) {
       )}
       {rule !== null && (
         <p className="board-why-aside">
-          Rule “{rule.title}”: {rule.source}
+          Rule “{rule.title}”{rule.source !== '' && `: ${rule.source}`}
         </p>
       )}
     </AnchoredPopover>

@@ -104,6 +104,8 @@ const FAILS: Readonly<Record<RunInfo['cluster']['model'], readonly [string, stri
   byzantine: ['lies', 'lie'],
 };
 
+const FAULT = { crash: 'crash', byzantine: 'liar' } as const;
+
 function startWords(frame: Frame, info: RunInfo): readonly string[] {
   const [client] = frame.clients;
   const { replicas, cluster, load } = info;
@@ -111,9 +113,11 @@ function startWords(frame: Frame, info: RunInfo): readonly string[] {
   const keep = info.task
     ? taskWords(info.task)
     : `${numberWord(replicas)} ${plural(replicas, 'replica keeps', 'replicas keep')} one ledger`;
-  const few = faults === 0 ? 'none' : numberWord(faults).toLowerCase();
-  const fail = plural(Math.max(1, faults), ...FAILS[cluster.model]);
-  const may = `${plural(replicas, 'it tolerates', 'they tolerate')} ${few} that ${fail}`;
+  const few = `${numberWord(faults).toLowerCase()} that ${plural(faults, ...FAILS[cluster.model])}`;
+  const may =
+    faults === 0
+      ? `${plural(replicas, 'it', 'they')} cannot tolerate a single ${FAULT[cluster.model]}`
+      : `${plural(replicas, 'it tolerates', 'they tolerate')} ${few}`;
   const asked = client?.request?.operation?.short;
   const more = (load?.count ?? 0) > 1 ? `This run has ${formatCount(load?.count ?? 0, 'request')}.` : '';
   const { faulty } = frame;

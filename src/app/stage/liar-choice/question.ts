@@ -12,13 +12,13 @@ interface Question {
 
 /** It fits votes, and also acknowledgements, decisions, orders and relayed values. */
 const GENERAL_QUESTION: Question = {
-  headline: 'What do you tell each replica?',
+  headline: 'What do you tell {whom}?',
   rest: 'Each replica can act only on what reaches it.',
 };
 
 const QUESTIONS: Readonly<Record<LiarChoice['kind'], Question>> = {
   proposal: {
-    headline: 'What do you propose to each replica?',
+    headline: 'What do you propose to {whom}?',
     rest: 'You can say anything, but only in your own name.',
   },
   vote: GENERAL_QUESTION,
@@ -37,15 +37,24 @@ const NEWS: readonly FactKind[] = ['decision', 'takeover', 'timeout', 'refusal',
 
 /** The question takes the caption's place, so its second line tells what the others have just done. */
 export function askQuestion(
-  { liar, kind, situation }: LiarChoice,
+  { liar, kind, situation, receivers }: LiarChoice,
   frame: Frame,
   { play }: Choosing,
 ): Question {
   const question = frame.task !== undefined && kind !== 'report' ? GENERAL_QUESTION : QUESTIONS[kind];
-  const headline = `You are R${liar}. ${question.headline}`;
+  const [receiver, ...others] = receivers;
+  const whom = receiver !== undefined && others.length === 0 ? `R${receiver.replica}` : 'each replica';
+  const headline = `You are R${liar}. ${question.headline.replace('{whom}', whom)}`;
   if (play === 'pressed')
     return { headline, rest: 'Nothing is sent until you have chosen. Press Deliver, and the run plays on.' };
-  return { headline, rest: situation ?? findNews(frame) ?? question.rest };
+  return { headline, rest: findPretence(frame, situation) ?? situation ?? findNews(frame) ?? question.rest };
+}
+
+/** A false leader is told that it pretends, and then what its message claims or why the others listen. */
+function findPretence({ narration }: Frame, situation: string | undefined): string | undefined {
+  if (narration?.facts[0]?.code !== PRETENCE_RULE) return undefined;
+  const [pretence, whyBelieved] = narration.sentences;
+  return [pretence, situation ?? whyBelieved].join(' ');
 }
 
 /** The narrator speaks of the liar's messages as sent, so its sentences about those are left out. */
@@ -54,8 +63,6 @@ function findNews({ narration, replicas }: Frame): string | undefined {
   const isByHonest = ({ who }: Fact): boolean =>
     who.some((id) => typeof id === 'number' && replicas[id]?.behaviour === 'honest');
   const [first] = facts;
-  // A false leader should know why the others will listen to it. The first two sentences say that.
-  if (first?.code === PRETENCE_RULE) return sentences.slice(0, 2).join(' ');
   if (first === undefined || !NEWS.includes(first.kind) || !isByHonest(first)) return undefined;
   return facts.every(isByHonest) ? sentences.join(' ') : sentences[0];
 }

@@ -12,6 +12,8 @@ export interface RuleNarration {
   readonly says: string;
   /** The cause or the consequence, which is said if there is room. */
   readonly why?: string;
+  /** The cause of a fork, if the rule has made a replica decide on the word of a liar. */
+  readonly whyMisled?: string;
   /** True for one of the few events that the protocol exists for. It is always told, and comes first. */
   readonly isKey?: true;
   /** Other words for a special case of the rule. The rule names the case in its blank `case`. */

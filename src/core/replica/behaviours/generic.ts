@@ -45,36 +45,36 @@ const dropClient: Behaviour = {
   outbound: ({ effects, memory }) => ({ effects, memory }),
 };
 
-/** Rule texts for the events of a liar, added to those of the protocol. */
+/** Rule texts for the events of a liar, added to those of the protocol. No paper is their source. */
 const lieTexts: Readonly<Record<string, RuleText>> = {
   [PRETENCE_RULE]: {
     title: 'a lie',
-    source: 'the behaviour that it was given',
+    source: '',
     sentence: 'R{self} pretends to lead {claim}, although nobody has elected it.',
   },
   'lie/told': {
     title: 'a lie',
-    source: 'the behaviour that it was given',
+    source: '',
     sentence: 'R{self} lies: {to} hear another {type} than an honest replica would send.',
   },
   'lie/nothing': {
     title: 'a lie',
-    source: 'the behaviour that it was given',
+    source: '',
     sentence: 'R{self} lies: it does not send its {type} to {to}.',
   },
   [CHOSEN_RULE]: {
     title: 'a lie',
-    source: 'the user’s choice',
+    source: '',
     sentence: 'R{self} sends its {type} as the user has chosen.',
   },
   'lie/unsent': {
     title: 'a lie that cannot be told',
-    source: 'the user’s choice',
+    source: '',
     sentence: 'R{self} cannot make the chosen {type} for {to}, and sends none: {why}.',
   },
   'lie/untold': {
     title: 'a lie that cannot be told',
-    source: 'the behaviour that it was given',
+    source: '',
     sentence: 'R{self} cannot tell {to} its lie and sends the honest {type}: {why}.',
   },
 };

@@ -30,6 +30,8 @@ export interface FalseLeader<M, State, Recheck> {
   readonly viewWord: string;
   /** The sentence that says why the others follow a leader whom they have not elected. */
   readonly whyBelieved: string;
+  /** If the message calls its value decided: a sentence that tells the user so. Otherwise null. */
+  describeClaim(message: M): string | null;
   /** The view that the replica leads; null if it leads none. */
   viewLed(state: State): View | null;
   /** Makes the replica a leader if necessary, and proposes the request. Returns its slot. */
@@ -67,6 +69,7 @@ export function withFalseLeader<M extends Message, State extends ClientRecords, 
   return {
     title: plain.title,
     parameters: { ...plain.parameters, ...clients },
+    describeClaim: leader.describeClaim,
     hears: (input, { memory, parameters }) =>
       parameters.client === undefined || isProposed(memory) || roleIn(messageOf(input), parameters) === null,
     inbound({ input, state }, { memory, parameters }) {

@@ -15,7 +15,7 @@ export const acceptFromSome = {
 } as const;
 
 /** A protocol may name its own paper in its place. */
-const source: string = 'all protocols';
+const source: string = 'Quorumscope’s common rules';
 
 const waits = '  if a request of c with t or more waits: drop it';
 

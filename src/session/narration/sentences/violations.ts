@@ -10,6 +10,7 @@ import type { ShownReason } from '../../frames/reason.ts';
 import { brokenWords, factsWords } from '../../frames/text/verdicts.ts';
 import { alarmHeadline } from '../../history/text/alarms.ts';
 import { forkQuorums, forkReason, type Violation } from '../reasons/two-quorums.ts';
+import { citesOf, narrationOf } from '../replica-facts.ts';
 import { markValue } from '../text/values.ts';
 import { factCause, quorumTrouble, waitingWords } from './causes.ts';
 import { factWords, letterOf, type Telling, valueNames } from './facts.ts';
@@ -27,15 +28,27 @@ export function alarmWords(broken: Broken, telling: Telling): readonly string[] 
     `${broken.headline ?? PLAIN_HEADLINE}.`,
     stall || forkWords(broken, telling) || evidenceWords(broken, broken.slot, telling),
     overlapWords(broken, telling),
-    pretenceWords(broken, telling) || faults || '',
+    lieWords(broken, telling) || faults || '',
   ].filter(Boolean);
 }
 
-/** Empty unless a liar has acted as a leader without an election before the violation. */
-function pretenceWords({ kind, event }: Broken, telling: Telling): string {
+/** Empty unless a liar has acted as a leader without an election, or was believed without proof. */
+function lieWords(broken: Broken, telling: Telling): string {
+  const { kind, event } = broken;
+  const misled = misledWords(broken, telling);
   const pretence = telling.earlier.findLast((fact) => fact.code === PRETENCE_RULE && fact.event <= event);
-  if (pretence === undefined || kind !== 'always') return '';
-  return `${factWords(pretence, telling)} ${factCause(pretence, telling)}`;
+  if (pretence === undefined || kind !== 'always') return misled;
+  return `${factWords(pretence, telling)} ${misled || factCause(pretence, telling)}`;
+}
+
+/** Empty unless the step that forked the log took the word of a liar. */
+function misledWords({ property, event }: Broken, { run, frame }: Telling): string {
+  const step = run.recording.glance(event);
+  if (property !== 'agreement' || step?.kind !== 'replica' || step.input.kind !== 'message') return '';
+  const { from } = step.input.envelope;
+  if (!frame.faulty.liars.some((liar) => liar === from)) return '';
+  const rows = citesOf(step).map(({ rule, because }) => narrationOf(run.assembly.manifest, rule, because));
+  return rows.find((row) => row?.whyMisled)?.whyMisled ?? '';
 }
 
 /** The violation that raised the alarm, or else the first one. The Verdicts tab lists the others. */

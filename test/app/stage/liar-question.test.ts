@@ -1,0 +1,24 @@
+/** The question of a liar's choice, for choices of real runs. */
+import { expect, it } from 'vitest';
+import { askQuestion } from '../../../src/app/stage/liar-choice/question.ts';
+import { playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
+
+async function askAmongThree(id: string, liar: number) {
+  const page = await sandbox(id);
+  await page.press(page.engine.restart({ replicas: 3, faults: 1 }, 0));
+  await takeLiar(page, liar);
+  const choice = await playToChoice(page);
+  const { frame } = page.now();
+  return { choice, frame, ...askQuestion(choice, frame, {}) };
+}
+
+it('names a single receiver', async () => {
+  const { headline } = await askAmongThree('generals-first', 2);
+  expect(headline.match(/R\d/g)).toEqual(['R2', 'R1']);
+});
+
+it('tells a false leader that it pretends, and what its message claims', async () => {
+  const { rest, frame, choice } = await askAmongThree('raft-first', 0);
+  expect(rest).toBe(`${frame.narration.sentences[0]} ${choice.situation}`);
+});
