@@ -49,6 +49,12 @@ interface Page {
   last: number;
 }
 
+/**
+ * The id of the scenario of a practice round. Stored answers hold the letters of their round, so its run
+ * gives every rival a letter, also a no-op or an empty block.
+ */
+export const PRACTICE_SCENARIO = 'practice';
+
 export class ValueLog {
   /** Identifies the pages that this log may change in place. */
   private owner: object = {};
@@ -59,6 +65,8 @@ export class ValueLog {
   private byView = false;
   private byAuthor = false;
   names: ValueNames;
+  /** True in a practice round. */
+  namesEmptyRivals = false;
   private readonly inputs: readonly string[];
 
   /** @param inputs the names of the values, if the protocol has inputs. They are rivals from the start. */
@@ -109,6 +117,7 @@ export class ValueLog {
   /** @param seen all values of its slot */
   private needsLetter(value: Seen, seen: readonly Seen[]): boolean {
     if (!value.isEmpty || this.inputs.length > 0) return true;
+    if (this.namesEmptyRivals) return seen.length > 1;
     const isTwin = (other: Seen): boolean =>
       other !== value && other.view === value.view && other.sender === value.sender;
     return value.digest !== NO_OP && seen.some(isTwin);
@@ -199,6 +208,7 @@ export class ValueLog {
     const copy = new ValueLog(this.inputs);
     copy.byView = this.byView;
     copy.byAuthor = this.byAuthor;
+    copy.namesEmptyRivals = this.namesEmptyRivals;
     copy.names = this.names.upTo(cursor);
     this.owner = {};
     for (const [number, page] of this.pages) {

@@ -26,6 +26,7 @@ import type { Checkpoint } from '../history/recorded-range.ts';
 import type { Recording } from '../history/recording.ts';
 import { createCheckpoint } from '../history/simulate-again.ts';
 import type { FirstView } from '../history/timeline-mark.ts';
+import { PRACTICE_SCENARIO } from '../history/value-log.ts';
 import { versionAfter } from '../history/versions.ts';
 import { limits, type RetentionLimits } from '../limits.ts';
 import { createWording, findCommandMessage } from './command-words.ts';
@@ -106,6 +107,7 @@ export class PageRun {
       run.first = after?.run.first ?? null;
     } else {
       const recording = firstRecording(assembly, remaking, scenario.workload.names);
+      recording.log.values.namesEmptyRivals = scenario.id === PRACTICE_SCENARIO;
       run = new PageRun(session, assembly, recording, workers);
     }
     return run;

@@ -53,7 +53,7 @@ test(
       await expect(button(page, 'Close the panel')).toHaveCount(0);
       await expectNoAxeViolations(menu);
       await menu.getByRole('button', { name: 'Inspect' }).press('Enter');
-      await expect(areas(page, 'side').getByRole('heading', { name: 'R1' })).toBeVisible();
+      await expect(areas(page, 'side').getByRole('heading', { name: 'R1', exact: true })).toBeVisible();
       await expect(areas(page, 'side')).toBeFocused();
       await page.keyboard.press('Escape');
       await expect(replica(page, 1)).toBeFocused();

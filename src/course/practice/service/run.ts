@@ -19,6 +19,7 @@ import { awaitsElection } from '../../../core/sim/elections.ts';
 import type { Engine } from '../../../core/sim/engine.ts';
 import { isCatchingUp, isIdle } from '../../../core/sim/quiet.ts';
 import type { Rng } from '../../../explore/swarm/draw/rng.ts';
+import { PRACTICE_SCENARIO } from '../../../session/history/value-log.ts';
 import { type DrawnRun, drawFault, drawFaults, drawRun } from '../model/draw-run.ts';
 import { limits } from '../model/limits.ts';
 import { runTitle } from '../text/run.ts';
@@ -68,7 +69,7 @@ async function beginRun(
   parts: DrawnRun,
   onEvent: (event: TraceEvent) => void,
 ): Promise<Pick<PracticeRun, 'scenario' | 'assembly'>> {
-  const file = { ...parts, version: 1, id: 'practice', title: runTitle(pack.definition.title) };
+  const file = { ...parts, version: 1, id: PRACTICE_SCENARIO, title: runTitle(pack.definition.title) };
   const scenario = unwrap(validateScenario(file, known));
   const { seed, commands } = scenario;
   const source = { scenario, rows: unwrap(workloadRows(scenario, null)), seed, commands, openEnded: false };

@@ -18,6 +18,7 @@ import { describeMessage, type SeatSituation } from './situations.ts';
 /** A value that no message of the run names gets the next free letter. */
 export function createLetters({ assembly, events }: PracticeRun): (digest: Digest) => string {
   const log = new RunLog(assembly.manifest, assembly.plan.replicas);
+  log.values.namesEmptyRivals = true;
   for (const event of events) log.add(event, null);
   const { names } = log.values;
   return (digest) => {
