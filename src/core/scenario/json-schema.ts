@@ -103,6 +103,7 @@ function describeLies(command: Part, { protocols }: Known): void {
   for (const behave of [findCommandOption(command, 'behave'), ofOperator])
     partAt(Object.assign(behave, open), 'as').enum = lies;
   Object.assign(partAt(findCommandOption(command, 'alter'), 'edits'), open);
+  Object.assign(partAt(findCommandOption(command, 'choose'), 'versions', 'edits'), open);
   Object.assign(partAt(findCommandOption(command, 'say'), 'content'), open);
 }
 
