@@ -41,8 +41,8 @@ export function lieSentences(commands: readonly FaultCommand[], { task, clients 
     return [headline, plan, 'It gets two conflicting payments, and keeps them for its next turn as leader.'];
   const sent = plural(
     payments,
-    'A second payment reuses the account’s sequence number (nonce)',
-    'Two new payments use the same sequence number (nonce)',
+    'A second payment with the same serial number goes to somebody else',
+    'Two new payments with the same serial number go to different people',
   );
   return payments === 0 ? [headline, plan] : [headline, plan, `${sent}, so only one can be paid.`];
 }
