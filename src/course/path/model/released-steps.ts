@@ -53,6 +53,7 @@ const ADDED_LESSONS: ReadonlyMap<string, number> = new Map([
   ['only-once', 5],
   ['snapshots-and-members', 5],
   ['why-paxos-is-safe', 5],
+  ['twenty-minutes', 6],
 ]);
 
 /** The same for lessons and challenges together. */
