@@ -59,9 +59,12 @@ test(
       await side(page, 'Metrics');
       await again(page).click();
       await expect(page).toHaveURL(new RegExp(`at=${at}\\b`));
+      // The file stays blocked until the second attempt has failed. Otherwise that attempt could get it.
+      const reload = page.getByRole('button', { name: 'Reload the page' });
+      await expect(reload).toBeVisible();
       await page.unrouteAll();
       const reloaded = page.waitForEvent('load');
-      await page.getByRole('button', { name: 'Reload the page' }).click();
+      await reload.click();
       await reloaded;
       await expectCursor(page, at);
       await expect(again(page)).toBeHidden();
