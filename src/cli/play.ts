@@ -11,6 +11,7 @@ import { type ItemKind, kindOfText } from '../course/path/model/custom-file.ts';
 import { parseOutline } from '../course/path/model/path.ts';
 import { expectedError, toProblem } from '../course/script/model/mistake.ts';
 import type { Variation } from '../course/script/service/scenario.ts';
+import { describeExplanation } from '../session/narration/text/reason.ts';
 import { type Arguments, wholeNumber } from './arguments.ts';
 import { badInput, type Cli, exit } from './cli.ts';
 import type { Command } from './command.ts';
@@ -125,8 +126,13 @@ async function printLesson(cli: Cli, text: string, variation: Variation): Promis
     cli.out(`\n${number + 1}. ${steps[number++]?.title}\n${formatStep(step).join('\n')}\n`);
 }
 
-function formatBeat({ caption, to, note }: Shot): readonly string[] {
-  return [`${caption} (event ${to})`, ...(note === null ? [] : [note])];
+function formatPoint({ point = [] }: Shot): readonly string[] {
+  return point.map((explanation) => `    point: ${describeExplanation(explanation)}`);
+}
+
+function formatBeat(shot: Shot): readonly string[] {
+  const { caption, to, note } = shot;
+  return [`${caption} (event ${to})`, ...formatPoint(shot), ...(note === null ? [] : [note])];
 }
 
 function formatStep(step: PlayedStep): readonly string[] {
@@ -137,13 +143,15 @@ function formatStep(step: PlayedStep): readonly string[] {
       (line) => line ?? [],
     ),
     ...notes.map((text) => `  notes: ${text}`),
-    ...(proof?.lines ?? []).flatMap(({ caption, to, focus }, at) => [
-      `  (${at + 1}) ${caption} (event ${to})`,
-      ...(focus ? [`    ${focus.words}`] : []),
+    ...(proof?.lines ?? []).flatMap((line, at) => [
+      `  (${at + 1}) ${line.caption} (event ${line.to})`,
+      ...(line.focus ? [`    ${line.focus.words}`] : []),
+      ...formatPoint(line),
     ]),
-    ...answers.flatMap(({ text, isRight, shot: { caption, to } }) => [
+    ...answers.flatMap(({ text, isRight, shot: result }) => [
       `  ${isRight ? 'right' : 'wrong'}: ${text}`,
-      `    ${caption} (event ${to})`,
+      `    ${result.caption} (event ${result.to})`,
+      ...formatPoint(result),
     ]),
     ...after.flatMap(formatBeat),
   ];

@@ -3,7 +3,17 @@ import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { Weighed } from '../../core/kernel/members.ts';
 import type { ReasonPart } from '../../core/kernel/shown/reason.ts';
 
-export interface ShownReason {
+/** What a bubble draws. The point of a lesson's beat is made of these too. */
+export interface Explanation {
+  /** Empty if the step recorded no reason. The names of values in all texts are marked. */
+  readonly parts: readonly ShownPart[];
+  /** "R2 prevotes nil". Without parts, it is the whole sentence of the step's rule. A point may have none. */
+  readonly outcome: string;
+  /** By digest: the letter or name of each value in the parts. Empty for a value that has none. */
+  readonly names: Readonly<Record<Digest, string>>;
+}
+
+export interface ShownReason extends Explanation {
   readonly replica: ReplicaId;
   /** The other replicas that followed the same rule for the same value in this delivery. */
   readonly alike: readonly ReplicaId[];
@@ -11,12 +21,6 @@ export interface ShownReason {
   readonly event: number | null;
   /** True if the step happened before the current delivery. */
   readonly isEarlier: boolean;
-  /** Empty if the step recorded no reason. The names of values in all texts are marked. */
-  readonly parts: readonly ShownPart[];
-  /** "R2 prevotes nil". Without parts, it is the whole sentence of the step's rule. */
-  readonly outcome: string;
-  /** By digest: the letter or name of each value in the parts. Empty for a value that has none. */
-  readonly names: Readonly<Record<Digest, string>>;
   /** The two quorums behind a change of leader or of a lock. The stage shows them on request. */
   readonly quorums?: ShownReason;
 }

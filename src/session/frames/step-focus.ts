@@ -33,6 +33,8 @@ export interface StepFocus {
   readonly unused: readonly string[];
   /** If the text is about waiting, a diagram has a linear time axis that ends at this time. */
   readonly linearUntil?: TimeUs;
+  /** True if the beat draws a point. The ring then has no bubble, and only the messages that are in focus. */
+  readonly hasPoint?: true;
   /** The slots that the caption is about. If absent, the messages of all slots are drawn. */
   readonly slots?: readonly Slot[];
 }

@@ -84,8 +84,9 @@ export function byFocus(marks: readonly MessageMark[], scene: FocusScene) {
     const keys = (mark.members ?? [mark.id]).map(markKey.message);
     const selected = mark.selected || keys.some((key) => pointed.includes(key));
     const hasArrived = stepFocus.arrived.some(({ id }) => id === mark.id);
-    if (hasSubject && !selected && keys.every((key) => stepFocus.marks[key] === false))
-      pale.push({ ...mark, name: null, count: 1 });
+    const isOut = !selected && keys.every((key) => stepFocus.marks[key] === false);
+    if (isOut && stepFocus.hasPoint) continue;
+    if (isOut && hasSubject) pale.push({ ...mark, name: null, count: 1 });
     else strong.push({ ...mark, selected, ...(hasArrived && { name: `${mark.name} arrived` }) });
   }
   return { pale, strong };

@@ -1,7 +1,7 @@
 /** Lays out the inside of a bubble: the parts of a reason in their order, and below them its outcome. */
 import { AlarmClock, CornerDownRight } from 'lucide-react';
 import type { Timeout } from '../../../core/kernel/shown/reason.ts';
-import type { ShownPart, ShownReason } from '../../../session/frames/reason.ts';
+import type { Explanation, ShownPart, ShownReason } from '../../../session/frames/reason.ts';
 import { alikeWords, waitedWords } from '../../../session/narration/text/reason.ts';
 import { type Block, block, breakLines, column, flow, padded, row } from './blocks.tsx';
 import { BADGE_RADIUS, SharedBadge } from './frame.tsx';
@@ -9,6 +9,8 @@ import { drawChange, drawComparison } from './operands.tsx';
 import { type BubbleStyle, icon, word, words } from './pieces.tsx';
 import { drawQuorums } from './quorums.tsx';
 import { drawCount, drawReports, drawWait } from './votes.tsx';
+
+type DrawnReason = Explanation & Partial<Pick<ShownReason, 'alike' | 'isEarlier'>>;
 
 /** At the left and the right. */
 export const PADDING = 10;
@@ -19,10 +21,11 @@ const BESIDE_RULE = 9;
 const INDENT = 22;
 
 /** @param link the text of a link, for which the lower right corner is kept free */
-export function drawReason(reason: ShownReason, style: BubbleStyle, link?: string): Block {
+export function drawReason(reason: DrawnReason, style: BubbleStyle, link?: string): Block {
   const parts = reason.parts.map((part, index) => appearing(drawPart(part, style), index));
   const partLines = breakLines(parts, style.width, 2 * BESIDE_RULE).map(joinParts);
-  const lines = [...partLines, appearing(drawFoot(reason, style, link), parts.length)];
+  const foot = reason.outcome === '' ? [] : [appearing(drawFoot(reason, style, link), parts.length)];
+  const lines = [...partLines, ...foot];
   const width = Math.max(...lines.map((line) => line.width));
   const rule = block(width, 0, <path className="reason-rule" d={`M0 0h${width}`} />);
   const ruled = lines.flatMap((line, index) => [index > 0 && rule, line]);
@@ -70,7 +73,7 @@ function drawTimeout({ label, waited }: Timeout, style: BubbleStyle): Block {
   );
 }
 
-function drawFoot(reason: ShownReason, style: BubbleStyle, link: string | undefined): Block {
+function drawFoot(reason: DrawnReason, style: BubbleStyle, link: string | undefined): Block {
   if (link === undefined) return drawOutcome(reason, style);
   const { width, height } = word(link, 'strong');
   const room = block(width + 10, height + 2);
@@ -80,7 +83,7 @@ function drawFoot(reason: ShownReason, style: BubbleStyle, link: string | undefi
     : column([drawOutcome(reason, style), room]);
 }
 
-function drawOutcome({ parts, outcome, alike, isEarlier }: ShownReason, style: BubbleStyle): Block {
+function drawOutcome({ parts, outcome, alike = [], isEarlier }: DrawnReason, style: BubbleStyle): Block {
   const indented = { ...style, width: style.width - INDENT };
   const sentence =
     parts.length === 0

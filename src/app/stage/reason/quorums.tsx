@@ -2,7 +2,7 @@
 import { VenetianMask } from 'lucide-react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { QuorumGroup, TwoQuorums } from '../../../session/frames/reason.ts';
-import { groupSizeWords } from '../../../session/narration/text/reason.ts';
+import { groupSizeWords, valueBesideLabel } from '../../../session/narration/text/reason.ts';
 import { formatCount } from '../../format/names.ts';
 import type { ValueColour } from '../../theme/tokens.ts';
 import { type Block, block, column, flow, row } from './blocks.tsx';
@@ -35,7 +35,8 @@ function drawLabel(group: QuorumGroup, side: 'is-first' | 'is-second', style: Bu
   const colour = colourOfValue(group.value, style);
   const { width, height } = SAMPLE;
   const outline = <rect className={`reason-group ${side}`} data-colour={colour} {...SAMPLE} rx={4} />;
-  const chip = group.value !== undefined && valueChip(group.value, CHIP.small, style);
+  const value = valueBesideLabel(group, style.names);
+  const chip = value !== undefined && valueChip(value, CHIP.small, style);
   const size = style.density === 'roomy' ? groupSizeWords(group) : (group.votes ?? group.members.length);
   const rest = { ...style, width: style.width - width - 4 };
   const text = [chip, words(group.label, 'plain', rest), word(`(${size})`, 'muted')];

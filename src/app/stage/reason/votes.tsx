@@ -23,6 +23,7 @@ import {
   isWeighted,
   type ReportGroup,
   tallyWords,
+  valueBesideLabel,
 } from '../../../session/narration/text/reason.ts';
 import { groupName } from '../../../session/narration/text/replicas.ts';
 import { formatCount } from '../../format/names.ts';
@@ -62,8 +63,8 @@ const CAUSE_ICONS: Readonly<Record<MissingCause, LucideIcon>> = {
 };
 
 export function drawCount(count: VoteCount | Wait, style: BubbleStyle): Block {
-  const { label, value } = count;
-  const title = words(label, 'muted', style);
+  const value = valueBesideLabel(count, style.names);
+  const title = words(count.label, 'muted', style);
   const votes = row(
     [drawVoters(count, style), value !== undefined && valueChip(value, CHIP.medium, style)],
     5,

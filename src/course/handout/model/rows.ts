@@ -37,6 +37,6 @@ function groupByPicture(shots: readonly Shot[]): readonly Row[] {
 }
 
 /** Another focus alone is not worth a second picture. */
-function pictureOf({ session, to, viewer, show, shownSince, card, slot, beside }: Shot): unknown {
-  return [session, to, viewer, show, shownSince, card, slot, beside?.title ?? null];
+function pictureOf({ session, to, viewer, show, shownSince, card, slot, beside, point }: Shot): unknown {
+  return [session, to, viewer, show, shownSince, card, slot, beside?.title ?? null, point ?? null];
 }

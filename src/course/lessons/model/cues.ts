@@ -14,6 +14,11 @@ export interface AnswerState {
 }
 
 /** The number of the beat that has the question or the proof. */
+/** All beats, answers and lines of a proof. */
+export function shotsOf(step: PlayedStep): readonly Shot[] {
+  return [...beatsOf(step), ...step.answers.map(({ shot }) => shot), ...(step.proof?.lines ?? [])];
+}
+
 export function mainBeat({ before }: PlayedStep): number {
   return before.length + 1;
 }

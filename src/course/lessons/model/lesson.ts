@@ -17,6 +17,8 @@ export interface Beat {
   readonly scene: readonly ScriptLine[];
   readonly say: ScriptLine;
   readonly focus: ScriptLine | undefined;
+  /** The lines `point:`. */
+  readonly point: readonly ScriptLine[];
   readonly note: ScriptLine | undefined;
   /** The latest `slot:` of the step so far. */
   readonly slot: ScriptLine | undefined;
@@ -47,6 +49,7 @@ export interface Passage {
   readonly run: readonly ScriptLine[];
   readonly explain: ScriptLine;
   readonly focus: ScriptLine | undefined;
+  readonly point: readonly ScriptLine[];
 }
 
 export interface Answer extends Passage {
@@ -73,6 +76,8 @@ const HEAD = [
 const RUN = ['scenario', 'with', 'do', 'until', 'let', 'check', 'view', 'show', 'card'];
 const ONCE_IN_STEP = ['id', 'terms', 'source'];
 const ASIDE = [...ONCE_IN_STEP, 'slot', 'beside', 'note', 'notes'];
+/** Above a question they belong to its caption, and below it to the explanation. */
+const DRAWN = ['focus', 'point'];
 const QUESTION = ['ask', 'task', 'tools', 'proof', '-', 'answer', 'right if', 'explain'];
 
 export function readLesson(text: string): Lesson {
@@ -135,17 +140,19 @@ function isOfQuestion({ key }: ScriptLine): boolean {
 function parseBeat(part: ScriptLine, section: ScriptLine): Beat {
   const say = requireLine(part, 'say');
   const [above, below] = [part.lines.filter(({ line }) => line < say.line), linesAfter(part, say)];
-  checkKeys(above, [...RUN, ...ASIDE, 'focus'], 'above "say:"');
+  checkKeys(above, [...RUN, ...ASIDE, ...DRAWN], 'above "say:"');
   const untold = below.some(isOfQuestion) ? undefined : runLines(below)[0];
   if (untold) throw expectedError(`a "say:" after this "${untold.key}:"`, undefined, untold.line);
-  checkKeys(below, [...keysBelow(below), ...ASIDE, 'focus'], 'below "say:"');
+  checkKeys(below, [...keysBelow(below), ...ASIDE, ...DRAWN], 'below "say:"');
   const latest = (key: string): ScriptLine | undefined =>
     singleLine(part.lines, key) ??
     section.lines.findLast((other) => other.key === key && other.line < say.line);
+  const ofCaption = findQuestion(below) ? above : part.lines;
   return {
     scene: runLines(above),
     say,
-    focus: singleLine(findQuestion(below) ? above : part.lines, 'focus'),
+    focus: singleLine(ofCaption, 'focus'),
+    point: pointLines(ofCaption),
     note: singleLine(part.lines, 'note'),
     slot: latest('slot'),
     beside: latest('beside'),
@@ -190,9 +197,9 @@ function parseProof(title: ScriptLine, step: readonly ScriptLine[]): readonly Pa
   if (items.length < 2 || items.length > limits.proofLines)
     throw expectedError(`2 to ${limits.proofLines} lines that begin with "-"`, items.length, title.line);
   return items.map((item) => {
-    checkKeys(item.lines, ['focus', 'beside', ...RUN], 'in a line of a proof');
+    checkKeys(item.lines, [...DRAWN, 'beside', ...RUN], 'in a line of a proof');
     const run = withBeside(runLines(item.lines), item);
-    return { explain: item, run, focus: singleLine(item.lines, 'focus') };
+    return { explain: item, run, focus: singleLine(item.lines, 'focus'), point: pointLines(item.lines) };
   });
 }
 
@@ -200,7 +207,8 @@ function parseNumberAnswer(label: ScriptLine, section: ScriptLine, step: readonl
   if (!/[a-z]/i.test(label.text))
     throw expectedError(`a value of the run, such as 'quorum - f'`, label.text, label.line);
   const [explain, focus] = [requireLine(section, 'explain'), singleLine(step, 'focus')];
-  return { label, explain, focus, run: runLines(step), for: undefined, at: undefined, rightIf: undefined };
+  const passage = { explain, focus, point: pointLines(step), run: runLines(step) };
+  return { ...passage, label, for: undefined, at: undefined, rightIf: undefined };
 }
 
 function parseAnswers(question: ScriptLine, step: readonly ScriptLine[]): readonly Answer[] {
@@ -218,7 +226,7 @@ function parseAnswers(question: ScriptLine, step: readonly ScriptLine[]): readon
 
 function parseAnswer(label: ScriptLine, step: readonly ScriptLine[], shared: readonly ScriptLine[]): Answer {
   const { lines } = label;
-  checkKeys(lines, ['for', 'at', 'right if', 'explain', 'focus', 'beside', ...RUN], 'in an answer');
+  checkKeys(lines, ['for', 'at', 'right if', 'explain', ...DRAWN, 'beside', ...RUN], 'in an answer');
   const either = (key: string): ScriptLine => {
     const found = singleLine(lines, key) ?? singleLine(step, key);
     if (found !== undefined) return found;
@@ -227,12 +235,15 @@ function parseAnswer(label: ScriptLine, step: readonly ScriptLine[], shared: rea
   const own = runLines(lines);
   const run = withBeside(own.length > 0 ? own : shared, label);
   const focus = singleLine(lines, 'focus') ?? singleLine(step, 'focus');
+  // The point of the step is a claim about the step's run, so it says nothing about another one.
+  const point = pointLines(own.length > 0 || pointLines(lines).length > 0 ? lines : step);
   return {
     label,
     for: singleLine(lines, 'for'),
     at: singleLine(lines, 'at'),
     run,
     focus,
+    point,
     rightIf: either('right if'),
     explain: either('explain'),
   };
@@ -245,6 +256,10 @@ function withBeside(run: readonly ScriptLine[], item: ScriptLine): readonly Scri
 
 function linesAfter({ lines }: ScriptLine, { line }: ScriptLine): readonly ScriptLine[] {
   return lines.filter((other) => other.line > line);
+}
+
+function pointLines(lines: readonly ScriptLine[]): readonly ScriptLine[] {
+  return lines.filter(({ key }) => key === 'point');
 }
 
 function runLines(lines: readonly ScriptLine[]): readonly ScriptLine[] {

@@ -2,6 +2,7 @@
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { Explanation } from '../../../session/frames/reason.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { Comparison } from './pair.ts';
@@ -101,6 +102,8 @@ export interface Shot extends Asides {
   /** The id of the message whose card is shown; null for none. */
   readonly card: string | null;
   readonly caption: string;
+  /** What `point:` draws at the end of the run. */
+  readonly point?: readonly Explanation[] | undefined;
   /** Null if the whole picture has the same weight. */
   readonly focus: StepFocus | null;
 }

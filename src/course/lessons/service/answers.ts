@@ -35,7 +35,7 @@ export async function playAnswers(
   const runs = new Map<readonly ScriptLine[], ScriptState>();
   for (const item of step.answers)
     for (const replica of await repeatTargets(item, scene)) {
-      const { label, at, run, rightIf, explain } = item;
+      const { label, at, run, rightIf, explain, point } = item;
       const it = replica === null ? {} : { it: [replica] };
       const taken = ends.map(({ answer }) => answer.mark);
       const place =
@@ -49,7 +49,7 @@ export async function playAnswers(
       const told = await createShot(
         end,
         end.opened ?? scene.cursor,
-        explain,
+        { caption: explain, point },
         rightIf ? [rightIf, ...run] : run,
         asides,
       );

@@ -79,7 +79,8 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   const before = await playBeats(step.before, last ? { ...last, card: null } : null, lesson);
   const { scene, asides, from } = await playScene(step, before.end, lesson);
   // Before a question, the claims only set the scene, and the learner should not wait for them.
-  const told = await createShot(scene, from, step.say, step.question ? [] : step.scene, asides);
+  const claims = step.question ? [] : step.scene;
+  const told = await createShot(scene, from, { caption: step.say, point: step.point }, claims, asides);
   const ends = await playAnswers(step, scene, playOn, asides);
   const right = ends.find(({ answer }) => answer.isRight);
   if (step.question !== undefined && right === undefined)
@@ -121,7 +122,7 @@ async function playBeats(
   let end = start;
   for (const beat of beats) {
     const { scene, asides, from } = await playScene(beat, end, lesson);
-    const told = await createShot(scene, from, beat.say, beat.scene, asides);
+    const told = await createShot(scene, from, { caption: beat.say, point: beat.point }, beat.scene, asides);
     shots.push({ ...told, focus: await beatFocus(beat, scene, told) });
     end = scene;
   }
@@ -186,9 +187,10 @@ async function playProof(
   for (const line of step.proof.lines) {
     const { cursor } = end;
     end = await playOn(line.run, end);
-    const told = await createShot(end, end.opened ?? cursor, line.explain, line.run, asides);
+    const words = { caption: line.explain, point: line.point };
+    const told = await createShot(end, end.opened ?? cursor, words, line.run, asides);
     const focus = await passageFocus(step, line, end, told);
-    if (!focus?.words && line.focus?.text !== 'nothing')
+    if (!focus?.words && !told.point && line.focus?.text !== 'nothing')
       throw new Mistake(
         'expected a name of the picture or "focus:" in this line, found none',
         line.explain.line,

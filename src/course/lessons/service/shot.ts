@@ -1,6 +1,7 @@
 /** Makes the shots of a lesson: a part of a run with the words at its end. */
 import { sessionFile } from '../../../session/run/session-data.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
+import { Mistake } from '../../script/model/mistake.ts';
 import { fillBlanks, type ScriptState } from '../../script/service/script-state.ts';
 import type { Asides, Shot } from '../model/played.ts';
 import { findHighlights } from './highlights.ts';
@@ -8,17 +9,26 @@ import { findHighlights } from './highlights.ts';
 /** Plays lines from a scene, or from null at the start of a file, within the budget of their lesson. */
 export type PlayOn = (lines: readonly ScriptLine[], from: ScriptState | null) => Promise<ScriptState>;
 
+/** The lines that tell a shot. */
+interface Told {
+  readonly caption: ScriptLine;
+  readonly point: readonly ScriptLine[];
+}
+
 /** @param lines their claims choose the highlights */
 export async function createShot(
   scene: ScriptState,
   from: number,
-  line: ScriptLine,
+  told: Told,
   lines: readonly ScriptLine[],
   asides: Asides,
 ): Promise<Omit<Shot, 'focus'>> {
   const { run, cursor: to, viewer, shownSince } = scene;
   const [show, card] = [scene.card?.withBoard ? 'board' : scene.show, scene.card?.id ?? null];
-  const caption = await fillBlanks(scene, line);
+  const caption = await fillBlanks(scene, told.caption);
+  const hasPoint = told.point.length > 0;
+  if (hasPoint && card !== null)
+    throw new Mistake('expected "card: none" before a point, found an open card', told.point[0]?.line);
   const highlights = findHighlights(scene, from, caption, lines);
   return {
     ...asides,
@@ -34,5 +44,6 @@ export async function createShot(
     shownSince,
     card,
     caption,
+    ...(hasPoint && { point: await (await import('./point/point.ts')).readPoint(told.point, scene) }),
   };
 }

@@ -8,7 +8,7 @@ import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesson-place.ts';
 import type { Cue } from '../../path/model/path.ts';
-import { answeredAt, beatsOf, cueAfter, startOfBeat } from '../model/cues.ts';
+import { answeredAt, beatsOf, cueAfter, shotsOf, startOfBeat } from '../model/cues.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import { backCue } from './given-answers.ts';
 import { answerNumber, currentShot, isAsking, type OpenStep } from './lesson-actions.ts';
@@ -63,6 +63,7 @@ export function Lesson({ place, tool }: LessonProps) {
     >
       <StepPicture
         shot={shot}
+        keepsRoom={shotsOf(step).some(({ point }) => point)}
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }

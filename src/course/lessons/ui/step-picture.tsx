@@ -1,48 +1,64 @@
-/** The picture of a step. With `beside:`, it shows two runs together. */
-import type { ComponentProps } from 'react';
-import { Shown } from '../../../app/lab/shown.tsx';
-import { StillRun } from '../../../app/picture/still-run.tsx';
+/** The picture of a step: its run, and at the end of a beat the point that the beat makes. */
+import { type ReactNode, useState } from 'react';
+import { useUi } from '../../../app/store/hooks/use-store.ts';
+import { selectCursor } from '../../../app/store/state/state.ts';
+import { Button } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
-import { figureNameOf } from '../../script/model/figures/names.ts';
+import { PICTURES } from '../../../session/frames/step-focus.ts';
 import type { Shot } from '../model/played.ts';
+import { RunPicture, type RunPictureProps } from './run-picture.tsx';
 import './step-picture.css';
 
-interface StepPictureProps extends Omit<ComponentProps<typeof Shown>, 'name' | 'since'> {
-  readonly shot: Shot;
+interface StepPictureProps extends Omit<RunPictureProps, 'aside'> {
+  /** True if any beat of the step has a point. The ring then leaves room for it from the start. */
+  readonly keepsRoom?: boolean;
 }
 
-const LOADING = <div className="picture" aria-busy />;
-const LessonFigure = lazyPart(() => import('../../figures/ui/figure.tsx'), 'LessonFigure', LOADING);
-const InboxPair = lazyPart(() => import('./pair/inbox-pair.tsx'), 'InboxPair', LOADING);
-const TimePair = lazyPart(() => import('./pair/time-pair.tsx'), 'TimePair', LOADING);
+const TWO_PARTS = ['both', 'ring and votes'];
+const EMPTY = <div className="point" />;
+const PointFigure = lazyPart(
+  () => import('./point-figure.tsx'),
+  'PointFigure',
+  <div className="point" aria-busy />,
+);
 
-export function StepPicture({ shot, ...gestures }: StepPictureProps) {
-  const { beside } = shot;
-  const isNarrow = useMedia('(max-width: 760px)');
-  if (figureNameOf(shot.show) !== null) return <LessonFigure show={shot.show} caption={shot.caption} />;
-  if (beside === null) return <Shown name={shot.show} since={shot.shownSince} {...gestures} />;
-  const { compared, title, ownTitle } = beside;
-  if (compared?.kind === 'inbox') return <InboxPair compared={compared} labels={[title, ownTitle]} />;
-  if (compared?.kind === 'time') return <TimePair compared={compared} labels={[title, ownTitle]} />;
-  // A run without a focus of its own leaves out the same details as this one.
-  const focus = beside.focus ?? (shot.focus && { ...shot.focus, cursor: -1, arrived: [], requests: {} });
-  const name = isNarrow ? 'board' : shot.show;
+export function StepPicture({ keepsRoom, ...picture }: StepPictureProps): ReactNode {
+  const { shot } = picture;
+  const isPhone = useMedia('screen and (max-width: 760px)');
+  const isHeld = useUi((state) => selectCursor(state) === shot.to);
+  const figure = shot.point && isHeld && (
+    <PointFigure point={shot.point} replacesBoard={shot.show === 'both'} />
+  );
+  if (isPhone) return <PointOrRun {...picture} figure={figure} />;
+  if (shot.beside !== null || !PICTURES.includes(shot.show))
+    return shot.point ? (
+      <div className="point-below">
+        <RunPicture {...picture} />
+        {figure || EMPTY}
+      </div>
+    ) : (
+      <RunPicture {...picture} />
+    );
+  const needsRoom = !TWO_PARTS.includes(shot.show) && (shot.point || (keepsRoom && shot.show === 'ring'));
+  return <RunPicture {...picture} aside={figure || (needsRoom ? EMPTY : undefined)} />;
+}
+
+/** A phone has room for one of the two. The run stays first while the learner has to answer in it. */
+function PointOrRun({ figure, ...picture }: RunPictureProps & { readonly figure: ReactNode }): ReactNode {
+  const { shot } = picture;
+  const isAsking = useUi((state) => state.isAsking);
+  const [choice, setChoice] = useState<{ readonly point: Shot['point']; readonly showsPoint: boolean }>();
+  if (!figure) return <RunPicture {...picture} />;
+  const showsPoint = choice && choice.point === shot.point ? choice.showsPoint : !isAsking;
+  // These two would bring a second switch.
+  const show = TWO_PARTS.includes(shot.show) ? (shot.focus?.part ?? 'ring') : shot.show;
   return (
-    <div className="step-pair flex-fill">
-      <figure>
-        <figcaption>
-          {title}
-          <span className="visually-hidden">. {beside.caption}</span>
-        </figcaption>
-        <StillRun {...beside} focus={focus}>
-          <Shown name={name === 'ring' || name === 'board' ? name : 'both'} />
-        </StillRun>
-      </figure>
-      <figure>
-        <figcaption>{ownTitle}</figcaption>
-        <Shown name={name} since={shot.shownSince} {...gestures} />
-      </figure>
+    <div className="one-view">
+      {showsPoint ? figure : <RunPicture {...picture} shot={{ ...shot, show }} />}
+      <Button look="quiet" onClick={() => setChoice({ point: shot.point, showsPoint: !showsPoint })}>
+        {showsPoint ? 'Show the run' : 'Show why'}
+      </Button>
     </div>
   );
 }

@@ -10,6 +10,10 @@ export const limits = {
   /** Of such an attempt in an address. */
   attemptCharacters: 4000,
   proofLines: 6,
+  /** Of one beat or answer. */
+  pointLines: 4,
+  /** Of a label or an outcome in a point. */
+  pointLabelCharacters: 60,
   /** Of one scene, or of the run of one answer. */
   runLines: 200,
   /** Of a title, a question or an answer. */

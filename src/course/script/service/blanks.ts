@@ -10,7 +10,7 @@ import { type ExpressionContext, parseMeasure } from './expressions.ts';
 import type { EventRange, ScriptValue } from './reading.ts';
 
 /** A blank may hold blanks. An object in JSON begins with a key and a colon, or is empty. */
-const BLANK = /\{(?!\s*"[^"]*"\s*:|\s*\})([^{}]*(?:\{[^{}]*\}[^{}]*)*)\}/g;
+export const BLANK = /\{(?!\s*"[^"]*"\s*:|\s*\})([^{}]*(?:\{[^{}]*\}[^{}]*)*)\}/g;
 
 /** A longer list of replicas is counted. */
 const MAX_NAMED = 5;

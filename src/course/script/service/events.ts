@@ -16,14 +16,14 @@ export const events: readonly EventPhrase[] = [
   {
     form: '<replica> sends <type>[ for <value>][ to <to>]',
     example: 'R0 sends PRE-PREPARE to R1',
-    means: 'also if it is lost; `to` is optional; with inputs also `sends ECHO for attack`',
+    means: 'also if it is lost; `to` is optional; also `sends PREPARE for A` and `sends ECHO for attack`',
     happens: (slots, event, run) =>
       isAt(event, slots.replica) && event.sent.some((envelope) => fits(envelope, slots, run)),
   },
   {
     form: '<replica> gets <type>[ for <value>][ from <from>]',
     example: 'R1 gets PREPARE from R2',
-    means: 'and does not refuse it; `from` is optional; with inputs also `gets ECHO for attack`',
+    means: 'and does not refuse it; `from` is optional; also `gets PREPARE for A` and `gets ECHO for attack`',
     happens: (slots, event, run) => arrives(event, slots, run) && !refuses(event),
   },
   {
@@ -41,7 +41,7 @@ export const events: readonly EventPhrase[] = [
   {
     form: '<replica> (?:decides|delivers)[ <value>]',
     example: 'R1 decides attack',
-    means: 'in a protocol with inputs; also `delivers`; the value is optional',
+    means: 'also `delivers`; the value is an input or a letter, and is optional',
     happens: ({ replica, value }, event, run) =>
       isAt(event, replica) &&
       hasEffect(event, (effect) => effect.kind === 'commit' && isNamed(effect.digest, value, run)),

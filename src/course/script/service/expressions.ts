@@ -24,7 +24,7 @@ export interface ExpressionContext {
 export type ClaimExpression = (at: EventRange) => boolean;
 export type ValueExpression = (at: EventRange) => ScriptValue;
 
-const comparisons: Readonly<Record<string, (a: ScriptValue, b: ScriptValue) => boolean>> = {
+export const comparisons: Readonly<Record<string, (a: ScriptValue, b: ScriptValue) => boolean>> = {
   '=': (a, b) => String(a) === String(b),
   '!=': (a, b) => String(a) !== String(b),
   '<': (a, b) => numeric(a) < numeric(b),

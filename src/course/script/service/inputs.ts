@@ -9,7 +9,10 @@ import { type ActPhrase, frameAt, type StatePhrase, type ValuePhrase } from './r
 
 /** True if the phrase names no value, or the one with this digest. */
 export function isNamed(digest: Digest | null, name: string, run: PageRun): boolean {
-  return name === '' || digest === digestOfValue(inputNames(run).indexOf(name));
+  if (name === '') return true;
+  const inputs = run.assembly.manifest.spec?.values;
+  if (inputs) return digest === digestOfValue(inputs.indexOf(name));
+  return digest !== null && run.recording.log.values.letterAt(digest, Number.POSITIVE_INFINITY) === name;
 }
 
 export const inputStates: readonly StatePhrase[] = [

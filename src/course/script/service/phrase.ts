@@ -53,7 +53,7 @@ export interface PhraseArguments {
   readonly account: number;
   readonly payee: number;
   readonly letter: string;
-  /** The name of an input. */
+  /** The name of an input, or else the letter of a value. */
   readonly value: string;
   /** One word, or any text in quotes. */
   readonly word: string;
@@ -91,7 +91,7 @@ const kinds: { readonly [Name in keyof PhraseArguments]: Kind<PhraseArguments[Na
   account: NUMBER,
   payee: NUMBER,
   letter: ['[A-Z]{1,2}|no-op', (text) => text],
-  value: [WORD[0], (text, run) => text && requireOneOf('a value', inputNames(run), WORD[1](text, run))],
+  value: [WORD[0], (text, run) => text && parseValue(WORD[1](text, run), run)],
   word: WORD,
   table: WORD,
   id: WORD,
@@ -164,6 +164,11 @@ export function inputNames({ assembly: { manifest } }: PageRun): readonly string
   const values = manifest.spec?.values;
   if (values) return values;
   throw new Mistake(`expected a protocol with inputs, found ${manifest.title}, which takes requests`);
+}
+
+function parseValue(name: string, run: PageRun): string {
+  const isLetter = run.assembly.manifest.spec?.values === undefined && /^[A-Z]{1,2}$/.test(name);
+  return isLetter ? name : requireOneOf('a value', inputNames(run), name);
 }
 
 function parseEndpoint(text: string, run: PageRun): Endpoint {

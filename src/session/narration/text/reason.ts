@@ -8,6 +8,7 @@ import { inMs } from '../../../core/kernel/time-text.ts';
 import { formatCount, groupDigits, sentenceCase } from '../../../core/text/names.ts';
 import { NO_OP } from '../../frames/letters.ts';
 import type {
+  Explanation,
   MissingCause,
   MissingMessage,
   QuorumGroup,
@@ -17,9 +18,10 @@ import type {
   Wait,
 } from '../../frames/reason.ts';
 import { groupName } from './replicas.ts';
-import { withoutMarks } from './values.ts';
+import { markValue, withoutMarks } from './values.ts';
 
 type Names = ShownReason['names'];
+type Subject = Pick<QuorumGroup, 'label' | 'value'>;
 
 export interface MissingGroup {
   readonly senders: readonly ReplicaId[];
@@ -84,6 +86,11 @@ export function groupSizeWords({ members, votes }: QuorumGroup): string {
   return votes === undefined ? formatCount(members.length, 'replica') : `weight ${groupDigits(votes)}`;
 }
 
+/** The value of a count or a group, unless its label names that value already. */
+export function valueBesideLabel({ label, value }: Subject, names: Names): Digest | undefined {
+  return label.includes(markValue(names[value ?? ''] ?? '')) ? undefined : value;
+}
+
 export function alikeWords(alike: readonly ReplicaId[]): string {
   return `also ${groupName(alike)}`;
 }
@@ -106,15 +113,15 @@ export function groupReports({ reports, chosen }: Reports): ReportGroup[] {
   return [...groups.values()].sort((a, b) => rank(a) - rank(b));
 }
 
-export function describeReason({ replica, parts, outcome, alike, isEarlier, names }: ShownReason): string {
-  const sentences = [
-    ...parts.flatMap((part) => describePart(part, names)),
-    outcome,
-    ...(alike.length > 0 ? [`The same holds for ${groupName(alike)}`] : []),
-  ];
-  const text = sentences
-    .map((sentence) => sentenceCase(withoutMarks(sentence)).replace(/\.?$/, '.'))
-    .join(' ');
+export function describeExplanation({ parts, outcome, names }: Explanation): string {
+  const sentences = [...parts.flatMap((part) => describePart(part, names)), outcome].filter(Boolean);
+  return sentences.map((sentence) => sentenceCase(withoutMarks(sentence)).replace(/\.?$/, '.')).join(' ');
+}
+
+export function describeReason(reason: ShownReason): string {
+  const { replica, parts, alike, isEarlier } = reason;
+  const others = alike.length > 0 ? ` The same holds for ${groupName(alike)}.` : '';
+  const text = describeExplanation(reason) + others;
   if (parts[0]?.form === 'quorums') return `Two quorums. ${text}`;
   return `R${replica}’s reason${isEarlier ? ', from an earlier step' : ''}. ${text}`;
 }
@@ -161,8 +168,8 @@ function describeOperand({ label, value, text, log, isLock, note }: Operand, nam
 }
 
 function describeCount(count: VoteCount | Wait, names: Names): string {
-  const { label, value, voters } = count;
-  const subject = value === undefined ? label : `${label} for ${valueName(value, names)}`;
+  const { voters } = count;
+  const subject = describeSubject(count, names);
   return `${subject}: ${tallyWords(count)}${voters.length > 0 ? `, from ${groupName(voters)}` : ''}`;
 }
 
@@ -178,15 +185,19 @@ function describeReports(reports: Reports, names: Names): string[] {
 
 function describeQuorums({ first, second, shared, liars }: TwoQuorums, names: Names): string[] {
   const groups = [first, second].map((group) => {
-    const { label, value, members } = group;
-    const subject = value === undefined ? label : `${label} for ${valueName(value, names)}`;
-    return `${subject}: ${groupSizeWords(group)}, namely ${groupName(members)}`;
+    const subject = describeSubject(group, names);
+    return `${subject}: ${groupSizeWords(group)}, namely ${groupName(group.members)}`;
   });
   return [
     ...groups,
     ...(shared.length > 0 ? [`In both: ${groupName(shared)}`] : []),
     ...(liars.length > 0 ? [`Lying: ${groupName(liars)}`] : []),
   ];
+}
+
+function describeSubject(subject: Subject, names: Names): string {
+  const value = valueBesideLabel(subject, names);
+  return value === undefined ? subject.label : `${subject.label} for ${valueName(value, names)}`;
 }
 
 function withRemarks(text: string, remarks: readonly (string | undefined)[]): string {

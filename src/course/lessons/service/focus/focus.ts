@@ -39,6 +39,7 @@ export interface FocusSource {
   readonly line: ScriptLine | undefined;
   /** The slot of the line `slot:`. */
   readonly slot: number | null;
+  readonly hasPoint?: boolean;
   /** True if the picture leaves nothing out. */
   readonly showsAll?: boolean;
   /** Where the step's part of the run begins. */
@@ -105,6 +106,7 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
     ...findPower(scene, caption),
     ...roomFor(inFocus, names),
     ...omitted,
+    ...(source.hasPoint && { hasPoint: true }),
   };
 }
 

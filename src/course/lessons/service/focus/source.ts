@@ -27,6 +27,7 @@ export function stepFocus(
     context: visibleText(step),
     claims: question === null ? collectClaims(step.say, step.scene) : [],
     line: step.focus,
+    hasPoint: shot.point !== undefined,
     slot: shot.slot,
     from: scene.opened ?? shot.from,
     later: rightEnd?.opened === null ? rightEnd : undefined,
@@ -40,6 +41,7 @@ export function beatFocus(beat: Beat, scene: ScriptState, shot: UnfocusedShot): 
     context: `${beat.say.text} ${shot.note ?? ''}`,
     claims: collectClaims(beat.say, beat.scene),
     line: beat.focus,
+    hasPoint: shot.point !== undefined,
     slot: shot.slot,
     from: shot.from,
   });
@@ -57,6 +59,7 @@ export async function passageFocus(
     context: visibleText(step),
     claims: collectClaims(passage.explain, passage.run),
     line: passage.focus,
+    hasPoint: shot.point !== undefined,
     slot: shot.slot,
     from: shot.from,
   };

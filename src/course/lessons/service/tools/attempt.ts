@@ -104,5 +104,12 @@ function withPreview(answer: PlayedAnswer, played: PlayedStep, acted: RunPositio
 }
 
 function stillAt({ run, cursor }: RunPosition, { shot }: PlayedStep): Shot {
-  return { ...shot, session: sessionFile(run.session), from: cursor, to: cursor, highlights: [] };
+  return {
+    ...shot,
+    session: sessionFile(run.session),
+    from: cursor,
+    to: cursor,
+    highlights: [],
+    point: undefined,
+  };
 }

@@ -68,6 +68,7 @@ export async function playUnexpected(
     startsRun: false,
     highlights,
     caption,
+    point: undefined,
     focus,
   };
   return { text: describeGestures(gestures, frame), replica: null, isRight, decidedAt: to, shot };

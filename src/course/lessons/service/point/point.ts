@@ -1,0 +1,36 @@
+/** Reads the lines `point:` of a beat, and checks each against the run at the end of that beat. */
+import type { Explanation } from '../../../../session/frames/reason.ts';
+import { limits } from '../../../script/model/limits.ts';
+import type { ScriptLine } from '../../../script/model/lines.ts';
+import { expectedError } from '../../../script/model/mistake.ts';
+import { atLine } from '../../../script/service/at-line.ts';
+import { fillForParsing } from '../../../script/service/blanks.ts';
+import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import { findRecordedReason } from './recorded.ts';
+import { readLabel, readRelation } from './relation.ts';
+
+/** Each recorded reason is one explanation. Relations that follow each other share one. */
+export async function readPoint(lines: readonly ScriptLine[], scene: ScriptState): Promise<Explanation[]> {
+  const surplus = lines[limits.pointLines];
+  if (surplus)
+    throw expectedError(`at most ${limits.pointLines} lines "point:" for a beat`, lines.length, surplus.line);
+  let point: Explanation[] = [];
+  for (const line of lines) point = await atLine(line, () => addLine(point, line.text, scene));
+  return point;
+}
+
+function addLine(point: readonly Explanation[], text: string, scene: ScriptState): Explanation[] {
+  const [, keyword, rest = ''] = /^(why|so) (.*)/.exec(text) ?? [];
+  if (keyword === 'why')
+    return [...point, findRecordedReason(fillForParsing(rest, scene, stretchOf(scene)), scene)];
+  const last = point.at(-1);
+  const open = last?.outcome === '' ? last : undefined;
+  const closed = open ? point.slice(0, -1) : point;
+  if (keyword === 'so') {
+    if (open === undefined) throw expectedError('a relation in the line above "point: so …"', text);
+    return [...closed, { ...open, outcome: readLabel(rest, scene) }];
+  }
+  const { part, names } = readRelation(text, scene);
+  const parts = [...(open?.parts ?? []), part];
+  return [...closed, { parts, outcome: '', names: { ...open?.names, ...names } }];
+}

@@ -1,0 +1,133 @@
+/** What a lesson computes for `point:`, and the points that it refuses. */
+import { describe, expect, it } from 'vitest';
+import { playLessonText } from '../../support/course.ts';
+
+const step = async (...lines) => (await playLessonText(['# Points', '## Step', ...lines].join('\n')))[0];
+const point = async (...lines) => (await step(...lines, 'say: Look.')).shot.point;
+const parts = async (...lines) => (await point(...lines)).flatMap((explanation) => explanation.parts);
+
+const PAID = [
+  'scenario: first-light',
+  'let: before = balance of account 1 at R0',
+  'do: crash R3',
+  'until: c0 is answered',
+];
+const STUCK = ['scenario: first-light', 'do: crash R2, R3', 'until: 150 ms pass'];
+const FORKED = ['scenario: fork-two-colluders', 'until: agreement is broken'];
+
+describe('a recorded reason', () => {
+  it('is that of the named event, also if the replica has acted since', async () => {
+    const [prepared] = await point(...PAID, 'point: why R1 sends COMMIT');
+    const [count] = prepared.parts;
+    expect(count).toMatchObject({ form: 'count', voters: [0, 1, 2], needed: 3 });
+    expect(count.label).toContain('PREPARE');
+    expect(prepared.names[count.value]).toBe('A');
+    expect(await point(...PAID, 'point: why R1 applies pbft/prepared')).toEqual([prepared]);
+    expect((await parts(...PAID, 'point: why R1 decides'))[0].label).toContain('COMMIT');
+  });
+
+  it('names what a replica misses, and why only if the whole run is shown', async () => {
+    const missing = async (...lines) => (await parts(...STUCK, ...lines, 'point: why R0 waits'))[0].missing;
+    expect(await missing()).toEqual([2, 3].map((from) => ({ from, cause: 'crashed' })));
+    expect(await missing('view: R0')).toEqual([{ from: 2 }, { from: 3 }]);
+  });
+
+  it('shows that only liars are in both quorums of a fork', async () => {
+    expect(await parts(...FORKED, 'point: why agreement is broken')).toMatchObject([
+      { form: 'quorums', shared: [0, 1], liars: [0, 1] },
+    ]);
+  });
+});
+
+describe('a relation', () => {
+  it('is a change with its before, and takes an outcome', async () => {
+    const change = 'point: Before: {before} USD becomes Now: {balance of account 1 at R0} USD';
+    expect(await point(...PAID, change, 'point: so it has paid')).toEqual([
+      {
+        parts: [
+          {
+            form: 'change',
+            before: { label: 'Before', text: '100 USD' },
+            after: { label: 'Now', text: '75 USD' },
+          },
+        ],
+        outcome: 'it has paid',
+        names: {},
+      },
+    ]);
+  });
+
+  it('draws a letter as a chip, a log as chips, and nothing as an empty place', async () => {
+    const paidTwice = [...PAID, 'do: pay 1 USD from account 1 to account 2', 'until: R0 has executed slot 2'];
+    const line = 'point: {value of slot 1 at R0} != {log of R0}';
+    expect(await parts(...paidTwice, line, 'point: {nothing} != {value of slot 2 at R0}')).toEqual([
+      {
+        form: 'comparison',
+        left: { value: 'A' },
+        relation: '≠',
+        right: { log: [{ value: 'A' }, { value: 'B' }] },
+      },
+      { form: 'comparison', left: { value: null }, relation: '≠', right: { value: 'B' } },
+    ]);
+  });
+
+  it('counts only the votes for the named letter', async () => {
+    const votes = (letter) => `point: Votes for ${letter}: {who sends COMMIT for ${letter}} >= {quorum}`;
+    const run = [
+      'scenario: first-light',
+      'until: everybody decides',
+      'do: crash R2',
+      'do: pay 1 USD from account 1 to account 2',
+      'until: everybody has executed slot 2',
+    ];
+    expect(await parts(...run, votes('A'), votes('B'))).toMatchObject([
+      { form: 'count', value: 'A', voters: [0, 1, 2, 3], needed: 3 },
+      { form: 'count', value: 'B', voters: [0, 1, 3], needed: 3 },
+    ]);
+  });
+
+  it('finds who is in both groups, and marks no liar in a local view', async () => {
+    const groups = 'point: Liars: {who lies} overlaps Others: {R1, R2}';
+    expect(await parts(...FORKED, groups)).toMatchObject([{ shared: [1], liars: [0, 1] }]);
+    expect(await parts(...FORKED, 'view: R2', groups)).toMatchObject([{ shared: [1], liars: [] }]);
+  });
+});
+
+it('gives the point of a step to the answers that share its run, and not to the question', async () => {
+  const { shot, answers } = await step(
+    'scenario: first-light',
+    'say: Look.',
+    'ask: Will it pay?',
+    ...['- Yes', '  right if: c0 is answered'],
+    ...['- No', '  right if: c0 waits', '  until: 1 ms pass'],
+    ...['- Perhaps', '  right if: c0 waits', '  point: Up: {who is up} > {quorum}'],
+    'until: c0 is answered',
+    'point: why R1 decides',
+    'explain: It has paid.',
+  );
+  expect(
+    [shot, ...answers.map((answer) => answer.shot)].map((told) => told.point?.[0].parts[0].voters.length),
+  ).toEqual([undefined, 3, undefined, 4]);
+});
+
+it.each([
+  ['a false comparison', PAID, 'point: {before} = {balance of account 1 at R0}'],
+  ['a change that did not happen', STUCK, 'point: {100} becomes {balance of account 1 at R0}'],
+  ['a quorum that was not reached', STUCK, 'point: Votes: {who sends PREPARE} >= {quorum}'],
+  ['groups that do not overlap', STUCK, 'point: Up: {who is up} overlaps Down: {who is down}'],
+  ['groups that do overlap', STUCK, 'point: Up: {who is up} avoids Leader: {who leads}'],
+  ['an event that did not happen', STUCK, 'point: why R0 decides'],
+  ['the wait of a crashed replica', STUCK, 'point: why R3 waits'],
+  ['a fork that did not happen', PAID, 'point: why agreement is broken'],
+  ['the reason of another replica in a local view', [...PAID, 'view: R0'], 'point: why R1 decides'],
+  ['two fixed values', PAID, 'point: {1} < {2}'],
+  ['a side without a value', PAID, 'point: many > {quorum}'],
+  ['a group that is a number', PAID, 'point: Up: {who is up} overlaps All: {n}'],
+  ['a sentence', PAID, 'point: Everybody agrees.'],
+  ['an outcome without a relation', PAID, 'point: so it has paid'],
+  ['a long label', PAID, `point: ${'long '.repeat(20)}: {n} > {f}`],
+  ['a point beside a card', [...PAID, 'card: REPLY'], 'point: {n} > {f}'],
+  ['a fifth line', [...PAID, ...Array(4).fill('point: {n} > {f}')], 'point: {n} > {f}'],
+])('refuses %s with its line', async (_, run, line) => {
+  await expect(point(...run, line)).rejects.toThrow(`at line ${run.length + 3}`);
+});
