@@ -51,8 +51,8 @@ function PointOrRun({ figure, ...picture }: RunPictureProps & { readonly figure:
   const [choice, setChoice] = useState<{ readonly point: Shot['point']; readonly showsPoint: boolean }>();
   if (!figure) return <RunPicture {...picture} />;
   const showsPoint = choice && choice.point === shot.point ? choice.showsPoint : !isAsking;
-  // These two would bring a second switch.
-  const show = TWO_PARTS.includes(shot.show) ? (shot.focus?.part ?? 'ring') : shot.show;
+  // The point has taken the place of the second part.
+  const show = TWO_PARTS.includes(shot.show) ? 'ring' : shot.show;
   return (
     <div className="one-view">
       {showsPoint ? figure : <RunPicture {...picture} shot={{ ...shot, show }} />}

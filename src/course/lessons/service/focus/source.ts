@@ -19,7 +19,7 @@ export function stepFocus(
   rightEnd: ScriptState | undefined,
 ): Promise<StepFocus | null> {
   const places = answers.flatMap(({ mark }) => mark ?? []);
-  return computeFocus(asDrawn(scene), {
+  return computeFocus(asDrawn(scene, shot), {
     caption: shot.caption,
     // The names in the question would light the place that it asks for.
     question: places.length > 0 ? undefined : question?.text,
@@ -36,7 +36,7 @@ export function stepFocus(
 
 /** The focus of a beat that has no question. */
 export function beatFocus(beat: Beat, scene: ScriptState, shot: UnfocusedShot): Promise<StepFocus | null> {
-  return computeFocus(asDrawn(scene), {
+  return computeFocus(asDrawn(scene, shot), {
     caption: shot.caption,
     context: `${beat.say.text} ${shot.note ?? ''}`,
     claims: collectClaims(beat.say, beat.scene),
@@ -63,14 +63,17 @@ export async function passageFocus(
     slot: shot.slot,
     from: shot.from,
   };
-  const focus = await computeFocus(asDrawn(end), source);
-  return step.proof && !focus?.words ? computeFocus(asDrawn(end), { ...source, showsAll: true }) : focus;
+  const focus = await computeFocus(asDrawn(end, shot), source);
+  const isEmpty = step.proof && !focus?.words && !shot.point;
+  return isEmpty ? computeFocus(asDrawn(end), { ...source, showsAll: true }) : focus;
 }
 
-/** A card takes the place of the ring, or of what stands beside it. */
-export function asDrawn(scene: ScriptState): ScriptState {
+/** A card takes the place of the ring, or of what stands beside it. A point only does the latter. */
+export function asDrawn(scene: ScriptState, shot?: UnfocusedShot): ScriptState {
   const { show, card } = scene;
-  return { ...scene, show: card?.withBoard ? 'board' : card && hasRing(show) ? 'ring' : show };
+  if (card?.withBoard) return { ...scene, show: 'board' };
+  const isCovered = card || (shot?.point && !shot.beside);
+  return isCovered && hasRing(show) ? { ...scene, show: 'ring' } : scene;
 }
 
 /** All that the learner can read before an answer. All lines of a proof keep the same details. */
