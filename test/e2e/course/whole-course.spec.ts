@@ -1,9 +1,10 @@
 /**
  * Takes the whole course as a student on a train would: offline, and with the keyboard alone, on a phone and
  * on a small laptop. Each beat fails like the walk of all screens, and also if its text, its card or the main
- * button is not whole in sight, if any text is under 12 px, if the focus is not drawn, if a mark covers a
- * label, and if a phone shows over twelve controls. With a size such as `WALK=1366x650` before the command,
- * it takes that window and runs every answer. `LESSONS=2,4.1` takes only these chapters and lessons.
+ * button is not whole in sight, if any text is under 12 px, if the focus or a value of its point is not
+ * drawn, if a mark covers a label, and if a phone shows over twelve controls. With a size such as
+ * `WALK=1366x650` before the command, it takes that window and runs every answer. `LESSONS=2,4.1` takes only
+ * these chapters and lessons.
  */
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
@@ -60,12 +61,12 @@ async function take(page: Page, { id, text, steps }: (typeof lessons)[number]): 
   await waitUntilIdle(page);
   for (let step = 1; step <= steps.length; step++) {
     const words = await page.evaluate(wordsOfStep, [text, step] as const);
-    for (const [at, caption] of words.beats.entries()) {
+    for (const [at, beat] of words.beats.entries()) {
       const where = `${id}/${steps[step - 1].id}`;
       // A list stands in for the places until they are drawn, and it takes more room.
       if (at === words.main && words.answers[0]?.mark)
         await expect.soft(page.locator('.answer-place'), where).toHaveCount(words.answers.length);
-      await look(page, caption, `${where}?beat=${at + 1}`);
+      await look(page, beat, `${where}?beat=${at + 1}`);
       if (at === words.main) await takeQuestionOrProof(page, words, where);
       await press(page, MAIN, 'Tab');
     }
@@ -85,7 +86,7 @@ async function takeQuestionOrProof(
   for (const answer of right ? [...answers.filter((candidate) => ALL && candidate !== right), right] : []) {
     await (answer.number === undefined ? choose(page, answers.indexOf(answer)) : type(page, answer.text));
     await press(page, MAIN, 'Tab');
-    await look(page, answer.caption, `${where}, ${answer.text}`);
+    await look(page, answer, `${where}, ${answer.text}`);
     if (answer === right) continue;
     await press(page, BACK, 'Shift+Tab');
     await look(page, beats[main], where);
@@ -99,11 +100,12 @@ async function wordsOfStep([file, number]: readonly [string, number]) {
     {},
     number,
   );
+  const told = ({ caption, point }) => ({ caption, point });
   return {
-    beats: [...before, shot, ...after].map(({ caption }) => caption),
+    beats: [...before, shot, ...after].map(told),
     main: before.length,
-    lines: proof?.lines.map(({ caption }) => caption) ?? [],
-    answers: order.map((at) => answers[at]).map(({ shot, ...rest }) => ({ ...rest, caption: shot.caption })),
+    lines: proof?.lines.map(told) ?? [],
+    answers: order.map((at) => answers[at]).map(({ shot, ...rest }) => ({ ...rest, ...told(shot) })),
   };
 }
 
@@ -137,8 +139,8 @@ async function reach(page: Page, selector: string, key: string, nth = 0): Promis
 }
 
 /** A short column shows a beat in several parts: first its text, and then its question. */
-async function look(page: Page, caption: string, where: string): Promise<void> {
-  for (let part = 1; await lookAtBeat(page, caption, where); part++) {
+async function look(page: Page, beat, where: string): Promise<void> {
+  for (let part = 1; await lookAtBeat(page, beat, where); part++) {
     if (part > 3) throw new Error(`the text of ${where} does not end`);
     await press(page, MAIN, 'Tab');
   }

@@ -6,14 +6,24 @@ import { expect, type Page } from '@playwright/test';
 import type { WatchedCanvas } from './canvas-words.ts';
 import { focusFaults } from './focus-faults.ts';
 import { layoutFaults, PATIENCE_MS } from './layout-faults.ts';
+import { pointFaults, wordsOfPoint } from './point-faults.ts';
 
 /** Returns true if the beat has more text below the edge of its column. */
-export async function lookAtBeat(page: Page, caption: string, where: string): Promise<boolean> {
-  const look = () => page.evaluate((args) => globalThis.checkBeat?.(...args), [caption, PATIENCE_MS]);
+export async function lookAtBeat(page: Page, { caption, point }, where: string): Promise<boolean> {
+  const words = wordsOfPoint(point);
+  const look = () => page.evaluate((args) => globalThis.checkBeat?.(...args), [caption, words, PATIENCE_MS]);
   let seen = await look();
   if (seen === undefined) {
     await layoutFaults(page);
-    const functions = [checkBeat, isShown, focusFaults, partsCutOff, smallTexts, surplusControls];
+    const functions = [
+      checkBeat,
+      isShown,
+      focusFaults,
+      pointFaults,
+      partsCutOff,
+      smallTexts,
+      surplusControls,
+    ];
     await page.evaluate(`(() => { ${functions.join('\n')} globalThis.checkBeat = checkBeat; })()`);
     seen = await look();
   }
@@ -22,7 +32,7 @@ export async function lookAtBeat(page: Page, caption: string, where: string): Pr
 }
 
 /** A part may need some frames to fit itself to its place, so a fault counts only if it stays. */
-async function checkBeat(caption: string, patienceMs: number) {
+async function checkBeat(caption: string, words: readonly string[], patienceMs: number) {
   const began = Date.now();
   while (!isShown(caption)) {
     if (Date.now() - began > 6 * patienceMs) throw new Error(`${location.hash} does not show: ${caption}`);
@@ -34,6 +44,7 @@ async function checkBeat(caption: string, patienceMs: number) {
   for (let frames = 0; ; frames++) {
     const faults = [
       ...(await focusFaults()),
+      ...pointFaults(words),
       ...globalThis.layoutFaults(),
       ...partsCutOff(),
       ...smallTexts(),
