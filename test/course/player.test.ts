@@ -106,20 +106,6 @@ it('shows the newest position of a slider', async () => {
   expect([now().frame.cursor, player.state.getState().seen]).toEqual([open.clip.from, open.clip.from]);
 });
 
-it('goes to a time of the diagram, but never beyond its beat', async () => {
-  const { page, open, player, now } = await openAtStep(3);
-  await page.watch(player.seekTime(1e9));
-  expect(now().frame.cursor).toBe(open.clip.to);
-  const between = now().frame.at - 1000;
-  await page.watch(player.seekTime(between));
-  expect(page.clock.time()).toBeCloseTo(between);
-  const { clip } = good(await runAnswer(page, open));
-  await page.watch(player.seekTime(0));
-  expect(now().frame.cursor).toBeLessThan(clip.from);
-  await page.watch(player.play());
-  expect(now().frame.cursor).toBe(clip.to);
-});
-
 it('hurries through the set-up of a scenario, and skips it for a card', async () => {
   const { page, open, player, now } = await openAtStep(2);
   const { keyframes } = await page.engine.pace(open.step.shot);

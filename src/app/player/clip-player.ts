@@ -4,7 +4,6 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import type { TimeUs } from '../../core/kernel/ids.ts';
 import { getOrInsert } from '../../core/kernel/maps/remembered.ts';
 import type { Frame } from '../../session/frames/frame.ts';
 import type { Problem } from '../../session/open/call.ts';
@@ -129,20 +128,6 @@ export class ClipPlayer {
     }
     this.state.setState({ isPlaying: false });
     return true;
-  }
-
-  /** Goes to a simulated time. It can look back to before the clip, but never beyond its end. */
-  async seekTime(time: TimeUs): Promise<void> {
-    const { keyframes } = this.pace;
-    const index = keyframes.findLastIndex(({ at }) => at <= time);
-    const [last, next] = [keyframes[index], keyframes[index + 1]];
-    if (last) {
-      await this.seek(next ? last.ms + ((next.ms - last.ms) * (time - last.at)) / (next.at - last.at) : END);
-    } else if (!this.isOpening) {
-      this.halt();
-      this.state.setState({ position: 0, isPlaying: false });
-      this.page.store.getState().actions.scrubTo(time, 'time');
-    }
   }
 
   /** One delivery: forwards it plays, and backwards it jumps. */

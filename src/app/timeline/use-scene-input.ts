@@ -36,7 +36,6 @@ interface SceneProps {
   readonly figure?: Scene['figure'];
   /** The scrubber has one lane for all clients, ignores the filter, and shortens more of the waiting. */
   readonly isScrubber?: boolean;
-  readonly hidesFuture?: boolean;
 }
 
 export function useSceneInput(
@@ -44,7 +43,7 @@ export function useSceneInput(
   size: Size | null,
   scrolled: number,
 ): RefObject<SceneInput | null> {
-  const { info, frame, turned, figure, isScrubber, hidesFuture } = given;
+  const { info, frame, turned, figure, isScrubber } = given;
   const hasSlot = useUi(({ filter }) => parseSlot(filter) !== null);
   const pinned = useUi((state) => state.pinnedSlot);
   const selection = useUi((state) => state.selection);
@@ -73,7 +72,7 @@ export function useSceneInput(
           arrows: data.arrows,
           live,
           marks: data.marks,
-          story: hidesFuture ? info.marks.filter(({ cursor }) => cursor <= frame.cursor) : info.marks,
+          story: info.marks,
           axis,
           lanes,
           figure,
@@ -85,8 +84,7 @@ export function useSceneInput(
           values: frame,
           palette: isForced ? FORCED : palette,
           cursor: frame.cursor,
-          seen: hidesFuture ? frame.cursor : seen,
-          hidesFuture,
+          seen,
           focus,
           found,
           eras,

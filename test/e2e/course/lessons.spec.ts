@@ -129,7 +129,7 @@ test(
       await expect(page.getByRole('tooltip')).toBeVisible();
       await expect(page).toHaveURL(/beat=2/);
     },
-    'Back and a reload return to the answer, and the diagram foretells nothing': async (page) => {
+    'Back and a reload return to the answer': async (page) => {
       const digit = await button(page, 'No replica decides.').locator('kbd').getAttribute('data-number');
       await page.keyboard.press(digit);
       for (let presses = 0; presses < 3; presses++) await pressInLesson(page);
@@ -138,13 +138,7 @@ test(
       for (let presses = 0; presses < 2; presses++) await pressInLesson(page, button(page, 'Back'));
       await page.reload();
       await expect(feedback(page)).toContainText('No replica decides.');
-      const diagram = page.locator('.scrubber');
-      await expect(diagram).toHaveAccessibleName(/commit/i);
       await pressInLesson(page, button(page, 'Back'));
-      await expect(diagram).not.toHaveAccessibleName(/commit/i);
-      const { cursor } = await player(page);
-      await diagram.click({ position: { x: 60, y: 50 } });
-      await expect.poll(async () => (await player(page)).cursor).toBeLessThan(cursor);
     },
     'on a phone the question follows its text, and the picture and the button stay': async (page) => {
       await page.setViewportSize({ width: 390, height: 664 });

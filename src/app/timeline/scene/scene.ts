@@ -53,8 +53,6 @@ export interface Scene {
   readonly cursor: number;
   /** Number of events that may be shown. Later ones stay hidden until the playhead reaches them. */
   readonly seen: number;
-  /** True if not even the length of a wait may be known before it is over. */
-  readonly hidesFuture?: boolean | undefined;
   readonly time: TimeUs;
   readonly playhead: number;
   /** The slot drawn in full; 0 for none. */

@@ -27,7 +27,6 @@ export function computeContent(scene: Scene): ScrubberContent {
     live: sight.live.filter((row) => scene.live.columns.resend.at(row) === 0),
   });
   const waits = axis.folds
-    .filter(({ to }) => !scene.hidesFuture || to <= scene.time)
     .filter(({ at }) => view.applyX(at + 1) > geometry.head && view.applyX(at) < geometry.along)
     .map(({ from, to, at }) => ({
       name: `wait ${duration(to - from)}`,

@@ -27,14 +27,9 @@ const [PAUSE_MS, PER_MESSAGE_MS] = [120, 0.1];
 /** A screen reader hears this many marks, the latest ones. */
 const MAX_SPOKEN = 12;
 
-interface ScrubberProps {
-  /** Moves the playhead of a clip. The diagram then ends at the playhead, so that it foretells nothing. */
-  readonly seekInClip?: ((time: number) => void) | undefined;
-}
-
-export function Scrubber({ seekInClip }: ScrubberProps): ReactNode {
+export function Scrubber(): ReactNode {
   const { info, frame } = useThrottledRun();
-  return info && frame && <Diagram info={info} frame={frame} seekInClip={seekInClip} />;
+  return info && frame && <Diagram info={info} frame={frame} />;
 }
 
 /** A run that plays may have a new frame sixty times a second, and the diagram needs far fewer. */
@@ -62,12 +57,12 @@ function useThrottledRun(): Pick<UiState, 'info' | 'frame'> {
   return shown;
 }
 
-interface DiagramProps extends ScrubberProps {
+interface DiagramProps {
   readonly info: RunInfo;
   readonly frame: Frame;
 }
 
-function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
+function Diagram({ info, frame }: DiagramProps): ReactNode {
   const { loop, clock } = usePage();
   const { scrubTo } = useActions();
   const box = useRef<HTMLDivElement>(null);
@@ -80,7 +75,7 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
   const size = useSize(box);
   const zoom = useMemo(() => (size === null ? 1 : textZoom(box.current)), [size]);
   const input = useSceneInput(
-    { info, frame, axis: 'time', turned: false, isScrubber: true, hidesFuture: seekInClip !== undefined },
+    { info, frame, axis: 'time', turned: false, isScrubber: true },
     size && { width: size.width / zoom, height: size.height / zoom },
     0,
   );
@@ -107,7 +102,7 @@ function Diagram({ info, frame, seekInClip }: DiagramProps): ReactNode {
   }, [loop, differsAt]);
   const follow = ({ currentTarget, nativeEvent: { offsetX, offsetY } }: PointerEvent<HTMLElement>): void => {
     const time = layer.dragTime(offsetX / zoom);
-    if (time !== null) (seekInClip ?? scrubTo)(time, 'time');
+    if (time !== null) scrubTo(time, 'time');
     else currentTarget.title = tipAt(layer, offsetX / zoom, offsetY / zoom);
   };
   return (

@@ -41,8 +41,6 @@ export interface FrameProps {
   /** The text of the column: first `head`, and then `task`. */
   readonly head: ReactNode;
   readonly task?: ReactNode;
-  /** Stands in the strip below the picture, after the player's controls. */
-  readonly strip?: ReactNode;
   /** Stand beside the link to the sandbox. */
   readonly links?: ReactNode;
   /** True makes a double click on a button count once. */
@@ -108,7 +106,6 @@ export function Frame(props: FrameProps) {
       {hasRun && (
         <div className="course-strip surface" data-open={isStripOpen}>
           <ClipControls />
-          {props.strip}
           <div className="course-links flex-row">
             {props.links}
             <ToSandbox isLazy>

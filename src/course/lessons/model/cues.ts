@@ -13,12 +13,13 @@ export interface AnswerState {
   readonly ran: PlayedAnswer | null;
 }
 
-/** The number of the beat that has the question or the proof. */
-/** All beats, answers and lines of a proof. */
-export function shotsOf(step: PlayedStep): readonly Shot[] {
-  return [...beatsOf(step), ...step.answers.map(({ shot }) => shot), ...(step.proof?.lines ?? [])];
+/** True if a beat, an answer or a line of the proof draws a point. */
+export function hasPoint(step: PlayedStep): boolean {
+  const shots = [...beatsOf(step), ...step.answers.map(({ shot }) => shot), ...(step.proof?.lines ?? [])];
+  return shots.some(({ point }) => point !== undefined);
 }
 
+/** The number of the beat that has the question or the proof. */
 export function mainBeat({ before }: PlayedStep): number {
   return before.length + 1;
 }

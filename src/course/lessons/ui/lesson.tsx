@@ -8,13 +8,12 @@ import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesson-place.ts';
 import type { Cue } from '../../path/model/path.ts';
-import { answeredAt, beatsOf, cueAfter, shotsOf, startOfBeat } from '../model/cues.ts';
+import { answeredAt, beatsOf, cueAfter, hasPoint, startOfBeat } from '../model/cues.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import { backCue } from './given-answers.ts';
 import { answerNumber, currentShot, isAsking, type OpenStep } from './lesson-actions.ts';
 import { Question } from './question.tsx';
 import { StepPicture } from './step-picture.tsx';
-import { StepScrubber } from './step-scrubber.tsx';
 import { StepText } from './step-text.tsx';
 import { useReading } from './use-reading.ts';
 import { useStep } from './use-step.ts';
@@ -55,7 +54,6 @@ export function Lesson({ place, tool }: LessonProps) {
           <Question open={state} onCue={go} numberForm={numberForm} />
         </StepText>
       }
-      strip={<StepScrubber open={state} />}
       back={back && (() => go(back))}
       main={reading.readOn ? { label: 'Continue', act: reading.readOn } : main}
       tool={tool}
@@ -63,7 +61,7 @@ export function Lesson({ place, tool }: LessonProps) {
     >
       <StepPicture
         shot={shot}
-        keepsRoom={shotsOf(step).some(({ point }) => point)}
+        keepsRoom={hasPoint(step)}
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }
