@@ -93,7 +93,7 @@ const status = unsigned(
     hue: 'neutral',
     hollow: true,
     says: 'The sender reports the length of its chain, so that others can send what it lacks.',
-    text: 'STATUS: {length} blocks, {final} confirmed',
+    text: 'STATUS: length {length}, {final} confirmed',
   },
 );
 

@@ -73,8 +73,8 @@ export const rules = defineRules(
       state: 'confirmed',
       source: source(11),
       sentence:
-        'The chain of R{self} has {length:block}. So the blocks up to height {height} have {needed} ' +
-        'confirmations, and their payments count.',
+        'The chain of R{self} has {length:block}. So the blocks up to height {height} have ' +
+        '{needed:confirmation}, and their payments count.',
       code: ['BLOCK', '  blocks with k − 1 blocks after them are confirmed'],
     },
     undone: {

@@ -94,7 +94,7 @@ export const rules = defineRules(
           '  if another of e was first: no vote; both are evidence',
         ],
         'not-longest': [
-          'its chain has {found} notarised blocks, and a chain with {longest} is known',
+          'it extends a chain of length {found}, and a notarised chain of length {longest} is known',
           '  if a longer notarised chain is known: no vote',
         ],
       },

@@ -183,7 +183,7 @@ function listVariables(state: StreamletState, ctx: DescribeContext): ReplicaDeta
   return variables(
     ['e', epoch, `epoch of ${epochLength(ctx) / 1_000} ms; its leader is R${leader}`],
     ['longest', placeText(tip), 'last block of the longest notarised chain seen'],
-    ['voted', voted.epoch, `last epoch voted in, with ${voted.length} blocks below`],
+    ['voted', voted.epoch, `last epoch voted in, on a chain of length ${voted.length}`],
     ['final', placeText(final), 'head of the final chain'],
     ['last-exec', state.lastExec, 'blocks executed'],
     ['waiting', requestsText(waiting), 'requests received and not final'],

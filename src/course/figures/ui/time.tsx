@@ -111,10 +111,8 @@ function describeLiveness({ decisions, timers, values }: TimeRun, now: number) {
   const expired = timers.filter(({ hasExpired, to }) => hasExpired && to <= now);
   // A lesson's playhead rests on the last event, which comes a little before the end.
   const isOver = now > END_MS - DELTA_MS;
-  return {
-    holds: isOver ? false : null,
-    reason: `Nothing is decided after ${formatCount(expired.length, 'timeout')}.`,
-  };
+  const when = expired.length === 0 ? 'yet' : `after ${formatCount(expired.length, 'timeout')}`;
+  return { holds: isOver ? false : null, reason: `Nothing has been decided ${when}.` };
 }
 
 function layOutAxes(box: DrawingBox) {
