@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { MAX_QUESTIONS, QUESTION_KINDS } from '../../../src/course/practice/model/quiz.ts';
 import { stateKey } from '../../../src/course/practice/model/repeats.ts';
 import { DECISIONS } from '../../../src/course/practice/model/round.ts';
-import { listPractice } from '../../../src/course/practice/service/protocols.ts';
+import { listPractice, loadPractice } from '../../../src/course/practice/service/protocols.ts';
 import { drawQuiz } from '../../../src/course/practice/service/quiz.ts';
 import { drawRound } from '../../../src/course/practice/service/round.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
@@ -83,4 +83,23 @@ test.each([
   [drawQuiz, { count: MAX_QUESTIONS + 1 }, `${MAX_QUESTIONS}`],
 ])('bad request %# is refused', async (draw, bad, named) => {
   expect((await draw({ protocol: 'pbft', seed: 1, count: 1, ...bad })).problem).toContain(named);
+});
+
+test('a step that is taken too early is answered with its own count, and a jump is announced', async () => {
+  const request = { protocol: 'pbft', version: 2, chapter: 1, seed: 308490 };
+  const { decisions } = unwrap(await drawRound(request));
+  const proposal = decisions.find(({ rule }) => rule.id === 'pbft/prepare');
+  const whyNot = (action) => proposal.choices.find((choice) => choice.action === action).whyNot;
+  expect(whyNot('decide')).toMatch(/3 COMMITs for B.*none/);
+  expect(whyNot('COMMIT')).toMatch(/3 PREPARE votes for B.* 1\b/);
+  expect(decisions[0].jump).toBeUndefined();
+  expect(decisions[2].jump).toMatch(/view 1.*slot 3/);
+});
+
+test.each(protocols)('$id: a choice with a rule of its own can say why it is wrong', async ({ id }) => {
+  const { practice } = unwrap(await loadPractice({ protocol: id, seed: 1 }));
+  // Paxos's reasons all compare the two ballots, which also explains a wrong refusal.
+  const isExplained = ({ rule, whyNot }) => rule === undefined || whyNot !== undefined || rule === 'promise';
+  const choices = practice.situations.flatMap((situation) => situation.choices);
+  expect(choices.filter((choice) => !isExplained(choice))).toEqual([]);
 });

@@ -12,3 +12,6 @@ export function range(first: number, last: number): readonly number[] {
 export function distinct<T>(list: readonly (T | null | undefined)[]): readonly T[] {
   return [...new Set(list)].filter((member) => member !== null && member !== undefined);
 }
+
+/** The `whyNot` of a step that needs more votes than the replica has. */
+export const TOO_FEW = '{hasEnough|{counted}|}';

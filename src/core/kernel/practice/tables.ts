@@ -126,6 +126,10 @@ export interface ChoiceSpec extends RowCondition {
   readonly doesNot?: ValuePattern;
   /** The rule that forbids it where it is wrong. Absent: that of the reason. */
   readonly rule?: string;
+  /** Why its own rule forbids it here. The reason explains only the right choice. */
+  readonly whyNot?: Template;
+  /** The votes that it needs, for `whyNot`. Absent: those of the situation. */
+  readonly count?: CountSpec;
   /** A planted bug that makes this mistake, where repeating the step with it would not show that. */
   readonly bug?: RowCondition & { readonly name: string };
 }

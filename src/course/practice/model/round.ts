@@ -72,6 +72,8 @@ export interface PracticeDecision {
   readonly rule: PracticeRule;
   /** How the rule applies here, in one or two sentences. */
   readonly why: string;
+  /** Says that the run has reached a later view or slot than in the round's earlier decisions. */
+  readonly jump?: string;
   /** The number of the run's events up to and including this step. */
   readonly cursor: number;
 }
@@ -113,6 +115,8 @@ export interface PracticeChoice {
   readonly storedAs?: string;
   /** The rule that a wrong choice breaks. Absent for the key. */
   readonly breaks?: PracticeRule;
+  /** How that rule applies here. Absent if the decision's `why` says it. */
+  readonly whyNot?: string;
   /** Absent for the key, and if no run is known. */
   readonly refutation?: RefutingRun;
 }

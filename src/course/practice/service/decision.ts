@@ -69,7 +69,13 @@ export function createDecision(
     const refutation = (
       mistakes.find(({ taken }) => taken === option) ?? mistakes.find(({ bug }) => bug === option.bug)
     )?.refutation;
-    return { ...choice, breaks: describeRule(run, rule), ...(refutation && { refutation }) };
+    const whyNot = option.explain();
+    return {
+      ...choice,
+      breaks: describeRule(run, rule),
+      ...(!situation.why.includes(whyNot) && { whyNot }),
+      ...(refutation && { refutation }),
+    };
   };
   return {
     shown: createSeatView(run, moment.event, seat, situation),

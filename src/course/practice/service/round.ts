@@ -14,6 +14,7 @@ import {
 } from '../model/round.ts';
 import { listHappenings } from '../text/run.ts';
 import { createDecision, shuffle } from './decision.ts';
+import { describeJump } from './jumps.ts';
 import { describeRule, type LoadedPractice, loadPractice } from './protocols.ts';
 import { drawRule, type PracticeRun, playDrawnRun, type SeatMoment } from './run.ts';
 
@@ -124,7 +125,10 @@ function createRound(
 ): PracticeRound {
   const { session, liars, scenario, assembly } = run;
   const { id: protocol, title } = assembly.manifest;
-  const decisions = moments.map((moment) => createDecision(run, moment, rng));
+  const decisions = moments.map((moment, at) => {
+    const jump = describeJump(run, moments.slice(0, at), moment);
+    return { ...createDecision(run, moment, rng), ...(jump && { jump }) };
+  });
   const happened = listHappenings(scenario, assembly.manifest, moments.at(-1)?.event.at ?? 0);
   const events = Math.min(run.events.length, (decisions.at(-1)?.cursor ?? 0) + limits.eventsAfter);
   return { protocol, title, role, decisions, session, events, liars, happened };

@@ -35,7 +35,7 @@ export interface SeatContext extends DescribeContext {
 type BlockId = Pick<ChainBlock, 'view' | 'digest'>;
 type DerivedField = (value: never, seat: SeatContext, practice: PackPractice) => unknown;
 
-function viewOf({ viewField }: PackPractice, { state }: SeatContext): View {
+export function viewOf({ viewField }: PackPractice, { state }: SeatContext): View {
   return Reflect.get(Object(state), viewField.state);
 }
 

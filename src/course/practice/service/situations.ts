@@ -9,7 +9,12 @@ import type { Message } from '../../../core/kernel/message.ts';
 import { distinct, range } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type { SeatContent, SeatFact, SeatTable } from '../../../core/kernel/practice/shown.ts';
-import type { ReasonSpec, RowCondition, SituationSpec } from '../../../core/kernel/practice/tables.ts';
+import type {
+  CountSpec,
+  ReasonSpec,
+  RowCondition,
+  SituationSpec,
+} from '../../../core/kernel/practice/tables.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { fillContent, fillFacts, fillTable, fitsScreen } from '../model/content.ts';
 import { limits } from '../model/limits.ts';
@@ -47,6 +52,8 @@ export interface SeatOption {
   isTaken?(step: SeatStep): boolean;
   readonly rule?: string | undefined;
   readonly bug?: string | undefined;
+  /** Why it is wrong, if the situation's reason does not say that. Otherwise it is empty. */
+  explain(): string;
 }
 
 /** What a replica did with an input, under the names that the tables use. */
@@ -102,7 +109,7 @@ export function listSpecs({ situations }: PackPractice, { input }: ReplicaEvent)
   return situations.filter(({ on }) => on.includes(message.type));
 }
 
-function withCount(values: SeatValues, { count: spec }: SituationSpec): SeatValues {
+function withCount(values: SeatValues, spec: CountSpec | undefined): SeatValues {
   if (spec === undefined) return values;
   const held = listRecords(values, spec.of, spec.where).map((record) => readPath(values, 'replica', record));
   const count = distinct([...held, matchesPattern(values, spec.senderIf ?? {}) ? values.from : null]).length;
@@ -140,7 +147,8 @@ function listOptions(
     repeatFor(values, 'it', spec.each)
       .filter((choice) => meetsCondition(choice, spec))
       .map((choice): SeatOption => {
-        const { action, text, storedAs, answer, does, doesNot, rule, bug } = spec;
+        const { action, text, storedAs, answer, does, doesNot, rule, bug, whyNot = '', count } = spec;
+        const isForbidden = reason.forbids?.includes(action) === true;
         const isTaken = (step: SeatStep): boolean =>
           matchesPattern(choice, does ?? {}, step) && !(doesNot && matchesPattern(choice, doesNot, step));
         return {
@@ -148,7 +156,8 @@ function listOptions(
           text: fillText(choice, text),
           storedAs: storedAs && fillText(choice, storedAs),
           answer: answer && fillText(choice, answer),
-          rule: reason.forbids?.includes(action) ? undefined : rule,
+          rule: isForbidden ? undefined : rule,
+          explain: () => (isForbidden ? '' : fillText(withCount(choice, count), whyNot)),
           bug: bug && meetsCondition(extend(choice, { rule: reason.rule }), bug) ? bug.name : undefined,
           ...((does ?? doesNot) && { isTaken }),
         };
@@ -190,7 +199,7 @@ export function listSituations(
   const carried = practice.messages[String(moment.type)]?.table;
   if (!meetsCondition(moment, practice) || (carried && !fitsScreen(moment, carried))) return [];
   return listSpecs(practice, event).flatMap((spec) => {
-    const values = withCount(moment, spec);
+    const values = withCount(moment, spec.count);
     const cases = spec.reports
       ? repeatForSlots(practice, values, spec.reports)
       : repeatFor(values, 'asked', spec.each);

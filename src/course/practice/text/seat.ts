@@ -13,7 +13,12 @@ export function assumptionText(replicas: number, faults: number, mayLie: boolean
 
 export function countText(count: number, needed: number, what: string): string {
   const held = count < needed ? `only ${count}` : count;
-  return `You need ${needed} ${what}, and after this message you have ${held}.`;
+  return `You need ${needed} ${what}, and after this message you have ${count === 0 ? 'none' : held}.`;
+}
+
+/** @param places such as "view 1" and "slot 3" */
+export function jumpText(places: readonly string[]): string {
+  return `The run has moved on to ${places.join(' and ')}.`;
 }
 
 export function timerInput(timer: string): SeatInput {

@@ -38,7 +38,7 @@ export function DecisionStep(props: DecisionProps) {
       {...frame}
       head={
         <RoundHead title={`Decision ${at + 1} of ${count}`}>
-          {describeMoment(decision)} {hidesKey && 'Your answer is final.'}
+          {decision.jump} {describeMoment(decision)} {hidesKey && 'Your answer is final.'}
         </RoundHead>
       }
       task={
@@ -112,13 +112,14 @@ function Rule({ says, source }: PracticeRule): ReactNode {
 /** It explains the learner's own choice first, and then the right one. */
 function Result({ decision, answer, onRefute }: DecisionProps & { readonly answer: number }): ReactNode {
   const { choices, key, rule, why } = decision;
-  const { text, breaks = rule, refutation } = choices[answer] ?? {};
+  const { text, breaks = rule, whyNot, refutation } = choices[answer] ?? {};
   const isRight = answer === key;
   return (
     <>
       <Feedback isRight={isRight} title={`Your answer was ${isRight ? 'right' : 'wrong'}`}>
         <p>{`You chose “${text}”, which ${isRight ? 'follows' : 'breaks'} this rule:`}</p>
         <Rule {...breaks} />
+        {whyNot && <p>{whyNot}</p>}
       </Feedback>
       <p>
         {why} {!isRight && `So the run continues with the right answer, “${choices[key]?.text}”.`}

@@ -255,7 +255,7 @@ const askLead = {
   facts: leaderFacts,
   tables: [...askJoin.tables, blocks],
   choices: [
-    { ...wait, rule: 'next-view' },
+    { ...wait, rule: 'next-view', whyNot: '{counted}' },
     { ...propose, each: ['parents'] },
   ],
   reasons: [

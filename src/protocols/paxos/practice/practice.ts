@@ -140,7 +140,7 @@ const onPromise = {
     },
   ],
   choices: [
-    { ...wait, rule: 'gather' },
+    { ...wait, rule: 'gather', whyNot: '{counted}' },
     {
       action: 'propose freely',
       text: 'Become leader, free to propose anything in slot {slot}',

@@ -1,7 +1,7 @@
 /** Practice for PBFT: its runs, and what is asked about the three phases and the view change. */
 
 import type { CheckedPractice } from '../../../core/kernel/practice/checked.ts';
-import { wait } from '../../../core/kernel/practice/parts.ts';
+import { TOO_FEW, wait } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ContentSpec,
@@ -33,6 +33,11 @@ const lookups = {
   proposed: { of: ['entry.proposal.digest', 'digest'], first: true },
   prepares: { is: 'entry.prepares.votes' },
   prepareVotes: { of: ['entry.proposal', 'prepares'] },
+  // The value for which this message is a PREPARE vote. A second PRE-PREPARE for a slot is none.
+  votedFor: [
+    { when: { type: 'PREPARE' }, is: 'digest' },
+    { when: { type: 'PRE-PREPARE', 'entry.proposal': false }, is: 'digest' },
+  ],
   commits: { is: 'entry.commits.votes' },
   ownCommit: { of: ['commits'], where: { replica: '{self}', digest: '{digest}' } },
   held: { of: ['state.changes'], where: { view: '{view}' } },
@@ -94,6 +99,7 @@ const phase = {
       unless: [{ leader: '{self}' }, { prepares: ownVote }],
       text: 'Send PREPARE for {it}',
       rule: 'prepare',
+      whyNot: 'This {type} is only a vote, and not a proposal from the leader.',
       does: { sent: { type: 'PREPARE', ...ownVote } },
     },
     {
@@ -102,6 +108,14 @@ const phase = {
       unless: [{ commits: ownVote }],
       text: 'Send COMMIT for {it}',
       rule: 'prepared',
+      whyNot: TOO_FEW,
+      count: {
+        of: 'prepareVotes',
+        where: { digest: '{it}' },
+        senderIf: { votedFor: '{it}' },
+        needed: 'quorum',
+        what: 'PREPARE votes for {it}',
+      },
       does: { sent: { type: 'COMMIT', ...ownVote } },
     },
     {
@@ -109,6 +123,14 @@ const phase = {
       each: ['digest', 'proposed'],
       text: 'Decide {it} in slot {slot}',
       rule: 'committed',
+      whyNot: TOO_FEW,
+      count: {
+        of: 'commits',
+        where: { digest: '{it}' },
+        senderIf: { type: 'COMMIT', digest: '{it}' },
+        needed: 'quorum',
+        what: 'COMMITs for {it}',
+      },
       does: { 'after.slots.members.certificate': { slot: '{slot}', digest: '{it}' } },
       bug: { name: 'no-commit-phase', when: { commits: ownVote } },
     },
@@ -269,7 +291,7 @@ const onViewChangeAsLeader = {
     },
   ],
   choices: [
-    { ...wait, rule: 'gather' },
+    { ...wait, rule: 'gather', whyNot: '{counted}' },
     {
       action: 'NEW-VIEW',
       each: ['reports.digest', 'empty'],

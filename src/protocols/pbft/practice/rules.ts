@@ -42,8 +42,8 @@ export const rules = {
   committed: {
     title: 'Deciding needs a quorum',
     says:
-      'A replica decides once it is prepared and has matching COMMITs from a quorum, and not before. ' +
-      'Its own COMMIT counts.',
+      'A replica decides once it has sent its COMMIT and has matching COMMITs from a quorum, and not ' +
+      'before. Its own COMMIT counts.',
     cites: 'committed',
   },
   'old-view': {

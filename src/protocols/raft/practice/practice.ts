@@ -121,8 +121,8 @@ const onRequestVote = {
   ...shown,
   on: ['REQUEST-VOTE'],
   choices: [
-    { ...grant, when: { age: 'later' }, rule: 'higher-term' },
-    { ...deny, when: { age: 'later' }, rule: 'higher-term' },
+    { ...grant, when: { age: 'later' }, rule: 'higher-term', whyNot: TERMS },
+    { ...deny, when: { age: 'later' }, rule: 'higher-term', whyNot: TERMS },
     grant,
     deny,
     { ...grant, ...inOtherTerm, text: 'Vote for R{from}, and move to term {it}' },
@@ -225,6 +225,7 @@ const follow = {
   text: 'Step down and become a follower',
   storedAs: 'Step down, and follow',
   rule: 'higher-term',
+  whyNot: TERMS,
   does: { 'after.role': 'follower' },
 } as const satisfies ChoiceSpec;
 const leads = { 'after.role': 'leader' } as const satisfies ValuePattern;
@@ -257,7 +258,7 @@ const onVoteWithOpenEntry = {
   when: { uncommitted: true, 'state.role': 'candidate' },
   each: ['log.length', 'log.length + 1'],
   choices: [
-    { ...wait, rule: 'elected' },
+    { ...wait, rule: 'elected', whyNot: '{counted}' },
     follow,
     {
       action: 'lead',

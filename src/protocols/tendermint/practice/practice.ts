@@ -1,7 +1,7 @@
 /** Practice for Tendermint: its runs, and what is asked at each "upon" of Algorithm 1. */
 
 import type { CheckedPractice } from '../../../core/kernel/practice/checked.ts';
-import { wait } from '../../../core/kernel/practice/parts.ts';
+import { TOO_FEW, wait } from '../../../core/kernel/practice/parts.ts';
 import type { PackPractice } from '../../../core/kernel/practice/practice.ts';
 import type {
   ChoiceSpec,
@@ -84,6 +84,14 @@ const decide = {
   unless: [{ it: nil }],
   text: 'Decide {it} in slot {slot}',
   rule: 'decide',
+  whyNot: TOO_FEW,
+  count: {
+    of: 'held',
+    where: { type: 'PRECOMMIT', digest: '{it}' },
+    senderIf: { type: 'PRECOMMIT', digest: '{it}' },
+    needed: 'quorum',
+    what: 'PRECOMMITs for {it}',
+  },
   does: { cited: { rule: 'tendermint/decide', slot: '{slot}', digest: '{it}' } },
 } as const satisfies ChoiceSpec;
 const startRound = {
@@ -102,6 +110,16 @@ const equalVotes = {
   needed: 'quorum',
   what: '{type}s for {digest}',
 } as const satisfies CountSpec;
+const needsPolka = {
+  whyNot: TOO_FEW,
+  count: {
+    of: 'held',
+    where: { type: 'PREVOTE', digest: '{it}' },
+    senderIf: { digest: '{it}' },
+    needed: 'quorum',
+    what: 'PREVOTEs for {it}',
+  },
+} as const satisfies Partial<ChoiceSpec>;
 const notProposed = {
   unless: [{ proposed: '{digest}' }],
   why: 'You have not received a proposal for {digest} in round {round}.',
@@ -130,8 +148,8 @@ const onPrevote = {
   count: equalVotes,
   choices: [
     waitForVotes,
-    { ...precommitNil, rule: 'nil' },
-    { ...precommit, each: ['digest', 'proposed'], rule: 'lock' },
+    { ...precommitNil, ...needsPolka, rule: 'nil' },
+    { ...precommit, ...needsPolka, each: ['digest', 'proposed'], rule: 'lock' },
     decide,
   ],
   reasons: [
@@ -166,7 +184,11 @@ const onPrecommit = {
   when: { slot: '{state.h}' },
   unless: [{ age: 'later' }, { digest: nil, proposed: false }],
   count: equalVotes,
-  choices: [waitForVotes, { ...startRound, rule: 'skip' }, decide],
+  choices: [
+    waitForVotes,
+    { ...startRound, rule: 'skip', whyNot: 'This message is not from a later round.' },
+    decide,
+  ],
   reasons: [
     {
       rule: 'decide',
@@ -212,7 +234,7 @@ const onTimerAsLeader = {
   when: { ...leadsNext, wanted: true },
   facts: { ...onTimer.facts, 'a client asks for': { value: 'wanted' } },
   choices: [
-    { ...wait, rule: 'timeout' },
+    { ...wait, rule: 'timeout', whyNot: 'Your timer for this round has run out.' },
     {
       action: 'propose freely',
       text: 'Lead round {nextView}, free to propose any value',
