@@ -74,12 +74,14 @@ export function Stage(props: StageProps) {
   const shape = JSON.stringify([info?.replicas, size]);
   const hasChoiceDock =
     crowded === shape && frame?.replicas.some(({ isControlled }) => isControlled) === true;
-  const hasDock =
+  const hasSandboxDock =
     useGestures().editable === true &&
     !isInLesson &&
     !isCompared &&
     size !== null &&
     (hasChoiceDock || needsDock(size, box.current));
+  const hasTaskChoice = useUi((state) => state.taskChoice !== null);
+  const hasDock = hasSandboxDock || (hasTaskChoice && crowded === shape);
   // The words are fitted again when the spacing changes.
   useTextSpacing();
   // The clock of the rounds takes the place of a client.

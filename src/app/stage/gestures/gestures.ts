@@ -5,8 +5,8 @@
 import { createContext, useContext } from 'react';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
-import { usePage, useUi } from '../../store/hooks/use-store.ts';
-import { nextOption, selectOpenChoice } from '../../store/state/choosing.ts';
+import { useActions, usePage, useUi } from '../../store/hooks/use-store.ts';
+import { nextOption, selectOpenChoice, type TaskChoice } from '../../store/state/choosing.ts';
 
 export interface Gestures {
   /** The sandbox: replicas and messages have menus, and a stroke cuts links. */
@@ -28,7 +28,13 @@ export function useGestures(): Gestures {
 /** The liar's choice that this ring shows. A ring that only follows another one shows none. */
 export function useOpenChoice(): LiarChoice | null {
   const { editable } = useGestures();
-  return useUi((state) => (editable ? selectOpenChoice(state) : null));
+  return useUi((state) => state.taskChoice?.choice ?? (editable ? selectOpenChoice(state) : null));
+}
+
+/** Answers that choice. */
+export function useChoose(): TaskChoice['choose'] {
+  const { choose } = useActions();
+  return useUi(({ taskChoice }) => taskChoice?.choose ?? choose);
 }
 
 /** What a click on a replica does on this screen. Enter passes `opensMenu`. */
@@ -36,12 +42,13 @@ export function useReplicaClick(): (replica: ReplicaId, anchor: Element, opensMe
   const { store } = usePage();
   const { editable, onReplica } = useGestures();
   const choice = useOpenChoice();
+  const choose = useChoose();
   return (replica, anchor, opensMenu) => {
     if (onReplica !== undefined) return onReplica(replica, anchor);
     const next = choice && nextOption(choice, replica);
     if (choice && next) {
       const { liar, about } = choice;
-      return void store.getState().actions.choose({ liar, about, hears: { [replica]: next } });
+      return void choose({ liar, about, hears: { [replica]: next } });
     }
     const { activeTool, lecture, actions } = store.getState();
     void actions.pickTarget({ kind: 'replica', replica });

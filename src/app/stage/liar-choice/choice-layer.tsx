@@ -3,10 +3,11 @@ import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useState 
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import { ValueChip } from '../../parts/value-chip.tsx';
-import { useActions } from '../../store/hooks/use-store.ts';
+import { useUi } from '../../store/hooks/use-store.ts';
 import { type Box, LEADING } from '../../widgets/geometry/boxes.ts';
 import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.ts';
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
+import { useChoose } from '../gestures/gestures.ts';
 import { Label } from '../glyphs/label.tsx';
 import { fitLines, type LabelLine } from '../glyphs/lines.ts';
 import { Arrows } from './arrows.tsx';
@@ -33,12 +34,14 @@ const DOCK_GAP = 8;
 
 export function ChoiceLayer(props: ChoiceLayerProps): ReactNode {
   const { liar, about } = props.choice;
+  const names = useUi(({ taskChoice }) => taskChoice?.names);
+  const frame = useMemo(() => ({ ...props.frame, ...names }), [props.frame, names]);
   // Another choice begins with its own groups.
-  return <OpenChoice key={JSON.stringify([liar, about])} {...props} />;
+  return <OpenChoice key={JSON.stringify([liar, about])} {...props} frame={frame} />;
 }
 
 function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): ReactNode {
-  const { choose } = useActions();
+  const choose = useChoose();
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const { liar, about, receivers } = choice;
   const options = useMemo(() => nameOptions(choice, frame), [choice, frame]);

@@ -1,7 +1,7 @@
 /** Which of the liars' choices the sandbox shows. The selected options themselves are part of the run. */
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
-import type { LiarChoice, OptionId } from '../../../session/frames/liar-choice.ts';
+import type { ChoiceAnswer, LiarChoice, OptionId } from '../../../session/frames/liar-choice.ts';
 import type { PlayheadMove } from '../../../session/playback/move.ts';
 import type { PlayerMode } from './player.ts';
 
@@ -16,10 +16,19 @@ export interface Choosing {
 
 export const FIRST_CHOICE: Choosing = { index: 0, isClosed: false };
 
+/** A choice that a task puts on the ring before its liar speaks. The open run knows nothing of it. */
+export interface TaskChoice {
+  readonly choice: LiarChoice;
+  /** The names of its values, which nobody may have sent yet. */
+  readonly names: Pick<Frame, 'letters' | 'payments'>;
+  readonly choose: (answer: ChoiceAnswer) => Promise<unknown>;
+}
+
 export interface ChoosingState {
   /** True in the sandbox. Other screens only replay a run, so they play what is selected. */
   readonly offersChoices: boolean;
   readonly choosing: Choosing;
+  readonly taskChoice: TaskChoice | null;
 }
 
 export interface ChoosingActions {

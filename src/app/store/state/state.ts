@@ -282,6 +282,7 @@ export function initialState(kept: Preferences): UiState {
     skipsRoutine: false,
     offersChoices: false,
     choosing: FIRST_CHOICE,
+    taskChoice: null,
     selection: null,
     reasonChoice: null,
     pinnedSlot: null,

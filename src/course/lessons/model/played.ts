@@ -2,9 +2,11 @@
 import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
+import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
 import type { Explanation } from '../../../session/frames/reason.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
+import type { Selection } from './gestures.ts';
 import type { Comparison } from './pair.ts';
 
 export interface PlayedStep {
@@ -25,6 +27,8 @@ export interface PlayedStep {
   readonly answers: readonly PlayedAnswer[];
   /** The tools with which the learner answers the task in the picture. */
   readonly tools?: readonly OfferedTool[];
+  /** Takes the place of the Lie tool if the task is about what each receiver hears. */
+  readonly lie?: OfferedLie;
   /**
    * What the learner has done with them, in words and as a picture. If the file has no answer for it, one
    * more answer follows those of the file.
@@ -58,6 +62,16 @@ export interface OfferedTool {
   readonly replicas: readonly ReplicaId[];
 }
 
+export interface OfferedLie {
+  /** Its receivers have their preselected options. */
+  readonly choice: LiarChoice;
+  readonly names: Pick<Frame, 'letters' | 'payments'>;
+  /** The other liars, who say the same. */
+  readonly fellows: readonly ReplicaId[];
+  /** The part of an address that runs the preselected options. */
+  readonly preselected: { readonly did: string; readonly choice: number };
+}
+
 export interface PlayedAnswer {
   readonly text: string;
   /** A click on this replica chooses it. */
@@ -66,6 +80,8 @@ export interface PlayedAnswer {
   readonly mark?: string;
   /** Only if the question asks for a number. */
   readonly number?: number;
+  /** What each receiver hears, if the liar's options can make this answer. */
+  readonly selection?: Selection;
   /** The picture before its run. Only the answers that fit the learner's attempt have one. */
   readonly preview?: Shot;
   readonly isRight: boolean;

@@ -97,11 +97,13 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   });
   const order = drawOrder(step, ends, key);
   const line = singleLine(step.section.lines, 'tools');
-  const task = line && (await import('./tools/task.ts')).readToolTask(line, step, scene, ends);
   const beats = { before: before.shots, shot, after: after.shots };
-  const played = { ...beats, ...texts, answers, order, proof, ...(task && { tools: task.offered }) };
-  if (task) lesson.tasks.set(played, task);
-  return played;
+  const played = { ...beats, ...texts, answers, order, proof };
+  if (line === undefined) return played;
+  const { offerTask, readToolTask } = await import('./tools/offer.ts');
+  const offer = await offerTask(played, readToolTask(line, step, scene, ends));
+  lesson.tasks.set(offer.played, offer.task);
+  return offer.played;
 }
 
 /**

@@ -76,18 +76,24 @@ interface Outcome {
 }
 
 export function describeOutcome(outcome: Outcome): string {
-  const { before, after, advice } = outcome;
-  const { broken } = after;
+  const facts = [...liesTold(outcome), decisions(outcome), newLeader(outcome), ...clientResults(outcome)];
+  return withVerdict(facts, outcome);
+}
+
+/**
+ * The learner has decided who hears what, so this tells how far each receiver has come.
+ * @param progress what the honest replicas have counted or executed
+ */
+export function describeLieOutcome(outcome: Outcome, progress: readonly string[]): string {
+  const hasInputs = outcome.after.task !== undefined;
+  const facts = hasInputs || progress.length === 0 ? [decisions(outcome), ...progress] : progress;
+  return withVerdict(facts, outcome);
+}
+
+function withVerdict(facts: readonly string[], { before, after: { broken }, advice }: Outcome): string {
   const violation =
     broken && broken.event >= before.cursor && (broken.headline ?? 'A guarantee was violated');
-  return [
-    ...liesTold(outcome),
-    decisions(outcome),
-    newLeader(outcome),
-    ...clientResults(outcome),
-    violation,
-    advice && ADVICE[advice],
-  ]
+  return [...facts, violation, advice && ADVICE[advice]]
     .flatMap((sentence) => (sentence ? withFullStop(sentence) : []))
     .join(' ');
 }
@@ -103,7 +109,8 @@ function decisions({ before, after, deciders }: Outcome): string {
   if (after.replicas.every(({ status }) => status === 'crashed'))
     return 'No replica was left running, so nothing more could be decided';
   const groups = [...groupBy(deciders, (id) => after.replicas[id]?.decided)].map(
-    ([value, ids]) => `${endpointNames(ids)} ${value ? `decided ${value}` : 'reached a decision'}`,
+    ([value, ids]) =>
+      `${endpointNames(ids)} ${value ? `${after.task?.did ?? 'decided'} ${value}` : 'reached a decision'}`,
   );
   const anyone = listLiars(after).length > 0 ? 'honest replica' : 'replica';
   const ms = Math.round((after.at - before.at) / 1000);

@@ -74,18 +74,24 @@ export function Lesson({ place, tool }: LessonProps) {
 function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
   const { place, step, beat, ran } = open;
   const isTask = step.question?.isTask;
-  if (isTask && ran?.isRight === false)
-    return { label: 'Try again', act: () => go(startOfBeat(place.step, beat)) };
+  if (isTask && ran?.isRight === false) {
+    // A liar's options stay as they were, because the next try seldom changes all of them.
+    const again = step.lie && step.attempt ? { ...place.cue, ran: false } : startOfBeat(place.step, beat);
+    return { label: 'Try again', act: () => go(again) };
+  }
   const next = cueAfter(step, place.cue, place.outline.steps.length);
   if (next === null) return lastButton(place);
   const act = (): void => go(next);
   if (!isAsking(open)) return { label: 'Continue', act };
-  // A presenter's remote control cannot choose.
-  if (isTask)
+  if (isTask) {
+    const { lie, tools } = step;
+    const runPreselected = lie ? () => go({ step: place.step, ...lie.preselected, ran: true }) : null;
     return {
-      label: step.tools ? 'Run it and see' : 'Do it',
-      act: answeredAt(step, place.cue).chosen || place.presenting ? act : null,
+      label: tools ? 'Run it and see' : 'Do it',
+      // A presenter's remote control cannot choose.
+      act: answeredAt(step, place.cue).chosen || place.presenting ? act : runPreselected,
     };
+  }
   const hasRun = step.answers.some(({ shot }) => shot.to > shot.from);
   return hasRun ? { label: 'Run it and see', icon: Play, act } : { label: 'Check', act };
 }

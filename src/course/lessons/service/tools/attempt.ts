@@ -6,10 +6,17 @@ import { limits } from '../../../script/model/limits.ts';
 import { Mistake } from '../../../script/model/mistake.ts';
 import { afterCommands, type RunPosition } from '../../../script/service/moves.ts';
 import { playLines } from '../../../script/service/script-state.ts';
-import { chosenReplicas, crossedLinks, type Gesture, parseGestures } from '../../model/gestures.ts';
+import {
+  chosenReplicas,
+  crossedLinks,
+  type Gesture,
+  lastSelection,
+  parseGestures,
+} from '../../model/gestures.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../../model/played.ts';
 import { describeGestures, REFUSALS } from '../../text/attempt.ts';
 import { faultCommands, lieCommands, targetOf } from './commands.ts';
+import { type LieTask, withSelection } from './lie/selection.ts';
 import { linksCutBy, makesAnswer, meets } from './requirements.ts';
 import type { ToolAnswer, ToolTask } from './task.ts';
 import { playUnexpected } from './unexpected.ts';
@@ -17,18 +24,20 @@ import { playUnexpected } from './unexpected.ts';
 /** The step with the learner's attempt. A problem tells the learner why the gestures are not possible. */
 export async function withAttempt(
   played: PlayedStep,
-  task: ToolTask,
+  task: ToolTask | LieTask,
   did: string,
 ): Promise<PlayedStep | Problem> {
   if (did.length > limits.attemptCharacters) return { problem: REFUSALS.tooMany };
   const gestures = parseGestures(did);
   if (gestures.length === 0) return played;
   if (gestures.length > limits.gestures) return { problem: REFUSALS.tooMany };
-  const problem = gestures
-    .map((gesture, at) => whyRefused(gesture, gestures.slice(0, at), task))
-    .find(Boolean);
-  if (problem) return { problem };
+  const selection = lastSelection(gestures);
   try {
+    if ('plan' in task && selection) return await withSelection(played, task, selection);
+    const problem = gestures
+      .map((gesture, at) => whyRefused(gesture, gestures.slice(0, at), task))
+      .find(Boolean);
+    if (problem) return { problem };
     return await playAttempt(played, task, gestures);
   } catch (error) {
     if (error instanceof Mistake) return { problem: REFUSALS.impossible };

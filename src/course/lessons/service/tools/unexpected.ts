@@ -2,6 +2,7 @@
  * Runs and judges an action that no answer of the task describes. The action takes the place of the tools'
  * lines in the right answer, and the rest of that answer runs as far as it still applies.
  */
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { sessionFile } from '../../../../session/run/session-data.ts';
 import { limits } from '../../../script/model/limits.ts';
 import { type ScriptLine, singleLine } from '../../../script/model/lines.ts';
@@ -22,6 +23,25 @@ import type { ToolTask } from './task.ts';
 const WAIT_FACTOR = 2;
 const MIN_WAIT_MS = 100;
 
+/** Runs the rest of the right answer after an action. */
+export async function runAfter(task: ToolTask, acted: RunPosition, it?: ReplicaId): Promise<ScriptState> {
+  const { scene, solution } = task;
+  const names = new Map(solution.end.names);
+  if (it !== undefined) names.set('it', [it]);
+  let end: ScriptState = { ...scene, ...acted, names, since: scene.cursor };
+  for (const line of remainingLines(task)) end = await playIfPossible(line, end, longestWait(task));
+  return end;
+}
+
+export async function reachesGoal(task: ToolTask, end: ScriptState): Promise<boolean> {
+  const goal = goalOf(task);
+  return goal !== undefined && (await unlessMistake(claimHolds(end, goal))) === true;
+}
+
+function goalOf({ step, solution }: ToolTask): ScriptLine | undefined {
+  return singleLine(step.section.lines, 'right if') ?? solution.item.rightIf;
+}
+
 /** @param asked the shot of the question, whose view the run keeps */
 export async function playUnexpected(
   task: ToolTask,
@@ -29,17 +49,12 @@ export async function playUnexpected(
   acted: RunPosition,
   asked: Shot,
 ): Promise<PlayedAnswer> {
-  const { step, scene, frame, solution, tools } = task;
+  const { frame, tools } = task;
   const [it] = tools.flatMap((tool) => chosenReplicas(gestures, tool));
-  const names = new Map(solution.end.names);
-  if (it !== undefined) names.set('it', [it]);
-  let end: ScriptState = { ...scene, ...acted, names, since: scene.cursor };
-  for (const line of remainingLines(task)) end = await playIfPossible(line, end, longestWait(task));
-  const goal = singleLine(step.section.lines, 'right if') ?? solution.item.rightIf;
-  const isRight = goal !== undefined && (await unlessMistake(claimHolds(end, goal))) === true;
+  const end = await runAfter(task, acted, it);
+  const isRight = await reachesGoal(task, end);
   const { run, cursor: to } = end;
   const after = run.frame(to);
-  const holds = (claim: string): boolean => parseClaim(claim, end)(stretchOf(end));
   const caption = describeOutcome({
     before: frame,
     after,
@@ -48,9 +63,26 @@ export async function playUnexpected(
       return lie ? { liar, title: lie.title } : [];
     }),
     advice: isRight ? null : adviceFor(gestures, task),
-    deciders: replicaIds(run).filter((id) => holds(`R${id} decides and not R${id} lies`)),
+    deciders: listDeciders(end),
   });
-  const from = acted.cursor;
+  const shot = await createActionShot(task, end, { from: acted.cursor, caption }, asked);
+  return { text: describeGestures(gestures, frame), replica: null, isRight, decidedAt: to, shot };
+}
+
+/** The honest replicas that have decided something since the question. */
+export function listDeciders(end: ScriptState): readonly ReplicaId[] {
+  const holds = (claim: string): boolean => parseClaim(claim, end)(stretchOf(end));
+  return replicaIds(end.run).filter((id) => holds(`R${id} decides and not R${id} lies`));
+}
+
+export async function createActionShot(
+  task: ToolTask,
+  end: ScriptState,
+  { from, caption }: Pick<Shot, 'from' | 'caption'>,
+  asked: Shot,
+): Promise<Shot> {
+  const { run, cursor: to } = end;
+  const goal = goalOf(task);
   const focus = await computeFocus(asDrawn(end), {
     caption,
     context: asked.caption,
@@ -60,7 +92,7 @@ export async function playUnexpected(
     from,
   });
   const highlights = findHighlights(end, from, caption, goal ? [goal] : []);
-  const shot = {
+  return {
     ...asked,
     session: sessionFile(run.session),
     from,
@@ -71,7 +103,6 @@ export async function playUnexpected(
     point: undefined,
     focus,
   };
-  return { text: describeGestures(gestures, frame), replica: null, isRight, decidedAt: to, shot };
 }
 
 /** Compares a failed attempt with the solution. The links of a partition say little about its size. */
@@ -112,6 +143,6 @@ async function playIfPossible(line: ScriptLine, scene: ScriptState, waitMs: numb
   return (await unlessMistake(play(bounded))) ?? (await play(timeout)) ?? scene;
 }
 
-function unlessMistake<T>(asked: Promise<T>): Promise<T | null> {
+export function unlessMistake<T>(asked: Promise<T>): Promise<T | null> {
   return asked.catch((error) => (error instanceof Mistake ? null : Promise.reject(error)));
 }

@@ -1,21 +1,11 @@
-/**
- * Puts a task's tool in the learner's hand. Each gesture that the engine accepts goes into the address, so
- * Undo, Back and a reload need no state of their own.
- */
-import { useEffect, useRef, useState } from 'react';
+/** Puts a task's tool in the learner's hand. */
+import { useEffect, useState } from 'react';
 import { usePage, useUi } from '../../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../../app/store/state/state.ts';
 import type { Fault, FaultTool } from '../../../../session/frames/fault-tools.ts';
-import { replacePlace } from '../../../frame/ui/lesson-place.ts';
-import { startOfBeat } from '../../model/cues.ts';
-import {
-  chosenReplicas,
-  formatGestures,
-  type Gesture,
-  gesturesOf,
-  parseGestures,
-} from '../../model/gestures.ts';
-import { type OpenStep, playedStep } from '../lesson-actions.ts';
+import { chosenReplicas, gesturesOf, parseGestures } from '../../model/gestures.ts';
+import type { OpenStep } from '../lesson-actions.ts';
+import { useAttempt } from './use-attempt.ts';
 
 interface Tools {
   readonly tool: FaultTool | undefined;
@@ -26,41 +16,16 @@ interface Tools {
 }
 
 export function useTools(open: OpenStep): Tools {
-  const page = usePage();
-  const { place, step, beat } = open;
-  const did = (step.attempt && place.cue.did) ?? '';
-  const [tool, setTool] = useState(parseGestures(did).at(-1)?.tool ?? step.tools?.[0]?.tool);
-  const [refusal, setRefusal] = useState<string | null>(null);
-  // A quick second click arrives before the first is on the screen, so the changes form a queue.
-  const queue = useRef({ done: Promise.resolve(), did, isOpen: true });
-  useEffect(() => {
-    Object.assign(queue.current, { did, isOpen: true });
-    return () => {
-      queue.current.isOpen = false;
-    };
-  }, [did]);
-  const change = (edit: (gestures: readonly Gesture[]) => readonly Gesture[]): void => {
-    const apply = async (): Promise<void> => {
-      const next = formatGestures(edit(parseGestures(queue.current.did)));
-      const played = await playedStep(page, place, place.step, next);
-      setRefusal('problem' in played ? played.problem : null);
-      if ('problem' in played || !queue.current.isOpen) return;
-      queue.current.did = next;
-      const [choice, other] = played.answers.flatMap(({ preview }, at) => (preview ? at + 1 : []));
-      replacePlace(place, {
-        ...startOfBeat(place.step, beat),
-        did: next || undefined,
-        choice: other ? undefined : choice,
-      });
-    };
-    queue.current.done = queue.current.done.then(apply, apply);
-  };
-  useActiveTool(open, tool, (fault) => change((gestures) => [...gestures, ...gesturesOf(fault)]));
+  const { step, place } = open;
+  const { change, undo, refusal, clearRefusal } = useAttempt(open);
+  const lastGesture = step.attempt && parseGestures(place.cue.did ?? '').at(-1);
+  const [tool, setTool] = useState(lastGesture?.tool ?? step.tools?.[0]?.tool);
+  useActiveTool(open, tool, (fault) => void change((gestures) => [...gestures, ...gesturesOf(fault)]));
   const pick = (picked: FaultTool): void => {
     setTool(picked);
-    setRefusal(null);
+    clearRefusal();
   };
-  return { tool, pick, refusal, undo: () => change((gestures) => gestures.slice(0, -1)) };
+  return { tool, pick, refusal, undo };
 }
 
 /** The targets light up when the run has reached the question. */

@@ -1,0 +1,70 @@
+/** Runs what the learner has selected for each receiver of a lie. */
+import type { Intervention } from '../../../../../session/branches/intervention.ts';
+import { focusSlot } from '../../../../../session/frames/focus.ts';
+import type { Problem } from '../../../../../session/open/call.ts';
+import type { Selection } from '../../../model/gestures.ts';
+import type { OfferedLie, PlayedAnswer, PlayedStep } from '../../../model/played.ts';
+import { describeLieOutcome, REFUSALS } from '../../../text/attempt.ts';
+import { describeProgress, describeSelection } from '../../../text/selection.ts';
+import type { ToolTask } from '../task.ts';
+import { createActionShot, listDeciders, reachesGoal } from '../unexpected.ts';
+import { commandsFor, findWritten, type LiePlan } from './plan.ts';
+import { runLie } from './run.ts';
+
+export interface LieTask extends ToolTask {
+  readonly plan: LiePlan;
+  readonly lie: OfferedLie;
+}
+
+/** The picture stays at the question, because nothing is sent until the learner runs the selection. */
+export async function withSelection(
+  played: PlayedStep,
+  task: LieTask,
+  selection: Selection,
+): Promise<PlayedStep | Problem> {
+  const { options, receivers } = task.lie.choice;
+  const isOffered = selection.every((option) => options.some(({ id }) => id === option));
+  if (selection.length !== receivers.length || !isOffered) return { problem: REFUSALS.impossible };
+  const index = findWritten(task.plan, selection) ?? played.answers.length;
+  const answer = played.answers[index] ?? (await playSelection(played, task, selection));
+  return {
+    ...played,
+    answers: played.answers.toSpliced(index, 1, { ...answer, preview: played.shot }),
+    attempt: { text: answer.text, shot: played.shot },
+  };
+}
+
+async function playSelection(played: PlayedStep, task: LieTask, selection: Selection): Promise<PlayedAnswer> {
+  const { scene, frame, plan, lie } = task;
+  const end = await runLie(task, [...commandsFor(plan, selection), ...holdTo(selection, task)]);
+  const isRight = await reachesGoal(task, end);
+  const { run, cursor } = end;
+  const after = run.frame(cursor);
+  const slot = focusSlot(after, played.shot.slot ?? lie.choice.about.slot ?? null);
+  const progress = describeProgress(after, slot, (value) => run.recording.log.values.letterAt(value, cursor));
+  const caption = describeLieOutcome(
+    { before: frame, after, lies: [], deciders: listDeciders(end), advice: isRight ? null : 'other' },
+    progress,
+  );
+  const shot = await createActionShot(task, end, { from: scene.cursor, caption }, played.shot);
+  const text = describeSelection(lie, selection);
+  return { text, replica: null, selection, isRight, decidedAt: cursor, shot };
+}
+
+/**
+ * A receiver that is to hear nothing must not get the message as a resend. And the values must keep their
+ * letters, which otherwise follow the order of sending: B would be called A if nobody heard A.
+ */
+function holdTo(selection: Selection, { frame, plan, lie: { choice } }: LieTask): readonly Intervention[] {
+  const nothing = plan.receivers.filter((_, index) => selection[index] === 'silence');
+  const hasOwnNames = frame.task !== undefined || frame.valueNames !== undefined;
+  const values = hasOwnNames ? [] : choice.options.flatMap(({ value }) => value ?? []);
+  return plan.liars.map((replica) => ({
+    do: 'choose',
+    replica,
+    ...choice.about,
+    versions: [],
+    nothing,
+    values,
+  }));
+}
