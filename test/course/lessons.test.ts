@@ -79,6 +79,14 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
     }
   });
 
+  it.runIf(/^tools: lie$/m.test(text))('starts a liar’s options with a selection that fails', async () => {
+    for (const [played, task] of tasks) {
+      if (played.lie === undefined) continue;
+      const { did, choice } = played.lie.preselected;
+      expect((await withAttempt(played, task, did)).answers[choice - 1].isRight, did).toBe(false);
+    }
+  });
+
   it('takes its numbers from the run', () => {
     const said = steps
       .filter(({ section }) => !section.lines.some(({ key }) => key === 'source'))

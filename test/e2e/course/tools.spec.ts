@@ -43,6 +43,8 @@ const centre = async (page, id) => {
   const { x, y, width, height } = await page.locator('.fault-targets g').nth(id).boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 };
+const option = (page, id, name) =>
+  page.getByRole('radiogroup', { name: `To R${id}` }).getByRole('radio', { name, exact: true });
 const undo = async (page) => {
   await button(page, 'Undo').click();
   await expect(button(page, 'Undo')).toBeDisabled();
@@ -124,6 +126,41 @@ test(
       }
       await button(page, 'Undo').click();
       await crashed(page).toEqual([1]);
+    },
+    'a liar’s options are on the ring at once, and what they begin with does not solve the task': async (
+      page,
+    ) => {
+      await page.goto('./#/lesson/one-liar/5');
+      for (const id of [1, 2, 3]) await expect(option(page, id, 'A')).toBeChecked();
+      await expectNoAxeViolations(page);
+      await pressInLesson(page);
+      await expect(feedback(page)).toHaveAttribute('data-right', 'false');
+      await expect(page.getByRole('radiogroup')).toHaveCount(0);
+      await pressInLesson(page);
+    },
+    'mouse and keyboard choose what each replica hears, and Undo takes one choice back': async (page) => {
+      await option(page, 1, 'B').click();
+      await expect(page).toHaveURL(/lie:baa$/);
+      await option(page, 3, 'A').press('ArrowRight');
+      await expect(page).toHaveURL(/lie:bab$/);
+      await page.keyboard.press('ArrowRight');
+      await expect(page).toHaveURL(/lie:bas$/);
+      await waitUntilIdle(page);
+      await replica(page, 2).click();
+      await expect(page).toHaveURL(/lie:bbs$/);
+      await waitUntilIdle(page);
+      await button(page, 'Undo').click();
+      await expect(page).toHaveURL(/lie:bas$/);
+      await expect(option(page, 2, 'A')).toBeChecked();
+    },
+    'the selection survives a reload, and its own run is judged': async (page) => {
+      await page.reload();
+      await expect(option(page, 1, 'B')).toBeChecked();
+      await expect(option(page, 3, 'Silence')).toBeChecked();
+      await waitUntilIdle(page);
+      await pressInLesson(page);
+      await expect(feedback(page)).toHaveAttribute('data-right', 'true');
+      await expect(replica(page, 1)).toBeVisible();
     },
   }),
 );

@@ -2,14 +2,16 @@
 import { type Statement, statementOf } from '../../../../../core/kernel/choice.ts';
 import type { Digest } from '../../../../../core/kernel/ids.ts';
 import { findValue } from '../../../../../session/choices/values.ts';
-import type { OptionId } from '../../../../../session/frames/liar-choice.ts';
+import type { ChoiceOption, LiarChoice, OptionId } from '../../../../../session/frames/liar-choice.ts';
 import type { ScriptState } from '../../../../script/service/script-state.ts';
 import { formatGestures, gestureOfSelection } from '../../../model/gestures.ts';
 import type { OfferedLie } from '../../../model/played.ts';
 import type { ToolTask } from '../task.ts';
 import { reachesGoal, unlessMistake } from '../unexpected.ts';
 import { commandsFor, findWritten, type LiePlan } from './plan.ts';
-import { runLie } from './run.ts';
+import { runLie, runSelection } from './run.ts';
+
+const SILENCE: ChoiceOption = { id: 'silence', value: null };
 
 /** The liar's first message in a run. */
 interface Said {
@@ -21,13 +23,12 @@ interface Said {
 interface Trial {
   readonly id: OptionId;
   readonly said: Said | undefined;
-  readonly isRight: boolean;
 }
 
 /** Null if no letters tell the options apart, or if each of them would solve the task by itself. */
 export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLie | null> {
   const trials: Trial[] = [];
-  for (const { id } of plan.options) trials.push(await tryOnAll(task, plan, id));
+  for (const { id } of plan.options) trials.push({ id, said: await tryOnAll(task, plan, id) });
   const named = trials
     .flatMap((trial) => nameOption(trial, trials, task) ?? [])
     .sort((one, other) => (one.letter < other.letter ? -1 : 1));
@@ -36,18 +37,14 @@ export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLi
   if (first === undefined || liar === undefined) return null;
   if (new Set(named.map(({ letter }) => letter)).size < trials.length) return null;
 
-  const start = named.find(({ isRight }) => !isRight) ?? (await tryOnAll(task, plan, 'silence'));
-  if (start.isRight) return null;
-  const selection = plan.receivers.map(() => start.id);
+  const { about } = first;
+  const options = [...named.map(({ id, value }) => ({ id, value })), SILENCE];
+  const hears = await findFailingOption(task, plan, { about, options });
+  if (hears === null) return null;
+  const selection = plan.receivers.map(() => hears);
+  const receivers = plan.receivers.map((replica) => ({ replica, hears }));
   return {
-    choice: {
-      liar,
-      about: first.about,
-      kind: 'vote',
-      options: [...named.map(({ id, value }) => ({ id, value })), { id: 'silence', value: null }],
-      receivers: plan.receivers.map((replica) => ({ replica, hears: start.id })),
-      flights: [],
-    },
+    choice: { liar, about, kind: 'vote', options, receivers, flights: [] },
     names: {
       letters: Object.fromEntries(named.map(({ value, letter }) => [value, letter])),
       payments: Object.fromEntries(
@@ -62,13 +59,27 @@ export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLi
   };
 }
 
-async function tryOnAll(task: ToolTask, plan: LiePlan, id: OptionId): Promise<Trial> {
+async function tryOnAll(task: ToolTask, plan: LiePlan, id: OptionId): Promise<Said | undefined> {
   const selection = plan.receivers.map(() => id);
   const written = task.ends[findWritten(plan, selection) ?? -1];
-  if (written) return { id, said: findSaid(written.end, task, plan), isRight: written.answer.isRight };
-  const end = await unlessMistake(runLie(task, commandsFor(plan, selection)));
-  if (end === null) return { id, said: undefined, isRight: false };
-  return { id, said: findSaid(end, task, plan), isRight: await reachesGoal(task, end) };
+  const end = written?.end ?? (await unlessMistake(runLie(task, commandsFor(plan, selection))));
+  return end === null ? undefined : findSaid(end, task, plan);
+}
+
+/** The first option that does not solve the task if all receivers hear it. */
+async function findFailingOption(
+  task: ToolTask,
+  plan: LiePlan,
+  choice: Pick<LiarChoice, 'about' | 'options'>,
+): Promise<OptionId | null> {
+  for (const { id } of choice.options) {
+    const selection = plan.receivers.map(() => id);
+    const written = task.ends[findWritten(plan, selection) ?? -1];
+    if (written?.answer.isRight === false) return id;
+    const end = written ? null : await unlessMistake(runSelection(task, plan, choice, selection));
+    if (end !== null && !(await reachesGoal(task, end))) return id;
+  }
+  return null;
 }
 
 function findSaid({ run, cursor }: ScriptState, { scene }: ToolTask, plan: LiePlan): Said | undefined {
@@ -85,7 +96,7 @@ function findSaid({ run, cursor }: ScriptState, { scene }: ToolTask, plan: LiePl
 }
 
 /** An option has the letter that its value has in the file's answers, because their texts use that letter. */
-function nameOption({ id, said, isRight }: Trial, trials: readonly Trial[], { solution, answers }: ToolTask) {
+function nameOption({ id, said }: Trial, trials: readonly Trial[], { solution, answers }: ToolTask) {
   const others = trials.flatMap((other) => (other.id === id ? [] : (other.said?.values ?? [])));
   const value = said?.values.find((candidate) => !others.includes(candidate)) ?? said?.values[0];
   if (said === undefined || value === undefined) return null;
@@ -93,7 +104,7 @@ function nameOption({ id, said, isRight }: Trial, trials: readonly Trial[], { so
     const letter = end.run.recording.log.values.letterAt(value, end.cursor);
     if (letter === null) continue;
     const payment = end.run.frame(end.cursor).payments[value];
-    return { id, about: said.about, value, letter, payment, isRight };
+    return { id, about: said.about, value, letter, payment };
   }
   return null;
 }

@@ -1,10 +1,37 @@
 /** Runs a selection for which the file has no answer. */
 import type { Intervention } from '../../../../../session/branches/intervention.ts';
+import type { LiarChoice } from '../../../../../session/frames/liar-choice.ts';
 import { afterCommands } from '../../../../script/service/moves.ts';
 import { msAt } from '../../../../script/service/reading.ts';
 import { playLines, type ScriptState } from '../../../../script/service/script-state.ts';
+import type { Selection } from '../../../model/gestures.ts';
 import type { ToolTask } from '../task.ts';
 import { runAfter, unlessMistake } from '../unexpected.ts';
+import { commandsFor, type LiePlan } from './plan.ts';
+
+/**
+ * A command `choose` goes with the lie for two reasons. A receiver that is to hear nothing must not get the
+ * message as a resend. And letters follow the order of sending, so B would be called A if nobody heard A.
+ */
+export function runSelection(
+  task: ToolTask,
+  plan: LiePlan,
+  { about, options }: Pick<LiarChoice, 'about' | 'options'>,
+  selection: Selection,
+): Promise<ScriptState> {
+  const nothing = plan.receivers.filter((_, index) => selection[index] === 'silence');
+  const hasOwnNames = task.frame.task !== undefined || task.frame.valueNames !== undefined;
+  const values = hasOwnNames ? [] : options.flatMap(({ value }) => value ?? []);
+  const choices = plan.liars.map((replica) => ({
+    do: 'choose',
+    replica,
+    ...about,
+    versions: [],
+    nothing,
+    values,
+  }));
+  return runLie(task, [...commandsFor(plan, selection), ...choices]);
+}
 
 /**
  * The run lasts at least as long as the solution. Its waits name replicas, and would end too early for a

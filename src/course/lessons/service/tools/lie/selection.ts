@@ -1,5 +1,4 @@
 /** Runs what the learner has selected for each receiver of a lie. */
-import type { Intervention } from '../../../../../session/branches/intervention.ts';
 import { focusSlot } from '../../../../../session/frames/focus.ts';
 import type { Problem } from '../../../../../session/open/call.ts';
 import type { Selection } from '../../../model/gestures.ts';
@@ -8,8 +7,8 @@ import { describeLieOutcome, REFUSALS } from '../../../text/attempt.ts';
 import { describeProgress, describeSelection } from '../../../text/selection.ts';
 import type { ToolTask } from '../task.ts';
 import { createActionShot, listDeciders, reachesGoal } from '../unexpected.ts';
-import { commandsFor, findWritten, type LiePlan } from './plan.ts';
-import { runLie } from './run.ts';
+import { findWritten, type LiePlan } from './plan.ts';
+import { runSelection } from './run.ts';
 
 export interface LieTask extends ToolTask {
   readonly plan: LiePlan;
@@ -36,7 +35,7 @@ export async function withSelection(
 
 async function playSelection(played: PlayedStep, task: LieTask, selection: Selection): Promise<PlayedAnswer> {
   const { scene, frame, plan, lie } = task;
-  const end = await runLie(task, [...commandsFor(plan, selection), ...holdTo(selection, task)]);
+  const end = await runSelection(task, plan, lie.choice, selection);
   const isRight = await reachesGoal(task, end);
   const { run, cursor } = end;
   const after = run.frame(cursor);
@@ -49,22 +48,4 @@ async function playSelection(played: PlayedStep, task: LieTask, selection: Selec
   const shot = await createActionShot(task, end, { from: scene.cursor, caption }, played.shot);
   const text = describeSelection(lie, selection);
   return { text, replica: null, selection, isRight, decidedAt: cursor, shot };
-}
-
-/**
- * A receiver that is to hear nothing must not get the message as a resend. And the values must keep their
- * letters, which otherwise follow the order of sending: B would be called A if nobody heard A.
- */
-function holdTo(selection: Selection, { frame, plan, lie: { choice } }: LieTask): readonly Intervention[] {
-  const nothing = plan.receivers.filter((_, index) => selection[index] === 'silence');
-  const hasOwnNames = frame.task !== undefined || frame.valueNames !== undefined;
-  const values = hasOwnNames ? [] : choice.options.flatMap(({ value }) => value ?? []);
-  return plan.liars.map((replica) => ({
-    do: 'choose',
-    replica,
-    ...choice.about,
-    versions: [],
-    nothing,
-    values,
-  }));
 }
