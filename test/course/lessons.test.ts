@@ -103,9 +103,10 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
     expect(Math.abs(minutes - estimate), `${id} takes ${estimate.toFixed(1)} minutes`).toBeLessThan(1);
   });
 
-  it('shows one view at a time', () => {
+  it('shows one view at a time, unless the ring stays because the learner has acted on it', () => {
     expect(
       all
+        .filter(({ tools }) => tools === undefined)
         .flatMap(shotsOf)
         .filter(({ show }) => ['both', 'ring and votes'].includes(show))
         .map(({ caption }) => caption),
