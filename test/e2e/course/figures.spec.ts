@@ -65,6 +65,12 @@ test(
         () => quorumscope.player.store.getState().info?.scenario.id === 'bug-no-coin',
       );
     },
+    'a lesson crops the axis to a short run, until the learner changes the run': async (page) => {
+      await openCourse(page, '#/lesson/partial-synchrony/1');
+      await expect(page.locator('.fig-tick')).toHaveText(['0 s', '1 s']);
+      await slider(page, 'timeout').press('ArrowRight');
+      await expect(page.locator('.fig-tick').last()).toHaveText('5 s');
+    },
     'a lesson shows no more than has happened, and a slider does not turn its step': async (page) => {
       await openCourse(page, releasedLesson('partial-synchrony', 4));
       await expect(outcome(page, 'liveness')).not.toHaveAttribute('data-holds');

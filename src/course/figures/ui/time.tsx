@@ -35,14 +35,15 @@ export function Time({ onWatch, isInLesson, ...controls }: RunFigureProps<TimeVa
   );
   if (problem !== null) return <Alert text={problem} />;
   const isLucky = run && !run.values.doubling && run.values.timeout < NEEDED_MS && run.decisions.length > 0;
+  const end = run && isInLesson && !controls.isChanged ? croppedEnd(run) : END_MS;
   return (
     <div className="fig-time flex-column" aria-busy={loading}>
       <FigureRow title="Messages and timers">
         <Drawing label={`Messages, timers and decisions of three replicas, with GST at ${values.gst} ms`}>
           {(box) => (
             <>
-              <Periods axes={layOutAxes(box)} gst={values.gst} onGst={(gst) => onChange({ gst })} />
-              {run && <Events axes={layOutAxes(box)} run={run} now={now} />}
+              <Periods axes={layOutAxes(box, end)} gst={values.gst} onGst={(gst) => onChange({ gst })} />
+              {run && <Events axes={layOutAxes(box, end)} run={run} now={now} />}
             </>
           )}
         </Drawing>
@@ -115,12 +116,18 @@ function describeLiveness({ decisions, timers, values }: TimeRun, now: number) {
   return { holds: isOver ? false : null, reason: `Nothing has been decided ${when}.` };
 }
 
-function layOutAxes(box: DrawingBox) {
+/** The first whole second after the run's last event, so that a short run fills its axis. */
+function croppedEnd({ messages, timers, values }: TimeRun): number {
+  const last = Math.max(values.gst, ...[...messages, ...timers].map(({ to }) => to));
+  return Math.min(END_MS, 1000 * Math.ceil((last + DELTA_MS) / 1000));
+}
+
+function layOutAxes(box: DrawingBox, end: number) {
   const em = Math.min(box.em, Math.max(12, box.width / 80));
   const [left, right, top, bottom] = [2.2 * em, box.width - 1.2 * em, 1.7 * em, box.height - 1.5 * em];
-  const x = (ms: number): number => left + ((right - left) * ms) / END_MS;
+  const x = (ms: number): number => left + ((right - left) * ms) / end;
   const y = (replica: number): number => top + ((bottom - top) * (replica + 0.5)) / RUNNING.length;
-  return { x, y, em, left, right, top, bottom };
+  return { x, y, em, left, right, top, bottom, end };
 }
 
 type Axes = ReturnType<typeof layOutAxes>;
@@ -131,11 +138,11 @@ interface PeriodsProps {
   readonly onGst: (ms: number) => void;
 }
 
-function Periods({ axes: { x, y, em, left, right, top, bottom }, gst, onGst }: PeriodsProps) {
+function Periods({ axes: { x, y, em, left, right, top, bottom, end }, gst, onGst }: PeriodsProps) {
   const parts = useParts();
   const drag = ({ currentTarget: handle, pointerId, clientX }: PointerEvent<SVGGElement>) => {
     const origin = (handle.ownerSVGElement?.getBoundingClientRect().left ?? 0) + left;
-    if (handle.hasPointerCapture(pointerId)) onGst((END_MS * (clientX - origin)) / (right - left));
+    if (handle.hasPointerCapture(pointerId)) onGst((end * (clientX - origin)) / (right - left));
   };
   return (
     <g fontSize={em}>
@@ -159,7 +166,7 @@ function Periods({ axes: { x, y, em, left, right, top, bottom }, gst, onGst }: P
           <text y={y(replica)}>{endpointName(replica)}</text>
         </g>
       ))}
-      {[...Array(END_MS / 1000 + 1).keys()].map((second) => (
+      {[...Array(end / 1000 + 1).keys()].map((second) => (
         <text
           key={second}
           className="fig-tick"
