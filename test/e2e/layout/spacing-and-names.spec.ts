@@ -12,7 +12,7 @@ import { lostText, SPACING } from '../support/spacing.ts';
 
 /** Logs, a table, a tree, a graph, and a tree with slots. */
 const LESSONS = [
-  'one-decision/4?beat=2',
+  'one-decision/8',
   'the-lock/7',
   'three-deep/4',
   'votes-that-nobody-sends/4',
