@@ -18,6 +18,16 @@ it.each(logIds)('%s has an empty log, and then one with the payment', async (id)
   expect(await play(id, lines, { workload: oneTransfer })).toHaveLength(1);
 });
 
+it('an entry keeps its term under a later leader, and an empty slot has none', async () => {
+  const lines = [
+    'until: balance of account 1 at R1 = 75',
+    'do: time out R1',
+    'until: term of slot 3 at R1 = 2',
+    'check: term of slot 2 at R1 = 1 and term of slot 4 at R1 = nothing',
+  ];
+  expect(await play('raft', lines, { workload: oneTransfer })).toHaveLength(1);
+});
+
 it('a protocol with inputs has no log', async () => {
   await expect(play('generals', ['check: log of R1 = nothing'])).rejects.toThrow('a log');
 });

@@ -31,6 +31,13 @@ export const logValues: readonly ValuePhrase[] = [
         .map(({ view }) => view ?? '?')
         .join(', ') || null,
   },
+  {
+    form: '(?:view|term|round|epoch|ballot) of slot <number> at <replica>',
+    example: 'term of slot 1 at R1',
+    needs: ['a log', 'views'],
+    means: 'the term of one entry of that log; also `view`, `round`, `epoch` or `ballot`',
+    read: ({ number, replica }, at) => logAt(at, replica).find(({ slot }) => slot === number)?.view ?? null,
+  },
 ];
 
 function entryNames(at: EventRange, replica: ReplicaId): readonly string[] {
