@@ -80,6 +80,26 @@ describe('claims and values', () => {
       `until: block 3 is notarised and block 2 is notarised; longest chains = 2; abandoned blocks = 0;
       until: somebody decides; longest chains = 1; abandoned blocks = 1`,
     ],
+    [
+      'hotstuff-first',
+      `certified views in a row = 0; until: block 2 is certified; certified views in a row = 2;
+      until: block A is committed; certified views in a row = 3`,
+    ],
+    [
+      'hotstuff-first',
+      `with: {"protocol": {"options": {"own": {"viewsPerLeader": 1}}}}; do: crash R3; until: blocks at R0 = 3;
+      certified views in a row = 2`,
+    ],
+    [
+      'mysticeti-anchor',
+      `nobody has a vote for A at R0; until: R3 has committed round 3;
+      who has a certificate for C at R3 = R0, R2, R3; who has a certificate for 3 at R0 = R0, R2`,
+    ],
+    [
+      'mysticeti-two-blocks',
+      `until: R0 is in round 4; who has a vote for A at R0 = R0, R1; everybody has a vote for 1 at R0;
+      nobody has a certificate for A at R0`,
+    ],
   ])('%s %#', async (scenario, lines) => {
     expect(await playLessonText(lesson(scenario, lines))).toHaveLength(1);
   });

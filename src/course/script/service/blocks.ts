@@ -109,6 +109,13 @@ export const blockValues: readonly ValuePhrase[] = [
     },
   },
   {
+    form: 'certified views in a row',
+    example: 'certified views in a row',
+    needs: ['blocks'],
+    means: 'the most certified blocks from consecutive views that any chain has',
+    read: (_, at) => Math.max(0, ...notarisedChains(at).map(countConsecutive)),
+  },
+  {
     form: 'abandoned blocks',
     example: 'abandoned blocks',
     needs: ['blocks'],
@@ -138,6 +145,15 @@ function chainAt(at: EventRange, replica: ReplicaId): readonly BoardBlock[] {
 /** One for each notarised block. */
 function notarisedChains(at: EventRange): readonly (readonly BoardBlock[])[] {
   return blocksAt(at).flatMap((block) => (isNotarised(block) ? [chainFrom(block, at)] : []));
+}
+
+/** The certified blocks at the tip of a chain that have no view between them. The start does not count. */
+function countConsecutive(chain: readonly BoardBlock[]): number {
+  const last = chain[0]?.place ?? 0;
+  const end = chain.findIndex(
+    (block, depth) => block.place === 0 || block.place !== last - depth || !isNotarised(block),
+  );
+  return end < 0 ? chain.length : end;
 }
 
 /** From its tip back to the start. Parents come before their children on the board. */

@@ -26,6 +26,15 @@ export const graphStates: readonly StatePhrase[] = [
       return replicas.every((id) => blocks.some(({ author, round }) => author === id && round === number));
     },
   },
+  {
+    form: '<replica> has a <word> for <id> at <replicas>',
+    example: 'R1 has a vote for A at R0',
+    means: 'the graph of R0 has its `vote` or `certificate` for the leader’s block of this letter or round',
+    holds: ({ replica, replicas, word, id }, at) => {
+      const kind = requireOneOf('what a block can be', ['vote', 'certificate'], word);
+      return replicas.every((holder) => findSupporters(graphAt(at, holder), kind, id).includes(replica));
+    },
+  },
 ];
 
 export const graphValues: readonly ValuePhrase[] = [
@@ -53,4 +62,19 @@ export function graphAt(at: EventRange, replica: ReplicaId): GraphBoard {
 
 function findLeader({ leaders }: GraphBoard, round: number): LeaderMarks | undefined {
   return leaders.find((leader) => leader.round === round);
+}
+
+/** The authors of the votes or certificates for the leader's block that has this letter or round. */
+function findSupporters(board: GraphBoard, kind: string, name: string): readonly ReplicaId[] {
+  const { blocks, leaders } = board;
+  const support = leaders.flatMap((leader) =>
+    leader.blocks.flatMap((block, position) => {
+      if (blocks[block]?.letter !== name && String(leader.round) !== name) return [];
+      const votes = leader.votes[position] ?? [];
+      if (kind === 'vote') return votes;
+      // A liar has several blocks, and its certificates belong to the one with a quorum of votes.
+      return countAuthors(board, votes) >= board.needed ? leader.certificates : [];
+    }),
+  );
+  return support.flatMap((index) => blocks[index]?.author ?? []);
 }
