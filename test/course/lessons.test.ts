@@ -103,10 +103,10 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
     expect(Math.abs(minutes - estimate), `${id} takes ${estimate.toFixed(1)} minutes`).toBeLessThan(1);
   });
 
-  it('shows one view at a time, unless the ring stays because the learner has acted on it', () => {
+  it('shows one view at a time, unless the ring stays for the learner’s action or for a point', () => {
     expect(
       all
-        .filter(({ tools }) => tools === undefined)
+        .filter((step) => step.tools === undefined && !shotsOf(step).some(({ point }) => point))
         .flatMap(shotsOf)
         .filter(({ show }) => ['both', 'ring and votes'].includes(show))
         .map(({ caption }) => caption),
