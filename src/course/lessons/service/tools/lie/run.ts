@@ -42,6 +42,6 @@ export async function runLie(task: ToolTask, commands: readonly Intervention[]):
   const end = await runAfter(task, await afterCommands(scene, commands));
   const left = Math.floor(msAt(solution.end.run, solution.end.cursor) - msAt(end.run, end.cursor));
   if (left <= 0) return end;
-  const wait = { key: 'until', text: `${left} ms pass`, line: step.section.line };
+  const wait = { ...step.say, key: 'until', text: `${left} ms pass` };
   return (await unlessMistake(playLines([wait], end, {}))) ?? end;
 }
