@@ -70,6 +70,8 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
   it.runIf(/^tools:/m.test(text))('has tasks that gestures with their tools solve', async () => {
     expect(tasks.size).toBe(text.match(/^tools:/gm).length);
     for (const [played, task] of tasks) {
+      // steps/deliveries.slow.test.ts tries every order of these.
+      if (played.hasDeliveries) continue;
       const did = gesturesFor(task.solution, task);
       const { answers, problem } = await withAttempt(played, task, did);
       expect(problem ?? answers[task.solution.index], did).toMatchObject({

@@ -75,7 +75,7 @@ async function take(page: Page, { id, text, steps }: (typeof lessons)[number]): 
 
 async function takeQuestionOrProof(
   page: Page,
-  { beats, main, lines, answers },
+  { beats, main, lines, answers, hasDeliveries },
   where: string,
 ): Promise<void> {
   for (const [at, line] of lines.entries()) {
@@ -83,6 +83,11 @@ async function takeQuestionOrProof(
     await look(page, line, `${where}?line=${at + 1}`);
   }
   const right = answers.find(({ isRight }) => isRight);
+  // Such a task has no list of answers, and its main button shows the solution.
+  if (hasDeliveries) {
+    await press(page, MAIN, 'Tab');
+    return look(page, right, `${where}?ran=1`);
+  }
   for (const answer of right ? [...answers.filter((candidate) => ALL && candidate !== right), right] : []) {
     await (answer.number === undefined ? choose(page, answers.indexOf(answer)) : type(page, answer.text));
     await press(page, MAIN, 'Tab');
@@ -95,15 +100,12 @@ async function takeQuestionOrProof(
 
 /** Runs in the page. The sessions of a step stay there, because they are large. */
 async function wordsOfStep([file, number]: readonly [string, number]) {
-  const { before, shot, after, answers, order, proof } = await quorumscope.player.engine.lessonStep(
-    file,
-    {},
-    number,
-  );
+  const { before, shot, after, answers, order, proof, hasDeliveries } = await quorumscope.player.engine.lessonStep(file, {}, number);
   const told = ({ caption, point }) => ({ caption, point });
   return {
     beats: [...before, shot, ...after].map(told),
     main: before.length,
+    hasDeliveries,
     lines: proof?.lines.map(told) ?? [],
     answers: order.map((at) => answers[at]).map(({ shot, ...rest }) => ({ ...rest, ...told(shot) })),
   };

@@ -25,6 +25,8 @@ export interface Press {
   readonly label: string;
   /** On a phone, a button beside the main one shows only its icon. */
   readonly icon?: LucideIcon;
+  /** True if the main button only offers help, so that it must not draw the eye from the picture. */
+  readonly isHelp?: boolean;
   /** Null while it can do nothing. */
   readonly act: (() => void) | null;
 }
@@ -101,7 +103,7 @@ export function Frame(props: FrameProps) {
           <PressButton key={press.label} {...press} />
         ))}
         {second && <PressButton {...second} />}
-        {main && <PressButton {...main} look="large primary" />}
+        {main && <PressButton {...main} look={main.isHelp ? 'large primary is-help' : 'large primary'} />}
       </div>
       {hasRun && (
         <div className="course-strip surface" data-open={isStripOpen}>

@@ -29,6 +29,8 @@ export interface PlayedStep {
   readonly tools?: readonly OfferedTool[];
   /** Takes the place of the Lie tool if the task is about what each receiver hears. */
   readonly lie?: OfferedLie;
+  /** True if the learner answers the task by delivering payments in the picture `accounts`. */
+  readonly hasDeliveries?: true;
   /**
    * What the learner has done with them, in words and as a picture. If the file has no answer for it, one
    * more answer follows those of the file.

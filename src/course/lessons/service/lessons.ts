@@ -1,8 +1,11 @@
 /** The call about lessons. It takes the text of a file, so a teacher's lesson plays like a built-in one. */
 import { defineCall, type Problem } from '../../../session/open/call.ts';
+import type { OpenSession } from '../../../session/open/open-session.ts';
 import { toProblem } from '../../script/model/mistake.ts';
 import type { Variation } from '../../script/service/scenario.ts';
+import type { Accounts } from '../model/accounts.ts';
 import type { PlayedStep } from '../model/played.ts';
+import type { DeliveryTask } from './accounts/deliveries.ts';
 import { playLesson } from './play.ts';
 import type { ToolTask } from './tools/task.ts';
 
@@ -10,12 +13,12 @@ interface ActiveLesson {
   readonly key: string;
   readonly steps: (PlayedStep | Problem)[];
   readonly rest: AsyncGenerator<PlayedStep, void>;
-  readonly tasks: ReadonlyMap<PlayedStep, ToolTask>;
+  readonly tasks: ReadonlyMap<PlayedStep, ToolTask | DeliveryTask>;
   /** The page asks for the latest attempt again at each beat. */
-  attempt?: { readonly key: string; readonly played: Promise<PlayedStep | Problem> };
+  attempt?: { readonly key: string; readonly played: PlayedStep | Problem };
 }
 
-export function lessonService() {
+export function lessonService(session: OpenSession) {
   let open: ActiveLesson | null = null;
   return {
     /**
@@ -26,12 +29,20 @@ export function lessonService() {
       full(text: string, variation: Variation, step: number, did?: string) {
         const key = JSON.stringify([text, variation.replicas, variation.seed]);
         if (open?.key !== key) {
-          const tasks = new Map<PlayedStep, ToolTask>();
+          const tasks = new Map<PlayedStep, ToolTask | DeliveryTask>();
           open = { key, steps: [], tasks, rest: playLesson(text, variation, tasks) };
         }
         return did ? playAttempt(open, step, did) : playToStep(open, step);
       },
       local: 'same',
+    }),
+    /** The picture `accounts` at a cursor of the open run. */
+    lessonAccounts: defineCall({
+      async full(cursor: number): Promise<Accounts | Problem> {
+        const { readAccounts } = await import('./accounts/accounts.ts');
+        return readAccounts({ run: session.run, from: 0, to: session.within(cursor) });
+      },
+      local: ({ replica }) => ({ problem: `R${replica} cannot see the accounts of the other replicas.` }),
     }),
   };
 }
@@ -41,9 +52,17 @@ async function playAttempt(lesson: ActiveLesson, step: number, did: string): Pro
   if ('problem' in played) return played;
   const [task, key] = [lesson.tasks.get(played), `${step} ${did}`];
   if (task === undefined) return played;
-  const { withAttempt } = await import('./tools/attempt.ts');
-  if (lesson.attempt?.key !== key) lesson.attempt = { key, played: withAttempt(played, task, did) };
+  if (lesson.attempt?.key !== key) lesson.attempt = { key, played: await runAttempt(played, task, did) };
   return lesson.attempt.played;
+}
+
+async function runAttempt(
+  played: PlayedStep,
+  task: ToolTask | DeliveryTask,
+  did: string,
+): Promise<PlayedStep | Problem> {
+  if ('deliveryLine' in task) return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
+  return (await import('./tools/attempt.ts')).withAttempt(played, task, did);
 }
 
 async function playToStep({ steps, rest }: ActiveLesson, step: number): Promise<PlayedStep | Problem> {

@@ -14,6 +14,7 @@ import type { Variation } from '../../script/service/scenario.ts';
 import { fillBlanks, playLines, type ScriptState, stretchOf } from '../../script/service/script-state.ts';
 import { type Beat, checkLength, type LessonStep, readLesson } from '../model/lesson.ts';
 import type { Asides, PlayedStep, Shot } from '../model/played.ts';
+import type { DeliveryTask } from './accounts/deliveries.ts';
 import { drawOrder, playAnswers } from './answers.ts';
 import { beatFocus, passageFocus, stepFocus } from './focus/source.ts';
 import { createShot, type PlayOn } from './shot.ts';
@@ -32,7 +33,7 @@ interface StepEnd {
 
 interface LessonState {
   readonly playOn: PlayOn;
-  readonly tasks: Map<PlayedStep, ToolTask>;
+  readonly tasks: Map<PlayedStep, ToolTask | DeliveryTask>;
   readonly earlier: StepEnd[];
 }
 
@@ -100,6 +101,12 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   const beats = { before: before.shots, shot, after: after.shots };
   const played = { ...beats, ...texts, answers, order, proof };
   if (line === undefined) return played;
+  if (line.text.toLowerCase() === 'deliver') {
+    const { readDeliveryTask } = await import('./accounts/deliveries.ts');
+    const delivering: PlayedStep = { ...played, hasDeliveries: true };
+    lesson.tasks.set(delivering, readDeliveryTask(line, step, scene));
+    return delivering;
+  }
   const { offerTask, readToolTask } = await import('./tools/offer.ts');
   const offer = await offerTask(played, readToolTask(line, step, scene, ends));
   lesson.tasks.set(offer.played, offer.task);

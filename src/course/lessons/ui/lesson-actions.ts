@@ -3,8 +3,9 @@ import { type Clip, END, getClipPlayer } from '../../../app/player/clip-player.t
 import type { PageServices } from '../../../app/store/hooks/use-store.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { type LessonPlace, stepId } from '../../frame/ui/lesson-place.ts';
+import { type LessonPlace, parseLessonPlace, replacePlace, stepId } from '../../frame/ui/lesson-place.ts';
 import { noteOutcome } from '../../path/ui/lesson-progress.ts';
+import { type Delivery, formatDeliveries, parseDeliveries } from '../model/accounts.ts';
 import {
   type AnswerState,
   answeredAt,
@@ -13,6 +14,7 @@ import {
   mainBeat,
   proofLineAt,
   shotAt,
+  startOfBeat,
   unexpectedAnswer,
 } from '../model/cues.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
@@ -75,6 +77,18 @@ async function currentStep(
 /** True while the question is shown and no answer has run. */
 export function isAsking({ step, beat, ran }: Pick<OpenStep, 'step' | 'beat' | 'ran'>): boolean {
   return step.question !== null && beat === mainBeat(step) && ran === null;
+}
+
+/** The deliveries go into the address, so Undo, Back and a reload need no state of their own. */
+export function changeDeliveries(
+  { place, beat }: OpenStep,
+  edit: (made: readonly Delivery[]) => readonly Delivery[],
+): void {
+  // After a quick second press, the address is ahead of the screen.
+  const current = parseLessonPlace(location.hash);
+  if ('problem' in current || current.step !== place.step) return;
+  const did = formatDeliveries(edit(parseDeliveries(current.cue.did ?? '')));
+  replacePlace(place, { ...startOfBeat(place.step, beat), did: did || undefined });
 }
 
 /** The cue plays. If the learner comes back to it, it shows its end. */

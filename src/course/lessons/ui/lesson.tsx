@@ -11,7 +11,7 @@ import type { Cue } from '../../path/model/path.ts';
 import { answeredAt, beatsOf, cueAfter, hasPoint, startOfBeat } from '../model/cues.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import { backCue } from './given-answers.ts';
-import { answerNumber, currentShot, isAsking, type OpenStep } from './lesson-actions.ts';
+import { answerNumber, changeDeliveries, currentShot, isAsking, type OpenStep } from './lesson-actions.ts';
 import { Question } from './question.tsx';
 import { StepPicture } from './step-picture.tsx';
 import { StepText } from './step-text.tsx';
@@ -45,6 +45,7 @@ export function Lesson({ place, tool }: LessonProps) {
   const hasTools = step.tools !== undefined && !place.presenting;
   const isPointing =
     isAsking(state) && !hasTools && step.answers.some(({ replica, mark }) => replica !== null && !mark);
+  const isDelivering = step.hasDeliveries && isAsking(state) && !place.presenting;
   return (
     <LessonFrame
       place={isOpening ? state.place : place}
@@ -65,6 +66,7 @@ export function Lesson({ place, tool }: LessonProps) {
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }
+        onDeliver={isDelivering ? (delivery) => changeDeliveries(state, (made) => [...made, delivery]) : undefined}
         marked={chosen?.mark || step.attempt ? [] : [chosen?.replica ?? []].flat()}
       />
     </LessonFrame>
@@ -83,6 +85,12 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
   if (next === null) return lastButton(place);
   const act = (): void => go(next);
   if (!isAsking(open)) return { label: 'Continue', act };
+  if (step.hasDeliveries && !place.presenting) {
+    const own = step.answers.find(({ preview }) => preview);
+    if (own === undefined) return { label: 'Show me how', isHelp: true, act };
+    const cue = { step: place.step, did: place.cue.did, choice: answerNumber(open, own), ran: true };
+    return { label: 'Run it and see', act: () => go(cue) };
+  }
   if (isTask) {
     const { lie, tools } = step;
     const runPreselected = lie ? () => go({ step: place.step, ...lie.preselected, ran: true }) : null;

@@ -20,6 +20,7 @@ const Proof = lazyPart(() => import('./proof.tsx'), 'Proof', waiting);
 const Places = lazyPart(() => import('./places.tsx'), 'Places', waiting);
 const TaskTools = lazyPart(() => import('./tools/task-tools.tsx'), 'TaskTools', waiting);
 const TaskLie = lazyPart(() => import('./tools/task-lie.tsx'), 'TaskLie', waiting);
+const DeliveryStatus = lazyPart(() => import('./accounts/delivery-status.tsx'), 'DeliveryStatus', waiting);
 const NumberAnswer = lazyPart(() => import('./number-answer.tsx'), 'NumberAnswer', waiting);
 
 /** More answers than this are a list that drops down, so that a lesson has few controls at any size. */
@@ -67,6 +68,7 @@ function Answers({ open, onCue, numberForm }: QuestionProps) {
       ))
     );
   if (step.lie && !place.presenting) return <TaskLie open={open} lie={step.lie} list={list} />;
+  if (step.hasDeliveries && !place.presenting) return <DeliveryStatus open={open} />;
   if (step.tools && !place.presenting) return <TaskTools open={open} list={list} />;
   const all = list(answers);
   const { mark, number } = answers[0] ?? {};

@@ -4,23 +4,29 @@ import { Shown } from '../../../app/lab/shown.tsx';
 import { StillRun } from '../../../app/picture/still-run.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
+import { showsAccounts } from '../../script/model/accounts.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';
+import type { Delivery } from '../model/accounts.ts';
 import type { Shot } from '../model/played.ts';
 import './run-picture.css';
 
 export interface RunPictureProps extends Omit<ComponentProps<typeof Shown>, 'name' | 'since'> {
   readonly shot: Shot;
+  /** Absent unless the learner may deliver payments now. */
+  readonly onDeliver?: ((delivery: Delivery) => void) | undefined;
 }
 
 const LOADING = <div className="picture" aria-busy />;
 const LessonFigure = lazyPart(() => import('../../figures/ui/figure.tsx'), 'LessonFigure', LOADING);
+const AccountsPicture = lazyPart(() => import('./accounts/accounts.tsx'), 'AccountsPicture', LOADING);
 const InboxPair = lazyPart(() => import('./pair/inbox-pair.tsx'), 'InboxPair', LOADING);
 const TimePair = lazyPart(() => import('./pair/time-pair.tsx'), 'TimePair', LOADING);
 
-export function RunPicture({ shot, ...gestures }: RunPictureProps) {
+export function RunPicture({ shot, onDeliver, ...gestures }: RunPictureProps) {
   const { beside } = shot;
   const isNarrow = useMedia('(max-width: 760px)');
   if (figureNameOf(shot.show) !== null) return <LessonFigure show={shot.show} caption={shot.caption} />;
+  if (showsAccounts(shot.show)) return <AccountsPicture show={shot.show} onDeliver={onDeliver} />;
   if (beside === null) return <Shown name={shot.show} since={shot.shownSince} {...gestures} />;
   const { compared, title, ownTitle } = beside;
   if (compared?.kind === 'inbox') return <InboxPair compared={compared} labels={[title, ownTitle]} />;

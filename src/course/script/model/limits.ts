@@ -14,6 +14,8 @@ export const limits = {
   pointLines: 4,
   /** Of a label or an outcome in a point. */
   pointLabelCharacters: 60,
+  /** The replicas, and the payments, for which the picture `accounts` has room. */
+  accountCards: 4,
   /** Of one scene, or of the run of one answer. */
   runLines: 200,
   /** Of a title, a question or an answer. */

@@ -8,6 +8,7 @@ import { NotNow } from '../model/mistake.ts';
 import { isAmong } from './events.ts';
 import { inputActs } from './inputs.ts';
 import { labActs } from './labs.ts';
+import { deliverPayment } from './payments.ts';
 import { matchPhrase, type PhraseArguments, parseNumber, unknownPhraseError } from './phrase.ts';
 import { type ActPhrase, type EventRange, frameAt, replicaIds } from './reading.ts';
 import { requestActs, timeOut } from './requests.ts';
@@ -84,7 +85,7 @@ const phrasesByCommand: Readonly<Record<CommandName, readonly ActPhrase[]>> = {
     },
   ],
   drop: [messagePhrase('drop')],
-  deliver: [messagePhrase('deliver')],
+  deliver: [messagePhrase('deliver'), deliverPayment],
   duplicate: [messagePhrase('duplicate')],
   delay: [
     {

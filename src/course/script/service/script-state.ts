@@ -7,6 +7,7 @@ import { receivedMessage } from '../../../session/history/taken-in.ts';
 import { limits as sessionLimits } from '../../../session/limits.ts';
 import { openingCursor } from '../../../session/playback/moves.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
+import { showsAccounts } from '../model/accounts.ts';
 import { figureNameOf } from '../model/figures/names.ts';
 import { limits } from '../model/limits.ts';
 import type { ScriptLine } from '../model/lines.ts';
@@ -90,6 +91,12 @@ const effects: Readonly<Record<string, Effect>> = {
     if (figureNameOf(text) !== null) {
       (await import('../model/figures/settings.ts')).parseSetting(text);
       return { show: text };
+    }
+    if (showsAccounts(text)) {
+      const { replicas, clients } = run.assembly.plan;
+      if (Math.max(replicas, clients.length) <= limits.accountCards) return { show: text };
+      const wanted = `at most ${limits.accountCards} replicas and clients each for the picture "accounts"`;
+      throw expectedError(wanted, Math.max(replicas, clients.length));
     }
     if (text !== 'diagram from here')
       return { show: requireOneOf('a picture', shownNames, text), shownSince: 0 };

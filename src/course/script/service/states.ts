@@ -9,6 +9,7 @@ import { blockStates, blocksAt } from './blocks.ts';
 import { graphStates } from './graph.ts';
 import { gstStates } from './gst.ts';
 import { inputStates } from './inputs.ts';
+import { hasPaid } from './payments.ts';
 import { boardAt, cellsAt, frameAt, glyphAt, msAt, type StatePhrase } from './reading.ts';
 
 export const states: readonly StatePhrase[] = [
@@ -62,6 +63,7 @@ export const states: readonly StatePhrase[] = [
     means: 'and is up',
     holds: ({ replica, number }, at) => (glyphAt(at, replica)?.executedSlot ?? -1) >= number,
   },
+  hasPaid,
   {
     form: '<replica> holds <letter>[ in slot <number>]',
     example: 'R1 holds A in slot 1',

@@ -1,0 +1,114 @@
+/** Reads the picture `accounts` from the trace and from the ledger of each replica. */
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
+import { letterOfNumber } from '../../../../core/text/letters.ts';
+import type { ReplicaFrame } from '../../../../session/frames/frame.ts';
+import { findFlight, listExecutions, listPayments, type Payment } from '../../../script/service/payments.ts';
+import { type EventRange, frameAt } from '../../../script/service/reading.ts';
+import type { Accounts, Balance, Outcome, ReplicaAccounts } from '../../model/accounts.ts';
+
+interface LetteredPayment extends Payment {
+  readonly letter: string;
+}
+
+/** A message with a payment that has reached a replica. */
+interface Arrival {
+  readonly payment: LetteredPayment;
+  readonly isRefused: boolean;
+  readonly isProposal: boolean;
+}
+
+export function readAccounts(at: EventRange): Accounts {
+  const payments = letterPayments(at);
+  return {
+    payments: payments.map(({ letter, row }) => ({
+      letter,
+      payee: Number(row.to),
+      amount: `${String(row.amount).replace(/\.0+$/, '')} ${row.asset}`,
+    })),
+    replicas: frameAt(at).replicas.map((replica) => readReplica(replica, payments, at)),
+  };
+}
+
+export function letterPayments(at: EventRange): readonly LetteredPayment[] {
+  return listPayments(at).map((payment, index) => ({ ...payment, letter: letterOfNumber(index) }));
+}
+
+function readReplica(
+  replica: ReplicaFrame,
+  payments: readonly LetteredPayment[],
+  at: EventRange,
+): ReplicaAccounts {
+  const { id } = replica;
+  const role = roleOf(replica);
+  if (role === 'liar' || role === 'down')
+    return { id, role, received: [], proposed: [], deliverable: [], balances: [] };
+  const arrivals = listArrivals(replica, payments, at);
+  const executions = listExecutions(id, at);
+  const outcomeOf = (payment: Payment): Outcome | null => {
+    const execution = executions.find(
+      ({ request }) => request.client === payment.client && request.timestamp === payment.timestamp,
+    );
+    if (execution) return execution.isPaid ? 'paid' : 'refused';
+    const own = arrivals.filter((arrival) => arrival.payment === payment);
+    if (own.length === 0) return null;
+    return own.every(({ isRefused }) => isRefused) ? 'ignored' : 'waiting';
+  };
+  // A payment may also be executed as a part of a block, without a message of its own.
+  const inOrder = [...new Set([...arrivals.map(({ payment }) => payment), ...payments])];
+  const proposals = arrivals.filter(({ isProposal, isRefused }) => isProposal && !isRefused);
+  return {
+    id,
+    role,
+    received: inOrder.flatMap((payment) => {
+      const outcome = outcomeOf(payment);
+      return outcome === null ? [] : { letter: payment.letter, outcome };
+    }),
+    proposed: [...new Set(proposals.map(({ payment }) => payment.letter))],
+    deliverable: payments
+      .filter((payment) => outcomeOf(payment) === null && findFlight(payment, id, at))
+      .map(({ letter }) => letter),
+    balances: readBalances(id, payments, at),
+  };
+}
+
+function roleOf({ id, status, behaviour, glyph }: ReplicaFrame): ReplicaAccounts['role'] {
+  if (status === 'crashed') return 'down';
+  if (behaviour !== 'honest') return 'liar';
+  if (!glyph || glyph.leaders.length === 0) return null;
+  return glyph.leaders.includes(id) ? 'leader' : 'follower';
+}
+
+function listArrivals(
+  { id, glyph }: ReplicaFrame,
+  payments: readonly LetteredPayment[],
+  { run, to }: EventRange,
+): readonly Arrival[] {
+  return run.recording.slice(0, to).flatMap((event) => {
+    if (event.kind !== 'replica' || event.replica !== id || event.input.kind !== 'message') return [];
+    const { from, message } = event.input.envelope;
+    const { digest, slot } = run.assembly.manifest.summary(message);
+    const payment = payments.find((candidate) => candidate.digest === digest);
+    if (payment === undefined) return [];
+    return {
+      payment,
+      isRefused: event.effects.some(({ kind }) => kind === 'refuse'),
+      isProposal: slot !== null && glyph !== null && glyph.leaders.some((leader) => leader === from),
+    };
+  });
+}
+
+/** The balances of all who pay or are paid. */
+function readBalances(
+  replica: ReplicaId,
+  payments: readonly Payment[],
+  { run, to }: EventRange,
+): readonly Balance[] {
+  const { application } = run.assembly;
+  const state = run.recording.stateAt(replica, to)?.application ?? application.genesis;
+  const accounts = new Set(payments.flatMap(({ row }) => [Number(row.account), Number(row.to)]));
+  return [...accounts].map((account) => ({
+    account,
+    before: application.balance(application.genesis, { account }),
+    now: application.balance(state, { account }),
+  }));
+}

@@ -1,0 +1,102 @@
+/**
+ * A task with `tools: deliver`, in which the learner hands the payments to the replicas. The learner's
+ * deliveries take the place of those in an answer, and that answer explains the run which follows.
+ */
+import type { Problem } from '../../../../session/open/call.ts';
+import { sessionFile } from '../../../../session/run/session-data.ts';
+import { showsAccounts } from '../../../script/model/accounts.ts';
+import { limits } from '../../../script/model/limits.ts';
+import type { ScriptLine } from '../../../script/model/lines.ts';
+import { expectedError, Mistake } from '../../../script/model/mistake.ts';
+import { claimHolds, playLines, type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import { type Delivery, parseDeliveries } from '../../model/accounts.ts';
+import type { LessonStep } from '../../model/lesson.ts';
+import type { PlayedAnswer, PlayedStep } from '../../model/played.ts';
+import { REFUSALS } from '../../text/attempt.ts';
+import { describeDeliveries, describePaid } from '../../text/deliveries.ts';
+import { playAnswers } from '../answers.ts';
+import type { PlayOn } from '../shot.ts';
+import { letterPayments, readAccounts } from './accounts.ts';
+
+export interface DeliveryTask {
+  /** The line `tools:`. */
+  readonly deliveryLine: ScriptLine;
+  readonly step: LessonStep;
+  readonly scene: ScriptState;
+}
+
+export function readDeliveryTask(line: ScriptLine, step: LessonStep, scene: ScriptState): DeliveryTask {
+  if (!showsAccounts(scene.show))
+    throw expectedError('the picture "accounts" for "tools: deliver"', scene.show, line.line);
+  if (readAccounts(stretchOf(scene)).replicas.every(({ deliverable }) => deliverable.length === 0))
+    throw new Mistake('expected a payment on its way to an honest replica, found none', line.line);
+  return { deliveryLine: line, step, scene };
+}
+
+/** The step, in which the learner's run has replaced that of the answer with the same result. */
+export async function withDeliveries(
+  played: PlayedStep,
+  task: DeliveryTask,
+  did: string,
+): Promise<PlayedStep | Problem> {
+  const asked = parseDeliveries(did);
+  if (asked.length > limits.gestures) return { problem: REFUSALS.tooMany };
+  const { acted, made } = await deliver(asked, task);
+  if (made.length === 0) return played;
+  const { run, cursor } = acted;
+  const preview = { ...played.shot, session: sessionFile(run.session), from: cursor, to: cursor, highlights: [] };
+  for (const [index, written] of played.answers.entries()) {
+    const answer = await playAnswer(task, index, acted, played);
+    if (answer?.isRight !== written.isRight) continue;
+    const goal = task.step.answers[index]?.rightIf;
+    const isSolved = answer.isRight && goal !== undefined && (await claimHolds(acted, goal));
+    const own = { ...answer, text: describeDeliveries(made), preview };
+    const text = describePaid(readAccounts(stretchOf(acted)), acted.show, isSolved);
+    return { ...played, answers: played.answers.with(index, own), attempt: { text, shot: preview } };
+  }
+  return { problem: REFUSALS.impossible };
+}
+
+/** A delivery that is not possible, such as a repeated one, is skipped. */
+async function deliver(
+  asked: readonly Delivery[],
+  { scene, deliveryLine }: DeliveryTask,
+): Promise<{ readonly acted: ScriptState; readonly made: readonly Delivery[] }> {
+  const payments = letterPayments(stretchOf(scene));
+  const made: Delivery[] = [];
+  let acted = scene;
+  for (const { letter, replica } of asked) {
+    if (!readAccounts(stretchOf(acted)).replicas[replica]?.deliverable.includes(letter)) continue;
+    const client = payments.find((payment) => payment.letter === letter)?.client;
+    const text = `deliver the payment of ${client} to R${replica}`;
+    acted = await playOn([{ ...deliveryLine, key: 'do', text }], acted);
+    made.push({ letter, replica });
+  }
+  return { acted, made };
+}
+
+/** Plays an answer without its own deliveries. Null if a line of it, such as a check, fails in this run. */
+async function playAnswer(
+  { step }: DeliveryTask,
+  index: number,
+  acted: ScriptState,
+  { shot: { slot, note } }: PlayedStep,
+): Promise<PlayedAnswer | null> {
+  const answers = step.answers.slice(index, index + 1).map((answer) => ({
+    ...answer,
+    run: answer.run.filter(({ text }) => !text.startsWith('deliver the payment ')),
+  }));
+  try {
+    const [end] = await playAnswers({ ...step, answers }, acted, playOn, { slot, note });
+    return end?.answer ?? null;
+  } catch (error) {
+    if (error instanceof Mistake) return null;
+    throw error;
+  }
+}
+
+const playOn: PlayOn = async (lines, from) => {
+  const end = await playLines(lines, from, {});
+  if (end === null) throw new Mistake('expected a run, found none');
+  return end;
+};
