@@ -2,17 +2,21 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../../scripts/run.mjs';
 import { courseFiles } from '../../../src/cli/course-text.ts';
+import { endpointNames } from '../../../src/core/text/names.ts';
+import type { PlayedStep } from '../../../src/course/lessons/model/played.ts';
 import { readAccounts } from '../../../src/course/lessons/service/accounts/accounts.ts';
 import { withDeliveries } from '../../../src/course/lessons/service/accounts/deliveries.ts';
-import { endpointNames } from '../../../src/core/text/names.ts';
 import { PageRun } from '../../../src/session/run/page-run.ts';
 import { readSession } from '../../../src/session/run/page-session.ts';
 import { playLessonText } from '../../support/course.ts';
 
 const { text } = courseFiles(ROOT, 'lesson').find(({ id }) => id === 'twenty-minutes');
-const opening = text.split(/^(?=## )/m).slice(0, 4).join('');
+const opening = text
+  .split(/^(?=## )/m)
+  .slice(0, 4)
+  .join('');
 const tasks = new Map();
-let steps;
+let steps: PlayedStep[];
 
 beforeAll(async () => {
   steps = await playLessonText(opening, {}, tasks);
@@ -116,7 +120,11 @@ describe('computers that follow a lying leader', () => {
 it.each([
   ['show: accounts Alice, Bob, Carol', 'show: ring', /"accounts".*found.*ring.*line \d+/],
   ['with: bug no-pre-prepare', 'with: 5 replicas', /at most 4 replicas.*found 5.*line \d+/],
-  ['payment of c0 to R0, R1, R2, R3', 'payment of c0 to R0\n  do: deliver the payment of c0 to R0', /R0, found none/],
+  [
+    'payment of c0 to R0, R1, R2, R3',
+    'payment of c0 to R0\n  do: deliver the payment of c0 to R0',
+    /R0, found none/,
+  ],
 ])('a file in which "%s" becomes "%s" is refused', async (written, changed, problem) => {
   await expect(playLessonText(opening.replace(written, changed))).rejects.toThrow(problem);
 });

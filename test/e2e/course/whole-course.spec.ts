@@ -100,7 +100,8 @@ async function takeQuestionOrProof(
 
 /** Runs in the page. The sessions of a step stay there, because they are large. */
 async function wordsOfStep([file, number]: readonly [string, number]) {
-  const { before, shot, after, answers, order, proof, hasDeliveries } = await quorumscope.player.engine.lessonStep(file, {}, number);
+  const { before, shot, after, answers, order, proof, hasDeliveries } =
+    await quorumscope.player.engine.lessonStep(file, {}, number);
   const told = ({ caption, point }) => ({ caption, point });
   return {
     beats: [...before, shot, ...after].map(told),

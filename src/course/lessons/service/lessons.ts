@@ -61,7 +61,8 @@ async function runAttempt(
   task: ToolTask | DeliveryTask,
   did: string,
 ): Promise<PlayedStep | Problem> {
-  if ('deliveryLine' in task) return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
+  if ('deliveryLine' in task)
+    return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
   return (await import('./tools/attempt.ts')).withAttempt(played, task, did);
 }
 

@@ -66,7 +66,9 @@ export function Lesson({ place, tool }: LessonProps) {
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }
-        onDeliver={isDelivering ? (delivery) => changeDeliveries(state, (made) => [...made, delivery]) : undefined}
+        onDeliver={
+          isDelivering ? (delivery) => changeDeliveries(state, (made) => [...made, delivery]) : undefined
+        }
         marked={chosen?.mark || step.attempt ? [] : [chosen?.replica ?? []].flat()}
       />
     </LessonFrame>

@@ -74,7 +74,8 @@ export function listExecutions(replica: ReplicaId, { run, to }: EventRange): rea
   const executions: Execution[] = [];
   for (const event of run.recording.slice(0, to)) {
     if (event.kind !== 'replica' || event.replica !== replica) continue;
-    for (const effect of event.effects) if (effect.kind === 'commit') decided.set(effect.slot, effect.execute);
+    for (const effect of event.effects)
+      if (effect.kind === 'commit') decided.set(effect.slot, effect.execute);
     for (const { slot, receipts } of event.applied)
       for (const [index, receipt] of receipts.entries()) {
         const request = decided.get(slot)?.[index];

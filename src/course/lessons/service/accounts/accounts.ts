@@ -92,7 +92,7 @@ function listArrivals(
     return {
       payment,
       isRefused: event.effects.some(({ kind }) => kind === 'refuse'),
-      isProposal: slot !== null && glyph !== null && glyph.leaders.some((leader) => leader === from),
+      isProposal: slot !== null && from === glyph?.leaders[0],
     };
   });
 }

@@ -44,7 +44,13 @@ export async function withDeliveries(
   const { acted, made } = await deliver(asked, task);
   if (made.length === 0) return played;
   const { run, cursor } = acted;
-  const preview = { ...played.shot, session: sessionFile(run.session), from: cursor, to: cursor, highlights: [] };
+  const preview = {
+    ...played.shot,
+    session: sessionFile(run.session),
+    from: cursor,
+    to: cursor,
+    highlights: [],
+  };
   for (const [index, written] of played.answers.entries()) {
     const answer = await playAnswer(task, index, acted, played);
     if (answer?.isRight !== written.isRight) continue;

@@ -33,40 +33,42 @@ export function AccountsPicture({ show, onDeliver }: AccountsProps): ReactNode {
   return (
     <div className="accounts picture" aria-busy={loading} data-in-view>
       {problem}
-      <div className="accounts-box"><div className="accounts-layout">
-        <div className="accounts-payments">
-          {payments.map(({ letter, payee, amount }) => {
-            const face = (
-              <>
-                <ValueChip name={letter} /> <span>{`Pay ${ownerOf(payee, show)} ${amount}`}</span>
-              </>
-            );
-            return (
-              <div key={letter} data-colour={colourOf(letter)}>
-                {onDeliver ? (
-                  <Button look="accounts-payment" aria-pressed={letter === picked} {...handlersFor(letter)}>
-                    {face}
-                  </Button>
-                ) : (
-                  <p className="accounts-payment">{face}</p>
-                )}
-              </div>
-            );
-          })}
+      <div className="accounts-box">
+        <div className="accounts-layout">
+          <div className="accounts-payments">
+            {payments.map(({ letter, payee, amount }) => {
+              const face = (
+                <>
+                  <ValueChip name={letter} /> <span>{`Pay ${ownerOf(payee, show)} ${amount}`}</span>
+                </>
+              );
+              return (
+                <div key={letter} data-colour={colourOf(letter)}>
+                  {onDeliver ? (
+                    <Button look="accounts-payment" aria-pressed={letter === picked} {...handlersFor(letter)}>
+                      {face}
+                    </Button>
+                  ) : (
+                    <p className="accounts-payment">{face}</p>
+                  )}
+                </div>
+              );
+            })}
+          </div>
+          <div className="accounts-replicas">
+            {replicas.map((replica) => (
+              <ReplicaCard
+                key={replica.id}
+                replica={replica}
+                show={show}
+                places={payments.length}
+                picked={picked}
+                onDeliver={onDeliver}
+              />
+            ))}
+          </div>
         </div>
-        <div className="accounts-replicas">
-          {replicas.map((replica) => (
-            <ReplicaCard
-              key={replica.id}
-              replica={replica}
-              show={show}
-              places={payments.length}
-              picked={picked}
-              onDeliver={onDeliver}
-            />
-          ))}
-        </div>
-      </div></div>
+      </div>
       {drag && (
         <div className="accounts-dragged" style={{ left: drag.x, top: drag.y }} aria-hidden>
           <ValueChip name={drag.letter} />

@@ -94,7 +94,8 @@ function BalanceRow({ balance, owner }: { readonly balance: Balance; readonly ow
     <div data-changed={isChanged}>
       <dt>{owner}</dt>
       <dd>
-        {isChanged && <del aria-hidden>{`${before.split(/\s/)[0]} →`}</del>} <b>{amount}</b> <span>{asset}</span>
+        {isChanged && <del aria-hidden>{`${before.split(/\s/)[0]} →`}</del>} <b>{amount}</b>{' '}
+        <span>{asset}</span>
       </dd>
     </div>
   );
