@@ -26,7 +26,9 @@ it('asks for an action on its first screen, and then on at least every third one
 });
 
 it('introduces at most eight terms, and uses none before its step', () => {
-  const terms = outline.steps.flatMap(({ terms }, step) => terms.map((term) => ({ term, step })));
+  const listed = outline.steps.flatMap(({ terms }, step) => terms.map((term) => ({ term, step })));
+  // Only a learner who has caused a fork reads that word, so its step cannot list it.
+  const terms = [{ term: 'fork', step: 0 }, ...listed];
   expect(terms.length).toBeLessThanOrEqual(8);
   for (const { term, step } of terms) {
     const earlier = steps.slice(0, step).flatMap(shotsOf);
