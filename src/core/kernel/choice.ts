@@ -31,6 +31,8 @@ export interface Choice extends Statement {
   readonly nothing?: readonly ReplicaId[];
   /** The choice also holds for what the liar says later. */
   readonly stands?: boolean;
+  /** The page has made this choice, so that both values are sent. The user has not changed it. */
+  readonly preselected?: boolean;
   /** The values that get their letters before an edited version does. They change nothing in the run. */
   readonly values?: readonly Digest[];
 }

@@ -18,7 +18,7 @@ import { isBeforeStart } from '../run/run-start.ts';
 import { isSameRun } from '../run/session-data.ts';
 import { dropsInFlight } from './drops-in-flight.ts';
 import { forkRun } from './fork.ts';
-import { cursorAfterAct, type Intervention, isBefore, placeCommand } from './intervention.ts';
+import { cursorAfterAct, hasActsAfter, type Intervention, isBefore, placeCommand } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
 
 export const actsService = (session: OpenSession) => ({
@@ -58,7 +58,7 @@ async function intervene(
     needsRow && (typeof to === 'number' ? requestTo(run, cursor, to) : { row: nextPayment(run, cursor) });
   const command = placeCommand(run.recording, cursor, { ...intervention, ...row });
   const kept = interventions.filter((other) => isBefore(other, command));
-  const losesFuture = cursor < branches.current.seen || kept.length < interventions.length;
+  const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
   const isPart = joins && !losesFuture && kept.at(-1)?.atMs === command.atMs;
   const checked = withInterventions(run.session, [...kept, isPart ? { ...command, joins: true } : command]);
   if ('problem' in checked) return checked;
@@ -99,14 +99,17 @@ async function redo(session: OpenSession): Promise<Moved | Problem> {
   const left = session.run.session;
   const next = branches.current.future.at(-1);
   if (next === undefined) return { problem: 'nothing is left to redo' };
-  if (!branches.redoFork(next)) branches.redo(await forkRun(session, next.session, next.cursor), next);
+  const at = session.run.recording.log.index.timeOf(next.cursor - 1);
+  const isKept = branches.redoFork(next);
+  if (!isKept) branches.redo(await forkRun(session, next.session, next.cursor), next);
   // A repeated restart begins where any run opens.
   if (!isSameRun(left, next.session)) return movedTo(session, await openingCursor(session.run));
   carryNotes(session.run, left.notes, next.cursor);
   if (next.act.kind === 'choice') {
-    // The choice is open again, at the end of its instant.
-    const target = session.run.recording.log.index.timeOf(next.cursor - 1);
-    return movedTo(session, (await moveFrom(session.run, 0, { kind: 'time', target })).cursor);
+    // The choice is open again, at the end of its instant, which may now have more or fewer commands.
+    const { cursor } = await moveFrom(session.run, 0, { kind: 'time', target: at });
+    if (!isKept) branches.current.seen = cursor;
+    return movedTo(session, cursor);
   }
   const isEarly = next.session.interventions.every(isBeforeStart);
   return movedTo(

@@ -12,6 +12,7 @@ import type { Visit } from '../open/branches.ts';
 import type { ActSummary } from '../open/text/acts.ts';
 import { cursorAt, moveFrom } from '../playback/moves.ts';
 import type { PageRun } from '../run/page-run.ts';
+import { isPreselection } from './intervention.ts';
 import { describeIntervention } from './intervention-words.ts';
 
 /** One visit per act, oldest first. Empty when the run does not reach the last act. */
@@ -23,7 +24,9 @@ export async function actsInSession(run: PageRun): Promise<readonly Visit[]> {
   await moveFrom(run, 0, { kind: 'time', target: toMicroseconds(last.atMs) });
   if (commandCursor(run, last) > run.length) return [];
   const firsts = interventions.flatMap((_, index) => (joinsBefore(interventions, index) ? [] : [index]));
-  const acts = firsts.map((from, number) => ({ from, to: firsts[number + 1] ?? interventions.length }));
+  const acts = firsts
+    .map((from, number) => ({ from, to: firsts[number + 1] ?? interventions.length }))
+    .filter(({ from }) => !isPreselection(interventions[from] ?? last));
   return acts.slice(-limits.undoDepth).map(({ from, to }) => ({
     session: { ...session, interventions: interventions.slice(0, from) },
     // `after` in a file may exceed the number of events.

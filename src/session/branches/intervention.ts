@@ -29,6 +29,17 @@ export function isBefore(a: ScenarioCommand, b: ScenarioCommand): boolean {
   return a.atMs < b.atMs || (a.atMs === b.atMs && (a.after ?? 0) < (b.after ?? 0));
 }
 
+/** True for a liar's choice that the page has made. It is a command, but no act of the user. */
+export function isPreselection(command: Intervention | ScenarioCommand): boolean {
+  return command.do === 'choose' && command.preselected === true;
+}
+
+/** True if the user has acted at the cursor or later. */
+export function hasActsAfter({ recording, session }: PageRun, cursor: number): boolean {
+  const now = placeCommand(recording, cursor, { do: '' });
+  return session.interventions.some((act) => !isBefore(act, now) && !isPreselection(act));
+}
+
 /** The cursor after an act at `cursor`: after the command and the request that it caused. */
 export async function cursorAfterAct(run: PageRun, cursor: number): Promise<number> {
   // The parts that one command has expanded to share its place.

@@ -1,7 +1,8 @@
 /** Stops the playhead at the choices of the liars that the user controls, and adds them to its frame. */
-import { isSameStatement, statementOf } from '../../core/kernel/choice.ts';
 import type { Digest } from '../../core/kernel/ids.ts';
-import type { Flight, Frame } from '../frames/frame.ts';
+import { buildKey } from '../board/key.ts';
+import { createBoardSource } from '../board/source.ts';
+import type { Frame } from '../frames/frame.ts';
 import type { LiarChoice } from '../frames/liar-choice.ts';
 import type { Arrival, PlayheadMove } from '../playback/move.ts';
 import { alarmAt } from '../playback/moves.ts';
@@ -9,6 +10,8 @@ import type { PageRun } from '../run/page-run.ts';
 import { listControlled } from './control.ts';
 import { listOpenChoices, type OpenChoice } from './open-choices.ts';
 import { listSpokenIn } from './statements.ts';
+
+export { preselect } from './preselect.ts';
 
 interface Departure {
   readonly from: number;
@@ -59,9 +62,20 @@ export function withChoices(run: PageRun, frame: Frame): Frame {
   );
   const open = listOpenChoices(run, frame.cursor);
   if (open.length === 0) return { ...frame, replicas };
-  const choices = open.map((choice) => showChoice(run, choice, frame));
+  const choices = open.map((choice) => showChoice(run, choice, frame.cursor));
   const letters = withOptionLetters(run, frame, choices);
-  return { ...frame, replicas, letters, choices: choices.map((choice) => sortByLetter(choice, letters)) };
+  const sorted = choices.map((choice) => sortByLetter(choice, letters));
+  return { ...withOptionsInLegend(run, frame, choices), replicas, letters, choices: sorted };
+}
+
+/** A liar may vote for a payment that no replica holds. A tree needs no help, because it draws all blocks. */
+function withOptionsInLegend(run: PageRun, frame: Frame, choices: readonly LiarChoice[]): Frame {
+  const { board } = frame;
+  if (!board || board.kind === 'tree') return frame;
+  const values = choices.flatMap(({ options }) => options).flatMap(({ value }) => value ?? []);
+  const offered = buildKey(createBoardSource(run, frame), values);
+  const missing = offered.filter(({ letter }) => !board.key.some((known) => known.letter === letter));
+  return { ...frame, board: { ...board, key: [...board.key, ...missing] } };
 }
 
 /** A stands before B, whichever side of the lie hears it. */
@@ -72,16 +86,11 @@ function sortByLetter(choice: LiarChoice, letters: Readonly<Record<Digest, strin
   return isSwapped ? { ...choice, options: [second, first, ...rest] } : choice;
 }
 
-function showChoice(run: PageRun, { spoken, options, ...rest }: OpenChoice, frame: Frame): LiarChoice {
-  const { inFlight, at, cursor } = frame;
+function showChoice(run: PageRun, { spoken, options, ...rest }: OpenChoice, cursor: number): LiarChoice {
   const { liar, about } = spoken;
   // A certificate may be for an empty block, which has no letter and will not get one.
   const hasLetter = (value: Digest | null): boolean =>
     rest.kind !== 'report' || (value !== null && run.recording.log.values.letterAt(value, cursor) !== null);
-  // A block is published together with the secret blocks before it.
-  const isPart = ({ summary }: Flight): boolean =>
-    rest.kind === 'block' ? summary.type === about.type : isSameStatement(statementOf(summary), about);
-  const flights = inFlight.filter((flight) => flight.from === liar && flight.sentAt === at && isPart(flight));
   return {
     ...rest,
     liar,
@@ -89,7 +98,6 @@ function showChoice(run: PageRun, { spoken, options, ...rest }: OpenChoice, fram
     options: options.map(({ version: _version, message: _message, ...option }) =>
       hasLetter(option.value) ? option : { ...option, value: null },
     ),
-    flights: flights.map(({ id }) => id),
   };
 }
 

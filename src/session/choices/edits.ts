@@ -19,17 +19,25 @@ export interface Edited {
 }
 
 /**
- * A version with another value that the liar can sign. It prefers a rival of the same slot, and then another
- * payment. An empty block is the last resort.
+ * A version with another value that the liar can sign. It prefers a rival of the same slot, then a new
+ * payment, and then an old one. An empty block is the last resort.
+ * @param coming the value that the lie will tell its other side a little later. It goes before all others.
  */
-export function findOtherValue(run: PageRun, cursor: number, spoken: Spoken, told: Told): Edited | null {
+export function findOtherValue(
+  run: PageRun,
+  cursor: number,
+  spoken: Spoken,
+  told: Told,
+  coming: Digest | null,
+): Edited | null {
   const { recording, assembly } = run;
   const own = findValue(run, told.message);
   const contested = recording.log.values.contestedAt(cursor, assembly.application.readOperation);
   const place = contested.findLast(({ digest }) => digest === own);
-  const rivals = contested
+  const known = contested
     .filter(({ slot, author, digest }) => slot === place?.slot && author === place.author && digest !== own)
     .map(({ digest }) => digest);
+  const rivals = coming === null ? known : [coming, ...known];
   const fields = listFields(run, spoken, told);
   // A proposal must bring its value along, so a digest alone would make no sense there.
   const isProposal = spoken.style.hue === 'proposal';
@@ -40,10 +48,15 @@ export function findOtherValue(run: PageRun, cursor: number, spoken: Spoken, tol
   const findOthers = (all: readonly LieEdits[]): readonly Edited[] =>
     applyEach(run, spoken, told, all).filter(({ message }) => ![own, null].includes(findValue(run, message)));
   const versions = findOthers(valueEdits.map((edits) => ({ ...edits, ...uncited })));
+  const payments = versions.filter(({ edits }) => listRequestNames(edits).length > 0);
+  const proposed = listProposed(run, spoken);
+  const emptyBlocks = findOthers(emptied);
   return (
+    [...versions, ...emptyBlocks].find(({ message }) => findValue(run, message) === coming) ??
     versions.find(({ message }) => rivals.some((rival) => rival === findValue(run, message))) ??
-    versions.find(({ edits }) => Object.values(edits).flat().some(isRequestName)) ??
-    findOthers(emptied)[0] ??
+    payments.find(({ edits }) => !listRequestNames(edits).some((name) => proposed.has(name))) ??
+    payments[0] ??
+    emptyBlocks[0] ??
     null
   );
 }
@@ -122,6 +135,17 @@ function listValueEdits(
   const choices = fields.filter(({ edit }) => edit?.kind === 'choice');
   const byDigest = choices.flatMap(({ field }) => digests.map((digest) => ({ [field]: digest })));
   return [...byName.values(), ...byDigest];
+}
+
+function listRequestNames(edits: LieEdits): readonly string[] {
+  return Object.values(edits).flat().filter(isRequestName);
+}
+
+/** The names of the requests that were proposed before the statement's instant. */
+function listProposed({ recording: { log } }: PageRun, { event }: Spoken): ReadonlySet<string> {
+  const values = log.values.names.recentAt(log.index.instantStart(event.index));
+  const requests = values.flatMap((value) => value.requests ?? []);
+  return new Set(requests.map(({ client, timestamp }) => `${client}/${timestamp}`));
 }
 
 function isRequestName(value: unknown): value is string {

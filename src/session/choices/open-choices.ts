@@ -16,8 +16,19 @@ export interface OpenChoice extends Omit<Options, 'receivers'>, Pick<LiarChoice,
   readonly spoken: Spoken;
 }
 
-/** A statement that only goes to other liars needs no choice. */
+/** The options are costly to find, and the move, the frame and the answer all ask for the same ones. */
+const lastFound = new WeakMap<PageRun, { readonly cursor: number; readonly open: readonly OpenChoice[] }>();
+
 export function listOpenChoices(run: PageRun, cursor: number): readonly OpenChoice[] {
+  const known = lastFound.get(run);
+  if (known?.cursor === cursor) return known.open;
+  const open = findOpenChoices(run, cursor);
+  if (open.length > 0) lastFound.set(run, { cursor, open });
+  return open;
+}
+
+/** A statement that only goes to other liars needs no choice. */
+function findOpenChoices(run: PageRun, cursor: number): readonly OpenChoice[] {
   const statements = listSpokenAt(run, cursor);
   if (statements.length === 0) return [];
   const { replicas } = run.recording.pictureAt(cursor);
@@ -75,8 +86,8 @@ function describeChoice(
   return { ...found, spoken, options: withEdited, receivers: selected, edits };
 }
 
-/** What the user has chosen for this statement in its instant. */
-function findChosen(run: PageRun, { liar, about, event }: Spoken): Choice | undefined {
+/** What has been chosen for this statement in its instant. */
+export function findChosen(run: PageRun, { liar, about, event }: Spoken): Choice | undefined {
   return listCommandsBefore(run, event.index)
     .flatMap(({ command }) => (command.do === 'choose' && command.replica === liar ? command : []))
     .findLast((choice) => choice.at === event.at && isSameStatement(choice, about));

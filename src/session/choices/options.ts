@@ -3,7 +3,7 @@
  * tells the other side or, if that side gets nothing, an edit of the first.
  */
 import type { ChosenVersion, Side } from '../../core/kernel/choice.ts';
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
 import type { Message } from '../../core/kernel/message.ts';
 import { fill } from '../../core/text/fill.ts';
 import type { ChoiceOption, LiarChoice } from '../frames/liar-choice.ts';
@@ -100,9 +100,14 @@ function listValues(
   const rival = second && toOption(second);
   const differs = rival !== undefined && rival.value !== own.value;
   if (differs && second?.told.at === first.told.at) return [own, rival];
-  const edited = findOtherValue(run, cursor, spoken, first.told);
-  // An edit leaves at once, but it may stand in for the later version only if it has the same value.
-  if (differs && (edited === null || findValue(run, edited.message) !== rival.value)) return [own, rival];
+  // A late vote for a value without a letter is for a proposal that has reached nobody.
+  const isPublic = (value: Digest | null): boolean =>
+    spoken.style.hue === 'proposal' || value === null || !!run.recording.log.values.names.find(value, cursor);
+  const isLate = differs && isPublic(rival.value) && isComing(run, cursor, spoken, rival.value);
+  const edited = findOtherValue(run, cursor, spoken, first.told, isLate ? rival.value : null);
+  if (differs && edited === null) return [own, rival];
+  // An edit leaves at once, but it may stand in for a late version only if it has the same value.
+  if (isLate && edited !== null && findValue(run, edited.message) !== rival.value) return [own, rival];
   if (edited === null)
     return [own, { id, value: null, label: optionLabels.other, cannot: whyNoOther(run, spoken) }];
   const { edits, message } = edited;
@@ -114,6 +119,13 @@ function listValues(
     message,
   };
   return first.side === 'a' ? [own, other] : [other, own];
+}
+
+/** True if the lie sends this value with its sides as they are, and not only with everybody on one side. */
+function isComing(run: PageRun, cursor: number, spoken: Spoken, value: Digest | null): boolean {
+  const everybody = Array.from({ length: run.assembly.plan.replicas }, (_, id) => id);
+  const told = rehearse(run, cursor, spoken, everybody, null);
+  return [...told.values()].some(({ message }) => findValue(run, message) === value);
 }
 
 /** Messages of a view change: with their certificate or without it. The receivers keep their sides. */

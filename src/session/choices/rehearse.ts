@@ -52,6 +52,7 @@ export function rehearse(
   const lie = versions && addChoice(unchosen, { ...about, at: event.at, versions }, cluster);
   let state: ReplicaState = { ...before, behaviour: { ...unchosen, ...lie } };
   for (const { at, input } of listInputs(run, cursor, spoken)) {
+    if (told.size === receivers.length) break;
     const outcome = host.rehearse(liar, state, at, input);
     state = outcome.state;
     for (const effect of outcome.effects) {

@@ -7,7 +7,13 @@ import type { ScenarioCommand } from '../../core/scenario/types.ts';
 import { movedBeforeStart } from '../branches/acts-service.ts';
 import { commandsInFlight } from '../branches/drops-in-flight.ts';
 import { forkRun } from '../branches/fork.ts';
-import { cursorAfterAct, type Intervention, isBefore, placeCommand } from '../branches/intervention.ts';
+import {
+  cursorAfterAct,
+  hasActsAfter,
+  type Intervention,
+  isBefore,
+  placeCommand,
+} from '../branches/intervention.ts';
 import { describeIntervention } from '../branches/intervention-words.ts';
 import type { Fault } from '../frames/fault-tools.ts';
 import { movedTo } from '../local-view/shown.ts';
@@ -59,7 +65,7 @@ async function applyFault(session: OpenSession, cursor: number, fault: Fault): P
   const parts = changed.interventions.slice(kept.length);
   const kind = parts[0] && kindAt(run, cursor, parts[0]);
   const act = { first: describeIntervention(next, kept.length, cursor), parts: parts.length, kind };
-  const losesFuture = cursor < branches.current.seen || kept.length < run.session.interventions.length;
+  const losesFuture = cursor < branches.current.seen || hasActsAfter(run, cursor);
   branches.act(next, { session: run.session, cursor, act }, losesFuture);
   const isEarly = changed.interventions.every(isBeforeStart);
   const moved = movedTo(session, await (isEarly ? openingCursor(next) : cursorAfterAct(next, cursor)));

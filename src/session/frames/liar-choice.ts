@@ -20,8 +20,6 @@ export interface LiarChoice {
   readonly options: readonly ChoiceOption[];
   /** The honest replicas that can hear it, each with its selected option. */
   readonly receivers: readonly { readonly replica: ReplicaId; readonly hears: OptionId }[];
-  /** The ids of the messages in flight that the choice stands for. */
-  readonly flights: readonly string[];
   /** The edits of the option `edited`. */
   readonly edits?: LieEdits;
 }

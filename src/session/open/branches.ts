@@ -128,6 +128,12 @@ export class Branches {
     this.replace(run, { past: [...past.slice(0, -1), whole], future: [] }, visit.cursor);
   }
 
+  /** Continues with a run that differs only in what the user has not seen. Undo and redo stay as they are. */
+  amend(run: PageRun): void {
+    this.current.run.close();
+    this.current.run = run;
+  }
+
   /** Returns to the branch that the last act forked from, unless that branch has changed since. */
   undoFork(last: Visit): boolean {
     const parent = this.find(last.branch);

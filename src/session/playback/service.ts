@@ -77,7 +77,8 @@ async function moveToChoice(session: OpenSession, from: number, move: PlayheadMo
   const { run, choices, branches } = session;
   const arrival = await moveToCaption(session, from, move);
   if (choices === null || arrival.cursor <= from) return arrival;
-  return choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
+  const stop = await choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
+  return stop.unfinished ? stop : { ...stop, cursor: await choices.preselect(session, stop.cursor) };
 }
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */

@@ -119,6 +119,18 @@ test(
       await button(page, 'Take control (R0)').press('Enter');
       await expect(button(page, 'Take control (R0)')).toBeHidden();
     },
+    'a vote that the lie would send to only one side is preselected for both': async (page) => {
+      await openPage(page);
+      await useTool(page, 'Lie', 0);
+      await expect(button(page, 'Stop lying (R0)')).toBeVisible();
+      await round(page);
+      await expect(choice(page, 'PRE-PREPARE')).toBeVisible();
+      await button(page, 'Play').click();
+      await expect(caption(page)).toContainText('Deliver');
+      await option(page, 'R1', 'A').press('Shift+ArrowRight');
+      await expect(choice(page, 'COMMIT')).toBeVisible();
+      await pollHeard(page).toEqual(['a', 'a', 'b']);
+    },
     'an impossible option says why, and is not selected': async (page) => {
       await openPage(page);
       await useTool(page, 'Crash', 0);

@@ -1,6 +1,6 @@
 /** The choices of a liar in the protocols whose leaders take turns. A protocol that is absent is skipped. */
 import { describe, expect, it } from 'vitest';
-import { answer, listChoices, playToChoice, takeLiar } from '../../support/app/liar.ts';
+import { answer, listChoices, listFlights, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 
 function present(...protocols: string[]): string[] {
@@ -24,13 +24,14 @@ async function collectChoices(page: Sandbox, deliveries: number) {
 }
 
 async function playUntil(page: Sandbox, isWanted: (choice) => boolean) {
-  for (let left = 40; left > 0 && !listChoices(page).some(isWanted); left--) await page.play(1);
+  for (let left = 60; left > 0 && !listChoices(page).some(isWanted); left--) await page.play(1);
   return listChoices(page).find(isWanted);
 }
 
 /** What the honest receivers do with the messages of a choice. */
 async function listFates(page: Sandbox, { about }): Promise<string[]> {
-  const { flights } = listChoices(page).find((open) => open.about.type === about.type);
+  const choice = listChoices(page).find((open) => open.about.type === about.type);
+  const flights = listFlights(page, choice).map(({ id }) => id);
   const fates = new Set<string>();
   while (page.now().frame.inFlight.some(({ id }) => flights.includes(id))) {
     await page.press(page.engine.move(page.now().frame.cursor, { kind: 'step' }));
@@ -113,7 +114,7 @@ describe.each(present('tendermint'))('%s, in a view change', (id) => {
     await page.use('crash', 0);
     const choice = await playToChoice(page, 'PREVOTE');
     expect(choice.options.map(({ label }) => label)).toContain('nil');
-    await answer(page, choice, { 2: 'A' });
+    await answer(page, choice, { 2: 'A', 3: 'nil' });
     const votes = page.now().frame.inFlight.filter(({ from }) => from === 1);
     expect(votes.filter(({ summary }) => !summary.forNone).map(({ to }) => to)).toEqual([2]);
   });
@@ -123,7 +124,7 @@ describe.each(present('tendermint'))('%s, in a view change', (id) => {
     // Rounds have a polka, but the delay and the liar's split keep them from deciding.
     await page.act([{ do: 'delay-all', type: 'PRECOMMIT', view: 0, from: [0], byMs: 5000 }]);
     const choice = await playUntil(page, ({ kind, about }) => kind === 'proposal' && about.view > 0);
-    const sent = page.now().frame.inFlight.filter((flight) => choice.flights.includes(flight.id));
+    const sent = listFlights(page, choice);
     expect(sent.map(({ summary }) => Number(summary.text.because.validRound) >= 0)).toEqual([
       true,
       true,

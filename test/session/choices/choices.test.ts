@@ -34,9 +34,10 @@ describe('the first choice', () => {
   });
 
   it('needs no command if it is sent as it is, and the run is that of the Lie tool', async () => {
-    const { page } = await atProposal();
+    const { page } = await atProposal([0, 1]);
     const plain = await sandbox('first-light');
     await plain.use('lie', 0);
+    await plain.use('lie', 1);
     await Promise.all([page.play(), plain.play()]);
     expect(commandsOf(page).filter((command) => command.do === 'choose')).toEqual([]);
     const roots = (shown) => shown.now().frame.replicas.map(({ root }) => root);
@@ -81,6 +82,64 @@ describe('the first choice', () => {
   });
 });
 
+describe('a value that the lie does not send by itself', () => {
+  /** The leader's second copy has no quorum of PREPAREs, so the lie has no COMMIT for R3. */
+  async function atCommit() {
+    const { page } = await atProposal();
+    return { page, choice: await playToChoice(page, 'COMMIT') };
+  }
+  const reload = (page) =>
+    page.press(page.engine.open({ kind: 'json', value: page.now().info.session }, 'inline', cursorOf(page)));
+
+  it('is preselected, also after a reload, and one liar still does not fork the log', async () => {
+    const { page, choice } = await atCommit();
+    expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'A', 3: 'B' });
+    await reload(page);
+    expect(listChoices(page)).toEqual([choice]);
+    await page.play();
+    expect(page.now().frame.broken).toBeUndefined();
+  });
+
+  it.each([false, true])('costs no press of undo (reloaded: %s)', async (isReloaded) => {
+    const { page } = await atCommit();
+    if (isReloaded) await reload(page);
+    await page.press(page.engine.undo());
+    expect([commandsOf(page), page.now().info.canUndo]).toEqual([[], false]);
+  });
+
+  it('gives way to an answer, and returns with undo', async () => {
+    const { page, choice } = await atCommit();
+    await answer(page, choice, { 3: 'silence' });
+    expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'A' });
+    await page.press(page.engine.undo());
+    expect(listChoices(page)).toEqual([choice]);
+  });
+
+  it('is sent by a choice that stands', async () => {
+    const { page, choice } = await atCommit();
+    await answer(page, choice, {}, { stands: true });
+    expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'A', 3: 'B' });
+  });
+
+  it('is not preselected after the user has put everybody on one side', async () => {
+    const { page, choice } = await atProposal();
+    await answer(page, choice, { 3: 'A' });
+    await playToChoice(page, 'COMMIT');
+    expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'A', 3: 'A' });
+  });
+
+  it('makes no branch if the user pauses on the way to it, and acts', async () => {
+    const { page } = await atProposal();
+    await page.play(1);
+    const paused = cursorOf(page);
+    await page.play(1);
+    expect(commandsOf(page).at(-1)).toMatchObject({ type: 'COMMIT', preselected: true });
+    await page.engine.pausedAt(paused);
+    await page.press(page.engine.intervene(paused, { do: 'crash', replica: 3 }));
+    expect(page.now().info.branches).toHaveLength(1);
+  });
+});
+
 describe('moves', () => {
   const moves = [
     { kind: 'commit' },
@@ -116,9 +175,9 @@ it('the votes that are selected follow the proposal, and a vote for the other va
   const { page, choice } = await atProposal();
   await answer(page, choice, { 1: 'A', 2: 'B', 3: 'B' });
   const commit = await playToChoice(page, 'COMMIT');
-  expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 2: 'B', 3: 'B' });
-  await answer(page, commit, { 1: 'A' });
   expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'B', 3: 'B' });
+  await answer(page, commit, { 2: 'A' });
+  expect(heardFrom(page, 0, 'COMMIT')).toEqual({ 1: 'A', 2: 'A', 3: 'B' });
   await page.play();
   expect(page.now().frame.broken).toBeUndefined();
 });

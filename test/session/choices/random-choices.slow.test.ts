@@ -10,12 +10,15 @@ import { safeLiars } from '../../../src/core/kernel/cluster.ts';
 import { drawAt, shuffle, streamKey } from '../../../src/core/kernel/random.ts';
 import { decodeLink, encodeLink } from '../../../src/core/scenario/links/encoding.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
-import { listChoices, takeLiar } from '../../support/app/liar.ts';
+import { limits } from '../../../src/session/limits.ts';
+import { listChoices, listFlights, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
 import { runsOf } from '../../support/runs/budget.ts';
 
 const DELIVERIES = 24;
+/** Each answer, undo and redo replays the run from its last checkpoint, so these are close together. */
+const KEEPING = { ...limits, eventsPerCheckpoint: 10, eventsPerHeavyCheckpoint: 10 };
 
 /** Picks from lists, with numbered draws. */
 function createPicker(seed: number) {
@@ -33,7 +36,7 @@ async function openRun(id: string, seed: number, replicas: number) {
   const inputs = source.workload?.inputs && { workload: {} };
   const { expect: _expect, ...rest } = source;
   const value = { ...rest, id: 'random-choices', seed, protocol, network, commands: [], ...inputs };
-  const page = await sandbox(id);
+  const page = await sandbox(id, undefined, KEEPING);
   await page.press(page.engine.open({ kind: 'json', value }, 'inline'));
   return { page, tolerated: safeLiars(cluster, replicas, protocol.faults) };
 }
@@ -44,12 +47,12 @@ function hashOf(page) {
 
 /** Whatever has left the liar for a receiver speaks for the value that was chosen. */
 function expectHeardAsChosen(page, index: number, hears) {
-  const { inFlight, choices } = page.now().frame;
-  const { kind, options, receivers, flights } = choices[index];
+  const choice = listChoices(page)[index];
+  const { kind, options, receivers } = choice;
   expect(Object.fromEntries(receivers.map((receiver) => [receiver.replica, receiver.hears]))).toEqual(hears);
   if (kind === 'block') return;
-  for (const { id, to, summary } of inFlight) {
-    if (!flights.includes(id) || hears[to] === undefined) continue;
+  for (const { id, to, summary } of listFlights(page, choice)) {
+    if (hears[to] === undefined) continue;
     expect(hears[to], id).not.toBe('silence');
     const { value } = options.find((option) => option.id === hears[to]);
     if (value !== null) expect([summary.digest, ...(summary.carried ?? [])], id).toContain(value);

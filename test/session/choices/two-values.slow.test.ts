@@ -1,16 +1,16 @@
 /** Every replica of every protocol as the liar: what the default choice sends, and what the others would. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { known, setCustomProtocols } from '../../../src/assembly/known.ts';
-import { isSameStatement } from '../../../src/core/kernel/choice.ts';
 import { defineProtocol } from '../../../src/protocols/kit/index.ts';
 import { expandProtocol } from '../../../src/protocols/kit/small/protocol.ts';
 import { listValues } from '../../../src/session/frames/letters.ts';
-import { answer, listChoices, takeLiar } from '../../support/app/liar.ts';
+import { answer, listChoices, listFlights, takeLiar } from '../../support/app/liar.ts';
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { scenarioOf, use } from '../../support/problems/runs.ts';
 
 const MAX_DELIVERIES = 30;
+const LATER_DELIVERIES = 14;
 
 function listPossibleValues({ options }): string[] {
   return [...new Set<string>(options.flatMap(({ value, cannot }) => (value && !cannot ? value : [])))];
@@ -28,15 +28,10 @@ async function playToTwoValues(page: Sandbox) {
   return undefined;
 }
 
-function listSentValues(page: Sandbox, { liar, about }): string[] {
-  const { flights, receivers } = listChoices(page).find(
-    (open) => open.liar === liar && isSameStatement(open.about, about),
+function listSentValues(page: Sandbox, choice): string[] {
+  const own = listFlights(page, choice).filter(
+    ({ to, summary }) => !summary.forNone && choice.receivers.some(({ replica }) => replica === to),
   );
-  const own = page
-    .now()
-    .frame.inFlight.filter(
-      ({ id, to }) => flights.includes(id) && receivers.some(({ replica }) => replica === to),
-    );
   return [...new Set(own.map(({ summary }) => summary.digest ?? summary.carried?.[0]))].sort();
 }
 
@@ -79,6 +74,46 @@ describe.each(firstScenarios)('%s', (id) => {
     }
     // A miner chooses when to publish, and not what.
     expect(speakers).toEqual(isMined ? [] : honest);
+  });
+});
+
+/** True for a proposal or a vote with two versions, of which one may be for nil or for an empty block. */
+function offersTwo({ kind, options, receivers }): boolean {
+  const versions = options.filter(({ id, cannot }) => id !== 'silence' && !cannot);
+  return ['proposal', 'vote'].includes(kind) && versions.length === 2 && receivers.length > 1;
+}
+
+/** Checks every choice on the way, and returns how many of them offer two values. */
+async function playDefaults(page: Sandbox): Promise<number> {
+  let checked = 0;
+  for (let left = LATER_DELIVERIES; left > 0; left--) {
+    const { frame } = page.now();
+    const legend = frame.task?.values ?? listValues(frame).map(({ letter }) => letter);
+    for (const choice of listChoices(page).filter(offersTwo)) {
+      const where = `R${choice.liar} ${JSON.stringify(choice.about)}`;
+      const values = listPossibleValues(choice).sort();
+      expect(new Set(choice.receivers.map(({ hears }) => hears)), where).toEqual(new Set(['a', 'b']));
+      expect(listSentValues(page, choice), where).toEqual(expect.arrayContaining(values));
+      expect(legend, where).toEqual(expect.arrayContaining(values.map((value) => frame.letters[value])));
+      checked++;
+    }
+    await page.play(1);
+  }
+  return checked;
+}
+
+describe.each(firstScenarios)('later choices in %s', (id) => {
+  it.each([[[0]], [[0, 1]], [[1, 2]]])('with the liars %j, each one sends its two values', async (liars) => {
+    const page = await sandbox(id);
+    const { frame, info } = page.now();
+    // Two liars need two honest receivers, and a commander receives nothing.
+    if (frame.replicas.length < 4 || frame.task)
+      await page.press(page.engine.restart({ replicas: 5, faults: null }, 0));
+    for (const { id: replica, behaviour } of page.now().frame.replicas)
+      if (behaviour !== 'honest') await page.act([{ do: 'behave', replica, as: 'honest' }]);
+    for (const liar of liars) await takeLiar(page, liar);
+    const isMined = known.protocols[info.protocol.id].cluster.work !== undefined;
+    expect((await playDefaults(page)) > 0).toBe(!isMined);
   });
 });
 

@@ -1,4 +1,5 @@
 /** Plays a liar by hand, with the calls that the sandbox makes. */
+import { isSameStatement, statementOf } from '../../../src/core/kernel/choice.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Uses the Lie tool as the sandbox does, which gives the user control of the liar. */
@@ -9,6 +10,15 @@ export function takeLiar(page: Sandbox, replica: number): Promise<void> {
 
 export function listChoices(page: Sandbox) {
   return page.now().frame.choices ?? [];
+}
+
+/** The messages of a choice that have just left its liar. */
+export function listFlights(page: Sandbox, { liar, about }) {
+  const { inFlight, at } = page.now().frame;
+  return inFlight.filter(
+    ({ from, sentAt, summary }) =>
+      from === liar && sentAt === at && isSameStatement(statementOf(summary), about),
+  );
 }
 
 /** Delivers until a choice is open, or one about this type of message, and returns it. */

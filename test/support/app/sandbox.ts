@@ -9,6 +9,7 @@ import { captionWords } from '../../../src/app/picture/caption/words.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import * as registry from '../../../src/protocols/registry.ts';
 import type { Intervention } from '../../../src/session/branches/intervention.ts';
+import type { RetentionLimits } from '../../../src/session/limits.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import { good } from '../pages.ts';
 
@@ -20,8 +21,8 @@ export const firstScenarios: readonly string[] = Object.values(registry).flatMap
 /** No Play of these tests takes more deliveries. */
 const MAX_DELIVERIES = 400;
 
-export async function sandbox(id: string, cursor?: number) {
-  const engine = createEngine();
+export async function sandbox(id: string, cursor?: number, keeping?: RetentionLimits) {
+  const engine = createEngine(null, keeping);
   let now: Moved = good(await engine.open({ kind: 'catalogue', id }, 'inline', cursor));
   const deliver = async (): Promise<boolean> => {
     const before = now.frame.cursor;

@@ -15,6 +15,7 @@ import { withoutRelayed } from '../../kernel/commands/relayed.ts';
 import type { Effect } from '../../kernel/effect.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import type { Behaviour, LieEdits, LieOutcome, LieTurn } from '../../kernel/lie.ts';
+import { remembered } from '../../kernel/maps/remembered.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { Manifest } from '../../kernel/protocol.ts';
 import { behaviourFor, type Lie, listLies } from './combined.ts';
@@ -61,10 +62,11 @@ export function behaviourWithChoices(lie: ChosenLie, manifest: Manifest): Behavi
       const behaviour = behaviourFor(changed, manifest.behaviours);
       return behaviour?.hears?.(input, { ...turn, parameters: changed.parameters }) ?? true;
     },
+    // Every remembered choice looks at every copy of a message, so its summary is made only once.
     outbound: (turn) =>
       manifest.behaviours[lie.as]?.sideLabels
         ? outboundByLabel(lie, turn, manifest)
-        : outbound(lie, turn, manifest),
+        : outbound(lie, turn, { ...manifest, summary: remembered(manifest.summary) }),
   };
 }
 
@@ -94,7 +96,8 @@ function outbound(lie: ChosenLie, turn: LieTurn, manifest: Manifest): LieOutcome
   const sides = sidesAfter(lie, choices, ctx);
   const outcome = runLie({ ...sides, isChosen });
   let effects = outcome.effects;
-  for (const choice of choices) {
+  const isSending = effects.some(({ kind }) => kind === 'send' || kind === 'broadcast' || kind === 'reply');
+  for (const choice of isSending ? choices : []) {
     const isOutdated = choices.some((later) => later.at > choice.at && isSameStatement(later, choice));
     if (choice.at !== ctx.now && !isOutdated)
       effects = perCopy(effects, ctx, (copy) => applyLater(choice, copy, sides, turn, manifest));
@@ -230,6 +233,11 @@ function isAbout(choice: Choice, message: Message, { summary }: Manifest): boole
   return isSameStatement(choice, statementOf(summary(message)));
 }
 
+/** The sides of a lie after all its choices. */
+export function currentSides(lie: ChosenLie, cluster: Cluster): Sides {
+  return sidesAfter(lie, lie.choices ?? [], cluster);
+}
+
 /** A choice must not change which inputs have led to it. So new sides count for inputs only afterwards. */
 function listeningSides(lie: ChosenLie, ctx: LieTurn['ctx']): Sides {
   const earlier = lie.choices?.filter(({ at }) => at !== ctx.now) ?? [];
@@ -239,15 +247,14 @@ function listeningSides(lie: ChosenLie, ctx: LieTurn['ctx']): Sides {
 function sidesAfter(lie: ChosenLie, choices: readonly Choice[], cluster: Cluster): Sides {
   const { parameters } = listLies(lie).find((part) => 'a' in part.parameters) ?? lie;
   const first = lie.sides ?? sidesOrHalves(parameters, cluster, replicasIn(parameters.with, cluster));
-  return choices.reduce((sides, choice) => moveSides(sides, choice), first);
-}
-
-function moveSides(sides: Sides, { versions }: Choice): Sides {
-  const movedTo = (side: Side): readonly ReplicaId[] =>
-    versions.flatMap((version) => (version.side === side ? version.to : []));
-  const moved = [...movedTo('a'), ...movedTo('b')];
-  const membersOf = (side: Side): readonly ReplicaId[] =>
-    [...sides[side].filter((id) => !moved.includes(id)), ...movedTo(side)].sort((x, y) => x - y);
+  const moved = new Map<ReplicaId, Side>();
+  for (const { to, side } of choices.flatMap(({ versions }) => versions))
+    if (side !== undefined) for (const id of to) moved.set(id, side);
+  const membersOf = (side: Side): readonly ReplicaId[] => {
+    const stayed = first[side].filter((id) => !moved.has(id));
+    const joined = [...moved.keys()].filter((id) => moved.get(id) === side);
+    return [...stayed, ...joined].sort((x, y) => x - y);
+  };
   return { a: membersOf('a'), b: membersOf('b') };
 }
 

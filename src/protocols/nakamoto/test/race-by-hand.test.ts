@@ -53,6 +53,15 @@ it.each([[[0]], [[0, 1]]])(
   },
 );
 
+/** The blocks that have just left the liar. */
+function listPublished(page) {
+  const { inFlight, at } = page.now().frame;
+  const { liar, about } = choiceOf(page);
+  return inFlight.filter(
+    ({ from, sentAt, summary }) => from === liar && sentAt === at && summary.type === about.type,
+  );
+}
+
 it('publishing the first block wins the race before anybody is cheated', async () => {
   const page = await control(0);
   await nextChoice(page);
@@ -88,10 +97,10 @@ it('a chain that is not longer changes nothing, and the race goes on', async () 
 it('after a no, the user can still publish with the next block', async () => {
   const page = await control(0);
   await untilDue(page);
-  expect(choiceOf(page).flights).toHaveLength(4 * 3);
+  expect(listPublished(page)).toHaveLength(4 * 3);
   expect(choiceOf(page).situation).toMatch(/4 blocks.* 3 blocks/);
   await answer(page, KEEP);
-  expect([selected(page), choiceOf(page).flights]).toEqual([[KEEP, KEEP, KEEP], []]);
+  expect([selected(page), listPublished(page)]).toEqual([[KEEP, KEEP, KEEP], []]);
   expect(told(page)).toMatchObject({ case: 'waits', length: 4, others: 3 });
   await nextChoice(page);
   expect(told(page)).toMatchObject({ case: 'due', length: 5 });
@@ -122,8 +131,7 @@ it('a chain that is published to one miner goes only to that one', async () => {
   const page = await control(0);
   await untilDue(page);
   await answer(page, KEEP, { hears: { 1: KEEP, 2: PUBLISH, 3: KEEP } });
-  const blocks = page.now().frame.inFlight.filter(({ id }) => choiceOf(page).flights.includes(id));
-  expect(blocks.map(({ to }) => to)).toEqual([2, 2, 2, 2]);
+  expect(listPublished(page).map(({ to }) => to)).toEqual([2, 2, 2, 2]);
 });
 
 it('if Keep secret stands, the liar publishes when it is due, with the same luck', async () => {

@@ -44,7 +44,7 @@ export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLi
   const selection = plan.receivers.map(() => hears);
   const receivers = plan.receivers.map((replica) => ({ replica, hears }));
   return {
-    choice: { liar, about, kind: 'vote', options, receivers, flights: [] },
+    choice: { liar, about, kind: 'vote', options, receivers },
     names: {
       letters: Object.fromEntries(named.map(({ value, letter }) => [value, letter])),
       payments: Object.fromEntries(

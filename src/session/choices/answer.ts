@@ -1,0 +1,46 @@
+/** Turns the selection in an open choice into what the command `choose` carries. */
+import type { Choice } from '../../core/kernel/choice.ts';
+import type { Digest, ReplicaId } from '../../core/kernel/ids.ts';
+import type { ChoiceAnswer, ChoiceOption } from '../frames/liar-choice.ts';
+import type { PageRun } from '../run/page-run.ts';
+import type { Problem } from '../run/problem.ts';
+import { createEditedOption, findUnedited, type OpenChoice } from './open-choices.ts';
+
+/** The selection of an open choice, with the changes of an answer. */
+export function toChoice(
+  run: PageRun,
+  open: OpenChoice,
+  answer?: Pick<ChoiceAnswer, 'hears' | 'edits' | 'editOf'>,
+): Choice | Problem {
+  const { edits, editOf } = answer ?? {};
+  const plain = open.options.filter(({ id }) => id !== 'edited');
+  const base = plain.find(({ id }) => id === editOf) ?? findUnedited(plain);
+  const options = edits === undefined ? open.options : [...plain, createEditedOption(base?.version, edits)];
+  const selected = open.receivers.map(({ replica, hears }) => ({
+    replica,
+    id: answer?.hears[replica] ?? hears,
+  }));
+  for (const { replica, id } of selected) {
+    const option = options.find((candidate) => candidate.id === id);
+    if (option === undefined)
+      return { problem: `expected an option of this choice for R${replica}, found "${id}"` };
+    if (option.cannot !== undefined) return { problem: option.cannot };
+  }
+  const hearersOf = (id: string): readonly ReplicaId[] =>
+    selected.flatMap((receiver) => (receiver.id === id ? receiver.replica : []));
+  const versions = options.flatMap(({ id, version }) => (version ? { to: hearersOf(id), ...version } : []));
+  const nothing = hearersOf('silence');
+  const isEdited = hearersOf('edited').length > 0;
+  return {
+    ...open.spoken.about,
+    versions: versions.filter(({ to }) => to.length > 0),
+    ...(nothing.length > 0 && { nothing }),
+    ...(isEdited && { values: listNamedValues(run, plain) }),
+  };
+}
+
+/** An edited version may leave before the second value does, and must not take that value's letter. */
+function listNamedValues({ recording }: PageRun, options: readonly ChoiceOption[]): readonly Digest[] {
+  const named = options.flatMap(({ value }) => (value && recording.log.values.names.find(value)) || []);
+  return named.sort((one, other) => one.number - other.number).map(({ digest }) => digest);
+}
