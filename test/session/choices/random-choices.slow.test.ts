@@ -80,7 +80,10 @@ async function playAtRandom(page, liars: readonly number[], pick): Promise<numbe
   for (let left = DELIVERIES; left > 0; left--) {
     for (let index = 0; index < listChoices(page).length; index++, answers++)
       await chooseAtRandom(page, index, pick);
+    const before = page.now().frame.cursor;
     await page.play(1);
+    // In a run that is stuck, every further press would search thousands of heartbeats in vain.
+    if (page.now().frame.cursor === before) break;
   }
   return answers;
 }
