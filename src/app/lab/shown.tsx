@@ -44,8 +44,9 @@ export function Shown({ name, since, aside, ...ring }: ShownProps): ReactNode {
         {Figure ? <Figure /> : <DiagramFigure from={since} hasKey />}
       </WithoutRing>
     );
-  if (name === 'ring') return <RingPicture {...ring} board={aside} valueKey={<RingKey />} />;
-  const board = aside ?? (name === 'ring and votes' ? <Votes namesLiars /> : <Board />);
+  // Without the board, only the key says what the values and slots are.
+  if (name === 'ring' || aside) return <RingPicture {...ring} board={aside} valueKey={<RingKey />} />;
+  const board = name === 'ring and votes' ? <Votes namesLiars /> : <Board />;
   return isPhone ? (
     <OneAtATime {...ring} board={board} card={card} />
   ) : (
