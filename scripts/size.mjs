@@ -1,7 +1,7 @@
 /**
  * Weighs first visits: every file that a real browser asks for, for the page and its workers, each compressed
  * with gzip as a host would do. It also counts the waves in which they come. Fails if Home, a link into the
- * sandbox or the first lesson is over a limit.
+ * sandbox, the introduction or lesson 1.1 is over a limit.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,15 +12,16 @@ import { visitAll } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
 
 const LIMIT = { bytes: 420_000, files: 23 };
-const FIRST_LESSON = '#/lesson/one-decision';
+const FIRST_LESSON = '#/lesson/twenty-minutes';
 
 /**
- * The most bytes of a link into the sandbox, and of the first lesson. What they load after the first replica
+ * The most bytes of a link into the sandbox, and of two lessons. What they load after the first replica
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
   ['#/pbft/primary-crash?at=40', 610_000],
   [FIRST_LESSON, 610_000],
+  ['#/lesson/one-decision', 610_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
@@ -34,7 +35,7 @@ const HELP = `node scripts/size.mjs [--root FOLDER] [--files] [HASH …]
     Says what first visits of the built page load in a browser, and fails if one is over its limit.
     --root FOLDER   another build than dist
     --files         names each file
-    HASH            the addresses to report besides Home, in place of ${OTHERS.join(' and ')}`;
+    HASH            the addresses to report besides Home, in place of ${OTHERS.join(', ')}`;
 
 const { values, positionals } = readFlags(HELP, {
   options: { root: { type: 'string' }, files: { type: 'boolean', default: false } },

@@ -46,6 +46,16 @@ export const LESSON = {
   workers: [CHECKS, 'src/course/lessons/service/lessons.ts'],
 };
 
+/**
+ * The lesson that Home's button starts, and what its first picture needs besides `LESSON`.
+ * @type {Starts & { readonly id: string }}
+ */
+export const INTRODUCTION = {
+  id: 'twenty-minutes',
+  page: [],
+  workers: [],
+};
+
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */
 export const OTHER_STARTS = [
   ['src/app/screens/home/demo-panel.tsx', 'src/app/screens/home/sections.tsx'],

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
-import { HOME_PROTOCOL, LESSON, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+import { HOME_PROTOCOL, INTRODUCTION, LESSON, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
 
 /** @typedef {import('./first-visits.mjs').Starts & { needs: readonly string[] }} List */
 
@@ -64,9 +64,14 @@ function listModules(ids) {
     return list(`#/${id}/`, ['sandbox screen', id], { workers: ids.includes(captions) ? [captions] : [] });
   });
   const texts = lessons.map((id) => {
+    const name = posix.basename(id).split('.')[0];
+    if (name === INTRODUCTION.id) {
+      const starts = { page: [id, ...INTRODUCTION.page], workers: INTRODUCTION.workers };
+      return list(`#/lesson/${name}`, ['lesson screen', HOME_PROTOCOL], starts);
+    }
     const [, protocol = ''] = /^protocol: (\S+)/m.exec(readFileSync(id.replace(/\?.*/, ''), 'utf8')) ?? [];
     const needs = ['lesson screen', ...protocols.filter((known) => known === protocol)];
-    return list(`#/lesson/${posix.basename(id).split('.')[0]}`, needs, { page: [id] });
+    return list(`#/lesson/${name}`, needs, { page: [id] });
   });
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),

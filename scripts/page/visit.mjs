@@ -63,7 +63,7 @@ async function visit(browser, folder, hash, options) {
     });
     // The navigation is itself a request that the gate holds.
     void page.goto(`${gate.address}${hash}`, { timeout: 0 }).catch(() => null);
-    const replica = page.getByLabel(/^R0, /).first();
+    const replica = page.getByLabel(/^R0(, |$)/).first();
     while (gate.held.length === 0) await sleep(50);
     for (let round = 0, due = gate.held.length; ; round++) {
       if (round === MAX_ROUNDS) throw new Error(`expected a replica at "${hash}", found none`);

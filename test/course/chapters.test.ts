@@ -1,12 +1,19 @@
-/** The end of a chapter, and the short ways through the course. */
+/** The order of the course, its summaries, and the short ways through it. */
 import { createElement } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { lastButton, parseLessonPlace } from '../../src/course/frame/ui/lesson-place.ts';
 import { ChapterEnd } from '../../src/course/pages/ui/chapter-end.tsx';
-import { chapterEntries } from '../../src/course/pages/ui/course.ts';
+import {
+  chapterEntries,
+  coreLessons,
+  lessonToResume,
+  unitEntries,
+} from '../../src/course/pages/ui/course.ts';
 import { coursePage } from '../../src/course/pages/ui/course-screen.tsx';
 import { challengeEntries, challengesAfter } from '../../src/course/pages/ui/entries.ts';
 import { learningPathEntries } from '../../src/course/pages/ui/learning-paths.ts';
+import { FoldedGroup } from '../../src/course/pages/ui/lesson-group.tsx';
+import { arrangeLessons } from '../../src/course/path/model/curriculum.ts';
 import { path } from '../../src/course/path/ui/built-in.ts';
 import { noteOutcome } from '../../src/course/path/ui/lesson-progress.ts';
 import { loadLinkReader } from '../../src/course/path/ui/texts.ts';
@@ -25,24 +32,80 @@ function hashAfter(hash: string): string {
   return assign.mock.calls[0][0];
 }
 
-it('each chapter leads through its lessons to its end, where each has a summary', () => {
-  for (const { lessons, endHash } of chapterEntries()) {
+const idsOf = (lessons) => lessons.map(({ outline }) => outline.id);
+const unitOf = (id) => unitEntries().find((unit) => unit.id === id);
+
+function finish(lessons): void {
+  for (const { outline } of lessons)
+    for (const { id } of outline.steps) noteOutcome({ lesson: outline.id }, id, true);
+}
+
+it('the units have each lesson once: the introduction, the core with Paxos after Raft, and the rest', () => {
+  const units = unitEntries();
+  expect(units.flatMap(({ lessons }) => idsOf(lessons)).sort()).toEqual(path.map(({ id }) => id).sort());
+  expect([...new Set(units.map(({ kind }) => kind))]).toEqual(['introduction', 'core', 'optional']);
+  expect(idsOf(units[0].lessons)).toEqual(['twenty-minutes']);
+  const numbers = coreLessons().map(({ outline }) => outline.number);
+  expect(numbers.join(' ')).toMatch(/^1.1 1.2 1.3 1.4 1.5 2.1 2.2 2.3 2.5 3.1 3.2 3.3 3.4 7.1 7.2 4.3 4.4/);
+  expect(units.filter(({ id, figure }) => id === 'more' || figure === undefined)).toEqual([]);
+});
+
+it('a lesson that no unit names is optional, and a unit without lessons is left out', () => {
+  expect(arrangeLessons([{ id: 'new' }, { id: 'election' }])).toMatchObject([
+    { kind: 'core', lessons: [{ id: 'election' }] },
+    { kind: 'optional', lessons: [{ id: 'new' }] },
+  ]);
+});
+
+it('Continue takes the introduction and the core in their order, and no optional lesson', () => {
+  const taken = [];
+  finish(unitOf('introduction').lessons);
+  for (let next = lessonToResume(); next && taken.length < path.length; next = lessonToResume()) {
+    taken.push(next);
+    finish([next]);
+  }
+  expect(idsOf(taken)).toEqual(idsOf(coreLessons()));
+});
+
+it('an optional topic that was begun is unfolded, and Continue finishes it before the core', async () => {
+  const isUnfolded = async () =>
+    /<details open/.test(await markup(createElement(FoldedGroup, { group: unitOf('more-pbft') }), {}));
+  const [first, second] = unitOf('more-pbft').lessons;
+  expect(await isUnfolded()).toBe(false);
+  noteOutcome({ lesson: first.outline.id }, 1, true);
+  expect(await isUnfolded()).toBe(true);
+  expect(lessonToResume().hash).toBe(`${first.hash}/${first.outline.steps[1].id}`);
+  finish([first]);
+  expect(lessonToResume().hash).toBe(second.hash);
+  finish(coreLessons());
+  expect(lessonToResume().hash).toBe(second.hash);
+  finish([second]);
+  expect([await isUnfolded(), lessonToResume()]).toEqual([false, null]);
+});
+
+it('a presented lesson leads on by number, as the syllabus does', () => {
+  expect(hashAfter('#/lesson/raft-meets-a-liar?present=1')).toBe('#/lesson/deaf-leader?present=1');
+  expect(hashAfter('#/lesson/twenty-minutes?present=1')).toBe('#/lesson/one-decision?present=1');
+});
+
+it('each unit leads through its lessons to its end, where each has a summary', () => {
+  for (const { lessons, endHash } of unitEntries()) {
     const hashes = lessons.map(({ hash }) => hash);
     expect(hashes.map(hashAfter)).toEqual([...hashes.slice(1), endHash]);
   }
   expect(path.filter(({ summary }) => summary === '').map(({ id }) => id)).toEqual([]);
 });
 
-it('each challenge stands at the end of one chapter', () => {
+it.each([chapterEntries, unitEntries])('each challenge stands at one end of %o', (groups) => {
   const hashes = (entries) => entries.map(({ hash }) => hash).sort();
-  expect(hashes(chapterEntries().flatMap(({ lessons }) => challengesAfter(lessons)))).toEqual(
+  expect(hashes(groups().flatMap(({ lessons }) => challengesAfter(lessons)))).toEqual(
     hashes(challengeEntries()),
   );
 });
 
 it('the end links to wrong answers until they are right, and to lessons that are not finished', async () => {
   const missed = async () => {
-    const html = await markup(createElement(ChapterEnd, { chapter: chapterEntries()[0] }), {});
+    const html = await markup(createElement(ChapterEnd, { group: chapterEntries()[0] }), {});
     return html.match(/#\/lesson\/[^"]+/g);
   };
   const [skipped, ...taken] = chapterEntries()[0].lessons;

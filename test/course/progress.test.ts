@@ -32,7 +32,7 @@ describe('progress', () => {
   });
 
   it('leads back to the first open step of the last lesson, and then to the next lesson', () => {
-    const [first, , third, fourth] = path;
+    const [, first, , third, fourth] = path;
     expect(lessonToResume()).toBeNull();
     noteOutcome({ lesson: first.id }, 1, true);
     for (const at of [0, 1, 3]) noteOutcome({ lesson: third.id }, third.steps[at].id, true);
@@ -40,7 +40,7 @@ describe('progress', () => {
     finish(third);
     expect(lessonEntries().map(({ done }) => done)).toEqual(path.map((lesson) => lesson === third));
     expect(lessonToResume()?.hash).toBe(`#/lesson/${fourth.id}`);
-    for (const lesson of path.slice(1)) finish(lesson);
+    for (const lesson of path.slice(2)) finish(lesson);
     expect(lessonToResume()?.hash).toBe(`#/lesson/${first.id}/${first.steps[1].id}`);
     expect(chapterEntries().map(({ done }) => done)).toEqual(chapterEntries().map((_, at) => at > 0));
   });
@@ -90,7 +90,7 @@ describe('progress', () => {
 
   it('is shown in chapters, which have every lesson once, a name and a figure', () => {
     const chapters = chapterEntries();
-    expect(chapters.flatMap(({ lessons }) => lessons.map(({ outline }) => outline))).toEqual(path);
+    expect(chapters.flatMap(({ lessons }) => lessons.map(({ outline }) => outline))).toEqual(path.slice(1));
     for (const { lessons, figure } of chapters) {
       expect(new Set(lessons.map(({ outline }) => outline.chapter)).size).toBe(1);
       expect(figure).toBeDefined();

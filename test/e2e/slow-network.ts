@@ -25,7 +25,7 @@ const { flag, ...certificate } = createCertificate();
 const browser = await launchBrowser([flag]);
 for (const folder of process.argv.length > 2 ? process.argv.slice(2) : ['dist']) {
   const compressed = new Map<string, Buffer>();
-  for (const hash of ['', '#/pbft/primary-crash?at=40', '#/lesson/one-decision']) {
+  for (const hash of ['', '#/pbft/primary-crash?at=40', '#/lesson/twenty-minutes', '#/lesson/one-decision']) {
     const visits = [];
     for (let repeat = 0; repeat < REPEATS; repeat++) visits.push(await timeVisit(folder, hash, compressed));
     console.log(`${folder}, ${hash || 'Home, and then Start after 3 s'}: ${visits.join(', ')}`);
@@ -44,7 +44,7 @@ async function timeVisit(folder: string, hash: string, compressed: Map<string, B
   if (hash === '') {
     await page.waitForTimeout(3000);
     const pressed = await page.evaluate(() => {
-      document.querySelector<HTMLElement>('a[href="#/lesson/one-decision"]')?.click();
+      document.querySelector<HTMLElement>('a[href="#/lesson/twenty-minutes"]')?.click();
       return performance.now();
     });
     times.push((await timeOfReplica(page, '[data-screen=lesson]')) - pressed);
@@ -57,7 +57,7 @@ async function timeVisit(folder: string, hash: string, compressed: Map<string, B
 /** The milliseconds from the start of the navigation to the first frame with a replica inside `parent`. */
 async function timeOfReplica(page: Page, parent: string): Promise<number> {
   const look = (selector: string) => document.querySelector(selector) && performance.now();
-  return Number(await (await page.waitForFunction(look, `${parent} [aria-label^="R0, "]`)).jsonValue());
+  return Number(await (await page.waitForFunction(look, `${parent} [aria-label^="R0"]`)).jsonValue());
 }
 
 /** Sends one answer after the other, each when the line would have carried its last byte. */

@@ -5,7 +5,7 @@
 import { labs } from '../../../src/labs/labs.ts';
 import { expect, type Visitor } from './visitor.ts';
 
-/** The first lesson has fewer. */
+/** Lesson 1.1 has fewer. */
 const MAX_PRESSES = 80;
 /** A step that jumps shows its two ends, and little else. */
 const MIN_PICTURES = 6;
@@ -30,7 +30,8 @@ export const JOURNEY: Readonly<Record<string, Step>> = {
 
   async 'lesson-moves'(visitor) {
     await visitor.press('a', 'Start');
-    await visitor.see('main.course [data-replica]');
+    await visitor.see('main.course [aria-label^="R0"]');
+    await go(visitor, '#/lesson/one-decision', 'main.course [data-replica]');
     await visitor.evaluate(watchPictures, String(MIN_PICTURES));
     // The first beats may have no message to deliver.
     for (let presses = 0; presses < 8; presses += 1) {

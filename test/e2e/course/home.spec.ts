@@ -60,11 +60,12 @@ test(
       await door(page, 'Teach').focus();
     },
 
-    'one button starts the first lesson, also by keyboard, and Back leads home': async (page) => {
+    'one button starts the introduction, also by keyboard, and Back leads home': async (page) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await tabTo(page, page.getByRole('link', { name: 'Start learning' }));
       await page.keyboard.press('Enter');
       await waitUntilIdle(page);
+      await expect(page).toHaveURL(/lesson\/twenty-minutes/);
       await expect(door(page, 'Learn')).toHaveAttribute('aria-current', 'page');
       await page.goBack();
       await expect(button(page, 'Play')).toBeVisible();
@@ -75,8 +76,8 @@ test(
       await page.keyboard.press('Enter');
       await expect(page).toHaveURL(/learn$/);
       await page.goto('./#/learn/2');
-      await expect(page.locator('.chapter[aria-current]')).toBeFocused();
-      await page.keyboard.press('Tab');
+      await expect(page.locator('.chapter-end')).toBeFocused();
+      await tabTo(page, page.getByRole('link', { name: 'Start', exact: true }));
       await page.keyboard.press('Enter');
       await expect(page).toHaveURL(/lesson\/primary-dies/);
       await waitUntilIdle(page);
@@ -98,10 +99,25 @@ test(
       );
     },
 
-    'Learn leads to the end of a chapter, and along a learning path': async (page) => {
-      await page.locator('.stop[href="#/learn/6/end"]').click();
-      await expect(page.getByRole('heading', { level: 1, name: /^6\./ })).toBeInViewport();
+    'the end of the introduction leads to the core, a challenge and the sandbox': async (page) => {
+      await page.goto('./#/learn/introduction/end');
+      await expect(page.locator('.chapter-end .primary')).toHaveAttribute('href', '#/lesson/one-decision');
+      await expect(page.locator('.card[href^="#/challenge/"], .card[href="#/sandbox"]')).toHaveCount(2);
       await expectNoAxeViolations(page);
+      await page.locator('.card[href="#/learn"]').click();
+    },
+
+    'an optional topic unfolds to its summary, and Learn leads along a learning path': async (page) => {
+      const summary = page.locator('.stop[href="#/learn/classics/end"]');
+      await page.locator('.topics summary', { hasText: 'The classics' }).press('Enter');
+      await expectNoAxeViolations(page);
+      await summary.click();
+      await expect(page.getByRole('heading', { level: 1, name: /^The classics/ })).toBeInViewport();
+      await expectNoAxeViolations(page);
+      await page.locator('.chapter-end .primary').click();
+      await expect(page.locator('.topics')).toBeFocused();
+      await expect(page.locator('.topics h2')).toBeInViewport();
+      await expect(summary).toBeHidden();
       await door(page, 'Learn').click();
       await page.getByRole('link', { name: /^Raft in 40 minutes/ }).click();
       await page.getByRole('link', { name: 'Start', exact: true }).click();

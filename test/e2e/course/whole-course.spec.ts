@@ -9,6 +9,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
+import { arrangeLessons } from '../../../src/course/path/model/curriculum.ts';
 import { chosenLessons, lessons } from '../../support/course.ts';
 import { lookAtBeat } from '../support/beat-faults.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
@@ -19,6 +20,7 @@ import { hasten } from '../support/open.ts';
 
 const ALL = process.env.WALK !== undefined;
 const SIZES = ALL ? [process.env.WALK] : ['390x664', '1366x650'];
+const IS_WHOLE = chosenLessons.length === lessons.length;
 
 const MAIN = '.course-buttons .primary';
 const BACK = '.course-buttons > button:first-of-type';
@@ -42,19 +44,24 @@ for (const size of SIZES)
     await withoutErrors(page, async () => {
       await page.goto(`${address}#/lesson/${chosenLessons[0].id}`);
       await page.reload();
-      for (const lesson of chosenLessons) {
-        if (chosenLessons.length < lessons.length) await page.goto(`${address}#/lesson/${lesson.id}`);
-        await test.step(lesson.id, () => take(page, lesson));
-        if (lessons[lessons.indexOf(lesson) + 1]?.chapter !== lesson.chapter) await leaveChapter(page);
+      for (const unit of arrangeLessons(chosenLessons)) {
+        // Only the core follows from the summary before it.
+        if (unit.kind !== 'core') await page.goto(`${address}#/lesson/${unit.lessons[0].id}`);
+        for (const lesson of unit.lessons) {
+          if (!IS_WHOLE) await page.goto(`${address}#/lesson/${lesson.id}`);
+          await test.step(lesson.id, () => take(page, lesson));
+        }
+        if (IS_WHOLE) await leaveSummary(page);
       }
-      if (chosenLessons.length === lessons.length) await expect(page).toHaveURL(/\/challenges$/);
+      if (IS_WHOLE) await expect(page.locator('.topics')).toBeFocused();
     });
   });
 
-async function leaveChapter(page: Page): Promise<void> {
+async function leaveSummary(page: Page): Promise<void> {
   await expect(page.locator('.chapter-end')).toBeFocused();
   await expectReadable(page, page.url());
   await press(page, '.chapter-end .primary', 'Tab');
+  await expect(page.locator('.chapter-end')).toHaveCount(0);
 }
 
 async function take(page: Page, { id, text, steps }: (typeof lessons)[number]): Promise<void> {

@@ -59,6 +59,8 @@ test(
       lookAtAll(page, [
         '#/',
         '#/learn',
+        '#/learn/introduction/end',
+        '#/learn/7',
         '#/learn/1/end',
         '#/challenges',
         '#/labs',

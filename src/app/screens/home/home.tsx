@@ -31,7 +31,7 @@ export function Home(): ReactNode {
         <div className="hero-words flex-column" data-in-view>
           <h1>Can computers agree when some crash or lie?</h1>
           <p className="lead">
-            Watch real consensus protocols run, and then try to break them. The first lesson takes{' '}
+            Watch real consensus protocols run, and then try to break them. The introduction takes{' '}
             {FIRST_LESSON.minutes} minutes.
           </p>
           <p className="actions">

@@ -1,7 +1,7 @@
 /** What Home offers below its run: the course, the challenges, the labs and the teacher's tools. */
 import type { ReactNode } from 'react';
 import { chapterFigures } from '../../../course/pages/ui/chapter-figures.tsx';
-import { lessonEntries, lessonToResume } from '../../../course/pages/ui/course.ts';
+import { coreLessons, lessonToResume } from '../../../course/pages/ui/course.ts';
 import { Cards } from '../../parts/cards.tsx';
 import type { NavEntry } from '../../routes/entry.ts';
 
@@ -39,9 +39,10 @@ export function HomeSections(): ReactNode {
   const next = lessonToResume();
   const course: NavEntry = {
     hash: next?.hash ?? '#/learn',
-    title: next ? `Continue with lesson ${next.outline.number}` : 'Take the course',
+    title: next ? `Continue with ${next.name}` : 'Take the course',
     says:
-      next?.title ?? `${lessonEntries().length} short lessons lead from a single vote to modern blockchains.`,
+      next?.title ??
+      `${coreLessons().length} short lessons lead from a single vote to Raft, Paxos and Bitcoin.`,
     figure: chapterFigures[4],
   };
   return <Cards entries={[course, ...OTHER_WAYS]} />;

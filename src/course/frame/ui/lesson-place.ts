@@ -3,15 +3,10 @@
 import { isEmbedded } from '../../../app/routes/embed.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import type { Problem } from '../../../session/open/call.ts';
+import { arrangeLessons } from '../../path/model/curriculum.ts';
 import { OWN } from '../../path/model/custom-file.ts';
-import {
-  type Cue,
-  chapterNumber,
-  type LessonOutline,
-  type LessonRef,
-  parseOutline,
-} from '../../path/model/path.ts';
-import { chapterEndHash, lessonHeadings } from '../../path/ui/headings.ts';
+import { type Cue, type LessonOutline, type LessonRef, parseOutline } from '../../path/model/path.ts';
+import { type LessonHeading, lessonHeadings, summaryHash } from '../../path/ui/headings.ts';
 import { findLinkedItem, type InCourse } from '../../path/ui/linked.ts';
 import type { Press } from './frame.tsx';
 
@@ -88,13 +83,17 @@ export function stepId({ outline }: LessonPlace, position: number): number {
 export function lastButton(place: LessonPlace): Press {
   const { outline, presenting, course } = place;
   if (course !== null) return { label: course.next.label, act: () => location.assign(course.next.hash) };
-  const at = lessonHeadings.findIndex(({ id }) => id === outline.id);
-  if (at < 0 || isEmbedded()) return { label: 'Start again', act: () => replacePlace({ ...place, step: 1 }) };
-  const next = lessonHeadings[at + 1];
-  const chapter = chapterNumber(outline);
-  // A lecture goes on, because the end of a chapter shows one learner's progress.
-  if (next === undefined || (next.chapter !== chapter && !presenting))
-    return { label: 'Summary', act: () => location.assign(chapterEndHash(chapter)) };
+  const isOpen = ({ id }: LessonHeading): boolean => id === outline.id;
+  const unit = arrangeLessons(lessonHeadings).find(({ lessons }) => lessons.some(isOpen));
+  if (unit === undefined || isEmbedded())
+    return { label: 'Start again', act: () => replacePlace({ ...place, step: 1 }) };
+  // A lecture follows the teacher's syllabus, and skips the summaries, which show one learner's progress.
+  const lessons = presenting ? lessonHeadings : unit.lessons;
+  const next = lessons[lessons.findIndex(isOpen) + 1];
+  if (next === undefined) {
+    const label = unit.kind === 'introduction' ? 'Where to go next' : 'Summary';
+    return { label, act: () => location.assign(summaryHash(unit.id)) };
+  }
   const hash = routes.lesson.hash({ lesson: next.id, present: presenting ? 1 : undefined });
   return { label: 'Next lesson', act: () => location.assign(hash) };
 }

@@ -1,32 +1,35 @@
-/** The end of a chapter: what each lesson taught, what the learner missed, and where to practise. */
+/** The end of a unit or a chapter: what each lesson taught, what was missed, and where to practise. */
 import { termHash } from '../../../app/format/glossary.ts';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { Cards } from '../../../app/parts/cards.tsx';
 import { routes } from '../../../app/routes/routes.ts';
 import { missedSteps } from '../../path/ui/lesson-progress.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
-import type { Chapter, LessonEntry } from './course.ts';
+import { type LessonEntry, type LessonGroup, OPTIONAL_TOPICS } from './course.ts';
 import { challengesAfter, exercisesAfter } from './entries.ts';
 import { PathStop } from './stop.tsx';
 import './learn.css';
 
 interface ChapterEndProps {
-  readonly chapter: Chapter;
-  readonly next: Chapter | undefined;
+  readonly group: LessonGroup;
+  /** The group after it, among the units or among the chapters. */
+  readonly next: LessonGroup | undefined;
 }
 
-export function ChapterEnd({ chapter: { title, says, lessons }, next }: ChapterEndProps) {
+export function ChapterEnd({ group, next }: ChapterEndProps) {
+  const { title, says, lessons } = group;
+  const onward = onwardLink(group, next);
   const challenges = challengesAfter(lessons);
   return (
-    <main className="reading chapter-end" ref={enter} tabIndex={-1}>
+    <main className="reading chapter-end" ref={enterAtTop} tabIndex={-1}>
       <header className="index-head">
         <div>
           <Breadcrumbs navPage="learn" here="Summary" />
           <h1>{title}</h1>
-          <p className="lead">Review the main ideas of this chapter, and then put them to use.</p>
+          <p className="lead">Review the main ideas of these lessons, and then put them to use.</p>
         </div>
-        <a className="button large primary" href={next?.lessons[0]?.hash ?? '#/challenges'}>
-          {next ? 'Next chapter' : 'Go to the challenges'}
+        <a className="button large primary" href={onward.hash}>
+          {onward.label}
         </a>
       </header>
       <section>
@@ -54,8 +57,17 @@ export function ChapterEnd({ chapter: { title, says, lessons }, next }: ChapterE
   );
 }
 
+/** Optional topics have no order, so the learner chooses the next one. */
+function onwardLink(group: LessonGroup, next: LessonGroup | undefined): { label: string; hash: string } {
+  const first = next?.lessons[0];
+  if (first !== undefined && next?.kind !== 'optional')
+    return { label: `Next: ${next?.title}`, hash: first.hash };
+  if (group.kind === 'chapter') return { label: 'Go to the challenges', hash: '#/challenges' };
+  return { label: 'Choose an optional topic', hash: OPTIONAL_TOPICS };
+}
+
 /** Learn is the same screen, so its scrolled position would stay. */
-function enter(main: HTMLElement | null): void {
+export function enterAtTop(main: HTMLElement | null): void {
   main?.querySelector('header')?.scrollIntoView({ block: 'end' });
   main?.focus({ preventScroll: true });
 }
@@ -81,7 +93,7 @@ function Summary({ outline: { number, title, summary, steps } }: LessonEntry) {
   );
 }
 
-function Missed({ lessons }: Pick<Chapter, 'lessons'>) {
+function Missed({ lessons }: Pick<LessonGroup, 'lessons'>) {
   const missed = lessons.flatMap(({ outline, hash, title, done }) => [
     ...missedSteps(outline).map((step) => ({
       hash: routes.lesson.hash({ lesson: outline.id, step: step.id }),

@@ -1,4 +1,4 @@
-/** The small figures of the chapters, by their number. */
+/** The small figures of the chapters, by their number. The introduction has the number 0. */
 
 import type { ReactNode } from 'react';
 import type { ValueColour } from '../../../app/theme/tokens.ts';
@@ -39,6 +39,16 @@ const ROWS = [12, 36, 60];
 const GRAPH = [25, 75, 125, 175].flatMap((x) => ROWS.map((y) => [x, y] as const));
 
 export const chapterFigures: Readonly<Record<string, ReactNode>> = {
+  0: (
+    <>
+      <path className="thin" d="M78 36L128 16M78 36L128 56" />
+      {cell(12, 27, '100 USD', '', 66)}
+      {cell(92, 15, 'A', 'solid', 20)}
+      {cell(92, 39, 'B', 'solid', 20)}
+      {cell(126, 5, '100 USD', '', 66)}
+      {cell(126, 49, '100 USD', '', 66)}
+    </>
+  ),
   1: (
     <>
       <path className="thin" d="M100 17 30 57H170ZV57" />

@@ -1,61 +1,102 @@
-/** The lessons and their chapters, with what this browser has done: for Learn, cards and the search. */
+/** The lessons, units and chapters, with what this browser has done: for Learn, cards and the search. */
+import type { ReactNode } from 'react';
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { formatCount } from '../../../core/text/names.ts';
+import { arrangeLessons, type Unit } from '../../path/model/curriculum.ts';
+import { FIRST_LESSON } from '../../path/model/first-lesson.ts';
 import { chapterNumber, type LessonOutline } from '../../path/model/path.ts';
+import type { StepOutcomes } from '../../path/model/progress.ts';
 import { path } from '../../path/ui/built-in.ts';
-import { chapterEndHash } from '../../path/ui/headings.ts';
+import { summaryHash } from '../../path/ui/headings.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 
+/** The address that brings the optional topics into view. */
+export const OPTIONAL_TOPICS = '#/learn/optional';
+
 export interface LessonEntry extends NavEntry {
   readonly outline: LessonOutline;
+  /** For use in a sentence: "lesson 3.2". */
+  readonly name: string;
+  /** Whether any of its steps has been taken. */
+  readonly isBegun: boolean;
   readonly done: boolean;
-  /** "6 minutes", or "step 3 of 7" once it is begun. */
+  /** "step 3 of 7" or "done". It is empty before the first step. */
   readonly state: string;
 }
 
-export interface Chapter extends NavEntry {
-  readonly number: string;
+/** A unit of the course, or a chapter. */
+export interface LessonGroup {
+  /** The id of the unit, or the number of the chapter. */
+  readonly id: string;
+  readonly kind: Unit<unknown>['kind'] | 'chapter';
+  readonly title: string;
+  readonly says: string;
+  readonly figure: ReactNode;
+  readonly done: boolean;
   /** The address of its summary. */
   readonly endHash: string;
   readonly lessons: readonly LessonEntry[];
 }
 
-/** A lesson that was begun opens at its first open step. */
 export function lessonEntries(): readonly LessonEntry[] {
   const progress = lessonProgress();
-  return path.map((outline) => {
-    const { id, title, says, protocol, minutes, steps } = outline;
-    const step = openStep(progress[id], steps);
-    const position = steps.findIndex((other) => other.id === step) + 1;
-    const isBegun = step !== null && step > 1;
-    return {
-      outline,
-      hash: routes.lesson.hash({ lesson: id, step: isBegun ? step : undefined }),
-      title,
-      says,
-      protocol,
-      done: step === null,
-      state: isBegun ? `step ${position} of ${steps.length}` : formatCount(minutes, 'minute'),
-    };
-  });
+  return path.map((outline) => lessonEntry(outline, progress[outline.id]));
 }
 
-/** Chapter 3 has the lessons 3.1, 3.2 and so on. */
-export function chapterEntries(): readonly Chapter[] {
-  const chapters = groupBy(lessonEntries(), ({ outline }) => chapterNumber(outline));
-  return [...chapters].map(([number, lessons]) => ({
-    number,
+/** A lesson that was begun opens at its first open step. */
+function lessonEntry(outline: LessonOutline, outcomes: StepOutcomes | undefined): LessonEntry {
+  const { id, number, title, says, protocol, steps } = outline;
+  const step = openStep(outcomes, steps);
+  const position = steps.findIndex((other) => other.id === step) + 1;
+  const isBegun = outcomes !== undefined;
+  const openState = isBegun ? `step ${position} of ${steps.length}` : '';
+  return {
+    outline,
+    hash: routes.lesson.hash({ lesson: id, step: step !== null && step > 1 ? step : undefined }),
+    name: id === FIRST_LESSON.id ? 'the introduction' : `lesson ${number}`,
+    title,
+    says,
+    protocol,
+    isBegun,
+    done: step === null,
+    state: step === null ? 'done' : openState,
+  };
+}
+
+/** The introduction, the parts of the core and the optional topics. */
+export function unitEntries(): readonly LessonGroup[] {
+  return arrangeLessons(path).map(lessonGroup);
+}
+
+/** Chapter 3 has the lessons 3.1, 3.2 and so on. The introduction comes before the chapters. */
+export function chapterEntries(): readonly LessonGroup[] {
+  const numbered = path.filter(({ id }) => id !== FIRST_LESSON.id);
+  return [...groupBy(numbered, chapterNumber)].map(([id, lessons]) =>
+    lessonGroup({ id, kind: 'chapter', title: `${id}. ${lessons[0]?.chapter}`, lessons }),
+  );
+}
+
+function lessonGroup(
+  group: Pick<LessonGroup, 'id' | 'kind' | 'title'> & { readonly lessons: readonly LessonOutline[] },
+): LessonGroup {
+  const progress = lessonProgress();
+  const lessons = group.lessons.map((outline) => lessonEntry(outline, progress[outline.id]));
+  const [first] = group.lessons;
+  return {
+    ...group,
     lessons,
-    hash: `#/learn/${number}`,
-    endHash: chapterEndHash(number),
-    title: `${number}. ${lessons[0]?.outline.chapter}`,
     says: summariseLessons(lessons),
-    figure: chapterFigures[number],
+    figure: first && chapterFigures[chapterNumber(first)],
     done: lessons.every(({ done }) => done),
-  }));
+    endHash: summaryHash(group.id),
+  };
+}
+
+export function coreLessons(): readonly LessonEntry[] {
+  return unitEntries().flatMap(({ kind, lessons }) => (kind === 'core' ? lessons : []));
 }
 
 /** "5 lessons, 32 minutes", and later "2 of 5 done, 19 minutes left". */
@@ -75,11 +116,18 @@ function duration(minutes: number): string {
     .trim();
 }
 
-/** The lesson that was played last, or the next open one. Null before the first step and when all is done. */
+/**
+ * The lesson that was played last, or the next open one of its unit. The core follows, and then whatever else
+ * the learner has begun. Null before the first step, and when only untouched optional topics are left.
+ */
 export function lessonToResume(): LessonEntry | null {
-  const places = Object.keys(lessonProgress()).map((name) => path.findIndex(({ id }) => id === name));
-  const last = places.filter((place) => place >= 0).at(-1);
-  if (last === undefined) return null;
-  const all = lessonEntries();
-  return [...all.slice(last), ...all].find(({ done }) => !done) ?? null;
+  const lastId = Object.keys(lessonProgress()).findLast((name) => path.some(({ id }) => id === name));
+  const isLast = ({ outline }: LessonEntry): boolean => outline.id === lastId;
+  const units = unitEntries();
+  const unit = units.find(({ lessons }) => lessons.some(isLast));
+  if (unit === undefined) return null;
+  const core = coreLessons();
+  const current = unit.kind === 'core' ? core : unit.lessons;
+  const begun = units.flatMap(({ lessons }) => (lessons.some(({ isBegun }) => isBegun) ? lessons : []));
+  return [...current.slice(current.findIndex(isLast)), ...core, ...begun].find(({ done }) => !done) ?? null;
 }

@@ -40,7 +40,8 @@ export function challengesAfter(lessons: readonly LessonEntry[]): readonly NavEn
 /** The figures of these lessons' terms, and the practice of their protocols. */
 export function exercisesAfter(lessons: readonly LessonEntry[]): readonly NavEntry[] {
   const terms = lessons.flatMap(({ outline }) => outline.steps.flatMap((step) => step.terms));
-  const chapter = lessons[0] && chapterNumber(lessons[0].outline);
+  const last = lessons.at(-1);
+  const chapter = last && chapterNumber(last.outline);
   return [
     ...new Set(terms.flatMap((term) => FIGURE_OF_TERM.get(term) ?? [])),
     ...practiceAfter(lessons, chapter),

@@ -1,13 +1,12 @@
 /**
- * The screen behind the link "Learn": the path through the chapters, what is done, and where to go on. An
- * address such as `#/learn/3` marks one chapter and brings it into view. `#/learn/3/end` sums it up.
+ * The screen behind the link "Learn": the introduction, the core course, the optional topics, and where to go
+ * on. `#/learn/3` shows one chapter instead, and an address that ends in `/end` sums up a unit or a chapter.
  */
 
-import { Flag, Table2 } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { Cards, Figure } from '../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { ProtocolCards } from '../../../app/parts/protocol-entries.tsx';
-import { labEntries } from '../../../app/routes/lab-entries.ts';
 import { useMistake } from '../../../app/routes/mistake.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { KeptWhere } from '../../../app/storage/kept-where.tsx';
@@ -20,59 +19,73 @@ import { practiceOverview } from '../../practice/ui/entries.tsx';
 import { practiceProgress } from '../../practice/ui/progress.ts';
 import { workshopEntry } from '../../workshop/ui/entry.tsx';
 import { ChapterEnd } from './chapter-end.tsx';
-import { type Chapter, chapterEntries, lessonToResume, summariseLessons } from './course.ts';
+import { chapterFigures } from './chapter-figures.tsx';
+import { ChapterScreen } from './chapter-screen.tsx';
+import {
+  chapterEntries,
+  coreLessons,
+  type LessonEntry,
+  type LessonGroup,
+  lessonToResume,
+  OPTIONAL_TOPICS,
+  summariseLessons,
+  unitEntries,
+} from './course.ts';
 import { learningPathEntries } from './learning-paths.ts';
+import { FoldedGroup, GroupCard } from './lesson-group.tsx';
 import { OpenFile } from './open-button.tsx';
 import { saveProgress } from './open-file.ts';
-import { PathStop } from './stop.tsx';
+import { WhereNext } from './where-next.tsx';
+import './folded-rows.css';
 import './learn.css';
 
 export function LearnScreen() {
   // An import changes what is done.
   useUi((state) => state.notices.progress);
-  const chapters = chapterEntries();
   const hash = useHash();
+  const units = unitEntries();
+  const chapters = chapterEntries();
   const asked = hash.replace(/^#\/learn\/?/, '');
-  const isKnown = asked === '' || chapters.some((chapter) => [chapter.hash, chapter.endHash].includes(hash));
+  const chapter = chapters.find(({ id }) => id === asked);
+  const ended = [...units, ...chapters].find(({ endHash }) => endHash === hash);
+  const isKnown = asked === '' || hash === OPTIONAL_TOPICS || chapter !== undefined || ended !== undefined;
   useMistake(hash, isKnown ? null : `expected the number of a chapter, found "${asked.slice(0, 40)}"`);
-  const ended = chapters.find(({ endHash }) => endHash === hash);
-  if (ended) return <ChapterEnd chapter={ended} next={chapters[chapters.indexOf(ended) + 1]} />;
-  const lessons = chapters.flatMap((chapter) => chapter.lessons);
-  const left = lessonToResume();
-  const next = left ?? lessons.find(({ done }) => !done);
-  const words = next && `${left === null ? 'Start' : 'Continue'} with lesson ${next.outline.number}`;
+  if (chapter) return <ChapterScreen key={hash} chapter={chapter} />;
+  if (ended === undefined) return <Overview units={units} />;
+  if (ended.kind === 'introduction') return <WhereNext />;
+  const groups = ended.kind === 'chapter' ? chapters : units;
+  return <ChapterEnd key={hash} group={ended} next={groups[groups.indexOf(ended) + 1]} />;
+}
+
+function Overview({ units }: { readonly units: readonly LessonGroup[] }) {
+  const ofKind = (kind: LessonGroup['kind']) => units.filter((unit) => unit.kind === kind);
+  const introduction = ofKind('introduction').flatMap(({ lessons }) => lessons);
+  const next = lessonToResume() ?? undefined;
+  const main = mainLink(units, next);
   return (
     <IndexScreen
       navPage="learn"
       says="Each lesson explains one idea with a real run."
       action={
-        <div className="actions">
-          <a className="button large" href={practiceOverview.hash}>
-            Practice
-          </a>
-          <a className="button large" href={workshopEntry.hash}>
-            {workshopEntry.title}
-          </a>
-          <a className="button large primary" href={next?.hash ?? '#/challenges'}>
-            {words ?? 'Continue with the challenges'}
-          </a>
-        </div>
+        <a className="button large primary" href={main.hash}>
+          {main.label}
+        </a>
       }
     >
-      <section>
-        <h2>Learning paths</h2>
-        <Cards entries={learningPathEntries()} />
-      </section>
+      {introduction.map((lesson) => (
+        <Introduction key={lesson.hash} {...lesson} />
+      ))}
       <section>
         <h2>
-          The whole course <small className="pill">{summariseLessons(lessons)}</small>
+          The core course <small className="pill">{summariseLessons(coreLessons())}</small>
         </h2>
-        <div className="cards large">
-          {chapters.map((chapter) => (
-            <ChapterPath key={chapter.number} chapter={chapter} next={next?.hash} />
+        <div className="cards core-course">
+          {ofKind('core').map((unit) => (
+            <GroupCard key={unit.id} group={unit} next={next} />
           ))}
         </div>
       </section>
+      <OptionalTopics topics={ofKind('optional')} next={next} />
       <section>
         <h2>Play and practise</h2>
         <Cards isLarge entries={[...figureEntries, practiceOverview, workshopEntry]} />
@@ -81,6 +94,69 @@ export function LearnScreen() {
       <Footer />
     </IndexScreen>
   );
+}
+
+function mainLink(
+  units: readonly LessonGroup[],
+  next: LessonEntry | undefined,
+): { label: string; hash: string } {
+  if (next !== undefined) return { label: `Continue with ${next.name}`, hash: next.hash };
+  const lessons = units.flatMap((unit) => unit.lessons);
+  const [first] = lessons;
+  if (first !== undefined && !lessons.some(({ isBegun }) => isBegun))
+    return { label: 'Start learning', hash: first.hash };
+  if (units.some(({ kind, done }) => kind === 'optional' && !done))
+    return { label: 'Choose an optional topic', hash: OPTIONAL_TOPICS };
+  return { label: 'Continue with the challenges', hash: '#/challenges' };
+}
+
+function Introduction({ hash, title, says, state, done }: LessonEntry) {
+  return (
+    <a className="introduction card surface box" href={hash}>
+      <Figure>{chapterFigures[0]}</Figure>
+      <span className="flex-column">
+        <strong>{title}</strong>
+        <span>{says}</span>
+        <span className="actions">
+          <span className="pill">{state || 'Introduction'}</span>
+        </span>
+      </span>
+      {done && <Check className="card-done" size={20} aria-hidden />}
+    </a>
+  );
+}
+
+interface TopicsProps {
+  readonly topics: readonly LessonGroup[];
+  readonly next: LessonEntry | undefined;
+}
+
+function OptionalTopics({ topics, next }: TopicsProps) {
+  const isAsked = useHash() === OPTIONAL_TOPICS;
+  return (
+    <section className="topics" {...(isAsked && { ref: enter, tabIndex: -1 })}>
+      <h2>Optional topics</h2>
+      <div className="folded-rows surface">
+        {topics.map((topic) => (
+          <FoldedGroup key={topic.id} group={topic} next={next} />
+        ))}
+        <p className="actions">
+          <span className="muted">Or follow a path through one subject:</span>
+          {learningPathEntries().map(({ hash, title, says }) => (
+            <a key={hash} className="pill" href={hash} title={says}>
+              {title}
+            </a>
+          ))}
+        </p>
+      </div>
+    </section>
+  );
+}
+
+/** The next Tab leads to the first topic. */
+function enter(topics: HTMLElement | null): void {
+  topics?.scrollIntoView({ block: 'start' });
+  topics?.focus({ preventScroll: true });
 }
 
 function Footer() {
@@ -120,48 +196,4 @@ function Footer() {
       </section>
     </div>
   );
-}
-
-function ChapterPath({ chapter, next }: { readonly chapter: Chapter; readonly next: string | undefined }) {
-  const isMarked = useHash() === chapter.hash;
-  return (
-    <section
-      className="chapter surface box"
-      {...(isMarked && { ref: enter, 'aria-current': true, tabIndex: -1 })}
-    >
-      <Figure>{chapter.figure}</Figure>
-      <h3>{chapter.lessons[0]?.outline.chapter}</h3>
-      <p className="hint">{chapter.says}</p>
-      <ol>
-        {chapter.lessons.map((lesson) => (
-          <PathStop
-            key={lesson.outline.id}
-            {...lesson}
-            state={lesson.done ? 'done' : lesson.state}
-            mark={lesson.outline.number}
-            isNext={lesson.hash === next}
-          />
-        ))}
-        {labEntries.map(
-          (lab) =>
-            lab.chapter === chapter.number && (
-              <PathStop
-                key={lab.hash}
-                hash={lab.hash}
-                title={lab.name}
-                state="lab"
-                mark={<Table2 size={16} />}
-              />
-            ),
-        )}
-        <PathStop hash={chapter.endHash} title="Summary and practice" state="" mark={<Flag size={16} />} />
-      </ol>
-    </section>
-  );
-}
-
-/** The next Tab leads to the chapter's first lesson. */
-function enter(chapter: HTMLElement | null): void {
-  chapter?.scrollIntoView({ block: 'nearest' });
-  chapter?.focus({ preventScroll: true });
 }

@@ -14,6 +14,7 @@ import { path } from '../../path/ui/built-in.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 import { Examples, Tools } from './teach-ways.tsx';
 import '../../../app/widgets/controls.css';
+import './folded-rows.css';
 import './teach.css';
 
 /** These pages of the manual come with the page as HTML, so that a closed network has them too. */
@@ -70,7 +71,7 @@ function Syllabus() {
   return (
     <section className="syllabus">
       <h2>A suggested syllabus</h2>
-      <div className="surface">
+      <div className="folded-rows surface">
         {buildLectures(path, challenges).map((lecture) => (
           <Folded key={lecture.id} {...lecture} />
         ))}

@@ -12,7 +12,6 @@ import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
 import { challenges } from '../../challenges/ui/built-in.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
-import { path } from '../../path/ui/built-in.ts';
 import { assignedRounds } from '../../practice/ui/route.ts';
 import { EXAMPLE } from '../model/example.ts';
 import { OpenFile } from './open-button.tsx';
@@ -69,7 +68,7 @@ export function Examples(): ReactNode {
       <div className="cards large">
         <section className="teach-links surface box">
           <h3>In a lecture</h3>
-          <a href={routes.lesson.hash({ lesson: path[0]?.id, handout: 1 })}>Print a handout</a>
+          <a href={routes.lesson.hash({ lesson: 'one-decision', handout: 1 })}>Print a handout</a>
           <NotesLink />
           <a href={`${moment}&open=diagram`}>Open a diagram to share as a figure or a video</a>
           {figureEntries.map(({ hash, title }) => (

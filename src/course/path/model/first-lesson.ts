@@ -1,2 +1,2 @@
-/** The lesson that Home's button starts. Home loads no lesson file, so a test compares this with the path. */
-export const FIRST_LESSON = { id: 'one-decision', minutes: 9 } as const;
+/** The introduction, which Home's button starts. Home loads no lesson file, so a test compares the two. */
+export const FIRST_LESSON = { id: 'twenty-minutes', minutes: 20 } as const;

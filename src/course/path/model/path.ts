@@ -2,6 +2,7 @@
 import { readNumber } from '../../../core/scenario/formats/numbers.ts';
 import { readLanguage, readScript, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError } from '../../script/model/mistake.ts';
+import { FIRST_LESSON } from './first-lesson.ts';
 
 /** A lesson or a challenge. Its id is the name of the file, without `.lesson.txt` or `.challenge.txt`. */
 export interface CourseFile {
@@ -115,6 +116,12 @@ export function listFiles(texts: Readonly<Record<string, string>>, kind: string)
 /** In the order in which they are taught. A file without a number, such as a lecture, has no place there. */
 export function orderLessons(files: readonly CourseFile[]): readonly LessonOutline[] {
   const rank = ({ number }: LessonOutline): string => number.replace(/\d+/g, (part) => part.padStart(4, '0'));
-  const numbered = files.map(parseOutline).filter(({ number }) => number !== '');
+  const outlines = files.map(parseOutline).map(placeIntroduction);
+  const numbered = outlines.filter(({ number }) => number !== '');
   return numbered.sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
+}
+
+/** Its file has no number, so that its screens show none. In lists, it comes before chapter 1. */
+function placeIntroduction(outline: LessonOutline): LessonOutline {
+  return outline.id === FIRST_LESSON.id ? { ...outline, number: '0', chapter: 'Introduction' } : outline;
 }

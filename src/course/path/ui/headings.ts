@@ -1,5 +1,5 @@
 /** The order and the titles of the built-in lessons, without their texts. */
-import { chapterNumber, listFiles, orderLessons } from '../model/path.ts';
+import { listFiles, orderLessons } from '../model/path.ts';
 
 // The build cuts each text down to its headings (scripts/page/excerpts.mjs).
 const texts = import.meta.glob<string>(
@@ -14,19 +14,18 @@ const texts = import.meta.glob<string>(
 export interface LessonHeading {
   readonly id: string;
   readonly title: string;
-  readonly chapter: string;
   readonly stepCount: number;
 }
 
 export const lessonHeadings: readonly LessonHeading[] = orderLessons(listFiles(texts, 'lesson')).map(
-  ({ id, title, number, steps }) => ({
+  ({ id, title, steps }) => ({
     id,
     title,
-    chapter: chapterNumber({ number }),
     stepCount: steps.length,
   }),
 );
 
-export function chapterEndHash(chapter: string): string {
-  return `#/learn/${chapter}/end`;
+/** @param id of a unit, or the number of a chapter */
+export function summaryHash(id: string): string {
+  return `#/learn/${id}/end`;
 }

@@ -1,0 +1,112 @@
+/**
+ * The course that Learn shows: an introduction, the parts of the core, and optional topics. Chapters are
+ * another order of the same lessons. They give the lessons their numbers, and teachers their lectures.
+ */
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+import { FIRST_LESSON } from './first-lesson.ts';
+
+/** Lessons that are taken in a row, and end with a summary. */
+export interface Unit<Lesson> {
+  /** It is part of the address of the summary, so a released id stays. */
+  readonly id: string;
+  readonly title: string;
+  readonly kind: 'introduction' | 'core' | 'optional';
+  readonly lessons: readonly Lesson[];
+}
+
+/** Takes each lesson that no unit names. */
+const OTHER_LESSONS = 'more';
+
+const UNITS: readonly Unit<string>[] = [
+  { id: 'introduction', title: 'Introduction', kind: 'introduction', lessons: [FIRST_LESSON.id] },
+  {
+    id: 'quorums',
+    title: 'Quorums and Byzantine faults',
+    kind: 'core',
+    lessons: ['one-decision', 'slow-or-dead', 'one-liar', 'why-four', 'two-liars'],
+  },
+  {
+    id: 'view-change',
+    title: 'View change and liveness',
+    kind: 'core',
+    lessons: ['primary-dies', 'why-commit', 'new-leader-proves', 'partial-synchrony'],
+  },
+  {
+    id: 'raft-and-paxos',
+    title: 'Raft and Paxos',
+    kind: 'core',
+    lessons: [
+      'election',
+      'repair-a-log',
+      'majority-not-enough',
+      'raft-meets-a-liar',
+      'duelling-proposers',
+      'why-paxos-is-safe',
+    ],
+  },
+  {
+    id: 'trade-offs',
+    title: 'Blockchains and trade-offs',
+    kind: 'core',
+    lessons: ['longest-chain', 'stop-or-pay-twice', 'which-one'],
+  },
+  { id: 'more-pbft', title: 'More on PBFT', kind: 'optional', lessons: ['wrong-balance', 'only-once'] },
+  {
+    id: 'more-raft',
+    title: 'More on Raft and Paxos',
+    kind: 'optional',
+    lessons: ['deaf-leader', 'snapshots-and-members', 'paxos-beside-raft'],
+  },
+  {
+    id: 'classics',
+    title: 'The classics: broadcast and FLP',
+    kind: 'optional',
+    lessons: ['three-generals', 'last-minute', 'pass-it-on', 'undecided'],
+  },
+  {
+    id: 'finality',
+    title: 'Locks, finality and stake',
+    kind: 'optional',
+    lessons: ['the-lock', 'how-deep', 'nine-keys'],
+  },
+  {
+    id: 'hotstuff',
+    title: 'HotStuff and its successors',
+    kind: 'optional',
+    lessons: ['certificate-rides', 'three-deep', 'no-lock-needed', 'which-is-faster'],
+  },
+  {
+    id: 'dags',
+    title: 'Mysticeti and Ethereum',
+    kind: 'optional',
+    lessons: [
+      'votes-that-nobody-sends',
+      'different-graphs-one-order',
+      'grows-not-final',
+      'who-is-slashed',
+      'ex-ante-reorg',
+    ],
+  },
+  {
+    id: 'finance',
+    title: 'Finance: clearing, reserves and rollups',
+    kind: 'optional',
+    lessons: ['wrong-price', 'default-day', 'own-account', 'honest-challenger'],
+  },
+  { id: OTHER_LESSONS, title: 'More lessons', kind: 'optional', lessons: [] },
+];
+
+/** The lessons of a lab go when the lab is removed, so a unit without lessons is left out. */
+export function arrangeLessons<Lesson extends { readonly id: string }>(
+  lessons: readonly Lesson[],
+): readonly Unit<Lesson>[] {
+  const byUnit = groupBy(
+    lessons,
+    ({ id }) => UNITS.find((unit) => unit.lessons.includes(id))?.id ?? OTHER_LESSONS,
+  );
+  return UNITS.flatMap((unit) => {
+    const position = ({ id }: Lesson): number => unit.lessons.indexOf(id);
+    const found = byUnit.get(unit.id)?.toSorted((a, b) => position(a) - position(b));
+    return found === undefined ? [] : [{ ...unit, lessons: found }];
+  });
+}
