@@ -52,8 +52,11 @@ export const LESSON = {
  */
 export const INTRODUCTION = {
   id: 'twenty-minutes',
-  page: [],
-  workers: [],
+  page: ['src/course/lessons/ui/accounts/accounts.tsx', 'src/course/lessons/ui/accounts/delivery-status.tsx'],
+  workers: [
+    'src/course/lessons/service/accounts/accounts.ts',
+    'src/course/lessons/service/accounts/deliveries.ts',
+  ],
 };
 
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */

@@ -14,6 +14,9 @@ interface OpenFileProps {
   readonly children?: ReactNode;
 }
 
+/** A notice outlives its screen, and must not pull the screen down again at the next visit. */
+const shownNotices = new WeakSet<object>();
+
 export function OpenFile({ label, kind, children }: OpenFileProps) {
   const page = usePage();
   const { control } = destinationFor(kind);
@@ -21,7 +24,9 @@ export function OpenFile({ label, kind, children }: OpenFileProps) {
   const whole = useRef<HTMLDivElement>(null);
   // The file may have been dropped on another screen.
   useEffect(() => {
-    if (notice !== undefined) whole.current?.scrollIntoView({ block: 'nearest' });
+    if (notice === undefined || shownNotices.has(notice)) return;
+    shownNotices.add(notice);
+    whole.current?.scrollIntoView({ block: 'nearest' });
   }, [notice]);
   return (
     <div ref={whole} className="open-file flex-wrap">

@@ -44,7 +44,9 @@ export async function openCourseFile(
   const { hash, control } = destinationFor(kind);
   const { notify } = store.getState().actions;
   const tell = (tone: 'info' | 'problem', text: string): true => {
-    if (!location.hash.startsWith(hash)) location.assign(hash);
+    // Chapters and summaries have addresses below Learn, but no place for the notice.
+    const isShown = kind === 'progress' ? location.hash === hash : location.hash.startsWith(hash);
+    if (!isShown) location.assign(hash);
     notify(control, { tone, text });
     return true;
   };
