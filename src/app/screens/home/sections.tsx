@@ -41,8 +41,7 @@ export function HomeSections(): ReactNode {
     hash: next?.hash ?? '#/learn',
     title: next ? `Continue with ${next.name}` : 'Take the course',
     says:
-      next?.title ??
-      `${coreLessons().length} short lessons lead from a single vote to Raft, Paxos and Bitcoin.`,
+      next?.title ?? `${coreLessons().length} short lessons lead from a single vote to modern blockchains.`,
     figure: chapterFigures[4],
   };
   return <Cards entries={[course, ...OTHER_WAYS]} />;

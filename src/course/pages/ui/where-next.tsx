@@ -19,7 +19,7 @@ export function WhereNext() {
     {
       hash: '#/learn',
       title: 'Take the core course',
-      says: 'Learn how PBFT, Raft, Paxos and Bitcoin work, and what they do when a leader or the network fails.',
+      says: 'Learn how the best-known protocols work, and what they do when a leader or a link fails.',
       figure: chapterFigures[2],
       tags: [summariseLessons(core)],
     },
