@@ -18,7 +18,7 @@ interface StepPictureProps extends Omit<RunPictureProps, 'aside'> {
 const TWO_PARTS = ['both', 'ring and votes'];
 const EMPTY = <div className="point" />;
 const PointFigure = lazyPart(
-  () => import('./point-figure.tsx'),
+  () => import('../../../app/picture/point-figure.tsx'),
   'PointFigure',
   <div className="point" aria-busy />,
 );

@@ -1,15 +1,15 @@
 /** Draws the point of a beat with the parts of the sandbox's reasons, as large as its box allows. */
 import { type ReactNode, useRef } from 'react';
-import { valueColour } from '../../../app/format/value-colours.ts';
-import { type Block, column } from '../../../app/stage/reason/blocks.tsx';
-import { drawReason, PADDING } from '../../../app/stage/reason/content.tsx';
-import { BubbleFrame } from '../../../app/stage/reason/frame.tsx';
-import { type BubbleStyle, DENSITIES } from '../../../app/stage/reason/pieces.tsx';
-import { useUi } from '../../../app/store/hooks/use-store.ts';
-import { useTextSpacing } from '../../../app/widgets/text-spacing.ts';
-import { type Size, useSize } from '../../../app/widgets/use-size.ts';
-import type { Explanation } from '../../../session/frames/reason.ts';
-import { describeExplanation } from '../../../session/narration/text/reason.ts';
+import type { Explanation } from '../../session/frames/reason.ts';
+import { describeExplanation } from '../../session/narration/text/reason.ts';
+import { valueColour } from '../format/value-colours.ts';
+import { type Block, column } from '../stage/reason/blocks.tsx';
+import { drawReason, PADDING } from '../stage/reason/content.tsx';
+import { BubbleFrame } from '../stage/reason/frame.tsx';
+import { type BubbleStyle, DENSITIES } from '../stage/reason/pieces.tsx';
+import { useUi } from '../store/hooks/use-store.ts';
+import { useTextSpacing } from '../widgets/text-spacing.ts';
+import { type Size, useSize } from '../widgets/use-size.ts';
 
 /** The widths at which lines may break, before the drawing is enlarged. */
 const WIDTHS = [240, 200, 290, 340, 480, 700];
