@@ -35,7 +35,9 @@ export function Time({ onWatch, isInLesson, ...controls }: RunFigureProps<TimeVa
   );
   if (problem !== null) return <Alert text={problem} />;
   const isLucky = run && !run.values.doubling && run.values.timeout < NEEDED_MS && run.decisions.length > 0;
-  const end = run && isInLesson && !controls.isChanged ? croppedEnd(run) : END_MS;
+  // With a later GST, the labels of the two periods need the whole axis.
+  const isCropped = isInLesson && !controls.isChanged && values.gst === 0;
+  const end = run && isCropped ? croppedEnd(run) : END_MS;
   return (
     <div className="fig-time flex-column" aria-busy={loading}>
       <FigureRow title="Messages and timers">
@@ -117,8 +119,8 @@ function describeLiveness({ decisions, timers, values }: TimeRun, now: number) {
 }
 
 /** The first whole second after the run's last event, so that a short run fills its axis. */
-function croppedEnd({ messages, timers, values }: TimeRun): number {
-  const last = Math.max(values.gst, ...[...messages, ...timers].map(({ to }) => to));
+function croppedEnd({ messages, timers }: TimeRun): number {
+  const last = Math.max(0, ...[...messages, ...timers].map(({ to }) => to));
   return Math.min(END_MS, 1000 * Math.ceil((last + DELTA_MS) / 1000));
 }
 
