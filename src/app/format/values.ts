@@ -2,7 +2,7 @@
 
 import type { Digest, Slot } from '../../core/kernel/ids.ts';
 import type { MessageSummary } from '../../core/kernel/present.ts';
-import type { Frame } from '../../session/frames/frame.ts';
+import type { Flight, Frame } from '../../session/frames/frame.ts';
 import { hasRunLetters, hasValue } from '../../session/frames/letters.ts';
 import { initialOf } from '../../session/frames/task.ts';
 
@@ -27,6 +27,12 @@ export function letterOfMessage(frame: Frame, contested: Letters, summary: Messa
   // An empty block is a value too, if it has a twin.
   const isEmptyValue = summary.hollow && summary.answer === undefined && summary.forNone !== true;
   return (isEmptyValue && contested.get(valueKey(summary.slot, summary.digest))) || null;
+}
+
+/** A request has a letter before anybody proposes it only if the scenario names its client's first value. */
+export function letterOfRequest({ valueNames, clients }: Frame, { from, summary }: Flight): string | null {
+  const number = clients.findIndex(({ id, request }) => id === from && request?.timestamp === 1);
+  return (summary.type === 'REQUEST' && valueNames?.[number]) || null;
 }
 
 /** The letters of the values inside a message. An empty value has none, and is left out. */

@@ -31,7 +31,8 @@ export function buildRows(source: BoardSource): Pick<BoardBase, 'rows' | 'accoun
       behind: Math.max(0, furthest - held.glyph.executedSlot),
       differs: rivals[index] === null ? 'no' : breaks ? 'broken' : 'yes',
     };
-    const leads = status !== 'crashed' && held?.glyph.leaders.includes(id) === true && !held.glyph.change;
+    const isLeader = held?.glyph.leaders.includes(id) === true && held.glyph.role !== plainRole;
+    const leads = status !== 'crashed' && isLeader && !held.glyph.change;
     const hasRole = hasLedger ? held?.glyph.change : held?.glyph.role !== plainRole;
     const isOld = replica !== undefined && isOldLeader(replica, frame);
     const role = isOld ? 'old leader' : status !== 'crashed' && hasRole && held?.glyph.role;

@@ -10,7 +10,7 @@ import { isOldLeader } from '../../../session/frames/old-leader.ts';
 import { speaksOf } from '../../../session/frames/step-focus.ts';
 import { viewName } from '../../../session/frames/text/glyphs.ts';
 import { heardWords } from '../../../session/local-view/text/heard.ts';
-import { valueKey } from '../../format/values.ts';
+import { letterOfRequest, valueKey } from '../../format/values.ts';
 import { type LabelLine, lineBreakOptions } from './lines.ts';
 import type { OpenBubble } from './quiet.ts';
 import { actsAsLeader, describeRole, isLiar, listTroubles, UNKNOWN } from './roles.ts';
@@ -39,6 +39,7 @@ export function replicaLines(replica: ReplicaFrame, telling: LabelContext): Labe
     decidedLine(replica, telling.frame) ??
       balanceLine(replica, telling) ??
       (isLiar(replica) ? null : executedLine(replica, telling)),
+    queueLine(replica, telling),
     glyph && votedForLine(glyph),
     memberLine(replica, telling),
     isAboutLock ? null : lock,
@@ -105,6 +106,16 @@ function decidedLine(replica: ReplicaFrame, { task }: Frame): LabelLine | null {
   const { decided } = replica;
   if (decided === undefined || isLiar(replica)) return null;
   return { forms: [`${task?.did} ${decided}`, `${task?.did}\n${decided}`, decided], tone: 'strong' };
+}
+
+/** "gets A, then B": the order in which named requests will arrive. A lesson says that in its own words. */
+function queueLine({ id }: ReplicaFrame, { frame, unused }: LabelContext): LabelLine | null {
+  if (frame.valueNames === undefined || frame.viewer !== undefined || unused?.length) return null;
+  const requests = frame.inFlight.filter(({ to, resend }) => to === id && !resend);
+  const letters = requests.flatMap((flight) => letterOfRequest(frame, flight) ?? []);
+  if (letters.length === 0) return null;
+  const order = letters.join(', then ');
+  return { forms: [`gets ${order}`, order, letters.join(', ')], tone: 'strong' };
 }
 
 function heardLine(heard: LastHeard | null, { unused }: LabelContext): LabelLine | null {

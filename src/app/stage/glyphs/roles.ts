@@ -1,5 +1,6 @@
 /** Who a replica is and what has happened to it, in words. The ring, its tables and its names share them. */
 
+import { plainRole } from '../../../core/kernel/spec.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { brokenHere, staysBroken } from '../../../session/frames/broken-here.ts';
 import { fateOfMessages } from '../../../session/frames/fault-tools.ts';
@@ -7,7 +8,7 @@ import type { Broken, Frame, ReplicaFrame } from '../../../session/frames/frame.
 
 /** True if the replica acts as a leader, by its own belief. During a change of view nobody does. */
 export function actsAsLeader({ id, glyph }: ReplicaFrame): boolean {
-  return glyph?.change === null && glyph.leaders.includes(id);
+  return glyph?.change === null && glyph.leaders.includes(id) && glyph.role !== plainRole;
 }
 
 export function isLiar({ behaviour }: ReplicaFrame): boolean {

@@ -11,7 +11,13 @@ import type { Flight, Frame } from '../../../session/frames/frame.ts';
 import { markKey, type StepFocus } from '../../../session/frames/step-focus.ts';
 import { valueColour } from '../../format/value-colours.ts';
 import { describeMessage } from '../../format/value-names.ts';
-import { carriedLetters, type Letters, letterOfMessage, valueKey } from '../../format/values.ts';
+import {
+  carriedLetters,
+  type Letters,
+  letterOfMessage,
+  letterOfRequest,
+  valueKey,
+} from '../../format/values.ts';
 import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Point } from '../../widgets/geometry/curve.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
@@ -278,7 +284,8 @@ function styleFlight(
   const chips = quiet ? [] : chipsOf(scene.frame, summary);
   // A message that only reports its value stays grey, so that it does not look like a vote.
   const isReport = chips.length > 0 && summary.carried?.some((digest) => digest === summary.digest);
-  const value = isReport ? null : letterOfMessage(scene.frame, letters, summary);
+  const proposed = isReport ? null : letterOfMessage(scene.frame, letters, summary);
+  const value = proposed ?? letterOfRequest(scene.frame, flight);
   // A crowd has room for letters only where they tell rivals apart.
   const short = value === null ? null : shorten(value);
   const letter = !quiet && (isContested || !layout.level.crowd) ? short : null;

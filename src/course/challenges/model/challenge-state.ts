@@ -81,19 +81,26 @@ export interface ReceivedStatement {
   readonly to: ReplicaId;
   readonly slot: Slot;
   readonly digest: Digest;
+  /** The name that the ring gives the value. Null for a no-op. */
+  readonly letter: string | null;
   /** "100 USD to account 2" */
   readonly payment: string;
 }
 
 /**
- * What replicas were told, as evidence against a liar. An honest replica sends the same first statement to
+ * Two statements that convict their sender, or none. An honest replica sends the same first statement to
  * all.
  */
+export function findContradiction(statements: readonly ReceivedStatement[]): readonly ReceivedStatement[] {
+  for (const one of statements) {
+    const other = statements.find(
+      ({ from, slot, digest }) => from === one.from && (slot !== one.slot || digest !== one.digest),
+    );
+    if (other !== undefined) return [one, other];
+  }
+  return [];
+}
+
 export function hasContradiction(statements: readonly ReceivedStatement[]): boolean {
-  return statements.some((statement) =>
-    statements.some(
-      ({ from, slot, digest }) =>
-        from === statement.from && (slot !== statement.slot || digest !== statement.digest),
-    ),
-  );
+  return findContradiction(statements).length > 0;
 }

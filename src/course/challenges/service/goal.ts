@@ -49,10 +49,7 @@ function withEvidence(game: GameState): GameState {
   return { ...game, statements, scene: { ...scene, names } };
 }
 
-/**
- * Collects the first proposal or vote that some replicas have received from each other one. What is known
- * stays first, because the table names values in this order.
- */
+/** Adds the first proposal or vote that some replicas have received from each other one. */
 function statementsTo(
   run: PageRun,
   replicas: readonly ReplicaId[],
@@ -73,7 +70,8 @@ function statementsTo(
       continue;
     if (found.some((statement) => statement.from === from && statement.to === event.replica)) continue;
     const payment = run.frame(event.index + 1).payments[digest] ?? 'nothing';
-    found.push({ from, to: event.replica, slot, digest, payment });
+    const letter = run.recording.log.values.letterAt(digest, cursor);
+    found.push({ from, to: event.replica, slot, digest, letter, payment });
   }
   return found;
 }

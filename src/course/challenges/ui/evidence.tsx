@@ -1,5 +1,7 @@
 /** What the asked replicas were told: a table with a row for each replica that spoke. */
-import type { LiarEvidence as Known } from '../model/challenge-state.ts';
+import { Fragment } from 'react';
+import { ValueChip } from '../../../app/parts/value-chip.tsx';
+import { findContradiction, type LiarEvidence as Known } from '../model/challenge-state.ts';
 
 interface EvidenceProps extends Known {
   readonly replicas: number;
@@ -9,18 +11,22 @@ interface EvidenceProps extends Known {
 
 export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps) {
   const ids = Array.from({ length: replicas }, (_, id) => id);
-  // The ring has its own letters, in the order in which one replica has seen the values.
-  const values = [...new Map(statements.map(({ digest, payment }) => [digest, payment]))];
-  const letterOf = (wanted: string) => 'XYZUVW'[values.findIndex(([digest]) => digest === wanted)];
+  const payments = new Map(statements.map(({ letter, payment }) => [letter, payment]));
+  // Finding the contradiction is the player's task, so it is marked only afterwards.
+  const conflicting = isOpen ? [] : findContradiction(statements);
   const cell = (from: number, to: number) => {
     const said = statements.find((statement) => statement.from === from && statement.to === to);
-    if (said === undefined) return from === to ? '' : asked.includes(to) ? 'not yet' : '?';
+    if (said === undefined)
+      return <td key={to}>{from === to ? '' : asked.includes(to) ? 'not yet' : '?'}</td>;
     return (
-      <b>
-        {letterOf(said.digest)} in slot {said.slot}
-      </b>
+      <td key={to} data-conflicts={conflicting.includes(said)}>
+        <b>
+          {said.letter === null ? 'no-op' : <ValueChip name={said.letter} />} slot {said.slot}
+        </b>
+      </td>
     );
   };
+  const [one, other] = conflicting;
   return (
     <section className="evidence flex-column" aria-label="Evidence" data-in-view>
       <h2>The first thing that each replica signed</h2>
@@ -41,15 +47,21 @@ export function Evidence({ statements, asked, replicas, isOpen }: EvidenceProps)
               <th scope="row">
                 <span>by</span> R{from}
               </th>
-              {ids.map((to) => (
-                <td key={to}>{cell(from, to)}</td>
-              ))}
+              {ids.map((to) => cell(from, to))}
             </tr>
           ))}
         </tbody>
       </table>
       <p>
-        {values.map(([digest, payment]) => `${letterOf(digest)} pays ${payment}. `)}
+        {[...payments].map(
+          ([letter, payment]) =>
+            letter !== null && (
+              <Fragment key={letter}>
+                <ValueChip name={letter} /> {`pays ${payment}. `}
+              </Fragment>
+            ),
+        )}
+        {one && other && `R${one.from} told R${one.to} and R${other.to} different things.`}
         {asked.length < replicas && isOpen && 'Ask a replica to fill its column.'}
       </p>
     </section>

@@ -46,7 +46,7 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
         <p className="challenge-scores flex-wrap">
           {tries > 1 && <strong>{`Try ${counted.tries + (isCounted ? 0 : 1)} of ${tries}`}</strong>}
           {scores}
-          <span>{outcome === null ? `${timeWords(endMs - ms)} left` : `after ${timeWords(ms)}`}</span>
+          <span>{outcome === null ? `run: ${timeWords(endMs - ms)} left` : `after ${timeWords(ms)}`}</span>
         </p>
       </div>
       <div className="challenge-news" ref={news}>

@@ -61,11 +61,11 @@ export function NameForm({
         answer(name);
       }}
     >
-      <h2 id={heading}>Who is playing?</h2>
+      <h2 id={heading}>{hasMoves ? 'Who is playing?' : 'Will you hand in your solution?'}</h2>
       <p>
         {hasMoves
           ? 'Type the same name or id as before to continue your game.'
-          : 'Each student gets a run of their own. Type your name or id as your teacher asked.'}
+          : 'If not, press “Only practise”. Otherwise type your name or id, because it chooses your run.'}
       </p>
       <NameField name={name} onChange={setName} />
       <div>

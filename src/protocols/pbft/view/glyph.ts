@@ -20,12 +20,19 @@ import { phaseOf } from '../ordering/slots.ts';
 import { entriesOf, isActive, type PbftState, type SlotState } from '../state.ts';
 import { shownQuorum } from '../turn.ts';
 
-export type GlyphConfig = PropertyConfig & { readonly self: ReplicaId };
+export type GlyphConfig = PropertyConfig & {
+  readonly self: ReplicaId;
+  /** The planted bugs, where the caller knows them. */
+  readonly bugs?: ReadonlySet<string>;
+};
 
 export function glyphOf(state: PbftState, config: GlyphConfig): ReplicaGlyph {
+  // Without PRE-PREPARE, the first primary has no task, so it is drawn like any other replica.
+  const isLeaderless = state.view === 0 && config.bugs?.has('no-pre-prepare') === true;
   return {
     view: state.view,
     leaders: [primaryOf(state.view, config.replicas)],
+    ...(isLeaderless && { role: 'replica' }),
     mode: modeWord(state),
     executedSlot: state.lastExec,
     stableSlot: state.stable.slot,
