@@ -19,9 +19,16 @@ export interface LiarChoice {
   /** In the order in which they are shown. */
   readonly options: readonly ChoiceOption[];
   /** The honest replicas that can hear it, each with its selected option. */
-  readonly receivers: readonly { readonly replica: ReplicaId; readonly hears: OptionId }[];
+  readonly receivers: readonly ChoiceReceiver[];
   /** The edits of the option `edited`. */
   readonly edits?: LieEdits;
+}
+
+export interface ChoiceReceiver {
+  readonly replica: ReplicaId;
+  readonly hears: OptionId;
+  /** The options that only this receiver cannot have, each with the sentence that says why. */
+  readonly cannot?: Readonly<Partial<Record<OptionId, string>>>;
 }
 
 export interface ChoiceOption {

@@ -65,3 +65,20 @@ it('passes over an impossible option when a receiver is clicked', () => {
   const choice = { options, receivers: receiversOf('a', 'silence') };
   expect([0, 1, 2].map((replica) => nextOption(choice, replica))).toEqual([null, 'silence', 'a']);
 });
+
+it('joins groups that hear the same if their pickers would not fit side by side', () => {
+  const halves = firstGroups({ kind: 'vote', receivers: receiversOf('a', 'a', 'a') });
+  expect(regroup(halves, receiversOf('a', 'b', 'a'), 2).map(({ replicas }) => replicas)).toEqual([
+    [1, 3],
+    [2],
+  ]);
+});
+
+it('skips an option that is impossible only for the clicked replica', () => {
+  const options = [{ id: 'a' }, { id: 'b' }, { id: 'silence' }];
+  const receivers = [
+    { replica: 1, hears: 'a', cannot: { b: 'Not for R1.' } },
+    { replica: 2, hears: 'a' },
+  ];
+  expect([1, 2].map((replica) => nextOption({ options, receivers }, replica))).toEqual(['silence', 'b']);
+});

@@ -55,7 +55,7 @@ export const JOURNEY: Readonly<Record<string, Step>> = {
     await go(visitor, '#/challenge/fork-with-two?seed=5', '.course-challenges [data-replica]');
     await visitor.press('button', 'Yes');
     await visitor.press('[data-replica="2"] .ground');
-    await visitor.press('[role=dialog] button', 'Lie to R3');
+    await visitor.press('[aria-label="To R3"] .choice-option:last-child');
     await visitor.see('[data-replica="2"][aria-label*="liar"]');
     // One liar cannot fork four replicas, so the judge must find that the try has failed.
     await expect(async () => {

@@ -14,6 +14,18 @@ const toSandbox = (page: Page) => page.getByRole('link', { name: 'Try it in the 
 const expectOutcome = (page: Page, outcome: string) =>
   expect(judgement(page)).toHaveAttribute('data-outcome', outcome);
 
+const option = (page: Page, receiver: number, name: string) =>
+  page.getByRole('radiogroup', { name: `To R${receiver}` }).getByRole('radio', { name, exact: true });
+
+async function tell(page: Page, liar: number, receiver: number, name: string) {
+  await replica(page, liar).click();
+  await expect(page.getByRole('heading', { name: `You are R${liar}.` })).toBeVisible();
+  await option(page, receiver, name).click();
+  await expect(replica(page, liar)).toHaveAccessibleName(/liar/);
+  await waitUntilIdle(page);
+  await expect(option(page, receiver, name)).toBeChecked();
+}
+
 async function handIn(page: Page) {
   return gradeFile(JSON.parse(await textOf(await savedBy(button(page, 'Save submission')))));
 }
@@ -36,9 +48,9 @@ test(
       await expect(page.getByText('par:')).toBeHidden();
       await button(page, 'Yes').click();
       await expect(page.getByText('par:')).toBeVisible();
-      await replica(page, 2).click();
+      await tell(page, 2, 3, 'No-op');
       await expectNoAxeViolations(page);
-      await button(page, 'Lie to R3').click();
+      await button(page, 'Done').click();
       await expect(replica(page, 2)).toBeFocused();
       await waitUntilIdle(page);
       await toSandbox(page);
@@ -58,7 +70,9 @@ test(
       await pressTurns(page, ['Next try']);
       await button(page, 'Hint (+1 move)').dblclick({ delay: 50 });
       await expect(page.getByText('Hint 1 of')).toBeVisible();
-      await pressTurns(page, (await solutionOf(challenge('fork-with-two'))).turns);
+      await tell(page, 0, 3, 'B');
+      await tell(page, 1, 3, 'B');
+      await pressTurns(page, ['Wait']);
       await expect(judgement(page)).toBeInViewport({ ratio: 1 });
       await expect(page.locator('[data-prediction=true]')).toBeVisible();
       await expectNoAxeViolations(page);
@@ -87,7 +101,9 @@ test(
       await pressTurns(page, ['Wait', ...asked]);
       await expect(telling).toHaveCount(0);
       await expectNoAxeViolations(page);
+      await expect(page.locator('[data-conflicts=true]')).toHaveCount(0);
       await pressTurns(page, [`R${hiddenLiar(5, 4)}: Accuse it`]);
+      await expect(page.locator('[data-conflicts=true]')).toHaveCount(2);
       await toSandbox(page);
       await expect(page.locator('main.course')).toBeHidden();
       await expect(replica(page, hiddenLiar(5, 4))).toHaveAccessibleName(/liar/);
@@ -109,6 +125,29 @@ test(
       await button(page, 'Hand in').click();
       expect(await handIn(page)).toMatchObject({ solved: true });
       await page.keyboard.press('Escape');
+    },
+    'the arrow keys pass an option without a move, and the other actions stay in a menu': async (page) => {
+      await page.goto('./#/challenge/fork-tendermint');
+      await expect(page.locator('.crumbs')).toContainText(challenge('fork-tendermint').title);
+      await waitUntilIdle(page);
+      const score = page.locator('.challenge-scores strong');
+      await replica(page, 0).press('Enter');
+      await option(page, 1, 'A').press('ArrowRight');
+      await expect(score).toHaveText('1 liar, 1 move');
+      await waitUntilIdle(page);
+      await page.keyboard.press('ArrowRight');
+      await expect(score).toHaveText('1 move');
+      await waitUntilIdle(page);
+      await expect(option(page, 1, 'Silence')).toBeFocused();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('radiogroup')).toHaveCount(0);
+      await page.keyboard.press('Enter');
+      await expect(option(page, 1, 'A')).toHaveAttribute('aria-disabled', 'true');
+      await button(page, 'Other actions…').press('Enter');
+      await expect(button(page, 'Drop PROPOSAL to R2')).toHaveCount(0);
+      await button(page, 'Ignore its lock').press('Enter');
+      await expect(score).toHaveText('1 liar, 2 moves');
+      await expect(replica(page, 0)).toBeFocused();
     },
     'on a phone: the hardest challenge, one with an adversary, and one without a ring': async (page) => {
       await resize(page, 390, 844);

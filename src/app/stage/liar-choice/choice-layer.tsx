@@ -13,7 +13,7 @@ import { fitLines, type LabelLine } from '../glyphs/lines.ts';
 import { Arrows } from './arrows.tsx';
 import { Dock, nameGroup } from './dock.tsx';
 import { type Group, needsGroups } from './groups.ts';
-import { type NamedOption, nameOptions } from './options.ts';
+import { type NamedOption, nameOptions, optionsFor } from './options.ts';
 import { Picker, type Refusal } from './picker.tsx';
 import { measurePicker, placePickers } from './places.ts';
 import { describePlace, describeStatement } from './question.ts';
@@ -48,19 +48,21 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
   const ids = receivers.map(({ replica }) => replica);
   const size = measurePicker(options);
   const places = choice.kind === 'block' ? null : placePickers(layout, liar, ids, size);
-  const isGrouped =
-    places === null && needsGroups(choice, Math.floor(layout.width / (size.width + DOCK_GAP)));
+  const fitting = Math.floor(layout.width / (size.width + DOCK_GAP));
+  const isGrouped = places === null && needsGroups(choice, fitting);
   const isMatrix = frame.replicas.length >= MATRIX_FROM;
   const needsDock = places === null && layout.dock === undefined && !isMatrix;
   useLayoutEffect(() => {
     if (needsDock) onNeedsDock();
   }, [needsDock, onNeedsDock]);
+  const onGrouped = useUi(({ taskChoice }) => taskChoice?.onGrouped);
+  useLayoutEffect(() => onGrouped?.(isGrouped), [isGrouped, onGrouped]);
 
   const drawPicker = ({ replicas, hears }: Group, place?: Box): ReactNode => (
     <Picker
       key={place && replicas[0]}
       label={`To ${nameGroup(replicas)}`}
-      options={options}
+      options={optionsFor(replicas, choice, options)}
       selected={hears}
       style={place && centreIn(place, layout)}
       onSelect={(option) =>
@@ -113,7 +115,13 @@ function OpenChoice({ choice, frame, layout, onNeedsDock }: ChoiceLayerProps): R
           {isGrouped && <span>Click a replica to change its group.</span>}
         </p>
         {places === null && (
-          <Dock choice={choice} isGrouped={isGrouped} layout={layout} drawPicker={drawPicker} />
+          <Dock
+            choice={choice}
+            isGrouped={isGrouped}
+            fitting={fitting}
+            layout={layout}
+            drawPicker={drawPicker}
+          />
         )}
         {!hasKeyCorner && <p className="choice-key">{key}</p>}
       </div>

@@ -12,6 +12,8 @@ import { firstGroups, type Group, regroup } from './groups.ts';
 interface DockProps {
   readonly choice: LiarChoice;
   readonly isGrouped: boolean;
+  /** The number of pickers that fit side by side. */
+  readonly fitting: number;
   readonly layout: Layout;
   readonly drawPicker: (group: Group) => ReactNode;
 }
@@ -24,8 +26,8 @@ export function nameGroup(replicas: readonly ReplicaId[]): string {
   return names.length <= MAX_NAMES_LENGTH ? names : formatCount(replicas.length, 'replica');
 }
 
-export function Dock({ choice, isGrouped, layout, drawPicker }: DockProps): ReactNode {
-  const groups = useGroups(choice);
+export function Dock({ choice, isGrouped, fitting, layout, drawPicker }: DockProps): ReactNode {
+  const groups = useGroups(choice, fitting);
   const singles = choice.receivers
     .toSorted((a, b) => endpointPosition(layout, a.replica).x - endpointPosition(layout, b.replica).x)
     .map(({ replica, hears }) => ({ replicas: [replica], hears }));
@@ -42,9 +44,10 @@ export function Dock({ choice, isGrouped, layout, drawPicker }: DockProps): Reac
   );
 }
 
-function useGroups(choice: LiarChoice): readonly Group[] {
+function useGroups(choice: LiarChoice, fitting: number): readonly Group[] {
   const { receivers } = choice;
   const [known, setKnown] = useState(() => ({ receivers, groups: firstGroups(choice) }));
-  if (known.receivers !== receivers) setKnown({ receivers, groups: regroup(known.groups, receivers) });
+  if (known.receivers !== receivers)
+    setKnown({ receivers, groups: regroup(known.groups, receivers, fitting) });
   return known.groups;
 }

@@ -24,8 +24,15 @@ export function needsGroups({ kind, receivers }: LiarChoice, fitting: number): b
   return kind === 'block' || receivers.length > Math.min(fitting, MAX_GROUPS);
 }
 
-/** A replica that no longer hears what most of its group hears joins another group, or begins a new one. */
-export function regroup(before: readonly Group[], receivers: Receivers): readonly Group[] {
+/**
+ * A replica that no longer hears what most of its group hears joins another group, or begins a new one.
+ * @param fitting the number of pickers that fit side by side
+ */
+export function regroup(
+  before: readonly Group[],
+  receivers: Receivers,
+  fitting = MAX_GROUPS,
+): readonly Group[] {
   const kept = before.flatMap(({ replicas }) => {
     const members = receivers.filter(({ replica }) => replicas.includes(replica));
     return groupByOption(members)
@@ -40,7 +47,7 @@ export function regroup(before: readonly Group[], receivers: Receivers): readonl
     if (joined === undefined) groups.push({ replicas, hears });
     else groups[index] = { replicas: [...joined.replicas, ...replicas], hears };
   }
-  return groups.length > MAX_GROUPS ? groupByOption(receivers) : groups;
+  return groups.length > Math.min(fitting, MAX_GROUPS) ? groupByOption(receivers) : groups;
 }
 
 /** The groups to begin with. If all hear the same, they are two halves, so that one click can divide them. */

@@ -1,4 +1,5 @@
 /** How the options of a choice are named. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { ChoiceOption, LiarChoice } from '../../../session/frames/liar-choice.ts';
 
@@ -20,5 +21,18 @@ export function nameOptions({ kind, options }: LiarChoice, frame: Frame): readon
     const words = option.label ?? (isSilent || letter !== null ? null : 'Empty');
     const name = [words, letter].filter((part) => part !== null).join(' ') || 'Silence';
     return { ...option, letter, words, name, isSilent };
+  });
+}
+
+/** An option is impossible for a group if it is impossible for one of its members. */
+export function optionsFor(
+  replicas: readonly ReplicaId[],
+  { receivers }: LiarChoice,
+  options: readonly NamedOption[],
+): readonly NamedOption[] {
+  const members = receivers.filter(({ replica }) => replicas.includes(replica));
+  return options.map((option) => {
+    const [cannot] = members.flatMap((member) => member.cannot?.[option.id] ?? []);
+    return cannot === undefined ? option : { ...option, cannot };
   });
 }

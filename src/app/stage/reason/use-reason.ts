@@ -34,7 +34,7 @@ export function selectReasonSource(state: UiState): number | 'delivery' | null {
   if (mode === 'playing' && readingTime(state) === 0) return null;
   // A bubble could cover the target of a tool, or answer the question of a lesson.
   if (state.activeTool !== null || state.isAsking) return null;
-  if (selectOpenChoice(state) !== null) return null;
+  if (state.taskChoice !== null || selectOpenChoice(state) !== null) return null;
   if (reasonChoice?.frame === frame) return reasonChoice.replica;
   // The bubble would tell the class what the lecturer has not revealed yet.
   if (state.lecture?.revealed === false) return null;

@@ -22,6 +22,8 @@ export interface TaskChoice {
   /** The names of its values, which nobody may have sent yet. */
   readonly names: Pick<Frame, 'letters' | 'payments'>;
   readonly choose: (answer: ChoiceAnswer) => Promise<unknown>;
+  /** Learns whether receivers share pickers. A click on a replica must then change its group. */
+  readonly onGrouped?: (isGrouped: boolean) => void;
 }
 
 export interface ChoosingState {
@@ -81,7 +83,7 @@ export function selectOpenChoice(state: ShownState): LiarChoice | null {
 export function nextOption({ options, receivers }: LiarChoice, replica: ReplicaId): OptionId | null {
   const receiver = receivers.find((candidate) => candidate.replica === replica);
   if (receiver === undefined) return null;
-  const possible = options.filter(({ cannot }) => cannot === undefined);
+  const possible = options.filter(({ id, cannot }) => (cannot ?? receiver.cannot?.[id]) === undefined);
   const index = possible.findIndex(({ id }) => id === receiver.hears);
   return possible[(index + 1) % possible.length]?.id ?? null;
 }

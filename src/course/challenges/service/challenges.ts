@@ -1,14 +1,18 @@
 /**
- * The call about challenges. It takes the text of a file and all turns so far. A game has a run of its own,
- * so the open run does not change.
+ * The calls about challenges. Each takes the text of a file and all turns so far. A game has a run of its
+ * own, so the open run does not change.
  */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { defineCall, type Problem } from '../../../session/open/call.ts';
 import type { OpenSession } from '../../../session/open/open-session.ts';
 import { toProblem } from '../../script/model/mistake.ts';
 import { readChallenge } from '../model/challenge.ts';
 import type { ChallengeState, PlayerTurn } from '../model/challenge-state.ts';
+import type { MenuLie } from '../model/menu-lie.ts';
 import { beginGame } from './begin.ts';
 import { summariseGame } from './describe-game.ts';
+import { listLies } from './lies/choices.ts';
+import { withSelection } from './lies/selection.ts';
 import type { GameState } from './state.ts';
 import { afterTurn } from './turns.ts';
 
@@ -31,7 +35,7 @@ export function challengeService(session: OpenSession) {
     text: string,
     seed: number | undefined,
     turns: readonly PlayerTurn[],
-  ): Promise<ChallengeState> {
+  ): Promise<GameState> {
     if (kept?.text !== text || !kept.seeds.includes(seed)) kept = await begun(text, seed);
     const { games } = kept;
     let [game] = games;
@@ -44,7 +48,20 @@ export function challengeService(session: OpenSession) {
       }
     }
     if (game.isCaught) session.revealLiar(game.scene.run.session.scenario);
-    return summariseGame(game);
+    return game;
+  }
+  async function listSelectedLies(
+    text: string,
+    seed: number | undefined,
+    turns: readonly PlayerTurn[],
+    liar: ReplicaId,
+    made: readonly PlayerTurn[],
+  ): Promise<readonly MenuLie[]> {
+    const playAfter = (later: readonly PlayerTurn[]) => play(text, seed, [...turns, ...later]);
+    const lies: MenuLie[] = [];
+    for (const lie of await listLies(await playAfter([]), liar))
+      lies.push(await withSelection(lie, made, playAfter));
+    return lies;
   }
   return {
     /** A game that has caught a hidden liar opens the runs with its seed to the full view. */
@@ -53,7 +70,23 @@ export function challengeService(session: OpenSession) {
         text: string,
         seed: number | undefined,
         turns: readonly PlayerTurn[],
-      ): Promise<ChallengeState | Problem> => play(text, seed, turns).catch(toProblem),
+      ): Promise<ChallengeState | Problem> => play(text, seed, turns).then(summariseGame).catch(toProblem),
+      local: 'same',
+    }),
+    /**
+     * The entries of a replica's menu that the player can choose on the ring.
+     * @param turns the game when the choices were opened
+     * @param made the moves that the player has selected in them so far
+     */
+    listChallengeLies: defineCall({
+      full: (
+        text: string,
+        seed: number | undefined,
+        turns: readonly PlayerTurn[],
+        liar: ReplicaId,
+        made: readonly PlayerTurn[],
+      ): Promise<readonly MenuLie[] | Problem> =>
+        listSelectedLies(text, seed, turns, liar, made).catch(toProblem),
       local: 'same',
     }),
   };

@@ -37,6 +37,8 @@ import {
 } from './game.ts';
 import { HandInButton } from './hand-in-form.tsx';
 import { Head, timeWords } from './head.tsx';
+import { LieControls, listOtherOffers } from './lie-controls.tsx';
+import { openLies } from './lying.ts';
 import { NameForm, playWith, useNaming } from './name-form.tsx';
 import { bestSolution, player as student } from './student.ts';
 import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
@@ -83,12 +85,14 @@ interface PlayedProps extends Pick<PlayState<GameView>, 'busy' | 'change'> {
 }
 
 function Played({ game: played, course, busy, change }: PlayedProps) {
-  const player = getClipPlayer(usePage());
+  const services = usePage();
+  const player = getClipPlayer(services);
   const isSeen = useHasSeen(played.clip, played.clip.to);
   const game = isSeen ? played : withoutLastOutcome(played);
   const [menu, setMenu] = useState<OpenFaultMenu | null>(null);
+  const [isGrouped, setIsGrouped] = useState(false);
   const naming = useNaming(played);
-  const { challenge, standing } = game;
+  const { challenge, standing, lying } = game;
   const { outcome } = standing;
   const next = useNextChallenge(challenge.id, outcome === 'solved' && course === null && !isEmbedded());
   const press = (turn: PlayerTurn) => {
@@ -101,6 +105,19 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
   const openMenu = (opened: OpenFaultMenu | null) => {
     if (opened !== null) void player.finish();
     setMenu(opened);
+  };
+  // A click shows the replica's lies on the ring, or else its menu.
+  const openReplica = (opened: OpenFaultMenu) => {
+    const isLiar = services.store.getState().frame?.replicas[opened.replica]?.behaviour !== 'honest';
+    if (standing.evidence !== null || (challenge.budget.liars === 0 && !isLiar)) return openMenu(opened);
+    if (lying?.liar === opened.replica) return;
+    setMenu(null);
+    change(async (page, now) => {
+      await player.finish();
+      const next = await openLies(page, now, opened.replica);
+      if (next.lying === undefined) setMenu(opened);
+      return next;
+    });
   };
   const wait = { label: `${WAIT} ${timeWords(challenge.waitMs)}`, act: () => press(WAIT) };
   const main =
@@ -126,6 +143,15 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
           onPredict={(possible) => change(async (_, now) => withPrediction(now, possible))}
           onRunToEnd={() => change(runToEnd)}
         >
+          {lying !== undefined && (
+            <LieControls
+              lying={lying}
+              hasOthers={listOtherOffers(game).some(({ replica }) => replica === lying.liar)}
+              change={change}
+              onOthers={openMenu}
+              onGrouped={setIsGrouped}
+            />
+          )}
           <Seats game={game} onOpen={openMenu} />
           <Offers offers={standing.offers.filter(({ replica }) => replica === null)} onTurn={press} />
         </Task>
@@ -139,6 +165,7 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
         game={game}
         menu={busy || outcome !== null ? null : menu}
         setMenu={openMenu}
+        onReplica={lying !== undefined && isGrouped ? undefined : openReplica}
         press={press}
         isInert={naming.isAsked}
       />
@@ -226,15 +253,17 @@ interface TableProps {
   readonly game: GameView;
   readonly menu: OpenFaultMenu | null;
   readonly setMenu: (menu: OpenFaultMenu | null) => void;
+  /** Absent while a click changes what a replica hears. */
+  readonly onReplica: ((opened: OpenFaultMenu) => void) | undefined;
   readonly press: (turn: PlayerTurn) => void;
   readonly isInert: boolean;
 }
 
 /** The picture, and the menu of the replica that was clicked. */
-function Table({ game, menu, setMenu, press, isInert }: TableProps) {
+function Table({ game, menu, setMenu, onReplica, press, isInert }: TableProps) {
   const { store } = usePage();
   const replicas = useUi((state) => state.info?.replicas ?? 0);
-  const { show, evidence, outcome, liars, offers } = game.standing;
+  const { show, evidence, outcome, liars } = game.standing;
   const look = (replica: number) => {
     setMenu(null);
     void store.getState().actions.setLocalView(replica);
@@ -243,7 +272,7 @@ function Table({ game, menu, setMenu, press, isInert }: TableProps) {
     <div className={evidence === null ? 'challenge-table' : 'challenge-table has-evidence'} inert={isInert}>
       <Shown
         name={evidence === null ? show : 'ring'}
-        onReplica={(replica, anchor) => outcome === null && setMenu({ replica, anchor })}
+        onReplica={onReplica && ((replica, anchor) => outcome === null && onReplica({ replica, anchor }))}
         marked={menu === null ? [] : [menu.replica]}
         yours={liars}
       />
@@ -252,7 +281,7 @@ function Table({ game, menu, setMenu, press, isInert }: TableProps) {
         <ActMenu
           key={menu.replica}
           {...menu}
-          offers={offers}
+          offers={listOtherOffers(game)}
           onTurn={press}
           onClose={() => setMenu(null)}
           onLook={evidence === null ? null : () => look(menu.replica)}

@@ -5,6 +5,7 @@
 
 import { type Clip, getClipPlayer } from '../../../app/player/clip-player.ts';
 import type { PageServices } from '../../../app/store/hooks/use-store.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { EngineApi } from '../../../engine/engine.ts';
 import type { Problem } from '../../../session/open/call.ts';
@@ -14,6 +15,7 @@ import { isPreview, notifyEditor } from '../../path/ui/preview.ts';
 import type { Challenge } from '../model/challenge.ts';
 import { type ChallengeState, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import type { HandIn } from '../model/hand-in.ts';
+import type { MenuLie } from '../model/menu-lie.ts';
 import { compareScores, type Score, withHints } from '../model/score.ts';
 import { isSimilarTitle, rulesId } from '../model/versions.ts';
 import { challengeProgress, noteGame, type SavedGame, savedProgress } from './challenge-progress.ts';
@@ -27,6 +29,17 @@ export interface GameView extends SavedGame {
   readonly before: ChallengeState;
   /** A hint, or why the last turn was impossible. It is shown until the next turn. */
   readonly aside?: { readonly hint: number } | Problem;
+  /** The lies that are open on the ring. Any other turn closes them. */
+  readonly lying?: Lying | undefined;
+}
+
+export interface Lying {
+  readonly liar: ReplicaId;
+  readonly lies: readonly MenuLie[];
+  /** The index of the one that is shown. */
+  readonly shown: number;
+  /** The number of turns when they were opened. The later turns are the player's selection. */
+  readonly since: number;
 }
 
 const MAX_REPLAYS = 10;
@@ -94,8 +107,16 @@ export async function runToEnd(page: PageServices, game: GameView): Promise<Game
   return takeTurn(page, game, ...waits);
 }
 
+export function replaceTurns(
+  page: PageServices,
+  game: GameView,
+  turns: readonly PlayerTurn[],
+): Promise<GameView | Problem> {
+  return shown(page, { ...game, turns: [...turns] });
+}
+
 export function undo(page: PageServices, game: GameView): Promise<GameView | Problem> {
-  return shown(page, { ...game, turns: game.turns.slice(0, -1) });
+  return replaceTurns(page, game, game.turns.slice(0, -1));
 }
 
 /** The tries that count and the hints stay, until the challenge is solved. */

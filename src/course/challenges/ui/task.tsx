@@ -30,7 +30,7 @@ export function Task({ game, naming, onPredict, onRunToEnd, children }: TaskProp
   const needsEnd = game.challenge.goal.some(({ claim }) => claim.key === 'at the end');
   return (
     <>
-      {asksPrediction(game) && (
+      {asksPrediction(game) && game.lying === undefined && (
         <div className="challenge-question" data-in-view>
           <h2>{question}</h2>
           <fieldset className="course-answers" aria-label={question}>
