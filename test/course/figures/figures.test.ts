@@ -78,10 +78,10 @@ test.each([
   await expect(play(line)).rejects.toThrow(new RegExp(`${named.source}.*line 4`));
 });
 
-test('a challenge cannot show a figure', async () => {
+test.each(['quorums', 'accounts'])('a challenge cannot show the figure %s', async (name) => {
   const text = readFileSync('src/course/files/challenges/stop-progress.challenge.txt', 'utf8');
-  const challenge = readChallenge({ id: 'own', text: text.replace(/^task:/m, 'show: quorums\ntask:') });
-  await expect(beginGame(challenge)).rejects.toThrow('"quorums"');
+  const challenge = readChallenge({ id: 'own', text: text.replace(/^task:/m, `show: ${name}\ntask:`) });
+  await expect(beginGame(challenge)).rejects.toThrow(`"${name}"`);
 });
 
 test('each link of the table opens a figure, a protocol, or a run of that protocol', () => {

@@ -1,6 +1,7 @@
 /** Begins a game. It first reads every line that the game may need later, so that no mistake waits. */
 import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
+import { showsAccounts } from '../../script/model/accounts.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';
 import { requireLine, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError, nullIfImpossible } from '../../script/model/mistake.ts';
@@ -22,8 +23,9 @@ export async function beginGame(challenge: Challenge, seed?: number): Promise<Ga
   const budget = createBudget('scene', challenge.scene);
   const played = await playLines(challenge.scene, null, variation, budget);
   invariant(played !== null, 'expected the scenario that a challenge must have');
-  if (figureNameOf(played.show) !== null) {
-    const line = challenge.scene.findLast(({ text }) => figureNameOf(text) !== null)?.line;
+  const isForLessons = (show: string): boolean => figureNameOf(show) !== null || showsAccounts(show);
+  if (isForLessons(played.show)) {
+    const line = challenge.scene.findLast(({ text }) => isForLessons(text))?.line;
     throw expectedError(
       'a picture of the run, because only a lesson can show this figure',
       played.show,
