@@ -76,7 +76,7 @@ describe('computers that pay whatever arrives first', () => {
       { letter: 'A', outcome: 'refused' },
     ]);
     expect(replicas[2].balances.map(({ now }) => Number.parseInt(now, 10))).toEqual([0, 0, 100]);
-    expect(replicas[1]).toMatchObject({ received: [], deliverable: ['A', 'B'] });
+    expect(replicas[1]).toMatchObject({ role: null, received: [], deliverable: ['A', 'B'] });
   });
 
   it('skips deliveries that are not possible', async () => {
