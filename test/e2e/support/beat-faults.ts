@@ -103,8 +103,9 @@ function smallTexts(): string[] {
 
 /** Replicas and other places do not count. The board, the player and a proof are one control each. */
 function surplusControls(): string[] {
+  // The options of one receiver count as one control, as they are one tab stop.
   const selector =
-    'main :is(a, button, select, input, [tabindex="0"])' +
+    'main :is(a, button, select, input, [tabindex="0"]):not([type=radio]:not(:checked))' +
     ':not([data-replica], .answer-place, .player-controls button, .proof li + li button, .course-text)';
   const controls = [...document.querySelectorAll(selector)].filter((control) =>
     control.checkVisibility({ visibilityProperty: true }),
