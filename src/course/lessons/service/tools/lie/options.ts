@@ -1,4 +1,4 @@
-/** Names the options of a task's lie by trying each of them on all receivers, and chooses one to begin with. */
+/** Names the options of a lie by trying each of them on all receivers, and chooses one to begin with. */
 import { type Statement, statementOf } from '../../../../../core/kernel/choice.ts';
 import type { Digest } from '../../../../../core/kernel/ids.ts';
 import { findValue } from '../../../../../session/choices/values.ts';
