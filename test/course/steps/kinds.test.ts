@@ -121,17 +121,34 @@ it('the steps of the manual and of the editor’s buttons play', async () => {
   const inserted = [QUESTIONS.place, QUESTIONS.number, QUESTIONS.proof].map(
     (lines) => `## S\nsay: Look.\n${lines}`,
   );
-  const steps = await playLessonText(['# T', ...examples.map(([, step]) => step), ...inserted].join('\n'));
+  // Each example stands alone, because its `show:` would last into the next one.
+  const steps = [];
+  for (const [, step] of examples.slice(0, -1)) steps.push(...(await playLessonText(`# T\n${step}`)));
+  steps.push(...(await playLessonText(['# T', examples.at(-1)[1], ...inserted].join('\n'))));
   expect(
     steps.map(
-      ({ proof, tools, shot, answers: [first] }) =>
+      ({ proof, tools, lie, shot, answers: [first] }) =>
         proof?.lines.length ??
         first?.mark ??
         first?.number ??
+        lie?.choice.about.type ??
         tools?.[0].tool ??
         shot.beside?.compared.verdict.kind,
     ),
-  ).toEqual([4, 'cell 0 slot 1', 'crash', 2, 3, 'equal', 'endpoint 0', 4, 2]);
+  ).toEqual([
+    4,
+    undefined,
+    'cell 0 slot 1',
+    'crash',
+    'PRE-PREPARE',
+    undefined,
+    2,
+    3,
+    'equal',
+    'endpoint 0',
+    4,
+    2,
+  ]);
 });
 
 const placed = (second: string) =>
