@@ -46,6 +46,9 @@ export const LESSON = {
   workers: [CHECKS, 'src/course/lessons/service/lessons.ts'],
 };
 
+/** The first step of most lessons has a point. */
+export const POINT = 'src/course/lessons/service/point/point.ts';
+
 /**
  * The lesson that Home's button starts, and what its first picture needs besides `LESSON`.
  * @type {Starts & { readonly id: string }}
@@ -56,6 +59,7 @@ export const INTRODUCTION = {
   workers: [
     'src/course/lessons/service/accounts/accounts.ts',
     'src/course/lessons/service/accounts/deliveries.ts',
+    'src/course/lessons/service/focus/figures.ts',
   ],
 };
 

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
-import { HOME_PROTOCOL, INTRODUCTION, LESSON, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+import { HOME_PROTOCOL, INTRODUCTION, LESSON, POINT, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
 
 /** @typedef {import('./first-visits.mjs').Starts & { needs: readonly string[] }} List */
 
@@ -71,7 +71,7 @@ function listModules(ids) {
     }
     const [, protocol = ''] = /^protocol: (\S+)/m.exec(readFileSync(id.replace(/\?.*/, ''), 'utf8')) ?? [];
     const needs = ['lesson screen', ...protocols.filter((known) => known === protocol)];
-    return list(`#/lesson/${name}`, needs, { page: [id] });
+    return list(`#/lesson/${name}`, needs, { page: [id], workers: [POINT] });
   });
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),
