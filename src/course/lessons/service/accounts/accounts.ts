@@ -1,5 +1,6 @@
 /** Reads the picture `accounts` from the trace and from the ledger of each replica. */
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
+import { plainRole } from '../../../../core/kernel/spec.ts';
 import { letterOfNumber } from '../../../../core/text/letters.ts';
 import type { ReplicaFrame } from '../../../../session/frames/frame.ts';
 import { findFlight, listExecutions, listPayments, type Payment } from '../../../script/service/payments.ts';
@@ -74,7 +75,7 @@ function readReplica(
 function roleOf({ id, status, behaviour, glyph }: ReplicaFrame): ReplicaAccounts['role'] {
   if (status === 'crashed') return 'down';
   if (behaviour !== 'honest') return 'liar';
-  if (!glyph || glyph.leaders.length === 0) return null;
+  if (!glyph || glyph.leaders.length === 0 || glyph.role === plainRole) return null;
   return glyph.leaders.includes(id) ? 'leader' : 'follower';
 }
 
