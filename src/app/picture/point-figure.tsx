@@ -65,7 +65,7 @@ function fitPoint(
   size: Size,
   colourOf: BubbleStyle['colourOf'],
 ): Fitted | null {
-  const maxScale = Math.max(1, Math.min(size.width, 2 * size.height) / LEAST_WIDTH);
+  const maxScale = Math.max(1, Math.min(size.width, 3 * size.height) / LEAST_WIDTH);
   let best: Fitted | null = null;
   for (const density of DENSITIES) {
     for (const width of WIDTHS) {

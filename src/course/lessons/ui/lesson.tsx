@@ -45,6 +45,7 @@ export function Lesson({ place, tool }: LessonProps) {
   const hasTools = step.tools !== undefined && !place.presenting;
   const isPointing =
     isAsking(state) && !hasTools && step.answers.some(({ replica, mark }) => replica !== null && !mark);
+  const hasPlaces = step.answers.some(({ replica, mark }) => replica !== null || mark);
   const isDelivering = step.hasDeliveries && isAsking(state) && !place.presenting;
   return (
     <LessonFrame
@@ -63,6 +64,7 @@ export function Lesson({ place, tool }: LessonProps) {
       <StepPicture
         shot={shot}
         keepsRoom={hasPoint(step)}
+        takesAnswer={isAsking(state) && (hasTools || hasPlaces)}
         onReplica={
           isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
         }

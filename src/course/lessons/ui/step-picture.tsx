@@ -13,6 +13,13 @@ import './step-picture.css';
 interface StepPictureProps extends Omit<RunPictureProps, 'aside'> {
   /** True if any beat of the step has a point. The ring then leaves room for it from the start. */
   readonly keepsRoom?: boolean;
+  /** True while the learner has to answer in the run. A phone then shows the run before the point. */
+  readonly takesAnswer?: boolean;
+}
+
+interface PointOrRunProps extends RunPictureProps {
+  readonly figure: ReactNode;
+  readonly takesAnswer: boolean;
 }
 
 const TWO_PARTS = ['both', 'ring and votes'];
@@ -23,14 +30,14 @@ const PointFigure = lazyPart(
   <div className="point" aria-busy />,
 );
 
-export function StepPicture({ keepsRoom, ...picture }: StepPictureProps): ReactNode {
+export function StepPicture({ keepsRoom, takesAnswer = false, ...picture }: StepPictureProps): ReactNode {
   const { shot } = picture;
   const isPhone = useMedia('screen and (max-width: 760px)');
   const isHeld = useUi((state) => selectCursor(state) === shot.to);
   const figure = shot.point && isHeld && (
     <PointFigure point={shot.point} replacesBoard={shot.show === 'both'} />
   );
-  if (isPhone) return <PointOrRun {...picture} figure={figure} />;
+  if (isPhone) return <PointOrRun {...picture} figure={figure} takesAnswer={takesAnswer} />;
   if (shot.beside !== null || !PICTURES.includes(shot.show))
     return shot.point ? (
       <div className="point-below">
@@ -44,13 +51,12 @@ export function StepPicture({ keepsRoom, ...picture }: StepPictureProps): ReactN
   return <RunPicture {...picture} aside={figure || (needsRoom ? EMPTY : undefined)} />;
 }
 
-/** A phone has room for one of the two. The run stays first while the learner has to answer in it. */
-function PointOrRun({ figure, ...picture }: RunPictureProps & { readonly figure: ReactNode }): ReactNode {
+/** A phone has room for one of the two. */
+function PointOrRun({ figure, takesAnswer, ...picture }: PointOrRunProps): ReactNode {
   const { shot } = picture;
-  const isAsking = useUi((state) => state.isAsking);
   const [choice, setChoice] = useState<{ readonly point: Shot['point']; readonly showsPoint: boolean }>();
   if (!figure) return <RunPicture {...picture} />;
-  const showsPoint = choice && choice.point === shot.point ? choice.showsPoint : !isAsking;
+  const showsPoint = choice && choice.point === shot.point ? choice.showsPoint : !takesAnswer;
   // The point has taken the place of the second part.
   const show = TWO_PARTS.includes(shot.show) ? 'ring' : shot.show;
   return (
