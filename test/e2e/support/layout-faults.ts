@@ -94,7 +94,7 @@ function linesOf(node: Text): Line[] {
 }
 
 function wordsOn(canvas: WatchedCanvas): Line[] {
-  if (!canvas.checkVisibility()) return [];
+  if (!canvas.checkVisibility({ visibilityProperty: true })) return [];
   const { x, y, width } = canvas.getBoundingClientRect();
   const scale = width / canvas.width;
   return (canvas.written ?? []).map((word) => {
