@@ -11,8 +11,6 @@ import { listControlled } from './control.ts';
 import { listOpenChoices, type OpenChoice } from './open-choices.ts';
 import { listSpokenIn } from './statements.ts';
 
-export { preselect } from './preselect.ts';
-
 interface Departure {
   readonly from: number;
   /** The user has already sent the statements before this cursor, so they stop no move. */

@@ -78,7 +78,9 @@ async function moveToChoice(session: OpenSession, from: number, move: PlayheadMo
   const arrival = await moveToCaption(session, from, move);
   if (choices === null || arrival.cursor <= from) return arrival;
   const stop = await choices.stopAtChoice(run, { from, seen: branches.current.seen, move }, arrival);
-  return stop.unfinished ? stop : { ...stop, cursor: await choices.preselect(session, stop.cursor) };
+  if (stop.unfinished) return stop;
+  const { preselect } = await import('../choices/preselect.ts');
+  return { ...stop, cursor: await preselect(session, stop.cursor) };
 }
 
 /** Ends a move at the first turning point on its way, if the move asks for that. */
