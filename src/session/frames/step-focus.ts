@@ -35,6 +35,8 @@ export interface StepFocus {
   readonly linearUntil?: TimeUs;
   /** True if the beat draws a point. The ring then has no bubble, and only the messages that are in focus. */
   readonly hasPoint?: true;
+  /** True if any beat of the step draws a point. A bubble would distract from that reason. */
+  readonly stepHasPoint?: boolean;
   /** The slots that the caption is about. If absent, the messages of all slots are drawn. */
   readonly slots?: readonly Slot[];
 }

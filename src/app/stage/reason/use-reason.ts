@@ -39,7 +39,7 @@ export function selectReasonSource(state: UiState): number | 'delivery' | null {
   // The bubble would tell the class what the lecturer has not revealed yet.
   if (state.lecture?.revealed === false) return null;
   const reason = frame.narration?.reason;
-  if (reason === undefined || focus?.hasPoint) return null;
+  if (reason === undefined || focus?.hasPoint || focus?.stepHasPoint) return null;
   return focus === null || (focus.cursor === frame.cursor && suitsFocus(reason, focus)) ? 'delivery' : null;
 }
 

@@ -5,7 +5,7 @@ import { useActions, useUi } from '../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../app/store/state/state.ts';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import { type PlayState, usePlay } from '../../frame/ui/use-play.ts';
-import { mainBeat, markedAt, shotAt } from '../model/cues.ts';
+import { hasPoint, mainBeat, markedAt, shotAt } from '../model/cues.ts';
 import type { Shot } from '../model/played.ts';
 import { currentShot, type OpenStep, openStep } from './lesson-actions.ts';
 
@@ -41,7 +41,8 @@ function useVeil(open: OpenStep | null, isMarked: boolean): void {
   useLayoutEffect(() => {
     const isAsking = open?.step.question != null && open.beat === mainBeat(open.step) && !isMarked;
     const { slot = null, focus = null } = open ? currentShot(open, isMarked) : {};
-    showLessonStep({ isAsking, pinnedSlot: slot, focus });
+    const stepHasPoint = open !== null && hasPoint(open.step);
+    showLessonStep({ isAsking, pinnedSlot: slot, focus: focus && { ...focus, stepHasPoint } });
     return () => showLessonStep({ isAsking: false, pinnedSlot: null, focus: null });
   }, [showLessonStep, open, isMarked]);
 }
