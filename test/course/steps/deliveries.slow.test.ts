@@ -93,7 +93,7 @@ describe('computers that follow a leader', () => {
   it.each([...listOrders([0, 1, 3]), ...complete])('%s', async (did) => {
     const { answer, replicas, paidBob, paidCarol } = await attempt(2, did);
     const first = replicas[0].received[0].letter;
-    expect(first).toBe(/([AB])0/.exec(did)?.[1] ?? first);
+    expect(first).toBe(/([AB])0/.exec(did)?.[1] ?? 'A');
     expect([paidBob, paidCarol]).toEqual(first === 'A' ? [[0, 1, 2, 3], []] : [[], [0, 1, 2, 3]]);
     expect(replicas.slice(1).map(({ proposed }) => proposed[0])).toEqual([first, first, first]);
     expect(answer.isRight).toBe(first === 'B');
@@ -120,6 +120,12 @@ describe('computers that follow a lying leader', () => {
 it.each([
   ['show: accounts Alice, Bob, Carol', 'show: ring', /"accounts".*found.*ring.*line \d+/],
   ['with: bug no-pre-prepare', 'with: 5 replicas', /at most 4 replicas.*found 5.*line \d+/],
+  [
+    'terms: leader, consensus',
+    'scenario: first-light\nwith: 5 replicas\nsay: Look.',
+    /at most 4 replicas.*line \d+/,
+  ],
+  ['- Give A first to all the computers.', '- Give A first to {it}.\n  for: R0, R1', /"for:".*line \d+/],
   [
     'payment of c0 to R0, R1, R2, R3',
     'payment of c0 to R0\n  do: deliver the payment of c0 to R0',

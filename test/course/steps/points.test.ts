@@ -100,7 +100,7 @@ it('gives the point of a step to the answers that share its run, and not to the 
     'ask: Will it pay?',
     ...['- Yes', '  right if: c0 is answered'],
     ...['- No', '  right if: c0 waits', '  until: 1 ms pass'],
-    ...['- Perhaps', '  right if: c0 waits', '  point: Up: {who is up} > {quorum}'],
+    ...['- Perhaps', '  right if: c0 waits', '  point: Up: {who is up} >= {quorum}'],
     'until: c0 is answered',
     'point: why R1 decides',
     'explain: It has paid.',
@@ -110,9 +110,23 @@ it('gives the point of a step to the answers that share its run, and not to the 
   ).toEqual([undefined, 3, undefined, 4]);
 });
 
+it('refuses the point of a step if no answer would draw it', async () => {
+  const answers = ['Yes', 'No'].flatMap((label) => [`- ${label}`, '  until: 1 ms pass']);
+  const lines = [
+    'scenario: first-light',
+    'say: Look.',
+    'ask: Will it wait?',
+    ...answers,
+    'right if: c0 waits',
+  ];
+  await expect(step(...lines, 'explain: It waits.', 'point: {n} = {99}')).rejects.toThrow('at line 12');
+});
+
 it.each([
   ['a false comparison', PAID, 'point: {before} = {balance of account 1 at R0}'],
-  ['a change that did not happen', STUCK, 'point: {100} becomes {balance of account 1 at R0}'],
+  ['a change that did not happen', STUCK, 'point: {n} becomes {n}'],
+  ['a change from an invented value', PAID, 'point: {7} becomes {n}'],
+  ['a count without a clear threshold', PAID, 'point: Up: {who is up} > {2}'],
   ['a quorum that was not reached', STUCK, 'point: Votes: {who sends PREPARE} >= {quorum}'],
   ['groups that do not overlap', STUCK, 'point: Up: {who is up} overlaps Down: {who is down}'],
   ['groups that do overlap', STUCK, 'point: Up: {who is up} avoids Leader: {who leads}'],

@@ -221,6 +221,12 @@ function parseAnswers(question: ScriptLine, step: readonly ScriptLine[]): readon
   const unplaced = answers.find(({ at }) => at === undefined);
   if (unplaced && answers.some(({ at }) => at))
     throw new Mistake('expected "at:" in this answer as in the others, found none', unplaced.label.line);
+  const unused = pointLines(step).find((line) => !answers.some(({ point }) => point.includes(line)));
+  if (unused)
+    throw new Mistake(
+      'expected this "point:" inside an answer, because each answer has its own run or point, found it outside',
+      unused.line,
+    );
   return answers;
 }
 

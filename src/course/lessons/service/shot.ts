@@ -1,7 +1,9 @@
 /** Makes the shots of a lesson: a part of a run with the words at its end. */
 import { sessionFile } from '../../../session/run/session-data.ts';
+import { showsAccounts } from '../../script/model/accounts.ts';
+import { limits } from '../../script/model/limits.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
-import { Mistake } from '../../script/model/mistake.ts';
+import { expectedError, Mistake } from '../../script/model/mistake.ts';
 import { fillBlanks, type ScriptState } from '../../script/service/script-state.ts';
 import type { Asides, Shot } from '../model/played.ts';
 import { findHighlights } from './highlights.ts';
@@ -29,6 +31,7 @@ export async function createShot(
   const hasPoint = told.point.length > 0;
   if (hasPoint && card !== null)
     throw new Mistake('expected "card: none" before a point, found an open card', told.point[0]?.line);
+  if (showsAccounts(show)) checkAccountCards(scene, told.caption);
   const highlights = findHighlights(scene, from, caption, lines);
   return {
     ...asides,
@@ -46,4 +49,12 @@ export async function createShot(
     caption,
     ...(hasPoint && { point: await (await import('./point/point.ts')).readPoint(told.point, scene) }),
   };
+}
+
+function checkAccountCards({ run }: ScriptState, { line }: ScriptLine): void {
+  const { replicas, clients } = run.assembly.plan;
+  const count = Math.max(replicas, clients.length);
+  if (count <= limits.accountCards) return;
+  const wanted = `at most ${limits.accountCards} replicas and clients each for the picture "accounts"`;
+  throw expectedError(wanted, count, line);
 }

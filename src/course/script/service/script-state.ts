@@ -92,12 +92,7 @@ const effects: Readonly<Record<string, Effect>> = {
       (await import('../model/figures/settings.ts')).parseSetting(text);
       return { show: text };
     }
-    if (showsAccounts(text)) {
-      const { replicas, clients } = run.assembly.plan;
-      if (Math.max(replicas, clients.length) <= limits.accountCards) return { show: text };
-      const wanted = `at most ${limits.accountCards} replicas and clients each for the picture "accounts"`;
-      throw expectedError(wanted, Math.max(replicas, clients.length));
-    }
+    if (showsAccounts(text)) return { show: text };
     if (text !== 'diagram from here')
       return { show: requireOneOf('a picture', shownNames, text), shownSince: 0 };
     return { show: 'diagram', shownSince: run.recording.log.index.timeOf(Math.max(0, cursor - 1)) };

@@ -30,6 +30,9 @@ export function readDeliveryTask(line: ScriptLine, step: LessonStep, scene: Scri
     throw expectedError('the picture "accounts" for "tools: deliver"', scene.show, line.line);
   if (readAccounts(stretchOf(scene)).replicas.every(({ deliverable }) => deliverable.length === 0))
     throw new Mistake('expected a payment on its way to an honest replica, found none', line.line);
+  const repeated = step.answers.find((answer) => answer.for !== undefined)?.for;
+  if (repeated)
+    throw expectedError('an answer without "for:" with "tools: deliver"', repeated.text, repeated.line);
   return { deliveryLine: line, step, scene };
 }
 

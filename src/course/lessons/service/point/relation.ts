@@ -103,14 +103,19 @@ function relate(left: Side, relation: string, right: Side, scene: ScriptState, n
     const liars = findLiars(scene).filter((id) => first.members.includes(id) || second.members.includes(id));
     return { form: 'quorums', first, second, shared, liars };
   }
-  if (!left.isRead && !right.isRead)
-    throw new Mistake('expected a value of the run on one side of the relation, found two fixed values');
   const sign = SIGNS[relation];
   if (sign === undefined) {
+    if (!left.isRead || !right.isRead)
+      throw new Mistake('expected values of the run on both sides of "becomes", found a fixed value');
     requireThat(comparisons['!=']?.(left.value, right.value));
     return { form: 'change', before: toOperand(left, scene, names), after: toOperand(right, scene, names) };
   }
+  if (!left.isRead && !right.isRead)
+    throw new Mistake('expected a value of the run on one side of the relation, found two fixed values');
   if (Array.isArray(left.value) && typeof right.value === 'number') {
+    // A row of seats shows a threshold that is reached or missed.
+    if (!['<', '>=', '='].includes(relation))
+      throw expectedError('<, >= or = between a list and a number', relation);
     requireThat(comparisons[relation]?.(left.value.length, right.value));
     const { members, ...group } = toGroup(left, names);
     return { form: 'count', ...group, voters: members, needed: right.value };

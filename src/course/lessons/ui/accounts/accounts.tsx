@@ -28,8 +28,10 @@ export function AccountsPicture({ show, onDeliver }: AccountsProps): ReactNode {
   );
   const colourOf = useValueColours();
   const [picked, setPicked] = useState('A');
-  const { drag, handlersFor } = useDrag(setPicked, onDeliver);
   const { payments = [], replicas = [] } = value ?? {};
+  const { drag, handlersFor } = useDrag(setPicked, (delivery) => {
+    if (replicas[delivery.replica]?.deliverable.includes(delivery.letter)) onDeliver?.(delivery);
+  });
   return (
     <div className="accounts picture" aria-busy={loading} data-in-view>
       {problem}

@@ -14,7 +14,7 @@ interface Dragging {
   readonly handlersFor: (letter: string) => DOMAttributes<HTMLButtonElement>;
 }
 
-export function useDrag(onPick: (letter: string) => void, onDrop?: (delivery: Delivery) => void): Dragging {
+export function useDrag(onPick: (letter: string) => void, onDrop: (delivery: Delivery) => void): Dragging {
   const [drag, setDrag] = useState<Drag | null>(null);
   const isHeld = ({ currentTarget, pointerId }: PointerEvent): boolean =>
     currentTarget.hasPointerCapture(pointerId);
@@ -29,7 +29,7 @@ export function useDrag(onPick: (letter: string) => void, onDrop?: (delivery: De
     },
     onPointerUp(event) {
       const card = document.elementFromPoint(event.clientX, event.clientY)?.closest('[data-accounts-of]');
-      if (card && isHeld(event)) onDrop?.({ letter, replica: Number(card.getAttribute('data-accounts-of')) });
+      if (card && isHeld(event)) onDrop({ letter, replica: Number(card.getAttribute('data-accounts-of')) });
     },
     onLostPointerCapture: () => setDrag(null),
   });
