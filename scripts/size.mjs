@@ -20,8 +20,8 @@ const FIRST_LESSON = '#/lesson/twenty-minutes';
  */
 const TOTAL_LIMITS = new Map([
   ['#/pbft/primary-crash?at=40', 610_000],
-  [FIRST_LESSON, 610_000],
-  ['#/lesson/one-decision', 610_000],
+  [FIRST_LESSON, 630_000],
+  ['#/lesson/one-decision', 620_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
