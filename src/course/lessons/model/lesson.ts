@@ -224,7 +224,7 @@ function parseAnswers(question: ScriptLine, step: readonly ScriptLine[]): readon
   const unused = pointLines(step).find((line) => !answers.some(({ point }) => point.includes(line)));
   if (unused)
     throw new Mistake(
-      'expected this "point:" inside an answer, because each answer has its own run or point, found it outside',
+      'expected "point:" inside an answer, because each has its own run or point, found it outside',
       unused.line,
     );
   return answers;
