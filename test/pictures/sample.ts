@@ -1,4 +1,4 @@
-/** Photographs every beat of random steps from all chapters, so that a fresh reader can rate them. */
+/** Photographs the held pictures of random steps without their text, so that a fresh reader can read them. */
 import { join } from 'node:path';
 import { readFlags } from '../../scripts/flags.mjs';
 import { launchBrowser } from '../../scripts/launch-browser.mjs';
@@ -8,8 +8,8 @@ import { readLesson } from '../../src/course/lessons/model/lesson.ts';
 import { lessons } from '../support/course.ts';
 
 const HELP = `node scripts/run-ts.mjs test/pictures/sample.ts --out FOLDER [--seed N]
-    Photographs 50 random steps of the built page. Without --seed, the seed is 1.`;
-const STEPS = 50;
+    Photographs 40 random steps of the built page. Without --seed, the seed is 1.`;
+const STEPS = 40;
 
 const { values } = readFlags(HELP, {
   options: { out: { type: 'string', default: 'sample' }, seed: { type: 'string', default: '1' } },
@@ -22,12 +22,10 @@ function listCues({ before, question, proof, after }) {
 }
 
 const steps = lessons.flatMap((lesson) => readLesson(lesson.text).steps.map((step) => ({ lesson, step })));
-const shuffled = shuffle(steps, streamKey(Number(values.seed), 'steps'));
-const oneOfEach = lessons.map(({ chapter }) => shuffled.find(({ lesson }) => lesson.chapter === chapter));
-const sample = [...new Set([...oneOfEach, ...shuffled])].slice(0, STEPS);
+const sample = shuffle(steps, streamKey(Number(values.seed), 'steps')).slice(0, STEPS);
 const [served, browser] = await Promise.all([serve({ root: 'dist', base: '/', port: 0 }), launchBrowser()]);
 const page = await browser.newPage({
-  viewport: { width: 1366, height: 768 },
+  viewport: { width: 1366, height: 650 },
   reducedMotion: 'reduce',
   serviceWorkers: 'block',
 });
@@ -46,7 +44,7 @@ for (const { lesson, step } of steps.filter((entry) => sample.includes(entry)))
     await page.evaluate(
       () => new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve))),
     );
-    await page.screenshot({
+    await page.locator('.course-picture').screenshot({
       path: join(values.out, `${lesson.number} ${lesson.id} ${step.id}-${at + 1}.jpg`),
     });
   }
