@@ -115,6 +115,7 @@ const commands = [
     versions: [{ to: [1], side: 'b', copyOf: 'a', edits: { digest: 'x', more: { inner: [1] } } }],
     nothing: [2],
     stands: true,
+    preselected: true,
     values: ['0'.repeat(64)],
   },
   { do: 'expire', replica: 0, timer: 'round' },
