@@ -13,7 +13,7 @@ import { type Size, useSize } from '../widgets/use-size.ts';
 
 /** The widths at which lines may break, before the drawing is enlarged. */
 const WIDTHS = [240, 200, 290, 340, 480, 700];
-/** The drawing grows until its box would hold this many px of it across. */
+/** The drawing is enlarged by at most the width of its box divided by this number. */
 const LEAST_WIDTH = 280;
 const GAP = 8;
 /** Keeps the outline inside the box. */

@@ -22,7 +22,7 @@ export interface TaskChoice {
   /** The names of its values, which nobody may have sent yet. */
   readonly names: Pick<Frame, 'letters' | 'payments'>;
   readonly choose: (answer: ChoiceAnswer) => Promise<unknown>;
-  /** Learns whether receivers share pickers. A click on a replica must then change its group. */
+  /** Is told whether the receivers are grouped. If they are, a click on a replica changes its group. */
   readonly onGrouped?: (isGrouped: boolean) => void;
 }
 

@@ -90,10 +90,8 @@ function readSide(written: string, scene: ScriptState): Side {
 function relate(left: Side, relation: string, right: Side, scene: ScriptState, names: ValueNames): ShownPart {
   const requireThat = (holds: boolean | undefined): void => {
     if (holds) return;
-    const [first, second] = [left, right].map(({ text }) => text || 'nothing');
-    throw new Mistake(
-      `expected that '${first} ${relation} ${second}', found that the run does not bear it out`,
-    );
+    const claim = `${left.text || 'nothing'} ${relation} ${right.text || 'nothing'}`;
+    throw new Mistake(`expected that '${claim}', found that the run does not bear it out`);
   };
   if (relation === 'overlaps' || relation === 'avoids') {
     const first = toGroup(left, names);

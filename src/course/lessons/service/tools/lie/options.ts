@@ -25,7 +25,7 @@ interface Trial {
   readonly said: Said | undefined;
 }
 
-/** Null if no letters tell the options apart, or if each of them would solve the task by itself. */
+/** Null if the options do not have distinct letters, or if no option is a wrong answer to start with. */
 export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLie | null> {
   const trials: Trial[] = [];
   for (const { id } of plan.options) trials.push({ id, said: await tryOnAll(task, plan, id) });
