@@ -23,10 +23,6 @@ async function run(book: string, ...args: string[]) {
 it.each([
   [`Homework 3: ${TITLE} (881)`, canvas],
   ['Quorum left (881)', canvas],
-  ['Homework 3 (881)', canvas],
-  ['HW3 [Total Pts: 10 Score] |4', list],
-  ['Assignment: Week 3 (Real)', list],
-  ['Homework 3 (Real)', list],
   [`Blatt 3 – ${TITLE.toUpperCase()}`, list],
 ])('asks whether %s is the column, and takes either answer', async (heading, write) => {
   const book = write(heading);
@@ -35,10 +31,6 @@ it.each([
   for (const part of [heading, '--column new']) expect(err).toContain(part);
   expect((await run(book, '--column', heading, '--points', '7')).saved.slice(-1)).toEqual(['7']);
   expect((await run(book, '--column', 'new', '--points', '7')).saved.slice(-2)).toEqual(['', '7']);
-});
-
-it('asks about a column that holds only zeros', async () => {
-  expect((await run(canvas('Homework 3 (881)', '0'))).err).toContain('--column new');
 });
 
 it.each([canvas('Quiz (7)', '8'), list('Notes'), list('Course total (Real)')])(
@@ -62,6 +54,7 @@ it.each([
   ' <Numerisch MaxPunkte:20>',
   ' (20 Punkte)',
   ' /20',
+  ' (week 3; 20 marks)',
   ' [النقاط: ٢٠] |4711',
 ])('asks for the points if the heading ends in %s', async (ending) => {
   const book = list(TITLE + ending);

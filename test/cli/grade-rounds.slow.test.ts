@@ -52,14 +52,14 @@ it('the seed of a hand-in draws another round in free practice', async () => {
 });
 
 it.each([
-  ['a friend’s file', { name: 'Cy' }, 'not solved', /seed/],
-  ['another round', { challenge: 'practice-pbft-leader' }, 'not solved', /practice-pbft-leader/],
-  ['an answer that was not offered', { turns: ['Dance'] }, 'not solved', /1, "Dance"/],
-  ['a seventh answer', { turns: [...handIn('Ada', 6).handIn.turns, 'Wait'] }, 'not solved', /7/],
-  ['the situations of another release', { rules: '0' }, 'unreadable', /handIn\/rules/],
-])('%s gets no points', async (_, changes, status, because) => {
+  ['a friend’s file', { name: 'Cy' }, 'not solved', /seed/, '0'],
+  ['another round', { challenge: 'practice-pbft-leader' }, 'not solved', /practice-pbft-leader/, ''],
+  ['an answer that was not offered', { turns: ['Dance'] }, 'not solved', /1, "Dance"/, '0'],
+  ['a seventh answer', { turns: [...handIn('Ada', 6).handIn.turns, 'Wait'] }, 'not solved', /7/, '0'],
+  ['the situations of another release', { rules: '0' }, 'unreadable', /handIn\/rules/, ''],
+])('%s gets no points', async (_, changes, status, because, points) => {
   const { rows } = await gradeRound({ a: handIn('Ada', 6, changes) }, 'a', '--csv');
-  expect(rows).toMatchObject([{ status, points: '0', because: expect.stringMatching(because) }]);
+  expect(rows).toMatchObject([{ status, points, because: expect.stringMatching(because) }]);
 });
 
 it('a round that does not exist is refused with those that do', async () => {

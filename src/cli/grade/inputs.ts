@@ -51,6 +51,12 @@ export async function loadAssignment(cli: Cli, given: Arguments): Promise<Checke
 /** The flags whose files are the teacher's own. */
 export const OWN_FILES = ['--challenge', '--course', '--stage', '--class', '--gradebook', '--decisions'];
 
+export function findMissingPath(cli: Cli, given: Arguments): string | undefined {
+  return given.positionals.find(
+    (path) => !hasLink(path) && cli.readBytes(path, 0).cause === 'missing' && !cli.listFolder(path),
+  );
+}
+
 /** One file at a time, so that only one is in memory. */
 export function* readItems(cli: Cli, given: Arguments): HandInGenerator {
   const own = new Set([...OWN_FILES, '--out'].flatMap(given.values).map((path) => resolve(path)));

@@ -14,14 +14,14 @@ import type { Arguments } from '../arguments.ts';
 import { type Cli, createProgress } from '../cli.ts';
 import { readEarlierTexts } from '../course-text.ts';
 import type { ProtocolRow } from './code/protocol-rows.ts';
-import { loadAssignment } from './inputs.ts';
+import { findMissingPath, loadAssignment } from './inputs.ts';
 
 export interface Judge {
   readonly assignment: Assignment<Titled>;
   /** Decides which files of the download are submissions for this assignment. */
   select(found: readonly Submission[]): Checked<readonly Submission[]>;
-  /** Returns one result for each submission, in the same order. */
-  judgeAll(submissions: readonly Submission[]): Promise<readonly Judged[]>;
+  /** Returns one result for each submission, in the same order. Refuses if the assignment is at fault. */
+  judgeAll(submissions: readonly Submission[]): Promise<Checked<readonly Judged[]>>;
 }
 
 export interface Judged extends Graded {
@@ -35,6 +35,9 @@ export const NO_CODE_ASSIGNMENT =
 export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<Checked<Judge>> {
   const loaded = await loadAssignment(cli, given);
   if (!loaded.ok) return loaded;
+  // In a class, a wrong path needs a look and gives nobody 0.
+  const missing = given.has('--gradescope') ? findMissingPath(cli, given) : undefined;
+  if (missing !== undefined) return refuse(`expected a submission or a folder, found none, at ${missing}`);
   const assignment = loaded.value;
   const replayer: Replayer = {
     judge: judgeExercise,
@@ -62,7 +65,7 @@ export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<
           () => `Replayed ${groupDigits(all.length)} of ${groupDigits(submissions.length)} submissions.`,
         );
       }
-      return all;
+      return accept(all);
     },
   });
 }

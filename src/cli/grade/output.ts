@@ -65,7 +65,8 @@ export function printFiles(
     return trial === undefined || outcome === 'ignored' ? [] : { ...trial, sender, late, remarks };
   });
   if (format === '--gradescope') {
-    cli.out(formatJson(protocolRows.formatGradescope([...trials.values()], points)));
+    const isUnfinished = rows.some(({ file, mayHaveWork }) => mayHaveWork && trials.has(file));
+    cli.out(formatJson(protocolRows.formatGradescope([...trials.values()], points, isUnfinished)));
     return;
   }
   if (format === '--json') cli.out(formatJson(files));

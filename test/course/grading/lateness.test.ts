@@ -5,6 +5,9 @@ import { zipOf } from '../../support/files.ts';
 import { grade, handIn, linkOf } from '../../support/grading.ts';
 import { moodleFile } from '../../support/moodle.ts';
 
+/** It replaces the usual challenge, because Moodle's files were made for this one. */
+const MOODLE_CHALLENGE = { 'quiet.txt': moodleFile('depose.challenge.txt') };
+
 it.each([
   ...['PM', 'p.m.', 'p. m.', 'P.M', 'nachm.', 'μ.μ.', 'م'].map((half) => `2026/10/01 9:30:00\u202f${half}`),
   '2026-10-01T21:30:59.123',
@@ -113,7 +116,11 @@ it('reports a form’s time that it cannot read, and keeps the points', async ()
 });
 
 it('does not take the last visit to a package for the time of its submission', async () => {
-  const { marks } = await lateness({ in: moodleFile('scorm-report.txt') }, '--due', '2026-12-29 22:25');
+  const { marks } = await lateness(
+    { ...MOODLE_CHALLENGE, in: moodleFile('scorm-report.txt') },
+    '--due',
+    '2026-12-29 22:25',
+  );
   expect(marks).toEqual([true, false, 'unknown', true, false]);
 });
 
@@ -130,7 +137,7 @@ it('needs a deadline for a worksheet whose statuses are in another language', as
   const list = String(moodleFile('plain-sheet.csv'))
     .replace(/Submitted for[^"]*/g, 'Zur Bewertung abgegeben')
     .replaceAll('Tuesday, 29 December', 'Dienstag, 29. Dezember');
-  const files = { in: moodleFile('plain.zip'), list };
+  const files = { ...MOODLE_CHALLENGE, in: moodleFile('plain.zip'), list };
   expect(new Set((await lateness(files, '--class', 'list')).marks)).toEqual(new Set(['unknown']));
   const { rows } = await lateness(files, '--class', 'list', '--due', '2026-12-28');
   expect(rows.filter(({ late, lateUnknown }) => late || lateUnknown)).toMatchObject([

@@ -16,8 +16,11 @@ import { startTrial, type TrialTask } from '../../custom/trial-process.ts';
 import { readSwarm, runsFlag } from '../../custom/try.ts';
 import { limits } from '../../limits.ts';
 import { coresFlag, readCores, usualMemory } from '../../threads/threads.ts';
+import { findMissingPath } from '../inputs.ts';
 import type { Judge, Judged } from '../judge.ts';
+import { findContradiction } from './contradictions.ts';
 import { computeFingerprints, type GivenCode } from './fingerprints.ts';
+import { toProtocolRow } from './protocol.ts';
 import { type ProtocolRow, toRow } from './protocol-rows.ts';
 import { listStageCode, loadStage, type NamedStage, toStageRow } from './stage.ts';
 import { collectModules, selectProtocols } from './submissions.ts';
@@ -80,9 +83,7 @@ interface Settings {
 export function createCodeJudge(cli: Cli, given: Arguments): Checked<Judge> {
   const settings = readSettings(cli, given);
   if (!settings.ok) return settings;
-  const missing = given.positionals.find(
-    (path) => cli.readBytes(path, 0).cause === 'missing' && !cli.listFolder(path),
-  );
+  const missing = findMissingPath(cli, given);
   if (missing !== undefined) return refuse(`expected a protocol file or a folder, found none, at ${missing}`);
   const hasClass = ['--class', '--gradebook'].some(given.has);
   const layout = given.has('--gradescope') ? 'one student' : hasClass ? 'class' : 'entries';
@@ -103,7 +104,12 @@ function readSettings(cli: Cli, given: Arguments): Checked<Settings> {
   if (!question.ok) return question;
   const cores = readCores(cli, given);
   if (!cores.ok) return cores;
-  for (const read of [readDemands(given), readSwarm(given)]) if (!read.ok) return read;
+  const swarm = readSwarm(given);
+  if (!swarm.ok) return swarm;
+  const demands = readDemands(given);
+  if (!demands.ok) return demands;
+  const contradiction = findContradiction(demands.value ?? {}, given);
+  if (contradiction !== null) return refuse(contradiction);
   const loaded = given.has('--stage') ? loadStage(cli, given.value('--stage') ?? '') : accept(null);
   if (!loaded.ok) return loaded;
   const stage = loaded.value;
@@ -121,13 +127,16 @@ async function judgeAll(
   cli: Cli,
   all: readonly Submission[],
   settings: Settings,
-): Promise<readonly Judged[]> {
+): Promise<Checked<readonly Judged[]>> {
   const { task, stage } = settings;
   const trials = await runTrials(cli, all, settings);
+  const rows = [...trials.values()];
+  const mistake = findMismatch(rows) ?? (await checkSolution(rows, settings));
+  if (mistake !== null) return refuse(mistake);
   const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all)).join('\n'));
   const digests = computeFingerprints(texts, readGivenCode(cli, stage));
   const fingerprints = new Map([...trials.keys()].map((item, at) => [item, digests[at]]));
-  return all.map((item) => {
+  const judged = all.map((item): Judged => {
     const trial = trials.get(item);
     const base = { ...item, challenge: undefined, task };
     if (trial === undefined) return { ...base, grade: refuse(item.ignored ?? '') };
@@ -137,6 +146,33 @@ async function judgeAll(
     const course = stage || passed ? (fingerprints.get(item) ?? '') : '';
     return { ...base, trial, grade: accept({ ...UNPLAYED, solved: passed, because, course }) };
   });
+  return accept(judged);
+}
+
+/** Flags that fit no file are the teacher's mistake. Otherwise, only the files that differ need a look. */
+function findMismatch(rows: readonly ProtocolRow[]): string | null {
+  if (rows.some(({ status }) => status !== 'not judged')) return null;
+  return rows.find(({ isMismatch }) => isMismatch)?.because ?? null;
+}
+
+/** If no student passes a teacher's stage, its own solution has to show that it can be passed. */
+async function checkSolution(
+  rows: readonly ProtocolRow[],
+  { stage, flags, cores, seconds }: Settings,
+): Promise<string | null> {
+  if (stage === null || stage.isBuiltIn || stage.solution === null) return null;
+  if (rows.some(({ passed }) => passed)) return null;
+  const file = 'solution.ts';
+  const task = {
+    file,
+    args: [file, ...flags],
+    modules: { [file]: stage.solution },
+    maxSeconds: cores * (seconds + limits.graceSeconds),
+  };
+  const { passed, isAtLimit, because } = await runTrial(task, toStageRow.bind(null, stage, stage.solution));
+  if (passed || isAtLimit) return null;
+  const reason = because.replace(/\.$/, '');
+  return `expected a stage that its own solution passes, found that it fails (${reason}), at --stage`;
 }
 
 function readGivenCode(cli: Cli, stage: NamedStage | null): GivenCode {
@@ -169,8 +205,8 @@ async function runTrials(
       modules: code.isZipped ? collectModules(item, all) : undefined,
       maxSeconds: coresEach * (seconds + limits.graceSeconds),
     };
-    if (stage === null) return runTrial(task, toRow);
-    return runTrial({ ...task, command: 'grade' }, toStageRow.bind(null, stage, code.text));
+    if (stage === null) return runTrial(task, toProtocolRow);
+    return runTrial(task, toStageRow.bind(null, stage, code.text));
   }
   const trials = new Map<Submission, ProtocolRow>();
   const waiting = selected.values();
@@ -178,7 +214,7 @@ async function runTrials(
   async function work(): Promise<void> {
     for (const item of waiting) {
       trials.set(item, await judge(item));
-      progress(() => `${trials.size} of ${selected.length} files`);
+      if (selected.length > 1) progress(() => `${trials.size} of ${selected.length} files`);
     }
   }
   if (selected.length > 1) cli.err(`Judging ${selected.length} files, ${lanes} at a time.\n`);
@@ -190,7 +226,7 @@ async function runTrial<Result>(
   task: TrialTask,
   createRow: (file: string, result: Checked<Result>) => ProtocolRow,
 ): Promise<ProtocolRow> {
-  const result = await startTrial<Result>({ err() {} }, task, null).result;
+  const result = await startTrial<Result>({ err() {} }, { ...task, command: 'grade' }, null).result;
   try {
     const row = createRow(task.file, result);
     return result.isAtLimit ? { ...row, isAtLimit: true } : row;

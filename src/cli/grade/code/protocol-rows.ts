@@ -2,7 +2,7 @@
 import { csvLine } from '../../../core/scenario/formats/csv.ts';
 import type { Checked } from '../../../core/scenario/problem.ts';
 import { formatCount, groupDigits } from '../../../core/text/names.ts';
-import { onOneLine, plainCell } from '../../../course/grading/model/reports.ts';
+import { NO_SCORE_YET, onOneLine, plainCell } from '../../../course/grading/model/reports.ts';
 import { describePass } from '../../../explore/covered/text/covered.ts';
 import { customWords } from '../../../explore/custom/text/words.ts';
 import { formatColumns } from '../../columns.ts';
@@ -18,6 +18,8 @@ export interface ProtocolRow {
   readonly passed: boolean;
   /** It was not judged because the grader's time or memory ran out. */
   readonly isAtLimit?: true;
+  /** It was not judged because the teacher's flags do not fit this kind of protocol. */
+  readonly isMismatch?: true;
   /** The violated one. */
   readonly verdict: string | null;
   readonly because: string;
@@ -95,8 +97,9 @@ const NO_SCORE = 'The grader ran out of time or memory, so your code has no scor
 /**
  * Gives the points if every protocol of the student passes, so that more files never give more points. A
  * limit of the grader is not the student's mistake, so it gives no score, and Gradescope reports an error.
+ * @param isUnfinished the class list says that the student has a draft or an extension
  */
-export function formatGradescope(rows: readonly ProtocolRow[], points = 1): object {
+export function formatGradescope(rows: readonly ProtocolRow[], points = 1, isUnfinished = false): object {
   const output = rows
     .map(({ file, status, report }) => `${onOneLine(file)}: ${status}\n${report}`)
     .join('\n');
@@ -109,6 +112,8 @@ export function formatGradescope(rows: readonly ProtocolRow[], points = 1): obje
   const unpassed = rows.filter(({ passed }) => !passed);
   if (unpassed.length > 0 && unpassed.every(({ isAtLimit }) => isAtLimit))
     return { output: NO_SCORE, tests: [test] };
+  const isAtFault = !isUnfinished && unpassed.some(({ isAtLimit, isMismatch }) => !isAtLimit && !isMismatch);
+  if (unpassed.length > 0 && !isAtFault) return { output: NO_SCORE_YET, tests: [test] };
   const score = unpassed.length === 0 ? points : 0;
   const isUnjudged = unpassed.some(({ status }) => status === 'not judged');
   return { score, ...(isUnjudged && { output: NOT_JUDGED }), tests: [{ ...test, score }] };

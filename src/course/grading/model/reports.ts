@@ -3,13 +3,16 @@
 import { csvLine } from '../../../core/scenario/formats/csv.ts';
 import type { Titled } from './assignment.ts';
 import type { MissingPolicy } from './missing/doubts.ts';
-import { type GradeRow, roundPoints } from './row.ts';
+import { findOpenStudents } from './missing/submitters.ts';
+import { type GradeRow, isInDownload, roundPoints } from './row.ts';
 
 const HEADER = 'name,student,id,challenge,title,status,points,liars,moves,at par,equal,remarks,because,file';
 
 const UNKNOWN_NAME =
   'A submission counts only under the name or email address of your Gradescope account. ' +
   'Type that email address as your name, play again, and submit the new file.';
+
+export const NO_SCORE_YET = 'Your submission has no score yet, because your teacher has to look at it first.';
 
 /**
  * A listed student has one row for each challenge, because a gradebook would take the last of several.
@@ -23,11 +26,19 @@ export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing:
   const perStudent = written.flatMap(
     (row) => (row.student && row.team?.map((student) => ({ ...row, student }))) ?? row,
   );
-  const lines = perStudent.map(({ name, student, challenge, status, points, score, atPar, ...row }) => {
-    const hasGrade =
-      status === 'missing'
-        ? missing === 'zero' && !row.mayHaveWork
-        : status !== 'not judged' || row.outcome === 'graded';
+  const ids = new Set(rows.map(({ challenge }) => challenge));
+  const openTests = new Map([...ids].map((id) => [id, findOpenStudents(rows, id)]));
+
+  function hasGrade({ status, outcome, points, student, challenge, mayHaveWork }: GradeRow): boolean {
+    if (points > 0) return true;
+    if (mayHaveWork) return false;
+    if (status === 'missing') return missing === 'zero';
+    if (status === 'not judged' && outcome !== 'graded') return false;
+    return student === null || !openTests.get(challenge)?.(student);
+  }
+
+  const lines = perStudent.map((row) => {
+    const { name, student, challenge, status, points, score, atPar } = row;
     const cells = [
       ...[
         name,
@@ -36,7 +47,7 @@ export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing:
         challenge,
         row.title,
         status,
-        hasGrade ? roundPoints(points) : null,
+        hasGrade(row) ? roundPoints(points) : null,
       ],
       ...[score?.liars ?? null, score?.moves ?? null, score && Number(atPar), row.equal],
       ...[row.remarks.join('. '), row.because, row.file],
@@ -53,7 +64,7 @@ export function plainCell(text: string): string {
 
 /**
  * The points for each challenge, by the best hand-in. Version 1 gets none: it ties no seed to a name, and
- * here no teacher reads a remark.
+ * here no teacher reads a remark. If a 0 may not be the student's fault, there is no score.
  * @param hasClass only hand-ins with a name of the class list count
  */
 export function formatGradescope(
@@ -63,6 +74,8 @@ export function formatGradescope(
   points = 1,
 ) {
   const counts = ({ student, version }: GradeRow) => version === 2 && (!hasClass || student !== null);
+  const isInDoubt = (row: GradeRow): boolean =>
+    isInDownload(row) && row.mayHaveWork === true && (!hasClass || row.student !== null);
   const said = ({ file, status, because, remarks, version }: GradeRow) => {
     if (version === 1) return onOneLine(`${file}: version 1 gets no point. Play the challenge again.`);
     // The remarks on a missing student are for a teacher who grades a whole class.
@@ -74,9 +87,12 @@ export function formatGradescope(
     const advice = hasClass && own.some(({ student }) => student === null) ? [UNKNOWN_NAME] : [];
     const output = [...own.map(said), ...advice].join('\n') || 'No submission was found.';
     const earned = own.filter(counts).map((row) => points * row.points);
+    const score = roundPoints(Math.max(0, ...earned));
+    // A file that could not be replayed may be for any challenge that has no other.
+    const candidates = own.some(isInDownload) ? own : rows.filter(({ challenge }) => challenge === '');
     return {
       name: title,
-      score: roundPoints(Math.max(0, ...earned)),
+      score: score === 0 && candidates.some(isInDoubt) ? undefined : score,
       max_score: points,
       output,
       output_format: 'text',
@@ -86,8 +102,13 @@ export function formatGradescope(
     .filter(({ status, outcome }) => status === 'unreadable' && outcome !== 'ignored')
     .map(said)
     .join('\n');
+  if (tests.some(({ score }) => score === undefined)) {
+    // Gradescope might add up the scores of the other tests.
+    const unscored = tests.map((test) => ({ ...test, score: undefined }));
+    return { output: `${NO_SCORE_YET}\n${output}`.trim(), output_format: 'text', tests: unscored };
+  }
   return {
-    score: roundPoints(tests.reduce((sum, { score }) => sum + score, 0)),
+    score: roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0)),
     output,
     output_format: 'text',
     tests,

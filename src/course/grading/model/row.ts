@@ -43,8 +43,10 @@ export interface GradeRow {
   readonly isScorm?: boolean | undefined;
   /** The students whose work it may have been, if the teacher left it out. */
   readonly leftOutFor?: readonly Student[] | undefined;
-  /** Only for a student without a submission: the work may exist, so the student must not get 0. */
+  /** The student must not get 0: the work may exist, may not be final, or may solve another version. */
   readonly mayHaveWork?: true | undefined;
+  /** The challenge that it was made for, if no submission at all was made for the assignment. */
+  readonly playedInstead?: string | undefined;
   /** The id and the title of the challenge that was replayed. */
   readonly challenge: string;
   readonly title: string;

@@ -2,6 +2,7 @@
  * The grades of a class as rows. Each file, row and link ends as graded, a duplicate, ignored, or in doubt.
  */
 
+import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { compareScores } from '../../challenges/model/score.ts';
 import { hasOwnSeed } from '../../challenges/model/seed.ts';
 import { isSimilarTitle } from '../../challenges/model/versions.ts';
@@ -12,10 +13,10 @@ import { accentedWords } from './class/spelling.ts';
 import { withLoneFilesInDoubt } from './ignored-files.ts';
 import { judgeLateness } from './lateness.ts';
 import { getMatcher, type Match, NO_MATCH } from './match.ts';
-import { findDoubts } from './missing/doubts.ts';
+import { findDoubts, findUnfinished } from './missing/doubts.ts';
 import { describeDoubt } from './missing/words.ts';
 import { withEqualCodeInDoubt, withRemarks } from './remarks.ts';
-import { type Graded, type GradeRow, listGroups, studentsOf } from './row.ts';
+import { type Graded, type GradeRow, isInDownload, listGroups, studentsOf } from './row.ts';
 import { senderKey } from './sources/sender.ts';
 import { NO_HAND_IN } from './sources/submission.ts';
 import { type GradedEntry, isCalled, withCopiesInDoubt } from './typed-names.ts';
@@ -68,15 +69,21 @@ export function buildRows(all: readonly Graded[], context: GradingContext): read
       ? `${studentsOf(row)[0]?.lines}`
       : (graded.owner ??
         JSON.stringify([nameKey(graded), namesakes.has(graded) && senderKey(graded.sender)]));
-    return { graded, match, author, row: isDecided ? { ...row, outcome: 'graded' } : row };
+    return {
+      graded,
+      match,
+      author,
+      row: isDecided ? { ...row, outcome: 'graded', mayHaveWork: undefined } : row,
+    };
   });
   const judged = withPoints(withCopiesInDoubt(entries, context.list, context.decided)).map((entry, at) =>
     context.decided?.has(at) ? entry : withVersionDoubt(entry),
   );
-  const rows = withRemarks(
-    withoutAsides(withEqualCodeInDoubt(judged, context.decided), context.assignment),
-    context.list,
-  );
+  const assigned = flagOtherAssignment(judged, context);
+  const checked = withEqualCodeInDoubt(assigned, context.decided);
+  const relevant = withoutAsides(checked, context.assignment);
+  const remarked = withRemarks(relevant, context.list);
+  const rows = flagUnfinished(remarked, context.list);
   return [...rows, ...buildMissingRows(rows, context)];
 }
 
@@ -105,7 +112,11 @@ function buildRow(
   if (reason !== undefined) return markIgnored({ ...row, status: 'unreadable' }, reason);
   if (task !== undefined) return buildCodeRow(row, task, grade, list !== null);
   if (!file.ok) return { ...row, outcome: 'needs a look', status: 'unreadable', because: file.problem };
-  if (!grade.ok) return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem };
+  if (!grade.ok) {
+    // The file is valid, so the grader may lack its challenge or its release.
+    const mayHaveWork = file.value.version === 2 || undefined;
+    return { ...row, outcome: 'needs a look', status: 'unreadable', because: grade.problem, mayHaveWork };
+  }
   const { solved, because, score } = grade.value;
   return {
     ...row,
@@ -147,7 +158,7 @@ function buildLeftOutRow(
 }
 
 function markIgnored(row: GradeRow, because: string): GradeRow {
-  return { ...row, outcome: 'ignored', because, candidates: [] };
+  return { ...row, outcome: 'ignored', because, candidates: [], mayHaveWork: undefined };
 }
 
 /** Without a class list, the order of the names is all that tells Yang Li from Li Yang. */
@@ -234,7 +245,49 @@ function withVersionDoubt(entry: GradedEntry): GradedEntry {
   if (row.outcome !== 'graded' || !maySolveOtherVersion(graded)) return entry;
   const because =
     graded.challenge && isRound(graded.challenge) ? row.because : `${row.because}. ${OTHER_VERSION}`;
-  return { ...entry, row: { ...row, outcome: 'needs a look', because } };
+  return { ...entry, row: { ...row, outcome: 'needs a look', because, mayHaveWork: true } };
+}
+
+/** If nobody has played the assignment, the teacher may have chosen the wrong challenge or download. */
+function flagOtherAssignment(
+  entries: readonly GradedEntry[],
+  { assignment, decided }: GradingContext,
+): readonly GradedEntry[] {
+  const isConfirmed = ({ row, graded }: GradedEntry, at: number): boolean =>
+    row.solved || Boolean(decided?.get(at)) || isForAssignment(graded);
+  if (!assignment.isSet || entries.some(isConfirmed)) return entries;
+  return entries.map((entry) => {
+    const { file, task } = entry.graded;
+    if (!file.ok || task !== undefined || entry.row.outcome === 'ignored') return entry;
+    const { version, handIn } = file.value;
+    const playedInstead = (version === 2 && handIn.title) || handIn.challenge;
+    return { ...entry, row: { ...entry.row, outcome: 'needs a look', mayHaveWork: true, playedInstead } };
+  });
+}
+
+function isForAssignment({ file, challenge }: Graded): boolean {
+  if (!file.ok || challenge === undefined) return false;
+  const { version, handIn } = file.value;
+  return (
+    isPlayedOn(file.value, challenge) || (version === 2 && isSimilarTitle(challenge.title, handIn.title))
+  );
+}
+
+/** Marks each submission without points whose student has more time or a draft. */
+function flagUnfinished(rows: readonly GradeRow[], list: ClassList | null): readonly GradeRow[] {
+  if (list === null) return rows;
+  const failed = rows.filter((row) => isInDownload(row) && row.outcome !== 'duplicate' && row.points === 0);
+  const flagged = new Map<GradeRow, GradeRow>();
+  for (const [id, group] of groupBy(failed, ({ challenge }) => challenge)) {
+    const doubts = findUnfinished(rows, list, { id, title: group[0].title, column: undefined });
+    for (const row of group) {
+      if (row.student === null) continue;
+      const doubt = doubts.get(row.student);
+      if (doubt !== undefined)
+        flagged.set(row, { ...row, mayHaveWork: true, remarks: [...row.remarks, describeDoubt(doubt)] });
+    }
+  }
+  return rows.map((row) => flagged.get(row) ?? row);
 }
 
 /** A comment beside a hand-in needs no look. Nor does any file of a student who has every point. */

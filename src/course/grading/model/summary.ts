@@ -2,6 +2,7 @@
 import { formatCount, groupDigits, joinWithAnd } from '../../../core/text/names.ts';
 import type { ClassList, Student } from './class/class-list.ts';
 import { latenessNotes } from './lateness.ts';
+import { listSome } from './names.ts';
 import type { Graded, GradeRow, RowOutcome } from './row.ts';
 import type { GradingContext } from './rows.ts';
 import type { Submission } from './sources/submission.ts';
@@ -67,6 +68,14 @@ export function unknownChallengeWords(all: readonly Graded[]): string | null {
   return all.some(({ file, challenge, task }) => file.ok && (challenge ?? task) === undefined)
     ? 'Some submissions are for an unknown challenge. Add the file of that challenge or its course.'
     : null;
+}
+
+/** A single student may have sent the wrong file. A whole class suggests the teacher's mistake. */
+export function findWrongAssignment(rows: readonly GradeRow[]): string | null {
+  const others = rows.filter(({ playedInstead }) => playedInstead !== undefined);
+  if (new Set(others.map(({ name }) => name)).size < 2) return null;
+  const titles = listSome([...new Set(others.map(({ playedInstead }) => `“${playedInstead}”`))]);
+  return `expected submissions for the assignment that you chose, found only ones for ${titles}`;
 }
 
 /** What concerns the whole class is said once, instead of in a remark on every student. */

@@ -28,7 +28,7 @@ export interface GradeChange {
   readonly before: string;
   readonly after: string;
   readonly reason: ChangeReason;
-  /** Why a student without a submission gets no 0. */
+  /** Why a student without points gets no 0. */
   readonly doubt?: Doubt;
   /** The student has submitted nothing, and the teacher's choice decides whether the cell becomes 0. */
   readonly isMissing?: boolean;

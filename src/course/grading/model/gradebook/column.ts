@@ -1,6 +1,6 @@
 /**
  * Finds the column of an export that takes the grades of an exercise. Each site adds words of its own to the
- * title. If two columns fit, or if one with another name may be the exercise's, the teacher chooses.
+ * title. If two columns fit, or if one has a similar title, the teacher chooses.
  */
 import { accept, refuse } from '../../../../core/scenario/problem.ts';
 import type { ClassList } from '../class/class-list.ts';
@@ -88,7 +88,7 @@ export function resemblesTitle(heading: string, title: string): boolean {
 }
 
 /**
- * Returns {@link NEW_COLUMN} if the export has no column that may be this exercise's.
+ * Returns {@link NEW_COLUMN} if the export has no column with this title or a similar one.
  * @param otherTitles those of the other exercises that are graded, whose columns are not this one's
  */
 export function findGradeColumn(
@@ -100,9 +100,12 @@ export function findGradeColumn(
   if (list.worksheet !== null) return accept(list.worksheet.grade);
   const titled = findTitledColumns(list, title);
   if (titled.length === 0) {
-    const candidates = listCandidates(list, title, otherTitles);
-    if (candidates.length === 0) return accept(NEW_COLUMN);
-    return ask('column or new', `expected a column named “${title}”, found ${quoteHeadings(candidates)}`);
+    const similar = listFreeColumns(list, title, otherTitles)
+      .filter(({ heading }) => resemblesTitle(heading, title))
+      .filter(({ heading, isUngraded }) => isUngraded || !isInSameSeries(heading, title))
+      .map(({ heading }) => heading);
+    if (similar.length === 0) return accept(NEW_COLUMN);
+    return ask('column or new', `expected a column named “${title}”, found ${quoteHeadings(similar)}`);
   }
   const numeric = titled.filter(
     ([, heading]) => heading === title || !NOT_POINTS.test(DISPLAY_TYPE.exec(heading)?.[1] ?? ''),
@@ -116,23 +119,55 @@ export function findGradeColumn(
   return accept(first[0]);
 }
 
-/** The headings that resemble the title, or else those of the assignments in which most have no grade yet. */
-function listCandidates(list: ClassList, title: string, otherTitles: readonly string[]): readonly string[] {
+/** Names the columns that the teacher may have meant instead of a new one. */
+export function warnAboutNewColumn(
+  list: ClassList,
+  title: string,
+  otherTitles: readonly string[],
+): string | undefined {
+  const isAssignment = (heading: string): boolean =>
+    isAssignmentColumn(list, heading) || isManualItem(heading);
+  const others = listFreeColumns(list, title, otherTitles)
+    .filter(
+      ({ heading, isUngraded }) => resemblesTitle(heading, title) || (isUngraded && isAssignment(heading)),
+    )
+    .map(({ heading }) => heading);
+  if (others.length === 0) return undefined;
+  const which = others.length === 1 ? quoteHeadings(others) : `one of ${quoteHeadings(others)}`;
+  return `“${title}” gets a new column. If its grades belong in ${which}, choose that column instead.`;
+}
+
+interface FreeColumn {
+  readonly heading: string;
+  /** Most students have no grade in it yet. */
+  readonly isUngraded: boolean;
+}
+
+/** The columns that belong to none of the exercises that are graded. */
+function listFreeColumns(
+  list: ClassList,
+  title: string,
+  otherTitles: readonly string[],
+): readonly FreeColumn[] {
   const { site, headings, students } = list;
   const taken = [...otherTitles, ...[title, ...otherTitles].map((each) => lateHeading(site, each))];
-  const free = listGradeColumns(list)
-    .map((at) => ({ at, heading: headings[at] ?? '' }))
-    .filter(({ heading }) => !taken.some((other) => hasTitle(site, heading, other)));
-  const similar = free.filter(({ heading }) => resemblesTitle(heading, title));
-  if (similar.length > 0) return similar.map(({ heading }) => heading);
   // A site may have given 0 to everybody whose work it has not seen.
   const isUngraded = (at: number): boolean =>
     2 * students.filter(({ rows }) => /[1-9]|^EX$/.test(rows[0]?.[at] ?? '')).length < students.length;
-  return free
-    .filter(
-      ({ at, heading }) => (isAssignmentColumn(list, heading) || isManualItem(heading)) && isUngraded(at),
-    )
-    .map(({ heading }) => heading);
+  return listGradeColumns(list)
+    .map((at) => ({ heading: headings[at] ?? '', isUngraded: isUngraded(at) }))
+    .filter(({ heading }) => !taken.some((other) => hasTitle(site, heading, other)));
+}
+
+/** True if both begin alike and each has a word of its own, as do "Quorums, part 1" and "Quorums, part 2". */
+function isInSameSeries(heading: string, title: string): boolean {
+  const name = heading.slice(0, 500).replace(SUFFIX, '').replace(DISPLAY_TYPE, '');
+  const wanted = plainWords(title);
+  const differs = (words: readonly string[]): boolean =>
+    words.some((word) => !wanted.includes(word)) && wanted.some((word) => !words.includes(word));
+  return [name, name.replace(ACTIVITY, '')]
+    .map(plainWords)
+    .some((words) => words[0] === wanted[0] && differs(words));
 }
 
 /** In Moodle's export, a grade item that the teacher has added by hand has no activity before its name. */

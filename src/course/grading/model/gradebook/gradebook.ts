@@ -9,6 +9,7 @@ import { isLocked, resemblesWorksheet } from '../class/worksheet.ts';
 import type { MissingPolicy } from '../missing/doubts.ts';
 import { onOneLine } from '../reports.ts';
 import { type GradeRow, isInDownload } from '../row.ts';
+import { findWrongAssignment } from '../summary.ts';
 import { planChanges } from './changes.ts';
 import {
   type ColumnChoices,
@@ -20,6 +21,7 @@ import {
   mayHoldPackageScores,
   NEW_COLUMN,
   pointsHeading,
+  warnAboutNewColumn,
 } from './column.ts';
 import { type ColumnPreview, describeImport, isChanged, listWarnings } from './preview.ts';
 import { type Asked, ask } from './question.ts';
@@ -60,7 +62,8 @@ export function buildGradebook(
   const items = listItems(rows, assignment);
   if (!rows.some((row) => isInDownload(row) || row.leftOutFor))
     return refuse('expected submissions to grade, found none');
-  const problem = checkWorksheet(sheet, rows) ?? checkColumnCount(list, items.length);
+  const problem =
+    findWrongAssignment(rows) ?? checkWorksheet(sheet, rows) ?? checkColumnCount(list, items.length);
   if (problem !== null) return refuse(problem);
   const columns: ColumnPreview[] = [];
   for (const item of items) {
@@ -71,6 +74,9 @@ export function buildGradebook(
       return ask('column', `expected a column for each challenge, found “${heading}” for two of them`);
     columns.push(column.value);
   }
+  // If another column takes grades, the file is still of use, and a warning names the cells that stay.
+  const [first, ...others] = columns.map((column) => checkCells(column, list));
+  if (first?.ok === false && others.every(({ ok }) => !ok)) return first;
   const edits = columns.flatMap((column) => listEdits(column, sheet));
   return accept({
     bytes: writeSheet(sheet, edits),
@@ -144,8 +150,9 @@ function planColumn(
   const isReplayed = rows.some((row) => row.isScorm && row.outcome === 'graded' && row.challenge === id);
   const replacesScores = isReplayed && (column !== undefined || mayHoldPackageScores(heading, title));
   const target = { id, title, at: at.value, scale: scale.value, replacesScores };
-  const preview = { ...target, heading, changes: planChanges(rows, sheet, target, missing) };
-  return checkCells(preview, list);
+  const isAddedUnasked = column === undefined && at.value === NEW_COLUMN;
+  const warning = isAddedUnasked ? warnAboutNewColumn(list, title, otherTitles) : undefined;
+  return accept({ ...target, heading, warning, changes: planChanges(rows, sheet, target, missing) });
 }
 
 function checkChosenColumn({ list, possible }: Sheet, at: number, title: string): string | null {

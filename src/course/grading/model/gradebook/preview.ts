@@ -12,6 +12,8 @@ import { type Sheet, studentCells } from './sheet.ts';
 
 export interface ColumnPreview extends GradeTarget {
   readonly heading: string;
+  /** Names the columns that the teacher may have meant instead. */
+  readonly warning: string | undefined;
   readonly changes: readonly GradeChange[];
 }
 
@@ -49,7 +51,7 @@ export function listMissing(columns: readonly ColumnPreview[]): readonly Student
   return [...new Set(changes.filter(({ isMissing }) => isMissing).map(({ student }) => student))];
 }
 
-function warnAboutColumn({ changes, scale }: ColumnPreview): readonly (string | undefined)[] {
+function warnAboutColumn({ changes, scale, warning }: ColumnPreview): readonly (string | undefined)[] {
   const list = (wanted: ChangeReason, describe: (change: GradeChange) => string): string =>
     listSome(changes.filter(({ reason }) => reason === wanted).map(describe));
   const name = ({ student }: GradeChange): string => student.name;
@@ -57,6 +59,7 @@ function warnAboutColumn({ changes, scale }: ColumnPreview): readonly (string | 
   const unread = list('unread', ({ student, before }) => `${show(before)} for ${student.name}`);
   const replayed = list('replayed', ({ student, before, after }) => `${student.name} (${before} → ${after})`);
   return [
+    warning,
     scale.warning,
     unread && `These grades were not understood, so they stay: ${unread}.`,
     replayed && `The replay differs from the browser’s score for ${replayed}.`,

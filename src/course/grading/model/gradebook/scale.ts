@@ -110,6 +110,18 @@ const HEADING_MAXIMUM = /(?:Total Pts: *(?:up to )?|MaxPoints: *)([^\s\]>]+(?:\s
  * In another language or form, a maximum is a number in brackets or after a slash. "(881)" is Canvas's id.
  */
 const UNREAD_MAXIMUM = /(?!\(\d+\))[[<(][^[\]<>()]*\p{Nd}[^[\]<>()]*[\]>)]|\/ ?\p{Nd}+/u;
+/** Whether or not such a text is a maximum, a solution gets one point. */
+const ONLY_ONE = /^[[<(/]\P{Nd}*1([.,]00?)?\P{Nd}*$/u;
+const MONTH = '(jan|feb|apr|aug|sep|oct|nov|dec)[a-z]*|mar(ch)?|may|june?|july?';
+/** The numbers of a date, a year or a part of the course are no maximum. */
+const OTHER_NUMBER = new RegExp(
+  [
+    /\d+[-./]\d+[-./]\d+|\d+:\d\d|\b20[2-9]\d([-/]\d+)?\b/.source,
+    `\\b(${MONTH})\\.? \\d+|\\d+\\.? (${MONTH})\\b`,
+    /\b(due|week|part|lab|hw|homework|sheet|stage|chapter|unit|term|woche|blatt) ?\d+([./]\d+)?/.source,
+  ].join('|'),
+  'gi',
+);
 
 function readExportScale(
   { header, possible, list }: Sheet,
@@ -128,7 +140,7 @@ function readExportScale(
   if (points === undefined && maximum === null) {
     const askForPoints = (found: string): Question =>
       ask('points', `expected a maximum for “${heading}”, found ${found}`);
-    if (reading.kind === 'unread') return askForPoints(show(stated));
+    if (reading.kind === 'unread' && !ONLY_ONE.test(stated)) return askForPoints(show(stated));
     const higher = grades.find((cell) => (parsePoints(cell, mark) ?? 0) > 1);
     if (higher !== undefined) return askForPoints(`only grades such as ${higher}`);
   }
@@ -141,7 +153,9 @@ function readExportScale(
 
 /** Moodle's export never states a maximum, so a number in its heading belongs to the activity's name. */
 function findUnreadMaximum({ site }: ClassList, heading: string, title: string): string {
-  return site === 'Moodle' ? '' : (UNREAD_MAXIMUM.exec(heading.slice(0, 500).replace(title, ''))?.[0] ?? '');
+  if (site === 'Moodle') return '';
+  const rest = heading.slice(0, 500).replace(title, '').replace(OTHER_NUMBER, '…');
+  return UNREAD_MAXIMUM.exec(rest)?.[0] ?? '';
 }
 
 function describeMaximum(maximum: CellReading<number>, points: number | undefined): string | undefined {

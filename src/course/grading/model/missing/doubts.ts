@@ -1,10 +1,11 @@
 /**
- * A missing file does not prove that a student did no work. This file collects the reasons to doubt it, and a
- * student with such a reason never gets a 0.
+ * A missing file does not prove that a student did no work, and a failed draft does not prove that the work
+ * fails. This file collects the reasons to doubt it, and a student with such a reason never gets a 0.
  */
 import type { ClassList, Student } from '../class/class-list.ts';
 import { isEmptyCell } from '../reading.ts';
 import { type GradeRow, isInDownload, studentsOf } from '../row.ts';
+import { findExtensions } from './extensions.ts';
 import { findGroupWorkSign } from './group-work.ts';
 import { findDownloadedGroup, findMissingGroups } from './groups.ts';
 import { findNotes, type GradedExercise } from './notes.ts';
@@ -22,8 +23,33 @@ export type Doubt =
       readonly sign: string;
     };
 
-/** A submission that the teacher has left out raises no doubt, because the teacher has seen it. */
 export function findDoubts(
+  rows: readonly GradeRow[],
+  list: ClassList,
+  exercise: GradedExercise,
+): ReadonlyMap<Student, Doubt> {
+  return new Map([...findUnfinished(rows, list, exercise), ...findMissingDoubts(rows, list, exercise)]);
+}
+
+/** The students who have no points yet, but a draft or an extension. That of one member covers a group. */
+export function findUnfinished(
+  rows: readonly GradeRow[],
+  list: ClassList,
+  exercise: GradedExercise,
+): ReadonlyMap<Student, Doubt> {
+  const submissions = listSubmissions(rows, exercise.id);
+  const signs = new Map(findExtensions(list, findSubmitters(rows, exercise.id), exercise));
+  for (const { team = [] } of submissions) {
+    const sign = team.map((member) => signs.get(member)).find(Boolean);
+    if (sign !== undefined) for (const member of team) signs.set(member, sign);
+  }
+  const successful = submissions.filter(({ outcome, points }) => outcome === 'graded' && points > 0);
+  for (const student of successful.flatMap(studentsOf)) signs.delete(student);
+  return new Map([...signs].map(([student, sign]) => [student, { kind: 'note', sign }]));
+}
+
+/** A submission that the teacher has left out raises no doubt, because the teacher has seen it. */
+function findMissingDoubts(
   rows: readonly GradeRow[],
   list: ClassList,
   exercise: GradedExercise,
@@ -44,12 +70,13 @@ export function findDoubts(
   const notes = findNotes(list, present, exercise);
   const isOpen = findOpenStudents(rows, exercise.id);
   const senders = new Set(rows.filter(isInDownload).flatMap(studentsOf));
+  const isOtherAssignment = submissions.some((row) => row.playedInstead !== undefined);
 
   function findDoubt(student: Student): Doubt | undefined {
     if (groupWork !== undefined) return { kind: 'group work', sign: groupWork };
     if (isOpen(student)) return { kind: 'open' };
     if (!senders.has(student) && !isEmptyCell(student.submitted ?? '')) return { kind: 'not found' };
-    if (present.size === 0) return { kind: 'whole class' };
+    if (present.size === 0 || isOtherAssignment) return { kind: 'whole class' };
     const signs = [
       ['note', notes.get(student)],
       ['partner', partners.get(student)],

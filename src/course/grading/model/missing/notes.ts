@@ -18,7 +18,7 @@ export interface GradedExercise extends Titled {
 }
 
 /** Tells whether a cell that is not empty says something about the student's work. */
-type CellTest = (cell: string) => boolean;
+export type CellTest = (cell: string) => boolean;
 
 /** For each such student who is not present: the heading and the text of the cell. */
 export function findNotes(
@@ -29,8 +29,18 @@ export function findNotes(
   const tests = list.worksheet
     ? listWorksheetTests(list, list.worksheet)
     : listTests(list, present, exercise);
+  const missing = list.students.filter((student) => !present.has(student));
+  return applyTests(list, missing, tests);
+}
+
+/** Quotes each student's first cell that passes the test of its column. */
+export function applyTests(
+  list: ClassList,
+  students: readonly Student[],
+  tests: ReadonlyMap<number, CellTest>,
+): ReadonlyMap<Student, string> {
   const notes = new Map<Student, string>();
-  for (const student of list.students.filter((each) => !present.has(each)))
+  for (const student of students)
     for (const [at, isNote] of tests) {
       const cell = listCells([student], at).find(isNote);
       if (cell !== undefined && !notes.has(student)) notes.set(student, `${list.headings[at]}: ${cell}`);
@@ -54,38 +64,43 @@ function listWorksheetTests(
   return tests;
 }
 
-/** These patterns are for small letters without accents. Under the first, even a number is a note. */
-const EXTENSION_HEADING =
-  /exten[sd]|excus|verlanger|prolong|prorrog|\b(due|deadline|frist|(late|grace|slip) days?)\b/;
+/** These patterns are for small letters without accents. Under the first two, even a number is a note. */
+export const EXTENSION_HEADING = /exten[sd]|excus|verlanger|prolong|prorrog/;
+export const DEADLINE_HEADING = /\b(due|deadline|frist|(late|grace|slip) days?)\b/;
 const NOTE_HEADING =
   /note|comment|remark|feedback|status|submi|partner|bemerk|kommentar|abgabe|observa|estado|statut/;
-const AFFILIATION_HEADING = /institut|department|abteilung|program|major|degree|studiengang|faculty/;
+export const AFFILIATION_HEADING = /institut|department|abteilung|program|major|degree|studiengang|faculty/;
 const PERSONAL_HEADING =
   /pronoun|gender|birth|phone|(last|ultimo|dernier) acces|zugriff|download|(current|final) (grade|score)/;
 
-const NOTHING = /^(no submission|not submitted|nothing|missing|none|no|false|0|enrolled|active|registered)$/i;
+export const NOTHING =
+  /^(no submission|not submitted|nothing|missing|none|no|false|0|enrolled|active|registered)$/i;
 /** What the column of another assignment may hold instead of a number. */
 const GRADE_WORD = /^([a-f][+-]?|ex|n\/a|late|(in)?complete|pass|fail|needs (grading|marking)|in progress)$/i;
 
-function isText(cell: string): boolean {
+export function isText(cell: string): boolean {
   return !NOTHING.test(cell) && !/^[-+]?\d+([.,]\d+)? ?%?$/.test(cell);
+}
+
+/** Until its column is known, that of any assignment may be this exercise's. */
+export function isColumnKnown({ headings }: ClassList, { title, column }: GradedExercise): boolean {
+  return column !== undefined || headings.some((heading) => resemblesTitle(heading, title));
 }
 
 function listTests(
   list: ClassList,
   present: ReadonlySet<Student>,
-  { title, column }: GradedExercise,
+  exercise: GradedExercise,
 ): ReadonlyMap<number, CellTest> {
   const groups = findGroupColumns(list);
-  // Until its column is known, that of any assignment may be this exercise's.
-  const isColumnKnown =
-    column !== undefined || list.headings.some((heading) => resemblesTitle(heading, title));
+  const { title, column } = exercise;
+  const mayBeAnyColumn = !isColumnKnown(list, exercise);
 
   function createTest(at: number): CellTest {
     const heading = list.headings[at] ?? '';
     if (at === column || resemblesTitle(heading, title)) return isText;
     if (isAssignmentColumn(list, heading)) {
-      if (!isColumnKnown) return isText;
+      if (mayBeAnyColumn) return isText;
       if (list.site === 'Moodle') return () => false;
       // Other sites give a teacher's own column of notes the same form as that of an assignment.
       const isUnusual = createContentTest(list, present, at);
@@ -93,7 +108,7 @@ function listTests(
     }
     const plain = withoutAccents(heading);
     if (groups.includes(at) || PERSONAL_HEADING.test(plain)) return () => false;
-    if (EXTENSION_HEADING.test(plain)) return (cell) => !NOTHING.test(cell);
+    if (EXTENSION_HEADING.test(plain) || DEADLINE_HEADING.test(plain)) return (cell) => !NOTHING.test(cell);
     if (NOTE_HEADING.test(plain)) return isText;
     if (AFFILIATION_HEADING.test(plain)) return createSectionTest(list, present, at);
     return createContentTest(list, present, at);

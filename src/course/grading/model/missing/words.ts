@@ -1,4 +1,4 @@
-/** The sentences about students without a submission. The page and the command line share them. */
+/** The sentences about students who must not get 0. The page and the command line share them. */
 import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
 import type { Student } from '../class/class-list.ts';
 import { listSome } from '../names.ts';
