@@ -12,11 +12,11 @@ import type { Attack, SearchAnswer } from '../explore/attack/types.ts';
 import type { Arguments } from './arguments.ts';
 import { attackLines, coveredLines } from './attack-lines.ts';
 import { wrapLine } from './attack-table.ts';
-import { badInput, type Cli, createProgress, exit, formatWriteError } from './cli.ts';
+import { badInput, type Cli, createProgress, exit, formatWriteError, warn } from './cli.ts';
 import type { Command } from './command.ts';
 import { searchOnAllCores } from './threads/search-threads.ts';
 import { coresFlag, readCores, usualMemory } from './threads/threads.ts';
-import { findUnusedDemand, findUnusedFlag } from './unused-flags.ts';
+import { describeUnusedDemands, describeUnusedFlags } from './unused-flags.ts';
 
 export const searchFlags = {
   '--replicas': {
@@ -106,8 +106,8 @@ export const check: Command = {
 async function search(cli: Cli, given: Arguments): Promise<number> {
   const question = parseSearchFlags(given);
   if (!question.ok) return badInput(cli, question.problem);
-  const unused = await findUnusedDemand(cli.ownDemands ?? {}, question.value);
-  if (unused !== null) return badInput(cli, unused);
+  const unused = await describeUnusedDemands(cli.ownDemands ?? {}, question.value);
+  if (!unused.ok) return badInput(cli, unused.problem);
   const cores = readCores(cli, given);
   if (!cores.ok) return badInput(cli, cores.problem);
   const hasQueue = given.has('--queue');
@@ -116,6 +116,8 @@ async function search(cli: Cli, given: Arguments): Promise<number> {
       cli,
       'expected a method that workers can share (both or guided), found "exhaustive", at --method',
     );
+  const warnings = [...describeUnusedFlags(given, question.value, cli.ownDemands), ...unused.value];
+  for (const sentence of warnings) warn(cli, sentence);
   const progress = createProgress(cli);
   const answer = await searchOnAllCores(question.value, {
     cores: cores.value,
@@ -126,7 +128,7 @@ async function search(cli: Cli, given: Arguments): Promise<number> {
   print(cli, given, question.value, answer);
   // Without an attack, the answer itself begins its list of gaps with the warning.
   const [warning] = answer.attack === null ? [] : answer.reached.warnings;
-  if (warning !== undefined) cli.err(`Warning: ${warning}\n`);
+  if (warning !== undefined) warn(cli, warning);
   const problem = answer.attack === null ? attackWords.cutShort(question.value, answer) : null;
   return problem === null ? saveAttack(cli, given, answer.attack) : badInput(cli, problem);
 }
@@ -152,8 +154,12 @@ export function parseSearchFlags(
     place: (name) => `--${name}`,
     memory: usualMemory(),
   });
-  const unused = question.ok ? findUnusedFlag(given, question.value) : null;
-  return unused === null ? question : refuse(unused);
+  if (!question.ok || given.value('--goal') !== 'fork') return question;
+  if (getManifest(question.value.protocol).notPromised?.agreement === undefined) return question;
+  // Such a search would overlook every fork, and report that it found none.
+  return refuse(
+    'expected the goal "any" while the verdict agreement is switched off, found "fork", at --goal',
+  );
 }
 
 /** Writes the file that `--out` names, and returns the exit code. */

@@ -135,6 +135,11 @@ export function badInput(cli: Cli, problem: string): number {
   return exit.badInput;
 }
 
+/** Prints one line on standard error, so that JSON and CSV on standard output stay clean. */
+export function warn(cli: Pick<Cli, 'err'>, sentence: string): void {
+  cli.err(`Warning: ${sentence.replace(/\p{Cc}+/gu, ' ')}\n`);
+}
+
 const everyMs = 2000;
 
 /**

@@ -4,7 +4,7 @@ import { invariant } from '../core/kernel/assert.ts';
 import { EDITION } from '../core/scenario/edition.ts';
 import { formatList, show } from '../core/scenario/problem.ts';
 import { readArguments } from './arguments.ts';
-import { badInput, type Cli, type CliProgram, exit } from './cli.ts';
+import { badInput, type Cli, type CliProgram, exit, warn } from './cli.ts';
 import type { Command } from './command.ts';
 import { allCommands } from './commands.ts';
 import { formatCommandHelp, formatOverview } from './help.ts';
@@ -25,7 +25,7 @@ export async function dispatch(cli: Cli, args: readonly string[]): Promise<numbe
   }
   if (cli.page?.isDefault && (name === undefined || name.startsWith('-'))) return execute(cli, serve, args);
   const command = commands.find((candidate) => candidate.name === name);
-  return command === undefined ? refuseCommand(cli, commands, name, 1) : execute(cli, command, rest);
+  return command === undefined ? refuseCommand(cli, commands, name) : execute(cli, command, rest);
 }
 
 async function execute(cli: Cli, command: Command, args: readonly string[]): Promise<number> {
@@ -36,24 +36,18 @@ async function execute(cli: Cli, command: Command, args: readonly string[]): Pro
 /** Both `help run` and `run --help` print the help of `run`. */
 function printHelp(cli: Cli, commands: readonly Command[], args: readonly string[]): number {
   const name = args.find((argument) => !HELP_WORDS.includes(argument));
-  if (name === undefined || name === 'version' || name.startsWith('-')) {
-    cli.out(formatOverview(cli, commands));
-    return exit.asExpected;
-  }
   const command = commands.find((candidate) => candidate.name === name);
-  if (command === undefined) return refuseCommand(cli, commands, name, args.indexOf(name) + 1);
-  cli.out(formatCommandHelp(cli.program, command));
+  if (command === undefined && name !== undefined && name !== 'version' && !name.startsWith('-')) {
+    const names = commands.map((known) => known.name);
+    warn(cli, `There is no command ${show(name)}${suggestName(name, names) || '.'}`);
+  }
+  cli.out(command === undefined ? formatOverview(cli, commands) : formatCommandHelp(cli.program, command));
   return exit.asExpected;
 }
 
-function refuseCommand(
-  cli: Cli,
-  commands: readonly Command[],
-  found: string | undefined,
-  position: number,
-): number {
+function refuseCommand(cli: Cli, commands: readonly Command[], found: string | undefined): number {
   const names = [...commands.map(({ name }) => name), '--help'];
-  const problem = `expected a command (${formatList(names)}), found ${show(found)}, at argument ${position}`;
+  const problem = `expected a command (${formatList(names)}), found ${show(found)}, at argument 1`;
   return badInput(cli, problem + suggestName(found ?? '', [...names, '--version']));
 }
 

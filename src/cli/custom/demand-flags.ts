@@ -73,7 +73,9 @@ function chooseSmallSetting(
   const onlyCrashes = tolerates === undefined && replicas === '3' && given.value('--liars') === '0';
   // No small file can do with fewer replicas than usual. The check of the demands says so.
   const isPossible = tolerates !== undefined && tolerates.each >= usualReplicasPerFault(tolerates.model);
-  const faults = isPossible ? given.value('--tolerates') : null;
+  // A cluster that is too small for the demanded size keeps the setting of the file.
+  const isTooSmall = tolerates !== undefined && replicas !== null && Number(replicas) <= tolerates.each;
+  const faults = isPossible && !isTooSmall ? given.value('--tolerates') : null;
   return {
     ...((solves ? solves === 'broadcast' : must?.includes('totality')) && { solves: 'broadcast' }),
     ...(onlyCrashes && { tolerates: 'crashes' }),

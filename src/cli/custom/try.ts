@@ -6,10 +6,11 @@ import { accept, type Checked, refuse, show } from '../../core/scenario/problem.
 import { limits as searchLimits } from '../../explore/attack/limits.ts';
 import { type Arguments, type Flag, wholeNumber } from '../arguments.ts';
 import { parseSearchFlags, saveAttack, searchFlags } from '../check.ts';
-import { badInput, type Cli, exit } from '../cli.ts';
+import { badInput, type Cli, exit, warn } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { MAX_PORT, serveFlags } from '../serve.ts';
 import { readCores, usualMemory } from '../threads/threads.ts';
+import { describeUnusedFlags } from '../unused-flags.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
 import { watchProtocolFiles } from './follow.ts';
 import { compileProtocol, trialVariable } from './load.ts';
@@ -67,11 +68,6 @@ async function tryFile(cli: Cli, given: Arguments): Promise<number> {
   const port = upTo(given, '--port', MAX_PORT, DEFAULT_PORT);
   if (!port.ok) return badInput(cli, port.problem);
   const isOnce = given.has('--once') || given.has('--json');
-  if (isOnce && given.has('--port'))
-    return badInput(
-      cli,
-      `expected no port, because --once and --json serve no page, found ${port.value}, at --port`,
-    );
   const cores = readCores(cli, given);
   if (!cores.ok) return badInput(cli, cores.problem);
   const read = readDemands(given);
@@ -83,13 +79,16 @@ async function tryFile(cli: Cli, given: Arguments): Promise<number> {
     const ask = (protocol: string) =>
       parseSearchFlags(given, { protocol, budget: searchLimits.usualBudget, swarm: runs.value });
     const demands = task.demands ?? {};
-    await serveTrial(compile, ask, (question, onAlive) =>
-      runTrial(question, { cores: cores.value, demands, onAlive, onWarning: printWarning }),
-    );
+    await serveTrial(compile, ask, (question, onAlive) => {
+      for (const sentence of describeUnusedFlags(given, question, demands)) printWarning(sentence);
+      return runTrial(question, { cores: cores.value, demands, onAlive, onWarning: printWarning });
+    });
     return exit.asExpected;
   }
   const compiled = await compile();
   if (!compiled.ok) return badInput(cli, compiled.problem);
+  if (isOnce && given.has('--port'))
+    warn(cli, '--port has no effect, because --once and --json serve no page.');
   const { code } = compiled.value;
   const running = startTrial(cli, task, code);
   if (isOnce) return report(cli, given, running);

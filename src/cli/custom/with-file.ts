@@ -2,7 +2,7 @@
  * `--with FILE` adds a protocol file to any command. `--protocol FILE` also chooses it. A grader's flags,
  * such as `--must`, go with the file.
  */
-import { badInput, type Cli } from '../cli.ts';
+import { badInput, type Cli, warn } from '../cli.ts';
 import { demandFlags, readDemands } from './demand-flags.ts';
 import { loadProtocol } from './load.ts';
 
@@ -21,11 +21,18 @@ export async function withFile(cli: Cli, given: readonly string[], command: Comm
   if (at < 0) return command(cli, given);
   const file = args[at + 1];
   if (file === undefined) return badInput(cli, 'expected a protocol file, found nothing, at --with');
-  if (args.toSpliced(at, 2)[0] === 'try')
-    return badInput(cli, `expected only the FILE of try, found a second file, at ${args[at]}`);
-  const repeated = Object.keys(demandFlags).find((flag) => all.indexOf(flag) !== all.lastIndexOf(flag));
-  if (repeated !== undefined)
-    return badInput(cli, `expected ${repeated} once, found it again, at ${repeated}`);
+  if (args.toSpliced(at, 2)[0] === 'try') {
+    if (args[at] !== '--with')
+      return badInput(cli, 'expected only the FILE of try, found a second file, at --protocol');
+    warn(cli, '--with has no effect, because try attacks only its own FILE.');
+    return command(cli, [...args.toSpliced(at, 2), ...all.filter((_, i) => isDemand(i))]);
+  }
+  for (const flag of Object.keys(demandFlags)) {
+    const values = all.flatMap((argument, i) => (argument === flag ? [all[i + 1]] : []));
+    if (new Set(values).size > 1)
+      return badInput(cli, `expected ${flag} once, found it again with another value, at ${flag}`);
+    if (values.length > 1) warn(cli, `${flag} is repeated, which has no effect.`);
+  }
   const value = (flag: string) => (all.includes(flag) ? (all[all.indexOf(flag) + 1] ?? '') : null);
   const demands = readDemands({ value });
   if (!demands.ok) return badInput(cli, demands.problem);

@@ -1,4 +1,4 @@
-/** `try` and `check` obey a flag or refuse it, and they keep the size of the cluster that was asked for. */
+/** `try` and `check` refuse what they cannot judge, and keep the size of the cluster that was asked for. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -74,28 +74,17 @@ describe('the size of a small protocol', { timeout: 60_000 }, () => {
   });
 });
 
-describe('a flag that does not apply', { timeout: 60_000 }, () => {
+describe('a demand that cannot be judged', { timeout: 60_000 }, () => {
   const files = {
     'small.ts': createFile(),
     'log.ts': template,
-    'timely.ts': template.replace('quorum },', 'quorum, timely: true },'),
   };
 
   it.each([
-    ['check --protocol small.ts --requests 3', '--requests'],
-    ['check --protocol small.ts --crashes 1', '--crashes'],
-    ['check --protocol pbft --method walk --timeouts 1', '--timeouts'],
-    ['check --protocol pbft --method guided --crashes 0', '--crashes'],
-    ['check --protocol timely.ts --timeouts 1', '--timeouts'],
-    ['check --protocol timely.ts --method exhaustive', '--method'],
-    ['check --protocol timely.ts --method walk', '--method'],
     ['check --protocol small.ts --must validity --goal fork', '--goal'],
     ['check --protocol small.ts --must validity --liars 2', '--must'],
     ['check --protocol log.ts --must totality', '--must'],
     ['check --protocol log.ts --must agreement --must validity', '--must'],
-    ['check --protocol pbft --with log.ts --tolerates liars', '--tolerates'],
-    ['try small.ts --with log.ts', '--with'],
-    ['try small.ts --once --port 5000', '--port'],
   ])('is refused: %s', async (line, flag) => {
     const errors: string[] = [];
     const readText = (path: string) => accept(files[path]);
