@@ -8,8 +8,12 @@ import { checkExpectations } from '../../core/scenario/expect.ts';
 import { csvLine } from '../../core/scenario/formats/csv.ts';
 import { readNumber } from '../../core/scenario/formats/numbers.ts';
 import { limits } from '../../core/scenario/limits.ts';
-import { readPowers } from '../../core/scenario/powers/powers.ts';
-import type { PowersChoice, PowersQuestion } from '../../core/scenario/powers/question.ts';
+import { readPowers, type VotingPowers } from '../../core/scenario/powers/powers.ts';
+import type {
+  CheckedOrUndecided,
+  PowersChoice,
+  PowersQuestion,
+} from '../../core/scenario/powers/question.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
 import { type ColumnMapping, columnNames, STATEMENT_FIELDS } from '../../core/scenario/rows/columns.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
@@ -24,6 +28,7 @@ import {
   formatWriteError,
   type Lines,
   stdoutLines,
+  warn,
 } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { load, type Runnable } from '../load.ts';
@@ -264,7 +269,7 @@ export function withPowers(
   const text = cli.readText(file, limits.rowsCharacters);
   if (!text.ok && text.problem.startsWith('expected')) return refuse(`${text.problem} of --powers ${file}`);
   if (!text.ok) return refuse(`expected a list of names and powers, ${text.problem}, at --powers ${file}`);
-  const powers = readPowers(text.value, choice);
+  const powers = readPresumedPowers(cli, text.value, choice);
   if ('question' in powers)
     return refuse(`${powers.problem} of --powers ${file}; ${howToAnswer(powers.question)}`);
   if (!powers.ok) return refuse(`${powers.problem} of --powers ${file}`);
@@ -275,6 +280,25 @@ export function withPowers(
   if (!checked.ok) return refuse(`${checked.problem} of ${scenario.id} with --powers ${file}`);
   for (const notice of notices) cli.err(`${file}: ${notice}\n`);
   return checked;
+}
+
+/** Answers each question that has a presumed answer, and warns about it. */
+function readPresumedPowers(
+  cli: Pick<Cli, 'err'>,
+  text: string,
+  choice: PowersChoice,
+): CheckedOrUndecided<VotingPowers> {
+  const powers = readPowers(text, choice);
+  if (!('question' in powers)) return powers;
+  const { subject, presumed } = powers.question;
+  if (presumed === undefined) return powers;
+  const answered = readPresumedPowers(cli, text, { ...choice, [subject]: presumed });
+  if (answered.ok)
+    warn(
+      cli,
+      `We read the ${subject} ${show(presumed)}, but you can choose another with --powers-${subject}.`,
+    );
+  return answered;
 }
 
 function howToAnswer({ subject, options }: PowersQuestion): string {

@@ -18,11 +18,13 @@ export interface FoundLists {
   readonly all: readonly FoundList[];
   /** Those that may be the validators. There is at least one. */
   readonly likely: readonly FoundList[];
+  /** The one among them that the file presents as its main list. */
+  readonly main?: FoundList | undefined;
 }
 
 /** @param answer the id of a list; the end of a JSON pointer is enough if no other list has it */
 export function chooseList(
-  { all, likely }: FoundLists,
+  { all, likely, main }: FoundLists,
   answer: string | undefined,
 ): CheckedOrUndecided<List> {
   const [chosen, second] = answer === undefined ? likely : findAnswered(all, answer);
@@ -36,7 +38,8 @@ export function chooseList(
     answer === undefined
       ? `expected one list of validators, found ${likely.length}, at ${places}`
       : `expected the name of one list, found ${show(answer)}, and the lists are at ${places}`;
-  return { ...refuse(problem), question: { subject: 'list', options: likely.map(toOption) } };
+  const presumed = answer === undefined ? main?.id : undefined;
+  return { ...refuse(problem), question: { subject: 'list', options: likely.map(toOption), presumed } };
 }
 
 function findAnswered(all: readonly FoundList[], answer: string): readonly FoundList[] {

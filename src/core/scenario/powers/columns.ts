@@ -6,7 +6,7 @@ import { detectDecimalMark, type ParsedNumber, readDecimal, type WrittenNumber }
 import { limits } from '../limits.ts';
 import { accept, formatList, refuse, show } from '../problem.ts';
 import type { List } from './list.ts';
-import { type CheckedOrUndecided, type PowersQuestion, previewOf } from './question.ts';
+import { type CheckedOrUndecided, type PowersOption, previewOf } from './question.ts';
 
 /** The positions of the two columns that are read. */
 export interface ChosenColumns {
@@ -31,6 +31,8 @@ const otherTitles = /^(#|no|nr)\W*$|rank|cumul|self|change|commission|priority|u
 const shareTitles = /%|percent|pct|share/;
 /** A column with this title needs no question, even beside a column of stakes. */
 const exactPowerTitle = /^(voting )?power$/;
+/** These titles also speak of votes, whereas a stake only suggests them. */
+const votingTitles = /\b(voting|vote|consensus|validator)[ -]?(power|weight)|^(power|weight)s?\s*($|[(%[])/;
 
 /** Two columns say the same if they differ by at most this share of all votes, which allows for rounding. */
 const ROUNDING_SHARE = 0.01;
@@ -85,10 +87,19 @@ export function findColumns(list: List, answer: string | undefined): CheckedOrUn
       ? `expected one column of voting powers, found ${titles}, at ${where}`
       : `expected the name of one column, such as ${titles}, found ${show(answer)}, at ${where}`;
   const offered = new Set([...likely, ...others.filter((column) => column.isNumeric)]);
-  return {
-    ...refuse(problem),
-    question: askForColumn(list, name, [...offered].slice(0, limits.powerChoices)),
-  };
+  const options = listOptions(list, name, [...offered].slice(0, limits.powerChoices));
+  const presumed = answer === undefined ? findPresumedTitle(list, likely) : undefined;
+  return { ...refuse(problem), question: { subject: 'column', options, presumed } };
+}
+
+/** The only column whose title speaks of votes, or else the only stake beside percentages. */
+function findPresumedTitle({ header }: List, likely: readonly Column[]): string | undefined {
+  const voting = likely.filter(({ title }) => votingTitles.test(title));
+  const candidates = voting.length > 0 ? voting : likely;
+  const amounts = candidates.filter(({ title, cells }) => !shareTitles.test(`${title} ${cells[0]}`));
+  const [column, second] = amounts.length > 0 ? amounts : candidates;
+  if (column === undefined || second !== undefined) return undefined;
+  return column.isNumeric && isTitledAsPower(column) ? header?.[column.at] : undefined;
 }
 
 /** Whether a table has names and numbers, and whether a title calls some of these numbers a power. */
@@ -154,15 +165,14 @@ function findAnswered({ header }: List, columns: readonly Column[], answer: stri
   return columns.filter(({ at }) => [`${at + 1}`, `column ${at + 1}`].includes(wanted));
 }
 
-function askForColumn(list: List, name: Column, offered: readonly Column[]): PowersQuestion {
+function listOptions(list: List, name: Column, offered: readonly Column[]): readonly PowersOption[] {
   const preview = previewOf(list, [name.at, ...offered.map(({ at }) => at)]);
-  const options = offered.map((column) => {
+  return offered.map((column) => {
     const title = list.header?.[column.at] ?? '';
     const isUnique = title !== '' && findAnswered(list, offered, title).length === 1;
     const answer = isUnique ? title : `column ${column.at + 1}`;
     return { answer, label: answer, preview };
   });
-  return { subject: 'column', options };
 }
 
 /** This includes a column whose numbers cannot be read, such as "1.2M", so that no other takes its place. */

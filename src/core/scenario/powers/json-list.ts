@@ -30,7 +30,21 @@ export function jsonLists(text: string): Checked<FoundLists> {
   const all = findLists(json.value.value, [], {});
   const likely = findLikely(all);
   if (likely.length === 0) return notAList(json.value.value, []);
-  return accept({ all, likely });
+  return accept({ all, likely, main: findMain(likely) });
+}
+
+/** `validators` is the main list beside `next_validators`, but not beside `active_validators`. */
+function findMain(likely: readonly JsonList[]): JsonList | undefined {
+  const main = likely.find(({ id }) =>
+    id
+      .split('/')
+      .slice(1)
+      .every((key) => wrappers.includes(key)),
+  );
+  if (main === undefined) return undefined;
+  const others = likely.filter((list) => list !== main);
+  if (others.some(({ id }) => /\/(active|current|bonded)/i.test(id))) return undefined;
+  return main.id.endsWith('/validators') || others.every((list) => !list.isInUsualPlace) ? main : undefined;
 }
 
 function findLikely(all: readonly JsonList[]): readonly JsonList[] {

@@ -12,6 +12,8 @@ export interface PowersQuestion {
   readonly subject: keyof PowersChoice;
   /** The likely options come first. There is at least one. */
   readonly options: readonly PowersOption[];
+  /** The answer that the file's own names point to. The command line cannot ask, so it takes this one. */
+  readonly presumed: string | undefined;
 }
 
 export interface PowersOption {
