@@ -5,7 +5,7 @@ import { readSituationLink } from '../core/situation/link.ts';
 import { SITUATION_LIMITS } from '../core/situation/situation.ts';
 import { formatCount } from '../core/text/names.ts';
 import type { Arguments } from './arguments.ts';
-import { badInput, type Cli, createProgress, exit } from './cli.ts';
+import { badInput, type Cli, createProgress, exit, warn } from './cli.ts';
 import type { Command } from './command.ts';
 import { collectAnswers } from './situation/answers.ts';
 import { formatAnswers } from './situation/text.ts';
@@ -33,7 +33,7 @@ async function answerFile(cli: Cli, given: Arguments): Promise<number> {
   const fail = (problem: string): number => badInput(cli, `${problem}, in ${isLink ? 'the link' : file}`);
   const reading = await readSituation(text.value);
   if (!reading.ok) return fail(reading.problem);
-  const { situation } = reading.value;
+  const { situation, warnings = [] } = reading.value;
   const solver = await loadSolver(situation.protocol);
   if (!solver.ok) return fail(solver.problem);
   const progress = createProgress(cli);
@@ -41,6 +41,7 @@ async function answerFile(cli: Cli, given: Arguments): Promise<number> {
     progress(() => `Tried ${formatCount(tried, 'plan')} so far. Press Ctrl+C to stop.`),
   );
   if (!asked.ok) return fail(asked.problem);
+  for (const warning of warnings) warn(cli, warning);
   const answers = await collectAnswers(reading.value, solver.value, asked.value);
   cli.out(`${given.has('--json') ? JSON.stringify(answers) : formatAnswers(answers)}\n`);
   return exit.asExpected;

@@ -14,6 +14,8 @@ export interface Notation {
   /** Returns one row for each replica. It throws a `TextMistake` for words that it does not understand. */
   read(text: SortedText, remarks: Remarks): readonly Row[];
   print(row: Row): string;
+  /** Whether one replica could hold these cells. This tells a first cell from the number of its row. */
+  isPlausible?(cells: readonly string[]): boolean;
 }
 
 export interface Row {
@@ -43,6 +45,8 @@ export interface Remarks {
   skip(phrase: Phrase): void;
   /** Says in a sentence how something was understood. */
   explain(sentence: string): void;
+  /** The same for words that could also mean something else. */
+  warn(sentence: string): void;
   /** An aside is named as skipped unless all of it was used. */
   use(aside: Phrase): void;
 }

@@ -26,6 +26,8 @@ export interface Reading {
   readonly situation: Situation;
   /** Each is a sentence, which names words that were skipped or says how a line was understood. */
   readonly remarks: readonly string[];
+  /** Those remarks that are about words which could also mean something else. */
+  readonly warnings?: readonly string[];
 }
 
 /** A cell that says that the replica holds nothing here. */

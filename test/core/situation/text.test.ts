@@ -33,6 +33,8 @@ it.each([
   ['pairs of index and term', 'S1: (1, 1) (2, 1) (3, 2)\nS2: (1, 1)\nS3:'],
   ['sentences', 'S1 has the log [1, 1, 2]. S2 has 1, and the log of S3 is empty.'],
   ['a link', 'https://example.org/#/situation/raft?R0=1,1,2&R1=1&R2='],
+  ['names of several kinds', 'L: 1 1 2\nF1: 1\nZoe:'],
+  ['an unknown heading above whole logs', '| Server | Contents |\n| S1 | 1 1 2 |\n| S2 | 1 |\n| S3 | |'],
   ['no names', '1 1 2\n1\n-'],
 ])('reads %s', async (_, text) => {
   expect(await parseSituation(text, 'raft')).toMatchObject({ value: { protocol: 'raft', rows: LOGS } });
@@ -53,7 +55,9 @@ it.each([
   ['numbers that may count the rows', '1 1 1\n2 1 1\n3 1', 'line 1'],
   ['names in the last column', 'Log,Server\n1 1,S1\n1,S2\n1,S3', 'line 1'],
   ['a heading that it does not know', '| Server | Mood |\n| S1 | 1 |\n| S2 | 1 |', 'line 1'],
-  ['a log under a name of another kind', 'S1: 1 1\nS2: 1\nZoe: 1 2', 'line 3'],
+  ['a name of another kind among sentences', 'S1 has the log 1 1.\nS2: 1\nZoe: 1 2\nWho can win?', 'line 3'],
+  ['a label that looks like a row', 'S1: 1 1\nS2: 1\nCommitted: 1 1', 'line 3'],
+  ['several logs without spaces', 'S1: 112\nS2: 11\nS3: 113', 'line 1'],
   ['a crash inside another sentence', 'S1: 1\nS2: 1\nS3: 1\nThen a power cut has crashed S2.', 'line 4'],
   ['fewer rows than the text counts', 'There are five servers.\nS1: 1\nS2: 1\nS3: 1', 'line 1'],
   ['thirteen entries', `R0: 1\nR1: ${'1 '.repeat(13)}\nR2:`, 'R1'],

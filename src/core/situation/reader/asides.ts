@@ -10,7 +10,12 @@ import { DOWN, LEADER, LIAR, takeStatus } from './status.ts';
 const INDEX_LABEL = pattern`(?:${NOUN}\s*[\\/]?\s*)?(?:log )?(?:index|indices|idx|slot|entry|position)?`;
 /** "five servers", or the paper's "n = 4, f = 1". */
 const COUNT = pattern`\b(\d+|three|four|five|six|seven)[ -](?:\w+ )?${NOUN}\b|\bn ?= ?(\d+),? (?:and )?f ?=`;
-const NO_REMARKS: Remarks = { skip: () => undefined, explain: () => undefined, use: () => undefined };
+const NO_REMARKS: Remarks = {
+  skip: () => undefined,
+  explain: () => undefined,
+  warn: () => undefined,
+  use: () => undefined,
+};
 
 export function isQuestion(text: string): boolean {
   return /^\p{L}{2,} .*[\p{L}\d)]\?$/u.test(text) && !text.includes(':');
@@ -58,9 +63,8 @@ function readsAsRow({ line, text }: Phrase, notation: Notation): boolean {
 }
 
 /** A replica that the text counts but does not describe would silently shrink every quorum. */
-export function checkCount(aside: Phrase, replicas: number): void {
+export function countsMoreReplicas(aside: Phrase, replicas: number): boolean {
   const [, word = '', number = word] = COUNT.exec(aside.text) ?? [];
   const inWords = [3, 4, 5, 6, 7].find((count) => numberWord(count).toLowerCase() === word.toLowerCase());
-  if (replicas > 0 && (inWords ?? Number(number)) > replicas)
-    throw new TextMistake(`${replicas} replicas, or a line such as "R0: ?" for each further one`, aside);
+  return replicas > 0 && (inWords ?? Number(number)) > replicas;
 }

@@ -25,9 +25,9 @@ export function splitLines(text: string): SituationLines {
   const lines: Line[] = [];
   for (const [index, written] of text.split(/\r\n?|\n/).entries()) {
     const line = index + 1;
-    if (written.length > MAX_LINE)
+    const { text, comment } = clean(written.slice(0, MAX_LINE));
+    if (written.length > MAX_LINE && comment === '')
       throw new TextMistake(`a line of at most ${MAX_LINE} characters`, { line, text: written });
-    const { text, comment } = clean(written);
     const [, key = '', value = ''] = SETTING.exec(text) ?? [];
     const words = value.match(/[^\s,"]+/g) ?? [];
     if (key.toLowerCase() === 'bugs') for (const bug of words) bugs.add(bug);

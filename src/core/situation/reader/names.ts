@@ -13,7 +13,7 @@ const ADJECTIVE = anyOf(INTRO, /honest|correct/, LIAR, DOWN, LEADER, NOUN);
 export const TITLE = pattern`(?:${ADJECTIVE}\s+)*`;
 const VERB = /\s+(?:has|have|had|is|are|was|holds?|and|never|\p{L}+ed)\b/u;
 /** These begin a title or a sentence, although they look like a name. */
-const OTHER_WORD = anyOf(
+export const OTHER_WORD = anyOf(
   ADJECTIVE,
   /logs?|states?|notes?|questions?|legend|key|hint|answer|given|assume|setup|quorum|majority/,
   /table|figure|example|exercise|problem|task|raft|paxos|pbft|tendermint/,

@@ -5,18 +5,59 @@ import { unknownRow } from '../cells.ts';
 import { type Notation, type Phrase, type Remarks, type Row, TextMistake } from '../notation.ts';
 import { type Reading, SITUATION_LIMITS, type Situation } from '../situation.ts';
 import type { Solver } from '../solver.ts';
-import { checkCount } from './asides.ts';
+import { printSituation } from '../text.ts';
+import { countsMoreReplicas } from './asides.ts';
 import { type Line, type SituationLines, splitLines } from './lines.ts';
 import type { Mention, Mentions } from './mention.ts';
 import { checkKinds } from './names.ts';
+import { findPlainRows } from './plain-rows.ts';
 import { collectReplicas } from './replicas.ts';
 import { readSentences } from './sentences.ts';
 import { isStatus } from './status.ts';
 import { readTable } from './table.ts';
 
 export function readText(text: string, protocol: string, solver: Solver): Checked<Reading> {
+  const split = catchMistake(() => splitLines(text));
+  if (!split.ok) return split;
+  const reading = catchMistake(() => readLines(split.value, protocol, solver));
+  return reading.ok ? reading : (readPlainRows(split.value, protocol, solver) ?? reading);
+}
+
+/** The second attempt takes each line for one replica. It returns null if that fails too. */
+function readPlainRows(
+  { lines, bugs }: SituationLines,
+  protocol: string,
+  solver: Solver,
+): Checked<Reading> | null {
+  const plain = findPlainRows(lines, solver.notation);
+  if (plain === null) return null;
+  const reading = catchMistake(() => readLines({ lines: plain.lines, bugs }, protocol, solver));
+  if (!reading.ok) return null;
+  const { situation, remarks, warnings = [] } = reading.value;
+  const { names } = plain;
+  const isSound =
+    names === null
+      ? situation.rows.every((cells) => solver.notation.isPlausible?.(cells))
+      : situation.rows.length === names.length;
+  if (!isSound) return null;
+  const named = { ...situation, ...collectNames(names ?? []) };
+  // In the saved text, a short row with an odd name must not pass for a title.
+  const saved = catchMistake(() => readLines(splitLines(printSituation(named, solver)), protocol, solver));
+  const keepsNames = !saved.ok || JSON.stringify(saved.value.situation.rows) === JSON.stringify(named.rows);
+  const warning =
+    names === null
+      ? 'We read the first number of each row as part of its state, so write "R0:" if you mean a name.'
+      : `We read the text as one row each for ${joinWithAnd(names)}, so check the table.`;
+  return accept({
+    situation: keepsNames ? named : situation,
+    remarks: [warning, ...remarks],
+    warnings: [warning, ...warnings],
+  });
+}
+
+function catchMistake<T>(read: () => T): Checked<T> {
   try {
-    return accept(readLines(splitLines(text), protocol, solver));
+    return accept(read());
   } catch (error) {
     if (error instanceof TextMistake) return refuse(error.message);
     throw error;
@@ -26,10 +67,12 @@ export function readText(text: string, protocol: string, solver: Solver): Checke
 function readLines({ lines, bugs }: SituationLines, protocol: string, { notation, form }: Solver): Reading {
   const skipped: Phrase[] = [];
   const explained = new Set<string>();
+  const warnings = new Set<string>();
   const used = new Set<Phrase>();
   const remarks: Remarks = {
     skip: (phrase) => void skipped.push(phrase),
     explain: (sentence) => void explained.add(sentence),
+    warn: (sentence) => void warnings.add(sentence),
     use: (aside) => void used.add(aside),
   };
   const { mentions, asides } = findMentions(lines, notation, remarks);
@@ -40,7 +83,16 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     replicas.map(({ name }) => name),
     notation,
   );
-  for (const aside of asides) checkCount(aside, replicas.length);
+  for (const aside of asides.filter((one) => countsMoreReplicas(one, replicas.length))) {
+    if (!lines.some(({ line, text }) => line === aside.line && text === ''))
+      throw new TextMistake(
+        `${replicas.length} replicas, or a line such as "R0: ?" for each further one`,
+        aside,
+      );
+    remarks.warn(
+      `The comment in line ${aside.line} counts more replicas than the ${replicas.length} that we read.`,
+    );
+  }
   const statements = replicas.map((replica) => replica.statements);
   const rows = notation.read({ rows: statements, asides }, remarks);
   const cells = replicas.map(({ lies, isDown }, row) => {
@@ -54,12 +106,16 @@ function readLines({ lines, bugs }: SituationLines, protocol: string, { notation
     protocol,
     rows: cells,
     bugs,
-    ...(names.some((name, row) => name.toUpperCase() !== `R${row}`) && { names }),
+    ...collectNames(names),
     ...(down.length > 0 && { down }),
     ...collectDetails(rows),
   };
   const unused = [...asides.filter((aside) => !used.has(aside)), ...skipped];
-  return { situation, remarks: [...explained, ...describeSkipped(unused)] };
+  return {
+    situation,
+    remarks: [...warnings, ...explained, ...describeSkipped(unused)],
+    warnings: [...warnings],
+  };
 }
 
 function findMentions(lines: readonly Line[], notation: Notation, remarks: Remarks): Mentions {
@@ -84,6 +140,10 @@ function findMentions(lines: readonly Line[], notation: Notation, remarks: Remar
     else remarks.skip(phrase);
   }
   return { mentions, asides: asides.sort((a, b) => a.line - b.line) };
+}
+
+function collectNames(names: readonly string[]): Pick<Situation, 'names'> {
+  return names.some((name, row) => name.toUpperCase() !== `R${row}`) ? { names } : {};
 }
 
 function collectDetails(rows: readonly Row[]): Pick<Situation, 'details'> {

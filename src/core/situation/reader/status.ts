@@ -29,12 +29,15 @@ const BEFORE = /(?<=(?:^|[,;:|([\])\t\d?←*—–]|\s\s|\s-\s|<-+|\b(?:and|but|
 const AFTER =
   /(?=\s*(?:$|[,;:.|()[\]\t\d—–]|(?:and|but|with|log|after|before)\b|(?:of|in|for|at)\s+term)|\s\s)/;
 
+/** In "accepted (3, ok)", the word is a value. */
+const NO_VALUE = /(?<!accepted ?\(\d+, ?)/;
+
 const PAST_LEADER = pattern`\b(?:was(?: the)?|old|former) ${LEADER} (?:of|in|for) term`;
 
 /** The status is replaced by spaces, so the rest of the text keeps its place. */
 export function takeStatus(text: string): { readonly status: Status; readonly rest: string } {
   const clauses: string[] = [];
-  const finder = new RegExp(pattern`(?:(?:<-+|←|—|–|-)\s+)?${BEFORE}${CLAUSE}${AFTER}`, 'giu');
+  const finder = new RegExp(pattern`(?:(?:<-+|←|—|–|-)\s+)?${BEFORE}${NO_VALUE}${CLAUSE}${AFTER}`, 'giu');
   const rest = text.replace(finder, (clause) => {
     clauses.push(clause);
     return ' '.repeat(clause.length);

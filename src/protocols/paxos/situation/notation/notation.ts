@@ -29,6 +29,7 @@ export const notation: Notation = {
   stateWord: pattern`\b${words.LABEL}\b`,
   read,
   print,
+  isPlausible: ([promise, ballot]) => ballot === NOTHING || Number(ballot) <= Number(promise),
 };
 
 /** The three cells of a row while it is read, and the column that the last label named. */
@@ -107,6 +108,7 @@ function readLabelled(progress: Progress): void {
     [NO, (word) => (progress.cells[BALLOT] === '' ? fill(NOTHING, BALLOT) : setValue(progress, word))],
     [words.NUMBER, (_, number) => setNext(progress, number)],
     [words.VALUE_NAME, (_, name) => setValue(progress, name)],
+    [words.VALUE_AFTER_BALLOT, (_, ...names) => setValue(progress, names.join(''))],
   ];
   const { text, line } = withHeading(progress.phrase);
   scan({ line, text: text.replace(words.BALLOT_PAIR, '$1.$2') }, rules, EXPECTED);

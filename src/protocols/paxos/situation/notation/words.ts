@@ -41,6 +41,11 @@ const NAME = /'?([^\s,;:=@()[\]{}<>⟨⟩'‘’]+?)'?(?=\.?$|\.\s|[\s,;:=@()[\]
 /** In "accepted 3 (P1)", the brackets name a proposer. */
 const PROPOSER = /(?<=\d ?\()P\d\)/;
 export const VALUE_NAME = pattern`(?!${NO_NAME}|${PROPOSER}|->|[.→])${NAME}`;
+/** Its place shows that this is a value: "(3, on)", "(3, ‘X’)" or "accepted ballot 3 for X". */
+export const VALUE_AFTER_BALLOT = anyOf(
+  /(?<=\(\d+, ?)(\p{L}+)(?=\))|‘([\p{L}\d]+)’/u,
+  /(?<=accepted (?:\w+ )?\d+ )(?:for|with) (?:value )?(\p{L})$/u,
+);
 /** A ballot such as "(3, 1)", which is made of a round and a proposer. */
 export const BALLOT_PAIR =
   /(?<=(?:promised?|num|bal|ballot|id|n_?[pa]|[(<⟨])[\s:=]*)[(<⟨](\d+), ?[PS]?(\d)[)>⟩]/gi;

@@ -33,7 +33,7 @@ interface Tuple {
 }
 
 export function readLogs(written: Written, asides: readonly Phrase[], remarks: Remarks): Logs {
-  checkCompactLogs(written);
+  checkCompactLogs(written, remarks);
   checkLegends(written, asides);
   const legend = asides.find(({ text }) =>
     /\b(?:index|idx)\W{1,3}term\b|\bterm\W{1,3}(?:index|idx)\b/i.test(text),
@@ -136,20 +136,32 @@ function resolveEntry(entry: Entry, indexAt: number | undefined): Entry {
   return { ...entry, form: 'named', term, command };
 }
 
-/** A lone `112` is one term or three. It is one if other logs show that terms are that high. */
-function checkCompactLogs(written: Written): void {
+/** A lone `12` is one term. It could be meant as two, unless other logs show that terms are that high. */
+function checkCompactLogs(written: Written, remarks: Remarks): void {
   const isLong = ({ term = '' }: Entry): boolean => term.length > 1;
   const isClear = (log: readonly Entry[]): boolean =>
     log.length > 1 || log[0]?.form !== 'term' || log[0].phrase.heading?.match(/\d/) != null;
   if (written.some((log) => isClear(log) && log.some(isLong))) return;
   for (const [entry] of written.filter((log) => !isClear(log))) {
     const { term = '', phrase } = entry ?? {};
-    if (phrase !== undefined && /^[1-9]{2,}$/.test(term))
-      throw new TextMistake(`"${[...term].join(' ')}" for ${term.length} entries or "[${term}]" for one`, {
-        ...phrase,
-        text: term,
-      });
+    if (phrase === undefined || !/^[1-9]{2,}$/.test(term)) continue;
+    const spaced = `"${[...term].join(' ')}" for ${term.length} entries`;
+    if (lacksSpaces(term, written))
+      throw new TextMistake(`${spaced} or "[${term}]" for one`, { ...phrase, text: term });
+    remarks.warn(`We read "${term}" as one entry of term ${term}, so write ${spaced}.`);
   }
+}
+
+/** Beside `1 1` or `113`, `112` is most likely three entries. No term has four digits. */
+function lacksSpaces(digits: string, written: Written): boolean {
+  if (digits.length !== 3) return digits.length > 3;
+  const logs = written.map((log) => log.map(({ term = '' }) => term).join(' '));
+  return canBeLog([...digits]) && logs.some((log) => log !== digits && log[0] === digits[0]);
+}
+
+/** Terms begin at 1, and never fall along a log. */
+export function canBeLog(terms: readonly string[]): boolean {
+  return terms.every((term, at) => Number(term) >= Number(terms[at - 1] ?? 1));
 }
 
 /** The table holds only terms. That loses nothing as long as index and term determine the command. */

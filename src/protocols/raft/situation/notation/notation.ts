@@ -10,7 +10,7 @@ import {
 import { countsUp, isIndexLine } from '../../../../core/situation/reader/asides.ts';
 import { isWhole, pattern } from '../../../../core/situation/reader/scan.ts';
 import { NOTHING, UNKNOWN } from '../../../../core/situation/situation.ts';
-import { readLogs } from './entries.ts';
+import { canBeLog, readLogs } from './entries.ts';
 import { readServer } from './server.ts';
 import * as words from './words.ts';
 
@@ -19,6 +19,7 @@ export const notation: Notation = {
   stateWord: words.STATE_WORD,
   read,
   print,
+  isPlausible: canBeLog,
 };
 
 function read({ rows, asides }: SortedText, remarks: Remarks): readonly Row[] {
