@@ -57,10 +57,16 @@ async function runProof(cli: Cli, given: Arguments): Promise<number> {
   const folder = given.value('--smt');
   const problem = folder === null ? null : writeScripts(cli, join(folder, protocol), obligations);
   if (problem !== null) return badInput(cli, problem);
+  if (folder !== null) cli.err(`Wrote ${obligations.length} SMT-LIB files to ${folder}.\n`);
 
   const solver = await startSolver();
   if (solver === null) {
-    return badInput(cli, 'Proving needs Z3, so run "npm install z3-solver" where you installed Quorumscope.');
+    const advice = 'Proving needs Z3, so run "npm install z3-solver" where you installed Quorumscope.';
+    // Exit code 0 would tell a script that agreement is proved.
+    return badInput(
+      cli,
+      folder === null ? advice : `Nothing is proved yet. ${advice} Or give the files to another solver.`,
+    );
   }
   const open = await solver.solve(obligations, timeoutMs.value).finally(solver.close);
   const answer = summarise(model, open);
