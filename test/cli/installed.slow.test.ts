@@ -1,10 +1,9 @@
 /**
- * The package as others get it: installed from git and from its tarball, each into an empty folder, without a
- * network. The page, the command line and `simulate()` work there.
+ * The package as others get it: packed, and installed by the manual's commands without a network. The page,
+ * the command line and `simulate()` work there. The soak also installs it from git, which builds it again.
  */
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import {
   cpSync,
@@ -29,6 +28,7 @@ import { freePort, kill, password, startServer } from '../support/cli/queue-serv
 import { findReleased, challenges as released } from '../support/released.ts';
 import { logIds, protocolIds } from '../support/runs/budget.ts';
 import { singleShot } from '../support/slips/files.ts';
+import { isSoak } from '../support/suite.ts';
 import { readStage } from '../support/workshop.ts';
 
 /** What the package is built from. */
@@ -51,42 +51,45 @@ const fromGit = join(folder, 'from-git');
 const fromTarball = join(folder, 'from-tarball');
 
 beforeAll(() => {
-  commitSources();
-  install(fromGit, `git+file://${repository}`);
-  // The files of an installed package are those of its tarball, and packing them again builds nothing.
-  const packed = npm(fromGit, 'pack', './node_modules/quorumscope', '--ignore-scripts', '--silent').trim();
-  install(fromTarball, join(fromGit, packed));
+  const clone = join(folder, 'clone');
+  copySources(clone);
+  linkDependencies(clone);
+  createProject(fromTarball);
+  execFileSync('npm', ['pack', '--silent', '--pack-destination', fromTarball], { cwd: clone });
+  followManual(fromTarball, readCommands('docs/install.md', /^npm install .*\.tgz$/m));
 }, LONGEST_MS);
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it('builds nothing when the project itself installs its dependencies', () => {
-  const env = { ...process.env, INIT_CWD: repository, npm_command: 'ci' };
-  execFileSync(process.execPath, ['scripts/prepare.mjs'], { cwd: repository, env });
-  expect(readdirSync(repository)).not.toContain('lib');
+  const clone = join(folder, 'only-scripts');
+  cpSync(fromRoot('scripts'), join(clone, 'scripts'), { recursive: true });
+  cpSync(fromRoot('package.json'), join(clone, 'package.json'));
+  const env = { ...process.env, INIT_CWD: clone, npm_command: 'ci' };
+  execFileSync(process.execPath, ['scripts/prepare.mjs'], { cwd: clone, env });
+  expect(readdirSync(clone)).not.toContain('lib');
 });
 
-it(
-  'installs the same files from its tarball as from git, and runs them',
-  () => {
-    const contentOf = (project: string) =>
-      readdirSync(join(project, 'node_modules'), { recursive: true, encoding: 'utf8' })
-        .sort()
-        .map((name) => {
-          const path = join(project, 'node_modules', name);
-          const isCompared = statSync(path).isFile() && name !== '.package-lock.json';
-          return `${name} ${isCompared ? hash('sha256', readFileSync(path)) : ''}`;
-        });
-    expect(contentOf(fromTarball)).toEqual(contentOf(fromGit));
-    const command = join(fromTarball, 'node_modules/.bin/quorumscope');
+if (isSoak) {
+  it('installs the same programs from git as from its tarball, and runs them', {
+    timeout: LONGEST_MS,
+  }, () => {
+    commitSources();
+    createProject(fromGit);
+    const install = readCommands('docs/install.md', /^npm install .*git\+file.*$/m);
+    followManual(fromGit, install.replace('/path/to/quorumscope', `"${repository}"`));
+    const listPrograms = (project: string) =>
+      readdirSync(join(project, 'node_modules/quorumscope/lib'), { recursive: true }).sort();
+    expect(listPrograms(fromGit)).toEqual(listPrograms(fromTarball));
+    expect(existsSync(join(fromGit, 'node_modules/quorumscope/dist/index.html'))).toBe(true);
+    const command = join(fromGit, 'node_modules/.bin/quorumscope');
     const report = execFileSync(command, ['run', 'first-light', '--json'], { encoding: 'utf8' });
     expect(JSON.parse(report)).toMatchObject({ scenario: 'first-light', endedBecause: 'quiet' });
-  },
-  LONGEST_MS,
-);
+  });
+}
 
-describe('installed from git', { timeout: LONGEST_MS }, () => {
-  const project = fromGit;
+describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
+  const project = fromTarball;
   const command = join(project, 'node_modules/.bin/quorumscope');
   const home = join(project, 'node_modules/quorumscope');
 
@@ -98,8 +101,8 @@ describe('installed from git', { timeout: LONGEST_MS }, () => {
   });
 
   it.skipIf(process.platform !== 'linux')('holds an autograder for Gradescope', () => {
-    const tarball = readdirSync(project).find((name) => name.endsWith('.tgz'));
-    const grade = setUpAutograder(join(folder, 'autograder'), join(project, tarball));
+    followManual(project, readCommands('docs/teach/gradescope.md', /(?<=```sh\n)[^`]+/));
+    const grade = setUpAutograder(join(folder, 'gradescope'), join(project, 'autograder'));
     const { handIn } = findReleased(released, 'pay-twice', 4);
     expect(grade('--challenge pay-twice', 'a.json', JSON.stringify(handIn)).score).toBe(20);
     expect(grade('--stage 1', 'a.ts', readStage(1).start)).toMatchObject({ score: 0 });
@@ -111,6 +114,16 @@ describe('installed from git', { timeout: LONGEST_MS }, () => {
     const env = { ...process.env, NODE_PATH: '' };
     const { status, stderr } = spawnSync(command, ['prove', '--protocol', 'pbft'], { encoding: 'utf8', env });
     expect([status, stderr]).toEqual([2, expect.stringContaining('npm install z3-solver')]);
+  });
+
+  it('says how many files it wrote for another solver, and claims no proof', () => {
+    const env = { ...process.env, NODE_PATH: '' };
+    const target = join(folder, 'obligations');
+    const args = ['prove', '--protocol', 'pbft', '--smt', target];
+    const { status, stdout, stderr } = spawnSync(command, args, { encoding: 'utf8', env });
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toContain(` ${readdirSync(target).length} `);
+    expect(stderr).toContain(target);
   });
 
   it('stays below its size limit', () => {
@@ -241,15 +254,29 @@ describe('installed from git', { timeout: LONGEST_MS }, () => {
   });
 });
 
+function copySources(target: string): void {
+  for (const name of [...SOURCES, ...DOCUMENTS, 'package.json'])
+    cpSync(fromRoot(name), join(target, name), { recursive: true });
+  writeFileSync(join(target, 'package-lock.json'), '{}');
+}
+
+/** Each package has its own link, because `npm ci` would empty a linked node_modules. */
+function linkDependencies(clone: string): void {
+  const modules = join(clone, 'node_modules');
+  mkdirSync(modules);
+  for (const name of readdirSync(fromRoot('node_modules')))
+    if (!name.startsWith('.')) symlinkSync(fromRoot(`node_modules/${name}`), join(modules, name));
+  // This record tells the build that nothing needs to be installed.
+  writeFileSync(join(modules, '.package-lock.json'), '{}');
+}
+
 /** A repository with one commit. Its dependencies are links to those that are installed here. */
 function commitSources(): void {
-  for (const name of [...SOURCES, ...DOCUMENTS])
-    cpSync(fromRoot(name), join(repository, name), { recursive: true });
+  copySources(repository);
   const manifest = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
   const names = Object.keys(manifest.devDependencies);
   const devDependencies = Object.fromEntries(names.map((name) => [name, `file:${linkable(name)}`]));
   writeFileSync(join(repository, 'package.json'), JSON.stringify({ ...manifest, devDependencies }));
-  writeFileSync(join(repository, 'package-lock.json'), '{}');
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@localhost', '-c', 'commit.gpgsign=false'];
   for (const args of [
     ['init', '--quiet'],
@@ -272,12 +299,18 @@ function linkable(name: string): string {
   return standIn;
 }
 
-function install(project: string, what: string): void {
+function createProject(project: string): void {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
-  npm(project, 'install', '--offline', '--no-audit', '--no-fund', '--loglevel=error', what);
 }
 
-function npm(cwd: string, ...args: readonly string[]): string {
-  return execFileSync('npm', args, { cwd, encoding: 'utf8' });
+function readCommands(page: string, pattern: RegExp): string {
+  const [commands] = pattern.exec(readFileSync(fromRoot(page), 'utf8')) ?? [];
+  if (commands === undefined) throw new Error(`expected commands like ${pattern}, found none, in ${page}`);
+  return commands;
+}
+
+function followManual(cwd: string, commands: string): void {
+  const env = { ...process.env, npm_config_offline: 'true', npm_config_audit: 'false' };
+  execFileSync('sh', ['-ec', commands], { cwd, env, stdio: 'pipe' });
 }

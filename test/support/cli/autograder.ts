@@ -3,15 +3,13 @@
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 
-/** Runs setup.sh, and returns a function that grades one submission. */
-export function setUpAutograder(root, tarball) {
+/** Runs the setup.sh of the uploaded folder, and returns a function that grades one submission. */
+export function setUpAutograder(root, uploaded) {
   const at = (...parts) => join(root, ...parts);
   for (const folder of ['source', 'results', 'tools/node/bin']) mkdirSync(at(folder), { recursive: true });
-  cpSync(tarball, at('source', basename(tarball)));
-  const unpack = ['-xzf', tarball, '--strip-components', '4', 'package/docs/teach/autograder'];
-  execFileSync('tar', unpack, { cwd: at('source') });
+  cpSync(uploaded, at('source'), { recursive: true });
   symlinkSync(process.execPath, at('tools/node/bin/node'));
   writeFileSync(at('tools/curl'), '#!/bin/sh\ntar -czf - -C "$(dirname "$0")" node', { mode: 0o755 });
   execFileSync('bash', [at('source/setup.sh')], { env: { PATH: `${at('tools')}:${process.env.PATH}` } });
