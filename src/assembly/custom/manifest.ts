@@ -22,6 +22,8 @@ import { pureSteps } from './pure-steps.ts';
 import { checkNames, checkState } from './unknown-names.ts';
 import { CodeTracker, createProtocolError, errorLines, type Sources, sourceLineAt } from './watch.ts';
 
+export { isSmallProtocol };
+
 export interface ProtocolModule extends Sources {
   /** Each comes after those that it imports. */
   readonly files: readonly ProtocolFile[];

@@ -4,7 +4,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import type { Demands } from '../../../assembly/custom/demands.ts';
-import { manifestFrom } from '../../../assembly/custom/manifest.ts';
+import { isSmallProtocol, manifestFrom } from '../../../assembly/custom/manifest.ts';
 import { isMistake } from '../../../assembly/custom/watch.ts';
 import { byzantineCluster, liarsTolerated } from '../../../core/kernel/cluster.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
@@ -12,7 +12,6 @@ import { isLockStep, plainSpec } from '../../../core/kernel/spec.ts';
 import { accept, type Checked, refuse } from '../../../core/scenario/problem.ts';
 import { listVerdicts } from '../../../explore/attack/covered-of.ts';
 import type { SearchQuestion } from '../../../explore/attack/text/progress.ts';
-import { isSmallProtocol } from '../../../protocols/kit/small/protocol.ts';
 import type { Arguments } from '../../arguments.ts';
 import { parseSearchFlags } from '../../check.ts';
 import type { Cli } from '../../cli.ts';
