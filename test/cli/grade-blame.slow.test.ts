@@ -15,6 +15,7 @@ const { start, solution, text } = readStage(1);
 const files = {
   'small.ts': solution.replace('protocol({', "protocol({ tolerates: 'crashes',"),
   'start.ts': start,
+  'exits.ts': `${start}\nprocess.exit(1);`,
   'log.ts': readFileSync(fromRoot('test/support/cli/no-agreement.ts'), 'utf8'),
   'bad.stage.txt': text.replace(solution, start),
 };
@@ -28,21 +29,25 @@ const mistakes = [
   ['small.ts --must agreement --assumes reliable-links', '--assumes'],
   ['start.ts --must agreement --tolerates liars:2f+1', '--tolerates'],
   ['start.ts --must agreement --replicas 3', '--replicas'],
+  ['small.ts --must agreement --tolerates crashes --replicas 4 --liars 1', '--liars'],
   ['small.ts --must agreement --replicas 4 --liars 2', '--liars'],
   ['start.ts --stage bad.stage.txt', '--stage'],
 ];
 
 it.each(oneOfEach(mistakes, ([, flag]) => flag))(
-  'stops at %s',
+  'warns, and gives no score for %s',
   async (line, flag) => {
-    const err = expect.stringMatching(new RegExp(`^expected .*, at ${flag}\n$`));
-    expect(await run(line)).toEqual({ code: 2, out: '', err });
+    const { code, out, err } = await run(line);
+    expect([code, JSON.parse(out).score]).toEqual([0, undefined]);
+    expect(err).toMatch(new RegExp(`^Warning: .*, at ${flag}`));
   },
   120_000,
 );
 
 it.each([
   ['small.ts --must agreement --solves decision --budget 5 --runs 0', 1],
+  ['small.ts --must agreement --tolerates crashes:3f+1 --replicas 3 --budget 5 --runs 0', 1],
+  ['exits.ts --must agreement', 0],
   ['small.ts --must agreement --tolerates liars', 0],
   ['small.ts --must progress --solves log --assumes none', 0],
   ['log.ts --must certificates --solves log', 0],

@@ -66,7 +66,7 @@ it('names copies, edits, broken files and missing students in a CSV, and grades 
       '1002,1002,solved,1,2',
       'Cy,,not solved,0,1',
       '1002,,solved,0,2',
-      ',1006,unreadable,,',
+      ',1006,unreadable,0,',
       'Eve,1005,not solved,,',
       "'=1+1;'@x [2J,,not solved,0,",
       'Cy,1003,missing,,',

@@ -143,10 +143,10 @@ it('a SCORM report replaces the package’s scores, but lowers no grade of anoth
 });
 
 it.each([
-  ['round-report.txt', 'practice-pbft-leader', expect.stringContaining('67.00')],
-  ['scorm-report.txt', 'practice-pbft-follower', undefined],
-  ['scorm-report.txt', 'stop-progress', undefined],
-])('%s lowers no score if it is graded as %s by mistake', async (report, exercise, grades) => {
+  ['round-report.txt', 'practice-pbft-leader'],
+  ['scorm-report.txt', 'practice-pbft-follower'],
+  ['scorm-report.txt', 'stop-progress'],
+])('%s lowers no score if it is graded as %s by mistake', async (report, exercise) => {
   const heading = 'SCORM package: Be a replica: PBFT as follower (Real)';
   const { saved } = await run(
     report,
@@ -158,7 +158,7 @@ it.each([
     '--points',
     '100',
   );
-  expect(saved && gradesIn(saved, heading)).toEqual(grades);
+  expect(gradesIn(saved, heading)).toContain('67.00');
 });
 
 it('names the report to choose if a SCORM report has no responses', async () => {

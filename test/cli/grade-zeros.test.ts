@@ -1,7 +1,8 @@
 /** A 0 needs the student's own failure. Neither a draft nor a mistake of the teacher earns one. */
-import { expect, it } from 'vitest';
-import { readDemands } from '../../src/cli/custom/demand-flags.ts';
-import { findContradiction } from '../../src/cli/grade/code/contradictions.ts';
+import childProcess from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { syncBuiltinESMExports } from 'node:module';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { QUIET } from '../support/custom-challenge.ts';
 import { zipOf } from '../support/files.ts';
 import { grade, gradeFiles, handIn, TITLE } from '../support/grading.ts';
@@ -50,7 +51,7 @@ it.each([
   list('Extension [Total Pts: 0 Text] |3', 'until May'),
   list('Due', '2026-10-09', '2026-10-01'),
   list('Status', 'DRAFT', 'submitted'),
-  list('Notes', 'ill until May'),
+  list('Notes', 'extension until May'),
   list('Feedback', 'You have one more week', 'Seen'),
   list(`${TITLE} [Total Pts: 1 Score] |4`, 'In Progress', 'Needs Grading'),
 ])('gives no 0 for unsolved work that is not final, but points for a solution (%#)', async (book) => {
@@ -70,6 +71,10 @@ it.each([
 it.each([
   worksheet('Submitted for grading - 1 day late -  - '),
   worksheet('Lähetetty -  - ', 'Lähetetty -  - '),
+  worksheet('Lähetetty - 2 päivää myöhässä -  - ', 'Lähetetty -  - '),
+  list('Notes', 'good effort'),
+  list('Section', 'Extension School', 'College'),
+  list('Campus', 'Extension School', 'College'),
   list('Extension', 'no'),
   list('Due', '2026-10-01', '2026-10-01'),
   list('Status', 'late', 'submitted'),
@@ -105,37 +110,86 @@ it.each([
 });
 
 it.each([
-  ['a b --challenge stop-progress --class book --out o', TITLE],
-  ['a b --challenge practice-pbft-follower --csv', TITLE],
-  ['a b --challenge quiet --class book --out o --decisions d', 'typo'],
-  ['b --challenge quiet --gradebook book --column Name --gradescope', 'Name'],
   ['nowhere --challenge quiet --gradescope', 'nowhere'],
   ['a.ts --must agreement,totality --solves decision --gradescope', 'totality'],
   ['a.ts --must progress --solves broadcast', 'progress'],
   ['a.ts --must termination --solves log', 'termination'],
   ['a.ts --must progress,termination', '--must'],
   ['a.ts --must termination --solves broadcast --assumes reliable-links', 'termination'],
-  ['a.ts --must evidence --assumes no-signatures', 'evidence'],
-  ['a.ts --must agreement --tolerates crashes --liars 1', '--liars'],
-  ['a.ts --must agreement --tolerates liars --replicas 6 --liars 2', '--liars'],
-  ['a.ts --must agreement --tolerates liars --replicas 3', '--replicas'],
-  ['a.ts --must agreement --tolerates liars:5f+1 --replicas 5', '--replicas'],
-  ['a.ts --must agreement --tolerates liars:2f+1 --assumes none', '--tolerates'],
-  ['a.ts --must agreement --tolerates crashes:1f+1 --solves log --assumes none', '--tolerates'],
+  ['a.ts --must agreement --gradescope --bug x', '--bug'],
+  ['a.ts --must agreement --gradescope --replicas 99', '--replicas'],
+  ['a.ts --must agreement --gradescope --budget 0', '--budget'],
+  ['a.ts --must agreement --gradescope --memory 1', '--memory'],
 ])('grades nobody with %s', async (line, cause) => {
-  const submissions = { a: handIn('Ada'), b: handIn('Ben', false), 'a.ts': '' };
-  const files = { ...submissions, quiet: QUIET, book: list('Notes', ''), d: 'file,student\ntypo,Fay' };
-  const { code, out, err, store } = await gradeFiles(files, ...line.split(' '));
-  expect([code, out, store.has('o')]).toEqual([2, '', false]);
+  const { code, out, err } = await gradeFiles({ quiet: QUIET, 'a.ts': '' }, ...line.split(' '));
+  expect([code, out]).toEqual([2, '']);
   expect(err.trim().split('\n')).toEqual([expect.stringContaining(cause)]);
 });
 
+it.each(['stop-progress', 'practice-pbft-follower'])('warns if nobody has played %s', async (challenge) => {
+  const files = { a: handIn('Ada'), b: handIn('Ben', false), book: list('Notes', '') };
+  const line = `a b --challenge ${challenge} --gradebook book --column Grade --out o`;
+  const { out, store } = await gradeFiles(files, ...line.split(' '));
+  expect(gradesIn(store.get('o'), 'Grade')).toBe('_ _ _');
+  expect(out).toMatch(new RegExp(`^Warning: .*${TITLE}`, 'm'));
+});
+
 it.each([
-  { '--must': 'agreement,progress,certificates', '--solves': 'log', '--assumes': 'none' },
-  { '--must': 'agreement', '--tolerates': 'liars', '--replicas': '7', '--liars': '2' },
-  { '--must': 'integrity', '--tolerates': 'crashes', '--replicas': '3', '--liars': '0' },
-  { '--must': 'agreement,totality,termination', '--assumes': 'lock-step', '--tolerates': 'liars:2f+1' },
-])('accepts the demands %j', (flags) => {
-  const given = { value: (flag: string) => flags[flag] ?? null };
-  expect(findContradiction(readDemands(given).value, given)).toBeNull();
+  'nowhere',
+  'other --challenge stop-progress',
+  '--decisions stale',
+  '--gradebook book --column Name',
+])('keeps the point of a solution in Gradescope beside %s', async (rest) => {
+  const other = handIn('Ada', true, { challenge: 'own-2', title: 'Last week' });
+  const files = { a: handIn('Ada'), other, book: list('Notes', ''), stale: 'file,student\ngone,nobody' };
+  const { code, out } = await grade(files, '--gradescope', 'a', ...rest.split(' '));
+  expect([code, JSON.parse(out).score]).toEqual([0, 1]);
+});
+
+/** Grades a file whose process only emits these events. */
+function gradeWithEvents(events: readonly (readonly [string, unknown])[], flags = '--must agreement') {
+  const child = new EventEmitter();
+  function send(): void {
+    for (const event of events) child.emit(...event);
+  }
+  const fork = vi
+    .spyOn(childProcess, 'fork')
+    .mockReturnValue(Object.assign(child, { stdio: [], kill() {}, send }));
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    fork.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return gradeFiles({ 'a.ts': 'protocol({});' }, 'a.ts', '--gradescope', ...flags.split(' '));
+}
+
+it.each([
+  ['cannot be created', undefined, [['error', new Error('spawn EAGAIN')]]],
+  ['ends before it runs the file', undefined, [['close', 1]]],
+  [
+    'is ended by the file',
+    0,
+    [
+      ['message', {}],
+      ['close', 1],
+    ],
+  ],
+])('scores a process that %s as %s', async (_, score, events) => {
+  const { code, out } = await gradeWithEvents(events);
+  expect([code, JSON.parse(out).score]).toEqual([0, score]);
+});
+
+it.each([
+  ['agreement --tolerates crashes --liars 1', true],
+  ['agreement --tolerates liars --replicas 6 --liars 2', true],
+  ['agreement --tolerates liars --replicas 3', true],
+  ['agreement --tolerates liars:2f+1 --assumes none', true],
+  ['agreement --tolerates crashes:1f+1 --solves log --assumes none', true],
+  ['certificates --assumes no-signatures', false],
+  ['agreement --tolerates liars --replicas 7 --liars 2', false],
+  ['integrity --tolerates crashes --replicas 3 --liars 0', false],
+  ['agreement,totality,termination --assumes lock-step --tolerates liars:2f+1', false],
+])('accepts --must %s, with a warning: %s', async (flags, warns) => {
+  const { code, err } = await gradeWithEvents([['close', 1]], `--must ${flags}`);
+  expect([code, err.startsWith('Warning: ')]).toEqual([0, warns]);
 });

@@ -41,7 +41,7 @@ export interface TrialTask {
   readonly stuckMs?: number;
 }
 
-/** `isAtLimit`: the time or the memory ran out, which can also happen to correct code. */
+/** `isAtLimit`: the time or the memory ran out, or the process did not start. The code may be correct. */
 export type TrialResult<Result> = Checked<Result> & { readonly isAtLimit?: boolean };
 
 export interface Running<Result = Trial> {
@@ -113,24 +113,30 @@ export function startTrial<Result = Trial>(
       });
     }
     let [used, total] = [0, 0];
+    let hasStarted = false;
     child.stdio[meterStream]?.on('data', ({ length }: Buffer) => {
       total += length;
       if (total >= maxSeconds) giveUp('the processor time that --seconds allows');
-      else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`, false);
+      else if (++used >= stuckMs / 1000) giveUp(`${used} seconds of processor time`, !hasStarted);
     });
+    function endByCrash(cause: string | number | null): void {
+      const isOutOfMemory = OUT_OF_MEMORY.test(lastWords);
+      const problem =
+        hasStarted || isOutOfMemory
+          ? describeCrash(lastWords, cause)
+          : `expected a process to run the code in, found that it did not start (${cause})`;
+      const isAtLimit = !hasStarted || isOutOfMemory || cause === 'SIGKILL';
+      end({ ...refuse(`${problem}, at ${file}`), isAtLimit });
+    }
     child.on('message', (news: TrialUpdate<Result> | null) => {
+      hasStarted = true;
       if (news?.result) return end(news.result);
       used = 0;
       timer?.renew();
       if (news?.question) onLoad(accept(news.question));
     });
-    child.on('close', (status, signal) =>
-      end({
-        ...refuse(`${describeCrash(lastWords, signal ?? status)}, at ${file}`),
-        isAtLimit: OUT_OF_MEMORY.test(lastWords) || signal === 'SIGKILL',
-      }),
-    );
-    child.on('error', ({ message }) => end(refuse(`${describeCrash('', message)}, at ${file}`)));
+    child.on('close', (status, signal) => endByCrash(signal ?? status));
+    child.on('error', ({ message }) => endByCrash(message));
     const seconds = limits.blockedMs / 1000;
     timer = countdown(seconds, () => giveUp(`${seconds} seconds (no verdict: the machine may be too busy)`));
   });
@@ -191,6 +197,8 @@ export async function serveProcess<Result>(
   const compiled: Checked<Pick<Compiled, 'code'>> =
     sent.code === null ? await compile(sent.modules && createReader(sent.modules)) : accept(sent);
   if (!compiled.ok) return void (await tell({ result: compiled }));
+  // Only from here on can the file be the cause of a crash.
+  await tell({});
   const { code } = compiled.value;
   const fail = (error: unknown) =>
     tell({

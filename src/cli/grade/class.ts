@@ -81,6 +81,8 @@ export interface ClassContext extends Omit<GradingContext, 'assignment'> {
   /** The columns that `--column` names, in the order of the challenges. */
   readonly chosenColumns: readonly number[];
   readonly notes: readonly string[];
+  /** The decisions that fit nothing. The class is graded without them. */
+  readonly problems: readonly string[];
 }
 
 export async function readClass(
@@ -111,7 +113,6 @@ export async function readClass(
     found,
     list.value?.students ?? [],
   );
-  if (problems[0] !== undefined) return refuse(problems[0]);
   const notes = list.value === null ? [] : [`${path}: ${classListWords(list.value)}`];
   return accept({
     list: list.value,
@@ -121,6 +122,7 @@ export async function readClass(
     missing,
     chosenColumns: column.value ?? [],
     notes,
+    problems,
   });
 }
 

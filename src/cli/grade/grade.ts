@@ -2,11 +2,7 @@
 import { accept, type Checked, refuse } from '../../core/scenario/problem.ts';
 import { onOneLine } from '../../course/grading/model/reports.ts';
 import { buildRows } from '../../course/grading/model/rows.ts';
-import {
-  classNotes,
-  findWrongAssignment,
-  unknownChallengeWords,
-} from '../../course/grading/model/summary.ts';
+import { classNotes, unknownChallengeWords } from '../../course/grading/model/summary.ts';
 import { collectHandIns } from '../../course/grading/service/collect.ts';
 import type { Arguments } from '../arguments.ts';
 import { badInput, type Cli, exit } from '../cli.ts';
@@ -16,7 +12,7 @@ import { classFlags, readClass } from './class.ts';
 import { createCodeJudge, protocolFlags, searchFlagNames } from './code/judge.ts';
 import { serveProtocol } from './code/protocol.ts';
 import { serveStage } from './code/stage.ts';
-import { checkGradebook, planGradebook, warnAboutTable, writeGradebook } from './gradebook.ts';
+import { checkGradebook, writeGradebook } from './gradebook.ts';
 import { inFile, readItems } from './inputs.ts';
 import { createChallengeJudge, type Judge, NO_CODE_ASSIGNMENT } from './judge.ts';
 import { printFiles, printRows } from './output.ts';
@@ -74,7 +70,7 @@ async function gradeFiles(cli: Cli, given: Arguments): Promise<number> {
   return judge.ok ? gradeDownload(cli, given, format.value, judge.value) : badInput(cli, judge.problem);
 }
 
-/** After a mistake of the teacher, no grade is printed or saved. An unreadable file stops no others. */
+/** An unreadable file is bad input, but the others are still graded. */
 async function gradeDownload(
   cli: Cli,
   given: Arguments,
@@ -90,18 +86,9 @@ async function gradeDownload(
   // Code takes minutes to judge, so a mistake in the gradebook is reported first.
   const mistake = CODE_MODES.some(given.has) ? checkGradebook(given, found.value, context) : null;
   if (mistake !== null) return badInput(cli, onOneLine(mistake));
-  const judged = await judge.judgeAll(found.value);
-  if (!judged.ok) return badInput(cli, onOneLine(judged.problem));
-  const all = judged.value;
+  const all = await judge.judgeAll(found.value);
   const rows = buildRows(all, context);
-  const wrongAssignment = findWrongAssignment(rows);
-  if (wrongAssignment !== null) return badInput(cli, onOneLine(wrongAssignment));
-  const gradebook = planGradebook(given, rows, context);
-  if (!gradebook.ok) return badInput(cli, onOneLine(gradebook.problem));
-  const notes =
-    gradebook.value === null
-      ? accept(warnAboutTable(given, rows, context))
-      : writeGradebook(cli, given, gradebook.value, context);
+  const notes = writeGradebook(cli, given, rows, context);
   const unknown = unknownChallengeWords(all);
   const advice = unknown === null ? [] : [`${unknown} Use --challenge or --course.`];
   const trials = new Map(all.flatMap(({ source, trial }) => (trial ? [[source, trial]] : [])));
@@ -116,11 +103,12 @@ async function gradeDownload(
   const open = rows.filter(({ outcome }) => outcome === 'needs a look');
   const problems = [
     ...open.flatMap(({ status, because, file }) => (status === 'unreadable' ? inFile(because, file) : [])),
+    ...context.problems,
     ...(notes.ok ? [] : [notes.problem]),
   ];
   for (const problem of problems) badInput(cli, onOneLine(problem));
   // A student's failure is no failure of the autograder.
-  if (format === '--gradescope' && notes.ok) return exit.asExpected;
+  if (format === '--gradescope') return exit.asExpected;
   if (problems.length > 0) return exit.badInput;
   const isAllSolved = rows.every(({ solved, outcome }) => solved || outcome === 'ignored');
   return isAllSolved && (isByFile || open.length === 0) ? exit.asExpected : exit.notAsExpected;

@@ -56,18 +56,6 @@ function chooseColumns(items: readonly Titled[], { list, chosenColumns }: Contex
   return refuse(`expected one --column for each challenge (${titles}), found ${chosenColumns.length}`);
 }
 
-/** Null if the flags ask for no gradebook. */
-export function planGradebook(
-  given: Arguments,
-  rows: readonly GradeRow[],
-  context: Context,
-): Checked<Gradebook | null> {
-  if (context.list === null || !['--out', '--gradebook'].some(given.has)) return accept(null);
-  const gradebook = fillGradebook(rows, context.list, context);
-  if (gradebook.ok) return gradebook;
-  return refuse(`${given.value('--gradebook') ?? given.value('--class')}: ${gradebook.problem}`);
-}
-
 function fillGradebook(rows: readonly GradeRow[], list: ClassList, context: Context): Checked<Gradebook> {
   const { assignment, points, missing } = context;
   const columns = chooseColumns(listItems(rows, assignment), context);
@@ -82,19 +70,27 @@ export function checkGradebook(
   found: readonly Submission[],
   context: Context,
 ): string | null {
+  const path = given.value('--gradebook');
+  if (context.list === null || path === null) return null;
   const unjudged = found.map((item) => ({ ...item, challenge: undefined, grade: refuse('not judged yet') }));
-  const gradebook = planGradebook(given, buildRows(unjudged, context), context);
-  return gradebook.ok ? null : gradebook.problem;
+  const gradebook = fillGradebook(buildRows(unjudged, context), context.list, context);
+  return gradebook.ok ? null : `${path}: ${gradebook.problem}`;
 }
 
 /** Returns the lines of the preview. Without `--out`, it writes nothing. */
 export function writeGradebook(
   cli: Cli,
   given: Arguments,
-  { bytes, columns, warnings, nextStep }: Gradebook,
+  rows: readonly GradeRow[],
   context: Context,
 ): Checked<readonly string[]> {
   const out = given.value('--out');
+  if (context.list === null || (out === null && !given.has('--gradebook')))
+    return accept(warnAboutTable(given, rows, context));
+  const gradebook = fillGradebook(rows, context.list, context);
+  if (!gradebook.ok)
+    return refuse(`${given.value('--gradebook') ?? given.value('--class')}: ${gradebook.problem}`);
+  const { bytes, columns, warnings, nextStep } = gradebook.value;
   const preview = [
     ...columns.flatMap(formatPreview),
     '',
@@ -111,11 +107,7 @@ export function writeGradebook(
 }
 
 /** Says who gets 0 in the table of grades, and whose points stay empty whatever the teacher chooses. */
-export function warnAboutTable(
-  given: Arguments,
-  rows: readonly GradeRow[],
-  context: Context,
-): readonly string[] {
+function warnAboutTable(given: Arguments, rows: readonly GradeRow[], context: Context): readonly string[] {
   const isCsv = given.has('--csv');
   const warnings = isCsv ? warnAboutMissing(listMissingInRows(rows), context) : [];
   const inDoubt = new Set(rows.filter(({ mayHaveWork }) => mayHaveWork).flatMap(studentsOf));

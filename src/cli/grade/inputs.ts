@@ -51,10 +51,8 @@ export async function loadAssignment(cli: Cli, given: Arguments): Promise<Checke
 /** The flags whose files are the teacher's own. */
 export const OWN_FILES = ['--challenge', '--course', '--stage', '--class', '--gradebook', '--decisions'];
 
-export function findMissingPath(cli: Cli, given: Arguments): string | undefined {
-  return given.positionals.find(
-    (path) => !hasLink(path) && cli.readBytes(path, 0).cause === 'missing' && !cli.listFolder(path),
-  );
+export function isMissingPath(cli: Cli, path: string): boolean {
+  return !hasLink(path) && cli.readBytes(path, 0).cause === 'missing' && !cli.listFolder(path);
 }
 
 /** One file at a time, so that only one is in memory. */

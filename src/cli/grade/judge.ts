@@ -14,14 +14,14 @@ import type { Arguments } from '../arguments.ts';
 import { type Cli, createProgress } from '../cli.ts';
 import { readEarlierTexts } from '../course-text.ts';
 import type { ProtocolRow } from './code/protocol-rows.ts';
-import { findMissingPath, loadAssignment } from './inputs.ts';
+import { isMissingPath, loadAssignment } from './inputs.ts';
 
 export interface Judge {
   readonly assignment: Assignment<Titled>;
   /** Decides which files of the download are submissions for this assignment. */
   select(found: readonly Submission[]): Checked<readonly Submission[]>;
-  /** Returns one result for each submission, in the same order. Refuses if the assignment is at fault. */
-  judgeAll(submissions: readonly Submission[]): Promise<Checked<readonly Judged[]>>;
+  /** Returns one result for each submission, in the same order. */
+  judgeAll(submissions: readonly Submission[]): Promise<readonly Judged[]>;
 }
 
 export interface Judged extends Graded {
@@ -36,8 +36,8 @@ export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<
   const loaded = await loadAssignment(cli, given);
   if (!loaded.ok) return loaded;
   // In a class, a wrong path needs a look and gives nobody 0.
-  const missing = given.has('--gradescope') ? findMissingPath(cli, given) : undefined;
-  if (missing !== undefined) return refuse(`expected a submission or a folder, found none, at ${missing}`);
+  if (given.has('--gradescope') && given.positionals.every((path) => isMissingPath(cli, path)))
+    return refuse(`expected a submission or a folder, found none, at ${given.positionals[0]}`);
   const assignment = loaded.value;
   const replayer: Replayer = {
     judge: judgeExercise,
@@ -65,7 +65,7 @@ export async function createChallengeJudge(cli: Cli, given: Arguments): Promise<
           () => `Replayed ${groupDigits(all.length)} of ${groupDigits(submissions.length)} submissions.`,
         );
       }
-      return accept(all);
+      return all;
     },
   });
 }

@@ -1,4 +1,4 @@
-/** Finds the demands that no protocol can meet. They would give 0 to correct code. */
+/** Finds a teacher's flags that do not fit together, and so would give 0 to correct code. */
 import type { Demands } from '../../../assembly/custom/demands.ts';
 import { faultsAmong } from '../../../core/kernel/cluster.ts';
 import { type ProblemName, problems } from '../../../core/kernel/spec.ts';
@@ -19,16 +19,17 @@ const POSSIBLE_VERDICTS: Readonly<Record<ProblemName, readonly string[]>> = {
   broadcast: [...COMMON_VERDICTS, 'integrity', 'totality', 'termination'],
 };
 
-/** Returns the sentence of the refusal, or null. Each flag must be valid by itself. */
-export function findContradiction(demands: Demands, given: Pick<Arguments, 'value'>): string | null {
-  return checkVerdicts(demands) ?? checkSizes(demands, given) ?? checkLowerBound(demands);
+/** Finds demands that correct code may fail. A stronger protocol can still pass, so they are not refused. */
+export function findConflict(demands: Demands, given: Pick<Arguments, 'value'>): string | null {
+  return checkSizes(demands, given) ?? checkLowerBound(demands);
 }
 
 export function isBelowUsualSize({ model, each }: Tolerated): boolean {
   return each < usualReplicasPerFault(model);
 }
 
-function checkVerdicts({ must = [], solves, assumes }: Demands): string | null {
+/** Finds verdicts that no file can have, and returns the sentence of the refusal. */
+export function findContradiction({ must = [], solves, assumes }: Demands): string | null {
   const findAbsent = (problem: ProblemName): string | undefined =>
     must.find((name) => !POSSIBLE_VERDICTS[problem].includes(name));
   if (solves !== undefined && findAbsent(solves) !== undefined) {
@@ -43,9 +44,6 @@ function checkVerdicts({ must = [], solves, assumes }: Demands): string | null {
   const isBroadcast = solves === 'broadcast' || must.includes('totality');
   if (isBroadcast && must.includes('termination') && !assumes.includes('lock-step'))
     return 'expected verdicts that a broadcast has without lock-step, found termination, at --must';
-  const signed = must.find((name) => SIGNED_VERDICTS.includes(name));
-  if (signed !== undefined && assumes.includes('no-signatures'))
-    return `expected verdicts that are possible with --assumes no-signatures, found ${signed}, at --must`;
   return null;
 }
 

@@ -9,18 +9,18 @@ import type { Submission } from '../../../course/grading/model/sources/submissio
 import { limits as searchLimits } from '../../../explore/attack/limits.ts';
 import type { Arguments } from '../../arguments.ts';
 import { parseSearchFlags, searchFlags } from '../../check.ts';
-import { type Cli, createProgress } from '../../cli.ts';
+import { type Cli, createProgress, warn } from '../../cli.ts';
 import type { Command } from '../../command.ts';
 import { demandFlags, readDemands } from '../../custom/demand-flags.ts';
 import { startTrial, type TrialTask } from '../../custom/trial-process.ts';
 import { readSwarm, runsFlag } from '../../custom/try.ts';
 import { limits } from '../../limits.ts';
 import { coresFlag, readCores, usualMemory } from '../../threads/threads.ts';
-import { findMissingPath } from '../inputs.ts';
+import { isMissingPath } from '../inputs.ts';
 import type { Judge, Judged } from '../judge.ts';
-import { findContradiction } from './contradictions.ts';
+import { findConflict, findContradiction } from './contradictions.ts';
 import { computeFingerprints, type GivenCode } from './fingerprints.ts';
-import { toProtocolRow } from './protocol.ts';
+import { blameFlags, toProtocolRow } from './protocol.ts';
 import { type ProtocolRow, toRow } from './protocol-rows.ts';
 import { listStageCode, loadStage, type NamedStage, toStageRow } from './stage.ts';
 import { collectModules, selectProtocols } from './submissions.ts';
@@ -69,6 +69,8 @@ export const searchFlagNames: readonly string[] = [
   '--seed',
 ];
 
+type Trials = ReadonlyMap<Submission, ProtocolRow>;
+
 interface Settings {
   readonly task: Titled;
   readonly stage: NamedStage | null;
@@ -83,7 +85,7 @@ interface Settings {
 export function createCodeJudge(cli: Cli, given: Arguments): Checked<Judge> {
   const settings = readSettings(cli, given);
   if (!settings.ok) return settings;
-  const missing = findMissingPath(cli, given);
+  const missing = given.positionals.find((path) => isMissingPath(cli, path));
   if (missing !== undefined) return refuse(`expected a protocol file or a folder, found none, at ${missing}`);
   const hasClass = ['--class', '--gradebook'].some(given.has);
   const layout = given.has('--gradescope') ? 'one student' : hasClass ? 'class' : 'entries';
@@ -108,8 +110,10 @@ function readSettings(cli: Cli, given: Arguments): Checked<Settings> {
   if (!swarm.ok) return swarm;
   const demands = readDemands(given);
   if (!demands.ok) return demands;
-  const contradiction = findContradiction(demands.value ?? {}, given);
+  const contradiction = findContradiction(demands.value ?? {});
   if (contradiction !== null) return refuse(contradiction);
+  const conflict = findConflict(demands.value ?? {}, given);
+  if (conflict !== null) warn(cli, `Correct code may fail with these flags: ${conflict}.`);
   const loaded = given.has('--stage') ? loadStage(cli, given.value('--stage') ?? '') : accept(null);
   if (!loaded.ok) return loaded;
   const stage = loaded.value;
@@ -127,16 +131,17 @@ async function judgeAll(
   cli: Cli,
   all: readonly Submission[],
   settings: Settings,
-): Promise<Checked<readonly Judged[]>> {
+): Promise<readonly Judged[]> {
   const { task, stage } = settings;
-  const trials = await runTrials(cli, all, settings);
-  const rows = [...trials.values()];
-  const mistake = findMismatch(rows) ?? (await checkSolution(rows, settings));
-  if (mistake !== null) return refuse(mistake);
+  const tried = await runTrials(cli, all, settings);
+  const trials = await excuseBrokenStage(tried, settings);
+  const mismatches = [...trials.values()].filter(({ isMismatch }) => isMismatch);
+  for (const reason of new Set(mismatches.map(({ because }) => because)))
+    warn(cli, `Some code has no grade, because the assignment may be at fault: ${reason}.`);
   const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all)).join('\n'));
   const digests = computeFingerprints(texts, readGivenCode(cli, stage));
   const fingerprints = new Map([...trials.keys()].map((item, at) => [item, digests[at]]));
-  const judged = all.map((item): Judged => {
+  return all.map((item) => {
     const trial = trials.get(item);
     const base = { ...item, challenge: undefined, task };
     if (trial === undefined) return { ...base, grade: refuse(item.ignored ?? '') };
@@ -146,22 +151,16 @@ async function judgeAll(
     const course = stage || passed ? (fingerprints.get(item) ?? '') : '';
     return { ...base, trial, grade: accept({ ...UNPLAYED, solved: passed, because, course }) };
   });
-  return accept(judged);
-}
-
-/** Flags that fit no file are the teacher's mistake. Otherwise, only the files that differ need a look. */
-function findMismatch(rows: readonly ProtocolRow[]): string | null {
-  if (rows.some(({ status }) => status !== 'not judged')) return null;
-  return rows.find(({ isMismatch }) => isMismatch)?.because ?? null;
 }
 
 /** If no student passes a teacher's stage, its own solution has to show that it can be passed. */
-async function checkSolution(
-  rows: readonly ProtocolRow[],
+async function excuseBrokenStage(
+  trials: Trials,
   { stage, flags, cores, seconds }: Settings,
-): Promise<string | null> {
-  if (stage === null || stage.isBuiltIn || stage.solution === null) return null;
-  if (rows.some(({ passed }) => passed)) return null;
+): Promise<Trials> {
+  if (stage === null || stage.isBuiltIn || stage.solution === null) return trials;
+  const statuses = [...trials.values()].map(({ status }) => status);
+  if (statuses.includes('passed') || !statuses.includes('failed')) return trials;
   const file = 'solution.ts';
   const task = {
     file,
@@ -170,9 +169,17 @@ async function checkSolution(
     maxSeconds: cores * (seconds + limits.graceSeconds),
   };
   const { passed, isAtLimit, because } = await runTrial(task, toStageRow.bind(null, stage, stage.solution));
-  if (passed || isAtLimit) return null;
+  if (passed || isAtLimit) return trials;
   const reason = because.replace(/\.$/, '');
-  return `expected a stage that its own solution passes, found that it fails (${reason}), at --stage`;
+  const outcome = blameFlags(
+    `expected a stage that its own solution passes, found that it fails (${reason}), at --stage`,
+  );
+  return new Map(
+    [...trials].map(([item, row]) => [
+      item,
+      row.status === 'failed' ? toProtocolRow(row.file, outcome) : row,
+    ]),
+  );
 }
 
 function readGivenCode(cli: Cli, stage: NamedStage | null): GivenCode {
@@ -186,7 +193,7 @@ async function runTrials(
   cli: Cli,
   all: readonly Submission[],
   { stage, cores, memory, seconds, flags }: Settings,
-): Promise<ReadonlyMap<Submission, ProtocolRow>> {
+): Promise<Trials> {
   const selected = all.filter(({ ignored }) => ignored === undefined);
   const lanes = Math.max(1, Math.min(cores, selected.length, Math.floor((2 * usualMemory()) / memory)));
   const coresEach = Math.floor(cores / lanes);

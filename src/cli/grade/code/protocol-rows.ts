@@ -16,9 +16,9 @@ export interface ProtocolRow {
   /** `not judged`: it did not load, did not end, or states less than the assignment demands. */
   readonly status: (typeof statuses)[number];
   readonly passed: boolean;
-  /** It was not judged because the grader's time or memory ran out. */
+  /** It was not judged because the grader's time or memory ran out, or its process did not start. */
   readonly isAtLimit?: true;
-  /** It was not judged because the teacher's flags do not fit this kind of protocol. */
+  /** It was not judged because the teacher's flags or stage may be at fault. */
   readonly isMismatch?: true;
   /** The violated one. */
   readonly verdict: string | null;
@@ -92,7 +92,7 @@ export function formatCsv(rows: readonly ProtocolRow[]): string {
 }
 
 const NOT_JUDGED = 'Your code could not be judged. Fix the problem below, and submit it again.';
-const NO_SCORE = 'The grader ran out of time or memory, so your code has no score yet. Ask your teacher.';
+const NO_SCORE = 'The grader could not finish, so your code has no score yet. Ask your teacher.';
 
 /**
  * Gives the points if every protocol of the student passes, so that more files never give more points. A

@@ -20,12 +20,12 @@ import { compileProtocol, evaluateModule, load } from '../../custom/load.ts';
 import { runTrial, type Trial } from '../../custom/trial.ts';
 import { serveProcess, type TrialResult } from '../../custom/trial-process.ts';
 import { guardProcess, readSwarm } from '../../custom/try.ts';
-import { isBelowUsualSize, SIGNED_VERDICTS } from './contradictions.ts';
+import { findConflict, isBelowUsualSize, SIGNED_VERDICTS } from './contradictions.ts';
 import { type ProtocolRow, toRow } from './protocol-rows.ts';
 
 type Outcome = TrialResult<Trial> & { readonly isMismatch?: true };
 
-function blameFlags(problem: string): Outcome {
+export function blameFlags(problem: string): Outcome {
   return { ...refuse(problem), isMismatch: true };
 }
 
@@ -52,7 +52,8 @@ async function judgeProtocol(
   given: Arguments,
   onAlive: () => void,
 ): Promise<Outcome> {
-  const loaded = loadWithDemands(code, demands);
+  const conflict = findConflict(demands, given);
+  const loaded = loadWithDemands(code, demands, conflict);
   if (!loaded.ok) return blameFlags(loaded.problem);
   const manifest = loaded.value;
   // A promise that the file rejected shows only now.
@@ -68,14 +69,19 @@ async function judgeProtocol(
   const trial = await runTrial(question, { cores: Number(given.value('--cores')), demands, onAlive });
   if (!trial.ok) return { ...trial, isAtLimit: true };
   const { attack } = trial.value;
+  if (attack === null) return trial;
+  const hasEnoughReplicas = question.replicas > (demands.tolerates?.each ?? 0);
+  if (conflict !== null && !hasEnoughReplicas) return blameFlags(conflict);
+  if (attack.method === 'no-faults') return trial;
+  if (conflict !== null) return blameFlags(conflict);
   const isOutnumbered = [manifest.cluster, byzantineCluster].every(
     (cluster) => question.liars > liarsTolerated(cluster, question.replicas),
   );
-  return isOutnumbered && attack !== null && attack.method !== 'no-faults' ? blameLiars(question) : trial;
+  return isOutnumbered ? blameLiars(question) : trial;
 }
 
 /** Throws a mistake of the student, and refuses demands that no file of this kind can meet. */
-function loadWithDemands(code: string, demands: Demands): Checked<Manifest> {
+function loadWithDemands(code: string, demands: Demands, conflict: string | null): Checked<Manifest> {
   try {
     return accept(load(code));
   } catch (error) {
@@ -83,7 +89,7 @@ function loadWithDemands(code: string, demands: Demands): Checked<Manifest> {
     // A file that fails without these two demands throws again.
     const { assumes: _assumes, tolerates: _tolerates, ...others } = demands;
     const manifest = manifestFrom({ ...evaluateModule(code), demands: others });
-    const problem = findUnreachableDemand(manifest, demands);
+    const problem = conflict ?? findUnreachableDemand(manifest, demands);
     if (problem === null) throw error;
     return refuse(problem);
   }
@@ -104,14 +110,15 @@ function findUnreachableDemand(manifest: Manifest, { assumes, tolerates }: Deman
 
 async function findAbsentVerdict(
   manifest: Manifest,
-  { must = [] }: Demands,
+  { must = [], assumes = [] }: Demands,
   question: SearchQuestion,
 ): Promise<Outcome | null> {
   const verdicts = await listVerdicts(question);
   const absent = must.filter((name) => !verdicts.some(({ property }) => property === name));
   if (absent.length === 0) return null;
   const isSmall = isSmallProtocol(manifest);
-  const impossible = absent.find((name) => isSmall || !SIGNED_VERDICTS.includes(name));
+  const canSign = !isSmall && !assumes.includes('no-signatures');
+  const impossible = absent.find((name) => !canSign || !SIGNED_VERDICTS.includes(name));
   if (impossible === undefined)
     return refuse(`expected signed votes for the verdict ${absent[0]}, found a protocol that declares none`);
   const kind = `${(manifest.spec ?? plainSpec).solves}${isSmall ? ' of the small API' : ''}`;

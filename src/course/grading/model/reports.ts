@@ -32,6 +32,7 @@ export function formatCsv(rows: readonly GradeRow[], hasClass: boolean, missing:
   function hasGrade({ status, outcome, points, student, challenge, mayHaveWork }: GradeRow): boolean {
     if (points > 0) return true;
     if (mayHaveWork) return false;
+    if (status === 'unreadable') return true;
     if (status === 'missing') return missing === 'zero';
     if (status === 'not judged' && outcome !== 'graded') return false;
     return student === null || !openTests.get(challenge)?.(student);
@@ -64,7 +65,7 @@ export function plainCell(text: string): string {
 
 /**
  * The points for each challenge, by the best hand-in. Version 1 gets none: it ties no seed to a name, and
- * here no teacher reads a remark. If a 0 may not be the student's fault, there is no score.
+ * here no teacher reads a remark. If a total of 0 may not be the student's fault, there is no score.
  * @param hasClass only hand-ins with a name of the class list count
  */
 export function formatGradescope(
@@ -102,17 +103,14 @@ export function formatGradescope(
     .filter(({ status, outcome }) => status === 'unreadable' && outcome !== 'ignored')
     .map(said)
     .join('\n');
-  if (tests.some(({ score }) => score === undefined)) {
+  const total = roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0));
+  if (total === 0 && tests.some(({ score }) => score === undefined)) {
     // Gradescope might add up the scores of the other tests.
     const unscored = tests.map((test) => ({ ...test, score: undefined }));
     return { output: `${NO_SCORE_YET}\n${output}`.trim(), output_format: 'text', tests: unscored };
   }
-  return {
-    score: roundPoints(tests.reduce((sum, { score = 0 }) => sum + score, 0)),
-    output,
-    output_format: 'text',
-    tests,
-  };
+  const scored = tests.map((test) => ({ ...test, score: test.score ?? 0 }));
+  return { score: total, output, output_format: 'text', tests: scored };
 }
 
 /** Line breaks and changes of the writing direction in a name could make a table show a false grade. */

@@ -70,12 +70,10 @@ export function unknownChallengeWords(all: readonly Graded[]): string | null {
     : null;
 }
 
-/** A single student may have sent the wrong file. A whole class suggests the teacher's mistake. */
-export function findWrongAssignment(rows: readonly GradeRow[]): string | null {
-  const others = rows.filter(({ playedInstead }) => playedInstead !== undefined);
-  if (new Set(others.map(({ name }) => name)).size < 2) return null;
-  const titles = listSome([...new Set(others.map(({ playedInstead }) => `“${playedInstead}”`))]);
-  return `expected submissions for the assignment that you chose, found only ones for ${titles}`;
+function warnAboutAssignment(rows: readonly GradeRow[]): readonly string[] {
+  const titles = new Set(rows.flatMap(({ playedInstead }) => (playedInstead ? `“${playedInstead}”` : [])));
+  if (titles.size === 0) return [];
+  return [`Warning: Check the assignment, because all submissions were made for ${listSome([...titles])}.`];
 }
 
 /** What concerns the whole class is said once, instead of in a remark on every student. */
@@ -85,5 +83,9 @@ export function classNotes(
   { list, due }: Pick<GradingContext, 'list' | 'due'>,
 ): readonly string[] {
   const senders = found.map(({ sender }) => sender);
-  return [...unlistedIdNotes(findUnlistedIds(senders, rows, list)), ...latenessNotes(senders, rows, due)];
+  return [
+    ...warnAboutAssignment(rows),
+    ...unlistedIdNotes(findUnlistedIds(senders, rows, list)),
+    ...latenessNotes(senders, rows, due),
+  ];
 }

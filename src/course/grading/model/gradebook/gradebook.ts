@@ -9,7 +9,6 @@ import { isLocked, resemblesWorksheet } from '../class/worksheet.ts';
 import type { MissingPolicy } from '../missing/doubts.ts';
 import { onOneLine } from '../reports.ts';
 import { type GradeRow, isInDownload } from '../row.ts';
-import { findWrongAssignment } from '../summary.ts';
 import { planChanges } from './changes.ts';
 import {
   type ColumnChoices,
@@ -62,8 +61,7 @@ export function buildGradebook(
   const items = listItems(rows, assignment);
   if (!rows.some((row) => isInDownload(row) || row.leftOutFor))
     return refuse('expected submissions to grade, found none');
-  const problem =
-    findWrongAssignment(rows) ?? checkWorksheet(sheet, rows) ?? checkColumnCount(list, items.length);
+  const problem = checkWorksheet(sheet, rows) ?? checkColumnCount(list, items.length);
   if (problem !== null) return refuse(problem);
   const columns: ColumnPreview[] = [];
   for (const item of items) {

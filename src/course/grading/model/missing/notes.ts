@@ -67,7 +67,7 @@ function listWorksheetTests(
 /** These patterns are for small letters without accents. Under the first two, even a number is a note. */
 export const EXTENSION_HEADING = /exten[sd]|excus|verlanger|prolong|prorrog/;
 export const DEADLINE_HEADING = /\b(due|deadline|frist|(late|grace|slip) days?)\b/;
-const NOTE_HEADING =
+export const NOTE_HEADING =
   /note|comment|remark|feedback|status|submi|partner|bemerk|kommentar|abgabe|observa|estado|statut/;
 export const AFFILIATION_HEADING = /institut|department|abteilung|program|major|degree|studiengang|faculty/;
 const PERSONAL_HEADING =
