@@ -35,14 +35,22 @@ const mistakes = [
 ];
 
 it.each(oneOfEach(mistakes, ([, flag]) => flag))(
-  'warns, and gives no score for %s',
+  'grades nobody for %s',
   async (line, flag) => {
     const { code, out, err } = await run(line);
-    expect([code, JSON.parse(out).score]).toEqual([0, undefined]);
-    expect(err).toMatch(new RegExp(`^Warning: .*, at ${flag}`));
+    expect([code, out]).toEqual([2, '']);
+    expect(err).toMatch(new RegExp(`^expected .*, at ${flag}`, 'm'));
   },
   120_000,
 );
+
+it('warns about a file that the flags do not fit, and grades the others', async () => {
+  const line = 'grade small.ts log.ts --must agreement,progress --budget 5 --runs 0 --cores 1 --json';
+  const { code, out, err } = await startCommand(line, { cwd }).ended;
+  const ungraded = JSON.parse(out).filter(({ status }) => status === 'not judged');
+  expect([code, ungraded]).toMatchObject([1, [{ file: 'small.ts', isMismatch: true }]]);
+  expect(err).toMatch(/^Warning: .*, at --must/m);
+}, 120_000);
 
 it.each([
   ['small.ts --must agreement --solves decision --budget 5 --runs 0', 1],

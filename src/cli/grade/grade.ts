@@ -5,7 +5,7 @@ import { buildRows } from '../../course/grading/model/rows.ts';
 import { classNotes, unknownChallengeWords } from '../../course/grading/model/summary.ts';
 import { collectHandIns } from '../../course/grading/service/collect.ts';
 import type { Arguments } from '../arguments.ts';
-import { badInput, type Cli, exit } from '../cli.ts';
+import { badInput, type Cli, exit, warn } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { trialVariable } from '../custom/load.ts';
 import { classFlags, readClass } from './class.ts';
@@ -87,6 +87,11 @@ async function gradeDownload(
   const mistake = CODE_MODES.some(given.has) ? checkGradebook(given, found.value, context) : null;
   if (mistake !== null) return badInput(cli, onOneLine(mistake));
   const all = await judge.judgeAll(found.value);
+  const mismatches = all.flatMap(({ trial }) => (trial?.isMismatch ? trial.because : []));
+  if (mismatches[0] !== undefined && !all.some(({ grade }) => grade.ok))
+    return badInput(cli, onOneLine(mismatches[0]));
+  for (const reason of new Set(mismatches))
+    warn(cli, `Some code has no grade, because the assignment may be at fault: ${reason}.`);
   const rows = buildRows(all, context);
   const notes = writeGradebook(cli, given, rows, context);
   const unknown = unknownChallengeWords(all);

@@ -9,7 +9,7 @@ import type { Submission } from '../../../course/grading/model/sources/submissio
 import { limits as searchLimits } from '../../../explore/attack/limits.ts';
 import type { Arguments } from '../../arguments.ts';
 import { parseSearchFlags, searchFlags } from '../../check.ts';
-import { type Cli, createProgress, warn } from '../../cli.ts';
+import { type Cli, createProgress } from '../../cli.ts';
 import type { Command } from '../../command.ts';
 import { demandFlags, readDemands } from '../../custom/demand-flags.ts';
 import { startTrial, type TrialTask } from '../../custom/trial-process.ts';
@@ -135,9 +135,6 @@ async function judgeAll(
   const { task, stage } = settings;
   const tried = await runTrials(cli, all, settings);
   const trials = await excuseBrokenStage(tried, settings);
-  const mismatches = [...trials.values()].filter(({ isMismatch }) => isMismatch);
-  for (const reason of new Set(mismatches.map(({ because }) => because)))
-    warn(cli, `Some code has no grade, because the assignment may be at fault: ${reason}.`);
   const texts = [...trials.keys()].map((item) => Object.values(collectModules(item, all)).join('\n'));
   const digests = computeFingerprints(texts, readGivenCode(cli, stage));
   const fingerprints = new Map([...trials.keys()].map((item, at) => [item, digests[at]]));
