@@ -25,10 +25,8 @@ const THRIFTY_V8 =
 const FEW_PIXELS = '--force-gpu-mem-available-mb=1';
 /** These need browsers of their own. Playwright would take them last, and the course is the longest test. */
 const OFFLINE = ['test/e2e/course/whole-course.spec.ts', 'test/e2e/hosting/offline.spec.ts'];
-/** The journeys of `npm test`. All others are slow. */
-const QUICK = ['course/home', 'course/lessons', 'acts/violation', 'stage/board'].map(
-  (name) => `test/e2e/${name}.spec.ts`,
-);
+/** The journey of `npm test`. All others are slow. */
+const QUICK = ['test/e2e/main-path.spec.ts'];
 
 export default defineConfig({
   projects: [

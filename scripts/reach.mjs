@@ -1,76 +1,138 @@
 /**
- * What a change reaches, for `npm run test:changed`. A test in Node is reached through its imports. A browser
- * test imports nothing of the page, so a table of folders chooses those. Imports only Node's own modules.
+ * Chooses the tests nearest to a change, for `npm run test:changed`. The runners' own choice follows all
+ * imports, and through the registries that is nearly every test. Imports only Node's own modules.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { isAbsolute, posix, relative } from 'node:path';
 import { fromRoot, ROOT } from './run.mjs';
 
-/** What every test in Node depends on. */
-const SETUP = /^(vitest\.config\.ts|package-lock\.json|test\/support\/setup\/)/;
+const PROTOCOL = /^src\/protocols\/(?!kit\/)([^/]+)\//;
+
+/** A protocol or a lab, which holds its own tests. */
+const PACK = /^src\/(protocols|labs)\/(?!kit\/)[^/]+\//;
+
+/** The shared tests that have a row for each protocol, with its id in the name. */
+const SHARED_TESTS = [
+  'test/golden/trace-hashes',
+  'test/golden/stories',
+  'test/golden/verdict-matrix',
+  'test/protocols/conformance',
+  'test/simulation/guarantees',
+  'test/simulation/planted-bugs',
+  'test/simulation/regressions',
+  'test/session/narration/random-runs',
+  'test/proof/random-runs',
+];
 
 /**
- * Files that tests read as text or start, and how the paths of those tests begin.
+ * Changed files, and how the paths of their tests begin. `$1` and `$&` refer to the match.
  * @type {readonly (readonly [RegExp, string])[]}
  */
-const READERS = [
-  [/./, 'test/architecture/'],
-  [/^(scripts\/|biome\.json$|\.dependency-cruiser\.mjs$)/, 'test/scripts/'],
+const TESTS_OF = [
+  [PACK, '$&'],
+  [/^src\/([^/]+\/[^/]+)\//, 'test/$1'],
+  [
+    /^src\/(?:app|.*\/ui)\/|^(src\/main\.tsx|index\.html|(vite|playwright)\.config\.ts)$/,
+    'test/e2e/main-path',
+  ],
+  [/^src\/app\/([^/]+)\//, 'test/e2e/$1/'],
+  [/^src\/(course\/[^/]+)\/ui\//, 'test/e2e/$1'],
+  [/^src\/sw\//, 'test/e2e/hosting/offline'],
+  [/^src\/(?!.*\/test\/)/, 'test/architecture/tidy'],
+  [/^src\/protocols\/.*\/narration\.ts$/, 'test/session/narration/sandbox'],
+  [/^(scripts\/|[^/]+\.(json|ts|mjs)$)/, 'test/scripts/'],
+  [/^(.*)\.words\.txt$/, '$1.test.'],
   [/\.lesson\.txt$/, 'test/course/lessons.'],
   [/\.lesson\.txt$/, 'test/course/terms.'],
   [/\/lectures\/.*\.txt$/, 'test/course/lecture.'],
   [/\.challenge\.txt$/, 'test/course/challenges.'],
-  [/\.md$/, 'test/app/manual/'],
   [/\.course\.txt$/, 'test/course/'],
   [/\.stage\.txt$/, 'test/course/workshop/'],
   [/(\.challenge|\/edition-\d+)\.txt$/, 'test/golden/earlier-texts'],
   [/\.(lesson|challenge|stage)\.txt$/, 'test/golden/released'],
 ];
 
-/**
- * The first row whose pattern fits a changed file decides. It gives the starts of the paths of the specs that
- * the file reaches; `$&` is what the pattern matched, and the empty text is every spec.
- * @type {readonly (readonly [RegExp, readonly string[]])[]}
- */
-const BROWSER_REACH = [
-  [/^.*\.spec\.ts$/, ['$&']],
-  [/^test\/e2e\//, ['']],
-  [/\.md$|(^|\/)test\//, []],
-  [/^src\/labs\/[^/]+\//, ['$&']],
-  [/^src\/protocols\/[^/]+\//, ['$&', 'test/e2e/engine/']],
-  [
-    /^src\/(assembly\/compiler|course\/workshop)\/|^scripts\/page\/(workshop|typescript)\.mjs$/,
-    ['test/e2e/course/workshop', 'test/e2e/hosting/workshop'],
-  ],
-  [/^src\/course\//, ['test/e2e/course/']],
-  [
-    /^src\/(sw\/|cli\/custom\/)|^scripts\/(page\/chunks|offline|serve|static-server)\.mjs$/,
-    ['test/e2e/hosting/'],
-  ],
-  [/^src\/cli\//, []],
-  // Tests in Node judge what the engine computes. The browser only has to compute the same.
-  [/^src\/(core|protocols|assembly|explore)\//, ['test/e2e/engine/']],
-  [/^(src\/|public\/|index\.html$|package-lock\.json$|(vite|playwright)\.config\.ts$)/, ['']],
-];
+/** A test that is more imports away than this is seldom about the file. */
+const MAX_DISTANCE = 3;
+
+const MANUAL_TESTS = ['test/architecture/docs', 'test/architecture/readme', 'test/app/manual/'];
 
 /**
- * The tests in Node that name a changed file by its path, also through other files. Imports have relative
- * paths with their endings, so no parser is needed; Vitest's own search compiles every file first.
+ * The tests of each changed file's folder, and those that import it most directly.
  * @param {readonly string[]} changed
  * @param {ReadonlyMap<string, string>} code the text of every file of code, by its path
+ * @returns {string[]}
  */
 export function affectedTests(changed, code) {
-  const tests = [...code.keys()].filter((path) => /\.test\.tsx?$/.test(path));
-  if (changed.some((path) => SETUP.test(path))) return tests;
-  const named = new Map([...code].map(([path, text]) => [path, findPaths(path, text)]));
-  const reached = new Set(changed);
-  // The loop also visits what it adds.
-  for (const visited of reached) for (const [path, paths] of named) if (paths.has(visited)) reached.add(path);
-  const folders = READERS.filter(([read]) => changed.some((path) => read.test(path))).map(
-    ([, folder]) => folder,
-  );
-  return tests.filter((path) => reached.has(path) || folders.some((folder) => path.startsWith(folder)));
+  const imports = new Map([...code].map(([path, text]) => [path, findPaths(path, text)]));
+  const prefixes = changed.flatMap((path) => {
+    if (isTest(path)) return [path];
+    if (path.endsWith('.md')) return MANUAL_TESTS;
+    return [...listPrefixes(path), ...(PACK.test(path) ? [] : findNearestTests(path, imports))];
+  });
+  return [...code.keys()].filter((path) => isTest(path) && prefixes.some((start) => path.startsWith(start)));
+}
+
+/**
+ * The rows of the shared tests for the changed protocols, or null if no protocol has changed.
+ * @param {readonly string[]} changed
+ * @returns {{ files: string[], pattern: string } | null}
+ */
+export function affectedRows(changed) {
+  const sources = changed.filter((path) => !isTest(path) && !path.endsWith('.md'));
+  const ids = new Set(sources.flatMap((path) => PROTOCOL.exec(path)?.[1] ?? []));
+  return ids.size === 0 ? null : { files: SHARED_TESTS, pattern: `\\b(${[...ids].join('|')})\\b` };
+}
+
+/**
+ * @param {string} path
+ * @returns {string[]}
+ */
+function listPrefixes(path) {
+  return TESTS_OF.flatMap(([pattern, prefix]) => {
+    const match = pattern.exec(path);
+    return match === null ? [] : prefix.replace('$&', match[0]).replace('$1', match[1] ?? '');
+  });
+}
+
+/**
+ * Follows the importers of a file level by level, and stops at the first level with a test.
+ * @param {string} file
+ * @param {ReadonlyMap<string, ReadonlySet<string>>} imports
+ * @returns {string[]}
+ */
+function findNearestTests(file, imports) {
+  let level = [file];
+  for (let distance = 0; distance < MAX_DISTANCE && !level.some(isTest); distance++) {
+    const importers = [...imports].filter(([, imported]) => level.some((path) => imported.has(path)));
+    level = importers.map(([path]) => path);
+  }
+  return level.filter(isTest);
+}
+
+/**
+ * @param {string} path
+ * @returns {boolean}
+ */
+function isTest(path) {
+  return /\.(test|spec)\.tsx?$/.test(path);
+}
+
+/**
+ * @param {string} path
+ * @returns {boolean} whether this test needs a browser
+ */
+export function isSpec(path) {
+  return path.endsWith('.spec.ts');
+}
+
+/**
+ * @param {string} path
+ * @returns {boolean} whether `npm test` runs this file in Node
+ */
+export function isQuick(path) {
+  return /(?<!\.slow)\.test\.tsx?$/.test(path);
 }
 
 /**
@@ -82,18 +144,6 @@ function findPaths(path, text) {
   const quoted =
     text.replace(/^(import|export) type [^;]*;/gm, '').match(/(?<=')[\w./-]+\.\w+(?=[?'])/g) ?? [];
   return new Set(quoted.map((name) => (name.startsWith('.') ? posix.join(path, '..', name) : name)));
-}
-
-/**
- * @param {readonly string[]} changed
- * @param {readonly string[]} specs all there are
- */
-export function affectedSpecs(changed, specs) {
-  const starts = changed.flatMap((path) => {
-    const [pattern, row = []] = BROWSER_REACH.find(([matcher]) => matcher.test(path)) ?? [];
-    return row.map((start) => start.replace('$&', pattern?.exec(path)?.[0] ?? ''));
-  });
-  return specs.filter((spec) => starts.some((start) => spec.startsWith(start)));
 }
 
 /**
@@ -117,7 +167,7 @@ export function testsNamed(name) {
         (path) => `${folder}/${path.replaceAll('\\', '/')}`,
       ),
     )
-    .filter((path) => /\.(test|spec)\.tsx?$/.test(path) && path.includes(part));
+    .filter((path) => isTest(path) && path.includes(part));
 }
 
 /** The text of every file of code, by its path. */

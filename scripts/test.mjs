@@ -1,142 +1,102 @@
 /**
  * `npm test` and its siblings: each runs a suite with one command, also in a fresh clone. The static checks,
- * the build and the browser run beside Vitest, and every step runs even if an earlier one failed. The summary
- * ends with what failed, and why. The last line is `N passed, N failed`: it counts the tests of Vitest and
- * Playwright, and one failure for each other step that fails. Imports only Node's own modules until the
- * dependencies are installed.
+ * the build and the browser run beside Vitest, and every step runs even if an earlier one failed. The last
+ * line is `N passed, N failed`: it counts the tests of Vitest and Playwright, and one failure for each other
+ * step that fails. Imports only Node's own modules until the dependencies are installed.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ensureDependencies } from './ensure.mjs';
 import { findBrowser, NO_BROWSER } from './find-browser.mjs';
 import { ensureQueueServer } from './find-queue-server.mjs';
 import { readFlags, refuseFlags } from './flags.mjs';
-import { affectedSpecs, affectedTests, allCode, changedSince, testsNamed } from './reach.mjs';
-import { fromRoot, runQuietly, runTool } from './run.mjs';
-import { formatFailures, formatSlowest, playwrightCounts, vitestCounts } from './testing/test-reports.mjs';
+import { changedSince, testsNamed } from './reach.mjs';
+import { runQuietly, runTool } from './run.mjs';
+import { planForChanges, planForFiles, SUITES } from './testing/plans.mjs';
+import {
+  failedStep,
+  formatSummary,
+  hasFailed,
+  NO_TESTS,
+  RESULTS_FOLDER,
+  saveResults,
+} from './testing/results.mjs';
+import { playwrightCounts, vitestCounts } from './testing/test-reports.mjs';
 
-/**
- * The arguments of each step; null leaves the step out.
- * @typedef {Record<'types' | 'lint' | 'rules' | 'size' | 'vitest' | 'playwright', readonly string[] | null>}
- * Plan
- */
-
-const VITEST_REPORT = fromRoot('node_modules/.cache/test/vitest.json');
-const PLAYWRIGHT_REPORT = fromRoot('node_modules/.cache/test/playwright.json');
-
-/** @type {Record<string, Plan>} */
-const SUITES = {
-  quick: {
-    types: [],
-    lint: [],
-    rules: [],
-    size: null,
-    vitest: ['--project=quick'],
-    playwright: ['--project=quick'],
-  },
-  slow: {
-    types: null,
-    lint: null,
-    rules: null,
-    size: [],
-    vitest: ['--project=slow'],
-    playwright: ['--project=slow*'],
-  },
-  full: { types: [], lint: [], rules: [], size: [], vitest: [], playwright: [] },
-};
-
-const HELP = `npm test -- [FILE…], npm run test:slow, npm run test:full, or npm run test:changed -- [COMMIT]
-    npm test checks types, lint and import rules, and runs the quick tests in Node and in a browser.
-    With files, folders or parts of their paths, it runs only those tests, whether quick or slow.
-    test:slow checks the rest: the size of the page, the files *.slow.test.ts, and the other browser tests.
-    test:full checks both.
-    test:changed checks only what a change reaches: the files that are not committed, or all since COMMIT.
-    It runs the tests in Node that import them, those of test/architecture, and the browser tests that
-    scripts/reach.mjs names for their folders. It misses a test that computes the path of a file.`;
+const HELP = `npm test -- [NAME…], npm run test:soak -- [NAME… | --shard K/N], or npm run test:changed -- [COMMIT]
+    npm test       Checks types and lint, runs the quick tests, and takes one journey if it finds a browser.
+    test:slow      Runs what .ci/run adds to npm test, and installs the programs that this needs.
+    test:soak      Runs every test with all its combinations and long random runs.
+    test:changed   Runs the tests nearest to your uncommitted changes, or to all changes since COMMIT.
+    NAME           Run only the test files whose paths contain this name, whether quick or slow.
+    --shard K/N    Run only part K of N, as in --shard 1/4.`;
 
 const { values, positionals } = readFlags(HELP, {
-  options: { changed: { type: 'boolean', default: false }, suite: { type: 'string', default: 'quick' } },
+  options: {
+    changed: { type: 'boolean', default: false },
+    suite: { type: 'string', default: 'quick' },
+    shard: { type: 'string' },
+  },
   allowPositionals: true,
 });
-if (values.changed && positionals.length > 1)
-  refuseFlags(HELP, `Unexpected argument '${positionals.at(-1)}'`);
-const isNamed = !values.changed && positionals.length > 0;
+const isWholeSuite = !values.changed && positionals.length === 0;
+const shard = readShard(values.shard);
 const plan = choosePlan();
+const label = isWholeSuite ? values.suite : 'chosen';
+process.env.QUORUMSCOPE_SUITE = values.suite;
 
-let passed = 0;
-let failed = 0;
-/** @type {string[]} */
-const summary = [];
-/** @type {import('./testing/test-reports.mjs').Failure[]} */
-const failures = [];
+/** @type {import('./testing/results.mjs').Result[]} */
+const results = [];
 /** What Playwright and the steps that failed wrote. It is printed after Vitest's own output. */
 let heldBack = '';
-let finished = false;
 
-// If the process ends early for any reason, that must count as a failure.
-process.on('exit', () => {
-  if (finished) return;
-  process.exitCode = 1;
-  process.stdout.write(`${passed} passed, ${failed + 1} failed\n`);
-});
-
+process.on('exit', reportEarlyExit);
 await ensureDependencies();
-const browser = plan.playwright && (await findBrowser({ install: true }));
-// The tests of the queue are slow ones.
-if (
-  plan.vitest &&
-  plan !== SUITES.quick &&
-  (!isNamed || plan.vitest.some((path) => /queue|installed/.test(path)))
-)
-  await ensureQueueServer();
+const browser = plan.playwright ? await findBrowser({ install: plan.installs === true }) : null;
+if (plan.installs) await ensureQueueServer();
 
-const built = staticChecksAndBuild();
+const built = runStaticChecks().then(buildPage);
 // The check of the size takes a silent browser for an idle one, which is true only on a quiet machine.
 if (plan.size) await built;
-await Promise.all([built.then(browserTests), nodeTests()]);
-process.stdout.write(heldBack);
+await Promise.all([built.then(runBrowserTests), runNodeTests()]);
+process.off('exit', reportEarlyExit);
+report();
 
-finished = true;
-if (failures.length > 0) summary.push('', ...formatFailures(failures));
-process.stdout.write(
-  `\n${summary.join('\n') || 'Nothing has changed.'}\n\n${passed} passed, ${failed} failed\n`,
-);
-process.exit(failed === 0 ? 0 : 1);
-
-/** @returns {Plan} */
+/** @returns {import('./testing/plans.mjs').Plan} */
 function choosePlan() {
-  if (values.changed) return planFor(changes(positionals[0] ?? 'HEAD'));
-  if (isNamed) return planForNames(positionals);
-  return (
-    SUITES[values.suite] ??
-    refuseFlags(HELP, `Expected quick, slow or full, found '${values.suite}' at --suite`)
-  );
+  const suite =
+    SUITES.get(values.suite) ??
+    refuseFlags(HELP, `Expected quick, slow or soak, found '${values.suite}' at --suite`);
+  if (values.changed) return planForChanges(listChanges());
+  return isWholeSuite ? suite : planForFiles(positionals.flatMap(findTests));
 }
 
 /**
- * @param {readonly string[]} names
- * @returns {Plan}
+ * @param {string | undefined} written
+ * @returns {string[]} the flag that both runners take
  */
-function planForNames(names) {
-  const files = names.flatMap((name) => {
-    const found = testsNamed(name);
-    return found.length > 0 ? found : refuseFlags(HELP, `Expected the path of a test, found '${name}'`);
-  });
-  const specs = files.filter((path) => path.endsWith('.spec.ts'));
-  const inNode = files.filter((path) => !specs.includes(path));
-  return {
-    types: null,
-    lint: null,
-    rules: null,
-    size: null,
-    vitest: inNode.length > 0 ? inNode : null,
-    playwright: specs.length > 0 ? specs : null,
-  };
+function readShard(written) {
+  if (written === undefined) return [];
+  if (!isWholeSuite) refuseFlags(HELP, 'Expected a whole suite for --shard, found a choice of tests');
+  const [, part, parts] = /^([1-9]\d?)\/([1-9]\d?)$/.exec(written) ?? [];
+  if (Number(part) <= Number(parts)) return [`--shard=${written}`];
+  return refuseFlags(HELP, `Expected one of up to 99 parts, such as 1/4, found '${written}' at --shard`);
 }
 
-/** @param {string} commit */
-function changes(commit) {
+/**
+ * @param {string} name
+ * @returns {string[]}
+ */
+function findTests(name) {
+  const found = testsNamed(name);
+  return found.length > 0 ? found : refuseFlags(HELP, `Expected the path of a test, found '${name}'`);
+}
+
+/** @returns {string[]} */
+function listChanges() {
+  const [commit = 'HEAD', extra] = positionals;
+  if (extra !== undefined) refuseFlags(HELP, `Unexpected argument '${extra}'`);
   try {
     return changedSince(commit);
   } catch {
@@ -145,130 +105,126 @@ function changes(commit) {
 }
 
 /**
- * @param {readonly string[]} changed
- * @returns {Plan}
+ * One after the other, so that Vitest keeps most of the machine.
+ * @returns {Promise<void>}
  */
-function planFor(changed) {
-  const present = changed.filter((path) => existsSync(fromRoot(path)));
-  const isSource = changed.some((path) => !/\.(md|css)$|^docs\/|(^|\/)test\//.test(path));
-  const code = allCode();
-  const inNode = affectedTests(changed, code);
-  const specs = affectedSpecs(
-    changed,
-    [...code.keys()].filter((path) => path.endsWith('.spec.ts')),
-  );
-  return {
-    types: isSource ? [] : null,
-    lint: present.length > 0 ? ['--no-errors-on-unmatched', '--files-ignore-unknown=true', ...present] : null,
-    rules: isSource ? [] : null,
-    size: specs.length > 0 ? [] : null,
-    vitest: inNode.length > 0 ? inNode : null,
-    playwright: specs.length > 0 ? specs : null,
-  };
+async function runStaticChecks() {
+  if (plan.types) await runStep('types', 'types', plan.types);
+  if (plan.lint) await runStep('lint', 'lint', plan.lint);
+  if (plan.rules) await runStep('import rules', 'rules', plan.rules);
 }
 
-/** One after the other, so that Vitest keeps most of the machine. Resolves to whether the page is built. */
-async function staticChecksAndBuild() {
-  if (plan.types) await step('types', 'types', plan.types);
-  if (plan.lint) await step('lint', 'lint', plan.lint);
-  if (plan.rules) await step('import rules', 'rules', plan.rules);
-  if (!plan.playwright) return false;
-  const isDone = await step('build', 'vite', ['build', '--logLevel', 'error']);
-  if (!plan.size) return isDone;
-  if (isDone && browser !== null) await step('size', 'size', plan.size);
-  else skip('size', isDone ? 'no browser' : 'the build failed');
-  return isDone;
+/** @returns {Promise<boolean>} whether the page was built, which only a browser needs */
+async function buildPage() {
+  if (browser === null) return false;
+  const isBuilt = await runStep('build', 'vite', ['build', '--logLevel', 'error']);
+  if (isBuilt && plan.size) await runStep('size', 'size', plan.size);
+  return isBuilt;
 }
 
-async function nodeTests() {
-  if (!plan.vitest) return;
-  const args = [
-    ...plan.vitest,
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile.json=${VITEST_REPORT}`,
-  ];
-  process.stdout.write('\n== vitest\n');
-  await tests('vitest', VITEST_REPORT, vitestCounts, () => runTool('vitest', args));
-}
-
-/** @param {boolean} isBuilt */
-async function browserTests(isBuilt) {
-  if (!plan.playwright) return;
-  if (!isBuilt) return skip('playwright', 'the build failed');
-  if (browser === null) {
-    process.stderr.write(`${NO_BROWSER}\n`);
-    return skip('playwright', 'no browser');
+/** @returns {Promise<void>} */
+async function runNodeTests() {
+  for (const [name, args] of Object.entries({ vitest: plan.vitest, 'shared tests': plan.rows })) {
+    if (args === undefined) continue;
+    process.stdout.write(`\n== ${name}\n`);
+    await runTests(name, vitestCounts, (file) =>
+      runTool('vitest', [
+        ...args,
+        ...shard,
+        '--reporter=default',
+        '--reporter=json',
+        `--outputFile.json=${file}`,
+      ]),
+    );
   }
-  const args = [...plan.playwright, '--reporter=line,json'];
-  const env = { CHROMIUM_PATH: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: PLAYWRIGHT_REPORT };
-  await tests('playwright', PLAYWRIGHT_REPORT, playwrightCounts, async () => {
-    const { code, output } = await runQuietly('playwright', args, env);
-    heldBack += `\n== playwright\n${output}`;
-    return code;
-  });
 }
 
 /**
- * A step that passes or fails as a whole. Only its failure is counted. If it passes, its last line is enough.
+ * @param {boolean} isBuilt
+ * @returns {Promise<void>}
+ */
+async function runBrowserTests(isBuilt) {
+  if (!plan.playwright) return;
+  const name = 'playwright';
+  if (browser === null && plan.isBrowserOptional) {
+    results.push({ name, status: 'skipped', details: NO_BROWSER, counts: NO_TESTS });
+  } else if (browser === null || !isBuilt) {
+    results.push(failedStep(name, 'not run', browser === null ? NO_BROWSER : 'The build failed.'));
+  } else {
+    const args = [...plan.playwright, ...shard, '--reporter=line,json'];
+    await runTests(name, playwrightCounts, async (file) => {
+      const env = { CHROMIUM_PATH: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
+      const { code, output } = await runQuietly('playwright', args, env);
+      heldBack += `\n== ${name}\n${output}`;
+      return code;
+    });
+  }
+}
+
+/**
+ * A step that passes or fails as a whole. If it passes, its last line is enough.
  * @param {string} name
  * @param {import('./run.mjs').Tool} tool
  * @param {readonly string[]} args
+ * @returns {Promise<boolean>}
  */
-async function step(name, tool, args) {
+async function runStep(name, tool, args) {
   const start = performance.now();
   const { code, output } = await runQuietly(tool, args);
-  if (code === 0) {
-    const lastLine = stripVTControlCharacters(output).trim().split('\n').at(-1);
-    summary.push(`ok      ${name} (${secondsSince(start)} s)  ${lastLine}`.trimEnd());
-    return true;
+  if (code !== 0) {
+    results.push(failedStep(name, formatTimeSince(start), output));
+    heldBack += `\n== ${name}\n${output}`;
+    return false;
   }
-  failed += 1;
-  summary.push(`FAILED  ${name} (${secondsSince(start)} s)`);
-  failures.push({ names: [name], error: output });
-  heldBack += `\n== ${name}\n${output}`;
-  return false;
+  const lastLine = stripVTControlCharacters(output).trim().split('\n').at(-1);
+  const details = `${formatTimeSince(start)}  ${lastLine}`.trimEnd();
+  results.push({ name, status: 'ok', details, counts: NO_TESTS });
+  return true;
 }
 
 /**
- * A step that consists of tests, which are counted from its report. If the runner fails without a failed
- * test, that is one failure.
+ * A step that consists of tests, which are counted from the runner's report. If the runner fails without a
+ * failed test, that is one failure.
  * @template Report
  * @param {string} name
- * @param {string} report path of the JSON it writes
  * @param {(report: Report) => import('./testing/test-reports.mjs').Counts} count
- * @param {() => Promise<number>} work
+ * @param {(file: string) => Promise<number>} run writes its report to this file, and returns its exit code
+ * @returns {Promise<void>}
  */
-async function tests(name, report, count, work) {
-  mkdirSync(dirname(report), { recursive: true });
-  rmSync(report, { force: true });
+async function runTests(name, count, run) {
+  const file = join(RESULTS_FOLDER, `${label}-${name}.json`);
+  rmSync(file, { force: true });
   const start = performance.now();
-  const code = await work();
-  const counts = existsSync(report)
-    ? count(JSON.parse(readFileSync(report, 'utf8')))
-    : { passed: 0, failed: 0, skipped: 0, files: [], failures: [] };
-  const faults = counts.failed === 0 && code !== 0 ? 1 : counts.failed;
-  passed += counts.passed;
-  failed += faults;
-  failures.push(...counts.failures);
+  const code = await run(file);
+  if (!existsSync(file)) {
+    results.push(failedStep(name, formatTimeSince(start), 'The runner wrote no report.'));
+    return;
+  }
+  const counts = count(JSON.parse(readFileSync(file, 'utf8')));
+  const failed = counts.failed === 0 && code !== 0 ? 1 : counts.failed;
   const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
-  const verdict = faults === 0 ? 'ok    ' : 'FAILED';
-  summary.push(
-    `${verdict}  ${name}: ${counts.passed} passed, ${faults} failed${skipped} (${secondsSince(start)} s)`,
-    ...formatSlowest(counts.files).map((line) => `          ${line}`),
-  );
+  const details = `${counts.passed} passed, ${failed} failed${skipped} (${formatTimeSince(start)})`;
+  results.push({ name, status: failed === 0 ? 'ok' : 'FAILED', details, counts: { ...counts, failed } });
+}
+
+/** @returns {void} */
+function report() {
+  if (results.length === 0) process.stdout.write('Nothing has changed.\n');
+  process.stdout.write(heldBack + formatSummary(results));
+  process.exitCode = hasFailed(results) ? 1 : 0;
+  saveResults(label, results);
+}
+
+/** @returns {void} */
+function reportEarlyExit() {
+  results.push(failedStep(label, 'ended early', 'The output above says why.'));
+  report();
 }
 
 /**
- * @param {string} name
- * @param {string} why
+ * @param {number} start
+ * @returns {string}
  */
-function skip(name, why) {
-  failed += 1;
-  summary.push(`FAILED  ${name}: not run, ${why}`);
-}
-
-/** @param {number} start */
-function secondsSince(start) {
-  return ((performance.now() - start) / 1000).toFixed(1);
+function formatTimeSince(start) {
+  return `${((performance.now() - start) / 1000).toFixed(1)} s`;
 }

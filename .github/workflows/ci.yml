@@ -1,6 +1,5 @@
 # Pull requests and pushes to main run the quick suite on three systems, and on the oldest supported Node.
-# A pull request also runs the slow and browser tests that its changes affect. The full suite needs Linux, and
-# runs each night and on request.
+# They also run .ci/run, which needs Linux. The soak runs in four parts, each night and on request.
 name: Test
 
 on:
@@ -40,26 +39,27 @@ jobs:
           cache: npm
       - run: npm test
 
-  changed:
-    if: github.event_name == 'pull_request'
+  ci:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-        with:
-          # The checkout is a merge commit, whose first parent is the branch that the pull request targets.
-          fetch-depth: 2
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
       - run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends redis-server
-          npm run test:changed -- HEAD~1
+          .ci/run
 
-  full:
+  soak:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3, 4]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -71,4 +71,4 @@ jobs:
       - run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends redis-server
-          npm run test:full
+          npm run test:soak -- --shard ${{ matrix.part }}/4

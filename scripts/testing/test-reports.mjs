@@ -1,6 +1,7 @@
 /** Reads the JSON reports of Vitest and Playwright. Imports only Node's own modules. */
 import { relative, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { isQuick } from '../reach.mjs';
 import { ROOT } from '../run.mjs';
 
 /**
@@ -14,6 +15,8 @@ import { ROOT } from '../run.mjs';
  */
 
 const FILES_NAMED = 5;
+/** A quick file should take a second or two. This leaves room for a busy machine. */
+const QUICK_BUDGET_MS = 5_000;
 /** A build server may show no more of the output than its last 25 lines. */
 const FAILURE_LINES = 22;
 const LONGEST_LINE = 240;
@@ -100,14 +103,26 @@ function failedSteps(steps = []) {
 }
 
 /**
- * One line for each of the slowest files.
+ * One line for each of the slowest files, and for every quick file that is over its budget.
  * @param {readonly Timed[]} files
  */
 export function formatSlowest(files) {
   return files
     .toSorted((a, b) => b.ms - a.ms)
-    .slice(0, FILES_NAMED)
-    .map(({ path, ms }) => `${(ms / 1000).toFixed(0).padStart(3)} s  ${relative(ROOT, path)}`);
+    .filter((file, rank) => rank < FILES_NAMED || isOverBudget(file))
+    .map((file) => {
+      const seconds = (file.ms / 1000).toFixed(0).padStart(3);
+      const remark = isOverBudget(file) ? ` (over the ${QUICK_BUDGET_MS / 1000} s of a quick file)` : '';
+      return `${seconds} s  ${relative(ROOT, file.path)}${remark}`;
+    });
+}
+
+/**
+ * @param {Timed} file
+ * @returns {boolean}
+ */
+function isOverBudget({ path, ms }) {
+  return isQuick(path) && ms > QUICK_BUDGET_MS;
 }
 
 /**

@@ -27,6 +27,11 @@ test.each(['test.mjs', 'testing/watch.mjs'])('%s refuses a name that fits no tes
   expect([status, stderr]).toEqual([2, expect.stringContaining('no-such-file')]);
 });
 
+test.each(['0/4', '5/4', 'half'])('the soak refuses the part %s', (part) => {
+  const { status, stderr } = call('test.mjs --suite soak --shard', part);
+  expect([status, stderr]).toEqual([2, expect.stringContaining(part)]);
+});
+
 test('npm run types refuses a folder, which its help does not offer', () => {
   expect(call('tool.mjs types', 'src/core').status).toBe(2);
   expect(call('tool.mjs types', '--help').stdout).not.toContain('FILE');

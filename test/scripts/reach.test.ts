@@ -1,32 +1,48 @@
 /** Which tests `npm run test:changed` runs for a changed file. */
 import { expect, it } from 'vitest';
-import { affectedSpecs, affectedTests, testsNamed } from '../../scripts/reach.mjs';
+import { affectedRows, affectedTests, testsNamed } from '../../scripts/reach.mjs';
 
-const RULES = 'test/architecture/rules.test.ts';
 const CODE = new Map([
   ['src/a.ts', "import { b } from './deep/b.ts';\nimport type {\n  C,\n} from './c.ts';"],
   ['src/deep/b.ts', "const later = () => import('../a.ts');"],
+  ['src/all.ts', "import './a.ts';\nimport './protocols/one/steps.ts';"],
+  ['src/protocols/one/test/one.test.ts', ''],
+  ['src/protocols/one-more/test/more.test.ts', ''],
   ['test/a.test.ts', "import { a } from '../src/a.ts';"],
+  ['test/all.test.ts', "import '../src/all.ts';"],
   ['test/program.test.ts', "spawn(fromRoot('scripts/program.mjs'));"],
-  [RULES, ''],
+  ['test/app/parts/button.test.ts', ''],
+  ['test/e2e/main-path.spec.ts', ''],
+  ['test/e2e/stage/board.spec.ts', ''],
 ]);
 
 it.each([
-  [['src/deep/b.ts'], ['test/a.test.ts', RULES]],
-  [['test/a.test.ts'], ['test/a.test.ts', RULES]],
-  [['scripts/program.mjs'], ['test/program.test.ts', RULES]],
-  [['src/c.ts'], [RULES]],
-  [['vitest.config.ts'], ['test/a.test.ts', 'test/program.test.ts', RULES]],
-  [[], []],
-])('chooses the tests in Node for %j', (changed, tests) => {
-  expect(affectedTests(changed, CODE)).toEqual(tests);
+  ['src/deep/b.ts', ['test/a.test.ts']],
+  ['test/a.test.ts', ['test/a.test.ts']],
+  ['test/a.words.txt', ['test/a.test.ts']],
+  ['scripts/program.mjs', ['test/program.test.ts']],
+  ['src/c.ts', []],
+  ['src/protocols/one/steps.ts', ['src/protocols/one/test/one.test.ts']],
+  ['src/protocols/one/README.md', []],
+  ['src/app/parts/button.tsx', ['test/app/parts/button.test.ts', 'test/e2e/main-path.spec.ts']],
+  ['src/app/stage/stage.css', ['test/e2e/main-path.spec.ts', 'test/e2e/stage/board.spec.ts']],
+])('chooses the tests nearest to %s', (changed, tests) => {
+  expect(affectedTests([changed], CODE)).toEqual(tests);
+});
+
+it('chooses only the rows of a changed protocol, in shared tests that exist', () => {
+  const { files, pattern } = affectedRows(['src/protocols/one/steps.ts']);
+  expect(['one seed 3', 'none seed 3'].map((name) => new RegExp(pattern).test(name))).toEqual([true, false]);
+  const all = testsNamed('test/');
+  expect(files.filter((file) => !all.some((path) => path.startsWith(file)))).toEqual([]);
+  expect(affectedRows(['src/protocols/kit/index.ts', 'src/protocols/one/README.md'])).toBeNull();
 });
 
 it.each([
-  ['src/course/files/lessons/new.lesson.txt', 'test/course/lessons.test.ts'],
-  ['src/labs/one/course/new.lesson.txt', 'test/course/lessons.test.ts'],
+  ['src/course/files/lessons/new.lesson.txt', 'test/course/lessons.slow.test.ts'],
+  ['src/labs/one/course/new.lesson.txt', 'test/course/lessons.slow.test.ts'],
   ['src/course/files/lectures/new.lesson.txt', 'test/course/lecture.test.ts'],
-  ['src/course/files/challenges/new.challenge.txt', 'test/course/challenges.test.ts'],
+  ['src/course/files/challenges/new.challenge.txt', 'test/course/challenges.slow.test.ts'],
   ['src/course/files/challenges/new.challenge.txt', 'test/golden/released-course.slow.test.ts'],
   ['src/course/files/workshop/9.stage.txt', 'test/course/workshop/stages.slow.test.ts'],
 ])('a change to %s runs %s', (changed, test) => {
@@ -40,26 +56,4 @@ it.each([
   ['test/support/workshop.ts', []],
 ])('finds the tests for the name %s', (name, tests) => {
   expect(testsNamed(name)).toEqual(tests);
-});
-
-const SPECS = {
-  lab: 'src/labs/one/test/one.spec.ts',
-  other: 'src/labs/one-more/test/more.spec.ts',
-  course: 'test/e2e/course/lessons.spec.ts',
-  engine: 'test/e2e/engine/reproducible.spec.ts',
-};
-
-it.each([
-  ['src/labs/one/ui/page.tsx', [SPECS.lab]],
-  ['src/labs/one/test/model.test.ts', []],
-  ['src/labs/one/README.md', []],
-  ['src/course/lessons/model/first.ts', [SPECS.course]],
-  ['src/protocols/kit/votes/tally.ts', [SPECS.engine]],
-  ['src/core/sim/engine.ts', [SPECS.engine]],
-  [SPECS.course, [SPECS.course]],
-  ['src/app/stage/stage.css', Object.values(SPECS)],
-  ['test/e2e/support/page.ts', Object.values(SPECS)],
-  ['biome.json', []],
-])('chooses the browser tests for %s', (changed, specs) => {
-  expect(affectedSpecs([changed], Object.values(SPECS))).toEqual(specs);
 });

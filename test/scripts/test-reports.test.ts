@@ -1,6 +1,7 @@
 /** What `npm test` reads from the reports of its runners. */
 import { expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
+import { formatSummary, hasFailed, loadResults, NO_TESTS } from '../../scripts/testing/results.mjs';
 import {
   formatFailures,
   formatSlowest,
@@ -51,4 +52,19 @@ it('names each failed test with its step, and the first lines of its error', () 
     'late',
     ...Array(9).fill('more'),
   ]);
+});
+
+it('also names every quick file that is over its budget', () => {
+  const names = [...'abcdef'].map((name) => `${name}.slow.test.ts`);
+  const files = [...names, 'long.test.ts'].map((name) => ({ path: fromRoot(name), ms: 60_000 }));
+  const lines = formatSlowest([...files, { path: fromRoot('short.test.ts'), ms: 900 }]);
+  expect(lines.map((line) => /\S+\.ts/.exec(line)[0])).toEqual([...names.slice(0, 5), 'long.test.ts']);
+});
+
+it('adds up the steps: a skipped one counts as nothing, and a suite without results as a failure', () => {
+  const ran = { name: 'a', status: 'ok', counts: { ...NO_TESTS, passed: 3, skipped: 2 } };
+  const skipped = { name: 'b', status: 'skipped', counts: NO_TESTS };
+  const conclude = (results) => [hasFailed(results), formatSummary(results).trim().split('\n').at(-1)];
+  expect(conclude([ran, skipped, ran])).toEqual([false, '6 passed, 0 failed']);
+  expect(conclude([ran, ...loadResults('never-run')])).toEqual([true, '3 passed, 1 failed']);
 });
