@@ -141,13 +141,16 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
   });
 });
 
-it('no place and no length of an answer scores more than 5 points above chance', () => {
+it('no place and no length of an answer scores more than 5 points above chance', ({ skip }) => {
   const questions = [...choices.values()].flat();
   const points = pointsAboveChance(questions);
   const lengths = [...choices].map(([id, shown]) => `${id}: ${shown.map(formatLengths).join(' | ')}`);
   console.log(`Points above chance in ${questions.length} questions:`, points);
   // A few lessons are too small a sample, so they are only listed.
-  if (choices.size < lessons.length) return console.log(lengths.join('\n'));
+  if (choices.size < lessons.length) {
+    console.log(lengths.join('\n'));
+    skip();
+  }
   expect(Math.max(...Object.values(points))).toBeLessThanOrEqual(5);
 });
 

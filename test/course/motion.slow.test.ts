@@ -1,5 +1,5 @@
 /**
- * Every beat of every lesson plays, with every answer. It watches the page's store and clock, with motion on.
+ * Every beat of a lesson plays, with every answer. It watches the page's store and clock, with motion on.
  */
 import { beforeEach, expect, it } from 'vitest';
 import { beatsOf, mainBeat } from '../../src/course/lessons/model/cues.ts';
@@ -7,7 +7,7 @@ import type { Shot } from '../../src/course/lessons/model/played.ts';
 import { type OpenStep, openStep } from '../../src/course/lessons/ui/lesson-actions.ts';
 import { good, movingPage, placeOf, runAnswer, type Shown } from '../support/app/course.ts';
 import { newStorage } from '../support/app/storage.ts';
-import { lessons } from '../support/course.ts';
+import { sampleLessons } from '../support/course.ts';
 
 beforeEach(() => void newStorage());
 
@@ -15,7 +15,7 @@ const TICK_MS = 400;
 /** No step takes longer than this. */
 const MAX_MS = 24_000;
 
-it.each(lessons)('$id', async (lesson) => {
+it.each(sampleLessons)('$id', async (lesson) => {
   const page = movingPage(TICK_MS);
   let moved = 0;
   async function expectPlayed(act: Promise<OpenStep | { problem: string }>, expected: Shot) {

@@ -1,6 +1,6 @@
 /**
  * A seed draws the scenario that it drew in the second release. That release wrote released/edition-2.json,
- * so the file is never rewritten. trace-hashes.test.ts compares the runs that the file holds.
+ * so the file is never rewritten. trace-hashes.slow.test.ts compares the runs that the file holds.
  */
 import { expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';

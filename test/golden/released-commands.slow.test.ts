@@ -13,7 +13,6 @@ import { withFile } from '../../src/cli/custom/with-file.ts';
 import { dispatch } from '../../src/cli/dispatch.ts';
 import { accept, refuse } from '../../src/core/scenario/problem.ts';
 import { startCommand } from '../support/cli/command.ts';
-import { oneOfEach } from '../support/suite.ts';
 import { commands, files } from './released-commands.json';
 
 const cwd = mkdtempSync(join(tmpdir(), 'released-'));
@@ -43,9 +42,8 @@ async function runLine(line: string, texts: Readonly<Record<string, string>> = f
 }
 
 const available = commands.filter(({ needs }) => needs in known.protocols);
-const chosen = oneOfEach(available, ({ line, warnsOf }) => (line.startsWith('check') ? warnsOf[0] : line));
 
-for (const { line, warnsOf, code, answer } of chosen) {
+for (const { line, warnsOf, code, answer } of available) {
   it(`answers ${line}`, { timeout: 180_000 }, async () => {
     const result = await runLine(line);
     expect(result.code, result.err).toBe(code);

@@ -19,7 +19,9 @@ import { challenges, lessons, readFrozen } from '../support/released.ts';
 import { judge as judgeCode, readStage } from '../support/workshop.ts';
 
 const stages = readFrozen('stages');
-/** test/course/lessons.test.ts plays the texts that are still built in, and compares their right answers. */
+/**
+ * test/course/lessons.slow.test.ts plays the texts that are still built in, and compares their right answers.
+ */
 const earlier = lessons.filter(({ text }) => !builtInLessons.some((lesson) => lesson.text === text));
 
 afterAll(unload);

@@ -1,11 +1,11 @@
 /**
- * The catalogue, and the first drawn seeds of each protocol. Each runs once and is judged in several ways. A
- * pack runs its other seeds in a file of its own, so that many cores can share them.
+ * Each scenario of the catalogue runs once, and is judged in several ways. A pack runs its random seeds in a
+ * file of its own, so that many cores can share them.
  */
 
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { fromRoot } from '../../scripts/run.mjs';
 import { assemble } from '../../src/assembly/assemble.ts';
 import { catalogueIds, findScenario } from '../../src/assembly/catalogue/catalogue.ts';
@@ -15,7 +15,7 @@ import { drive } from '../../src/core/run/drive.ts';
 import { type RunReport, unmetExpectations } from '../../src/core/scenario/expect.ts';
 import type { Scenario } from '../../src/core/scenario/types.ts';
 import { protocolIds } from '../support/runs/budget.ts';
-import { expectPinned, itRunsSeeds, rowsOf, run } from '../support/runs/pinned.ts';
+import { expectPinned, rowsOf, run } from '../support/runs/pinned.ts';
 import released from './released/edition-2.json' with { type: 'json' };
 
 /** A run as released/edition-2.json has it: its hashes, and the verdicts that do not hold. */
@@ -34,8 +34,10 @@ async function outcomeOf(scenario: Scenario, report: RunReport): Promise<string>
   return [...hashes.map((hash) => hash.slice(0, 16)), ...names].join(' ');
 }
 
-it.each(catalogueIds)('%s has its hash, ends as it says, and names its corrections', async (id) => {
-  const scenario = findScenario(id, known) as Scenario;
+const scenarios = catalogueIds.map((id) => findScenario(id, known) as Scenario);
+
+it.each(scenarios)('$protocol.id: $id has its hash, its ending and its corrections', async (scenario) => {
+  const { id } = scenario;
   const report = await run(scenario);
   expectPinned(id, report);
   expect.soft(unmetExpectations(scenario.expect, report)).toEqual([]);
@@ -48,11 +50,7 @@ it.each(catalogueIds)('%s has its hash, ends as it says, and names its correctio
   expect(correctedSince(2, old, true).length > 0, `${before}, now ${now}`).toBe(now !== before);
 });
 
-describe.each(protocolIds)('drawn runs of %s', (protocol) => {
-  itRunsSeeds(protocol, 'quick');
-
-  it('go on in the slow suite', () => {
-    const file = readFileSync(fromRoot(`src/protocols/${protocol}/test/seeds.slow.test.ts`), 'utf8');
-    expect(file).toContain(`itRunsSeeds('${protocol}', 'slow')`);
-  });
+it.each(protocolIds)('%s runs its random seeds', (protocol) => {
+  const file = readFileSync(fromRoot(`src/protocols/${protocol}/test/seeds.slow.test.ts`), 'utf8');
+  expect(file).toContain(`itRunsSeeds('${protocol}')`);
 });

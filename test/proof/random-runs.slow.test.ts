@@ -1,15 +1,19 @@
-/** Real random runs follow the models. `RUNS=500` sets their number, and prints how often each step occurred. */
+/**
+ * Real random runs follow the models. `RUNS=500` sets their number, and prints how often each step occurred.
+ */
 import { expect, it } from 'vitest';
 import { checkRun } from '../../src/assembly/proof.ts';
 import { drawRun, proofs, trace } from '../support/proof/runs.ts';
-import { runsOf } from '../support/runs/budget.ts';
+import { seedsOf } from '../support/runs/budget.ts';
 
 it.each(proofs)(
   'the model of $id allows random runs, in which each of its steps occurs',
   async ({ id, proof }) => {
     const counts = Object.fromEntries(proof.model.steps.map((step) => [step.id, 0]));
     let withNewLeader = 0;
-    for (let seed = 0; seed < runsOf('models'); seed++) {
+    let runs = 0;
+    for (const seed of seedsOf('models')) {
+      runs++;
       const run = await trace(drawRun(id, seed));
       const { steps, rejected } = checkRun(proof, run);
       expect(rejected, `seed ${seed}`).toBeNull();
@@ -23,7 +27,7 @@ it.each(proofs)(
     }
     if (process.env.RUNS) process.stdout.write(`${id}: ${JSON.stringify({ withNewLeader, ...counts })}\n`);
     expect(Object.keys(counts).filter((step) => counts[step] === 0)).toEqual([]);
-    expect(withNewLeader).toBeGreaterThan(runsOf('models') / 2);
+    expect(withNewLeader).toBeGreaterThan(runs / 2);
   },
   3_600_000,
 );

@@ -17,6 +17,7 @@ import type { Envelope } from '../../src/core/kernel/trace.ts';
 import type { KnownProtocol } from '../../src/core/scenario/types.ts';
 import { fill, formatText } from '../../src/core/text/fill.ts';
 import { drawScenario } from '../../src/explore/swarm/draw/draw.ts';
+import { seedsOf } from '../support/runs/budget.ts';
 import { runSession } from '../support/runs/sessions.ts';
 
 type Run = Awaited<ReturnType<typeof runSession>>;
@@ -27,7 +28,6 @@ interface Sample extends Envelope {
   readonly run: Run;
 }
 
-const seeds = Array.from({ length: 6 }, (_, seed) => seed);
 const blank = /\{\w+\}|undefined|NaN/;
 
 const hostile: readonly unknown[] = [
@@ -52,7 +52,7 @@ const hostile: readonly unknown[] = [
 
 describe.each(Object.entries(protocols))('%s', async (id, manifest) => {
   const runs: Run[] = [];
-  for (const seed of seeds) {
+  for (const seed of seedsOf('conformance')) {
     const scenario = drawScenario(
       seed,
       { protocol: id, liars: false, everyFault: seed % 2 === 1 },

@@ -7,7 +7,7 @@ import { known } from '../../src/assembly/known.ts';
 import type { Scenario, ScenarioCommand } from '../../src/core/scenario/types.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { runBatch, scenarioForSeed } from '../../src/explore/swarm/swarm.ts';
-import { casesOf, protocolIds, taskIds } from '../support/runs/budget.ts';
+import { listSeeds, protocolIds, runsOf, seedsOf, taskIds } from '../support/runs/budget.ts';
 
 const batchOf = (protocol: string, seed: number) => {
   return { protocol, liars: false, members: false, everyFault: true, first: seed, last: seed };
@@ -35,11 +35,11 @@ const faults: Readonly<Record<string, (scenario: Scenario) => boolean>> = {
 
 describe.each(protocolIds)('%s', (protocol) => {
   const scenarioAt = (seed: number) => scenarioForSeed(batchOf(protocol, seed), seed, known);
-  const share = casesOf('everyFault').flatMap(([id, seed]) => (id === protocol ? seed : []));
-  // A protocol's share of the runs may be too small to have every kind. The first seed that has it is added.
+  // For each kind of fault, the first seed that has it always runs. Other seeds run while the budget lasts.
   const early = Array.from({ length: 30 }, (_, seed) => scenarioAt(seed));
   const firsts = Object.values(faults).map((has) => early.findIndex(has));
-  const seeds = [...new Set([...share, ...firsts.filter((seed) => seed >= 0)])];
+  const seeds = [...new Set(firsts.filter((seed) => seed >= 0))];
+  const others = listSeeds(runsOf('everyFault')).filter((seed) => !seeds.includes(seed));
   const drawn = seeds.map(scenarioAt);
 
   it('meets each kind of fault in these runs', () => {
@@ -61,4 +61,12 @@ describe.each(protocolIds)('%s', (protocol) => {
   it.each(seeds)('keeps its promises and recovers: seed %i', async (seed) => {
     expect(await runBatch(batchOf(protocol, seed))).toMatchObject([{ violated: [], isStalled: false }]);
   });
+
+  if (others.length > 0)
+    it('does so with other seeds', async () => {
+      for (const seed of seedsOf('everyFault', others))
+        expect(await runBatch(batchOf(protocol, seed)), `seed ${seed}`).toMatchObject([
+          { violated: [], isStalled: false },
+        ]);
+    }, 3_600_000);
 });

@@ -1,6 +1,6 @@
 /**
  * Explanations are checked like verdicts: the data behind each "waits for" and "because" of drawn runs is
- * compared with the trace. The protocols share the runs equally, and `-t pbft` runs those of one.
+ * compared with the trace. `-t pbft` runs those of one protocol.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -15,12 +15,9 @@ import { type Alterations, checkExplanations } from '../support/explanations/che
 import { drawnFor } from '../support/explanations/drawn.ts';
 import { fixtures } from '../support/fixtures.ts';
 import { scenarioFrom } from '../support/pages.ts';
-import { logIds, protocolIds, runsOf } from '../support/runs/budget.ts';
+import { countRuns, listSeeds, logIds, protocolIds } from '../support/runs/budget.ts';
 
-const seeds = Array.from(
-  { length: Math.ceil(runsOf('explanations') / protocolIds.length) },
-  (_, seed) => seed,
-);
+const seeds = listSeeds(countRuns(1));
 
 /** R3 crashes, R2 lies and R1 is cut off from R0, so that somebody waits for each reason. */
 function scenarioWithFaults(id: string): Scenario {

@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { beginRun } from '../../src/assembly/run.ts';
-import { logIds } from '../support/runs/budget.ts';
 import { balances, deposits, type Sized, sizedRun } from '../support/runs/growth.ts';
+import { sampleLogIds } from '../support/runs/sample.ts';
 import { callsOf } from '../support/runs/work.ts';
 
 /** The calls of a whole run, without its first `skipped` events. */
@@ -38,7 +38,7 @@ function withFaults(protocol: string, count: number): Sized {
   return sizedRun(protocol, { workload: { commands: deposits(count), everyMs: 400 }, commands });
 }
 
-it.each(logIds)('%s does about ten times the work at ten times the size', async (protocol) => {
+it.each(sampleLogIds)('%s does about ten times the work at ten times the size', async (protocol) => {
   const one = await workOf(withFaults(protocol, 12));
   const ten = await workOf(withFaults(protocol, 120));
   // A larger ledger has longer paths to its root, and the blocks of miners come at random.

@@ -8,9 +8,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Outcome } from '../support/guarantees/play.ts';
 import { checkSeed, properties } from '../support/guarantees/properties.ts';
-import { protocolIds, runsOf, taskIds } from '../support/runs/budget.ts';
+import { protocolIds, runsOf, seedsOf, taskIds } from '../support/runs/budget.ts';
 
 const { PROTOCOL, SEED, RUNS } = process.env;
+if (PROTOCOL && !protocolIds.includes(PROTOCOL))
+  throw new Error(`expected the id of a protocol, found '${PROTOCOL}', at PROTOCOL`);
 const runs = runsOf('guarantees');
 const counts: Record<string, number> = {};
 
@@ -21,7 +23,7 @@ describe.each(PROTOCOL ? [PROTOCOL] : protocolIds)('%s', (id) => {
   const outcomes: (Outcome & { seed: number })[] = [];
 
   beforeAll(async () => {
-    for (const seed of seeds)
+    for (const seed of seedsOf('guarantees', seeds))
       for (const outcome of await checkSeed(id, seed)) {
         outcomes.push({ ...outcome, seed });
         for (const [name, count] of Object.entries(outcome.counts))

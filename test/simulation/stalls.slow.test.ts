@@ -7,12 +7,12 @@ import { protocols } from '../../src/assembly/protocols.ts';
 import type { Verdict } from '../../src/core/kernel/verdicts/property.ts';
 import type { Cause } from '../../src/core/kernel/verdicts/stall.ts';
 import { scenarioFrom } from '../support/pages.ts';
-import { logIds, protocolIds, runsOf } from '../support/runs/budget.ts';
+import { countRuns, logIds, protocolIds } from '../support/runs/budget.ts';
 import { cuts, request, stallOf } from '../support/stalls/cases.ts';
 import { drawStall } from '../support/stalls/draw.ts';
 import { judgeStall } from '../support/stalls/judge.ts';
 
-const wanted = Math.ceil(runsOf('stalls') / protocolIds.length);
+const wanted = countRuns(5);
 const crashes = [2, 3].map((replica) => ({ atMs: 0, do: 'crash', replica }));
 
 it.each(protocolIds)('the reasons of %s are true', { timeout: 60_000 + 10_000 * wanted }, async (id) => {

@@ -1,6 +1,6 @@
 /**
  * Drawn runs with options that only one protocol has, and what the swarm draws. The runs with the default
- * options are those of test/golden/trace-hashes.test.ts.
+ * options are those of test/golden/trace-hashes.slow.test.ts.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import type { KnownProtocol } from '../../src/core/scenario/types.ts';
 import type { RunReport } from '../../src/core/sim/report-types.ts';
 import { drawScenario } from '../../src/explore/swarm/draw/draw.ts';
 import { fixtures } from '../support/fixtures.ts';
-import { runsOf } from '../support/runs/budget.ts';
+import { countRuns } from '../support/runs/budget.ts';
 import { fault } from '../support/runs/swarm.ts';
 
 type Own = Readonly<Record<string, OwnValue>>;
@@ -43,7 +43,7 @@ it.each(variants)(
   '%s with %j is safe, and makes progress when the network is good',
   async (protocol, own) => {
     const faults: string[] = [];
-    for (let seed = 1; seed <= runsOf('options') / variants.length; seed++) {
+    for (let seed = 1; seed <= countRuns(24) / variants.length; seed++) {
       const wrong = await faultOf(seed, protocol, own);
       if (wrong !== null) faults.push(wrong);
     }

@@ -8,9 +8,10 @@ import { describe, expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { guaranteeOf, toleranceOf } from '../../src/core/kernel/verdicts/assumptions.ts';
 import { type Conspiracy, runConspiracy, statedTolerances } from '../support/guarantees/colluders.ts';
-import { protocolIds, runsOf } from '../support/runs/budget.ts';
+import { countRuns, hasBudget, protocolIds } from '../support/runs/budget.ts';
 
-const SIZES = [3, 4, 5, 6, 7, 8, 9, 10];
+/** Three sizes in a row have each remainder of n / 3 and of n / 2. */
+const SIZES = hasBudget ? [4, 5, 6] : [3, 4, 5, 6, 7, 8, 9, 10];
 
 /** A control gives up after this many seeds. */
 const CONTROL_SEEDS = 30;
@@ -35,11 +36,11 @@ async function canAchieve(harm: 'hasFork' | 'hasDeceivedClient', conspiracy: Con
 }
 
 describe.each(votingIds)('%s', (protocol) => {
-  it('keeps each tolerance that it states', { timeout: 60_000 * runsOf('tolerances') }, async () => {
+  it('keeps each tolerance that it states', { timeout: 60_000 * countRuns(1) }, async () => {
     const counts = { runs: 0, withDecision: 0, beyondClients: 0, withDeceivedClient: 0 };
     for (const conspiracy of SIZES.flatMap((replicas) => listConspiracies(protocol, replicas))) {
       const coversClients = conspiracy.liars <= statedTolerances(protocol, conspiracy.replicas).safety.liars;
-      for (let seed = 0; seed < runsOf('tolerances'); seed++) {
+      for (let seed = 0; seed < countRuns(1); seed++) {
         const { report, hasFork, hasDeceivedClient } = await runConspiracy(conspiracy, seed);
         const where = `${JSON.stringify(conspiracy)}, seed ${seed}`;
         const promised = coversClients ? ['agreement', 'safety'] : ['agreement'];

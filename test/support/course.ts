@@ -7,14 +7,23 @@ import { orderLessons } from '../../src/course/path/model/path.ts';
 import { toProblem } from '../../src/course/script/model/mistake.ts';
 import { PageRun } from '../../src/session/run/page-run.ts';
 import { readSession } from '../../src/session/run/page-session.ts';
+import { oneOfEach } from './suite.ts';
 
 export const lessons = orderLessons(courseFiles(ROOT, 'lesson'));
 
+const asked = process.env.LESSONS?.split(',').flatMap(findLessons);
+
 /** `LESSONS=2,4.1` before a command chooses chapters and lessons by their numbers. */
-export const chosenLessons = lessons.filter(
-  ({ number }) =>
-    process.env.LESSONS?.split(',').some((chosen) => `${number}.`.startsWith(`${chosen}.`)) ?? true,
-);
+export const chosenLessons = lessons.filter((lesson) => asked?.includes(lesson) ?? true);
+
+/** For checks of the player: the first lesson of each chapter, unless some are chosen. The soak takes all. */
+export const sampleLessons = asked ? chosenLessons : oneOfEach(lessons, ({ number }) => number.split('.')[0]);
+
+function findLessons(prefix: string): typeof lessons {
+  const found = lessons.filter(({ number }) => `${number}.`.startsWith(`${prefix}.`));
+  if (found.length > 0) return found;
+  throw new Error(`expected the number of a chapter or a lesson, found '${prefix}', at LESSONS`);
+}
 
 /** A mistake is thrown as its sentence. */
 export async function playLessonText(text: string, variation = {}, tasks = new Map()): Promise<PlayedStep[]> {

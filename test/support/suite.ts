@@ -8,3 +8,8 @@ export function oneOfEach<T>(items: readonly T[], kindOf: (item: T) => unknown):
   const kinds = items.map(kindOf);
   return items.filter((_, index) => kinds.indexOf(kinds[index]) === index);
 }
+
+/** All items in the soak, and otherwise every nth, beginning with the first. */
+export function everyNth<T>(items: readonly T[], n: number): readonly T[] {
+  return isSoak ? items : items.filter((_, index) => index % n === 0);
+}

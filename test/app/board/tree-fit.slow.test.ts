@@ -8,6 +8,7 @@ import { BLOCK } from '../../../src/app/board/tree/layout.ts';
 import { treeWords } from '../../../src/app/board/tree/notes.ts';
 import type { BoardBlock, BoardEpochs, TreeBoard } from '../../../src/session/frames/board.ts';
 import { cursorsOf, treeAt, treeRun, treeScenarios } from '../../support/runs/trees.ts';
+import { everyNth } from '../../support/suite.ts';
 
 /** What is left of a phone, a laptop and a projector, below the title. */
 const PHONE = { width: 358, height: 171, font: 12 };
@@ -78,22 +79,25 @@ function drawn({ tree }: TreeFit): readonly BoardBlock[] {
   return tree.items.flatMap(({ isFold, blocks }) => (isFold ? [] : blocks));
 }
 
-it.each(treeScenarios)('$id fits every room, with its rows and an honest tip', async (source) => {
-  const run = await treeRun(source, 500);
-  for (const board of cursorsOf(run, 10).map((cursor) => treeAt(run, cursor))) {
-    for (const room of ROOMS) {
-      if (board.epochs) {
-        expectSlotsFit(board, board.epochs, room);
-        continue;
+it.each(everyNth(treeScenarios, 4))(
+  '$id fits every room, with its rows and an honest tip',
+  async (source) => {
+    const run = await treeRun(source, 500);
+    for (const board of cursorsOf(run, 10).map((cursor) => treeAt(run, cursor))) {
+      for (const room of ROOMS) {
+        if (board.epochs) {
+          expectSlotsFit(board, board.epochs, room);
+          continue;
+        }
+        const fit = fitTree(board, room);
+        expect(faultsOf(fit, room)).toEqual([]);
+        // Below the ring of a phone, the rows may give way to a fork.
+        if (room !== PHONE || fit.tree.tops.length < 2) expect(fit.rows).not.toBeNull();
+        expect(drawn(fit).some(({ tipOf }) => tipOf?.some(({ lies }) => !lies))).toBe(true);
       }
-      const fit = fitTree(board, room);
-      expect(faultsOf(fit, room)).toEqual([]);
-      // Below the ring of a phone, the rows may give way to a fork.
-      if (room !== PHONE || fit.tree.tops.length < 2) expect(fit.rows).not.toBeNull();
-      expect(drawn(fit).some(({ tipOf }) => tipOf?.some(({ lies }) => !lies))).toBe(true);
     }
-  }
-});
+  },
+);
 
 function chain(name: string, length: number, marks: Readonly<Record<number, Partial<BoardBlock>>>) {
   return Array.from({ length }, (_, index): BoardBlock => {

@@ -5,7 +5,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { splitAndPay } from '../../../src/app/controls/faults/collusion.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
-import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 /** Where replicas decide once, the menu has no group of liars. One liar equivocates there. */
 const FAULTS = ['crash', 'pause', 'isolate', 'lose-disk', 'silent', 'conspiracy'] as const;
@@ -41,7 +42,7 @@ async function expectAnswer(page: Sandbox): Promise<string> {
   return `rests ${said.rest.kind}`;
 }
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   const cursors: Partial<Record<(typeof MOMENTS)[number], number>> = {};
   beforeAll(async () => {
     const [whole, half] = [await sandbox(id), await sandbox(id)];

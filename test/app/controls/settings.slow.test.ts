@@ -6,8 +6,9 @@ import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';
 import { bounds } from '../../../src/app/widgets/fields/bounds.ts';
 import type { RunInfo } from '../../../src/session/open/run-info.ts';
 import type { RestartWith } from '../../../src/session/run/sources.ts';
-import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 /** The ends of each field of Settings, and a value between them. */
 function settingsOf({ cluster, task, counts = [], switches = [] }: RunInfo): readonly RestartWith[] {
@@ -31,7 +32,7 @@ const untilQuiet = (page: Sandbox): Promise<void> =>
 const sum = (page: Sandbox, name: 'accepted' | 'rejected'): number =>
   page.now().frame.clients.reduce((all, client) => all + client[name], 0);
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it('restarts with every setting', async () => {
     for (const changes of settingsOf((await sandbox(id)).now().info)) {
       const page = await sandbox(id);

@@ -4,11 +4,12 @@ import { sendRequest, timeOutNow } from '../../../src/app/controls/faults/replic
 import { fieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';
 import { whyNoEffect, whyNoGst, withGst, withoutGst } from '../../../src/app/controls/settings/gst.ts';
 import { openTimeouts, readTimeouts } from '../../../src/app/controls/settings/timeouts.ts';
-import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 import { runWritten } from '../../support/runs/written.ts';
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it('has timeouts before GST and its first answer after it, without a flood', async () => {
     const page = await sandbox(id);
     const { info } = page.now();

@@ -8,7 +8,8 @@ import { isLockStep } from '../../../src/core/kernel/spec.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { markup, textOf } from '../../support/app/render.ts';
-import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 import { runWritten } from '../../support/runs/written.ts';
 
 async function open(source) {
@@ -46,7 +47,7 @@ describe.each(Object.values(protocols))('$title', ({ id, cluster, spec }) => {
   });
 });
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it.each(['start', 'rest'])('keeps its liveness with a tolerated liar from the %s', async (moment) => {
     const page = await sandbox(id);
     if (moment === 'rest') await page.play();

@@ -9,6 +9,7 @@ import { encodeSessionHash } from '../../../src/app/routes/session-link.ts';
 import { catalogue } from '../../../src/assembly/catalogue/catalogue.ts';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const MAX_LENGTH = 600;
 
@@ -40,7 +41,7 @@ for (const scenario of catalogue) {
 }
 const played = [...longest.values()].map(({ id }) => id);
 
-describe.each(played)('%s with ten commands', (id) => {
+describe.each(everyNth(played, 4))('%s with ten commands', (id) => {
   it.each(CHANGES)('and %j', async (changes) => {
     const engine = createEngine();
     await engine.open({ kind: 'catalogue', id }, 'inline');

@@ -7,7 +7,6 @@ import { heldColour } from '../../../src/app/stage/glyphs/votes.ts';
 import type { MessageMark } from '../../../src/app/stage/messages/mark.ts';
 import { hideBoardAnswers } from '../../../src/app/store/hooks/hide-answers.ts';
 import { stageLayout } from '../../../src/app/widgets/geometry/geometry.ts';
-import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import type { Board } from '../../../src/session/frames/board.ts';
 import type { Frame } from '../../../src/session/frames/frame.ts';
@@ -16,6 +15,8 @@ import { framesOf, tellingOf } from '../../support/app/ring-words.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { lessons, playLessonText } from '../../support/course.ts';
 import { good, openScenario } from '../../support/pages.ts';
+import { samplePacks } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 
 function layoutOf(frame: Frame) {
   return stageLayout(frame.replicas.length, frame.clients.length, 650, 450);
@@ -47,7 +48,7 @@ function listColours(frame: Frame) {
   };
 }
 
-it.each(packs.map((pack) => [pack.definition.id, pack.scenarios[0]?.id ?? '']))(
+it.each(samplePacks.map((pack) => [pack.definition.id, pack.scenarios[0]?.id ?? '']))(
   '%s shows a value in one colour on messages, replicas and the board',
   async (_, id) => {
     const { engine } = await openScenario(id);
@@ -141,28 +142,30 @@ it('a user’s protocol, which names no views, colours its proposals and votes',
   expect(frames.flatMap((frame) => listColours(frame).replicas)).toContain('valueA');
 });
 
-it.each(lessons.filter(({ number }) => /^[1-4]\.[13]$/.test(number)))(
-  'an open question of $id has the same colours before and after its answer is known',
-  async ({ text }) => {
-    const asked = (await playLessonText(text)).filter(({ question }) => question !== null);
-    expect(asked).not.toEqual([]);
-    for (const { shot } of asked) {
-      const engine = createEngine();
-      good(await engine.open({ kind: 'json', value: shot.session }, 'inline'));
-      await engine.move(0, { kind: 'event', target: shot.to });
-      const frame = good(await engine.setLocalView(shot.viewer, shot.to));
-      // The run is known beyond the question, as it is after Back.
-      await engine.move(shot.to, { kind: 'event', target: shot.to + 20 });
-      expect(listColours(good(await engine.frame(shot.to)))).toEqual(listColours(frame));
-      // A replica's colour repeats what the board says while it asks.
-      const { board, contested } = frame;
-      const shown = [
-        ...lettersOn(board && hideBoardAnswers(board)),
-        ...[...(board?.key ?? []), ...contested].map(({ letter }) => letter),
-      ];
-      expect(shown.map((letter) => valueColour(frame, letter))).toEqual(
-        expect.arrayContaining(listColours(frame).replicas),
-      );
-    }
-  },
-);
+it.each(
+  everyNth(
+    lessons.filter(({ number }) => /^[1-4]\.[13]$/.test(number)),
+    4,
+  ),
+)('an open question of $id has the same colours before and after its answer is known', async ({ text }) => {
+  const asked = (await playLessonText(text)).filter(({ question }) => question !== null);
+  expect(asked).not.toEqual([]);
+  for (const { shot } of asked) {
+    const engine = createEngine();
+    good(await engine.open({ kind: 'json', value: shot.session }, 'inline'));
+    await engine.move(0, { kind: 'event', target: shot.to });
+    const frame = good(await engine.setLocalView(shot.viewer, shot.to));
+    // The run is known beyond the question, as it is after Back.
+    await engine.move(shot.to, { kind: 'event', target: shot.to + 20 });
+    expect(listColours(good(await engine.frame(shot.to)))).toEqual(listColours(frame));
+    // A replica's colour repeats what the board says while it asks.
+    const { board, contested } = frame;
+    const shown = [
+      ...lettersOn(board && hideBoardAnswers(board)),
+      ...[...(board?.key ?? []), ...contested].map(({ letter }) => letter),
+    ];
+    expect(shown.map((letter) => valueColour(frame, letter))).toEqual(
+      expect.arrayContaining(listColours(frame).replicas),
+    );
+  }
+});

@@ -11,9 +11,10 @@ import { WorkerHost } from '../../../src/core/run/worker-host.ts';
 import type { Host } from '../../../src/core/sim/host.ts';
 import pinned from '../../golden/trace-hashes.json' with { type: 'json' };
 import { deepFreeze } from '../../support/deep-freeze.ts';
-import { casesOf } from '../../support/runs/budget.ts';
+import { countRuns, listSeeds, protocolIds } from '../../support/runs/budget.ts';
 import { scrambleHost, threads } from '../../support/runs/hosts.ts';
 import { catalogueSessions, drawSession, runSession, type Session } from '../../support/runs/sessions.ts';
+import { everyNth } from '../../support/suite.ts';
 import { drawnToy, finish, type ToyRun, toyPlan, toyProcess, toyRun } from '../../support/toy/toy-run.ts';
 
 /** Every kind of host, as a function of one inline host and of what a thread is to build. */
@@ -66,7 +67,12 @@ describe('one session, one trace hash on every host', () => {
   const turns = catalogueSessions.map(
     (session, i) => [session.scenario.id, session, i % hosts.length] as const,
   );
-  it.each(turns.filter(([, , turn]) => turn > 0))(
+  it.each(
+    everyNth(
+      turns.filter(([, , turn]) => turn > 0),
+      5,
+    ),
+  )(
     '%s',
     async (id, session, turn) => {
       await expectOneHash(session, hosts.slice(turn, turn + 1), pinned[id]);
@@ -75,7 +81,7 @@ describe('one session, one trace hash on every host', () => {
     120_000,
   );
 
-  it.each(casesOf('hosts'))(
+  it.each(protocolIds.flatMap((id) => listSeeds(countRuns(1)).map((seed) => [id, seed])))(
     'drawn session of %s, seed %i, also with inputs and states frozen',
     async (protocol, seed) => {
       await expectOneHash(await drawSession(seed, protocol), [

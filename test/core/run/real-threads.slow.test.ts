@@ -1,7 +1,7 @@
 /**
  * The replica worker itself (replica.worker.ts), in threads of Node: the same file that a page loads,
  * bundled, with the three globals of a Web Worker that it uses. Slow to start, so one session with crashes
- * stands for each protocol.
+ * stands for a protocol.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { PairedHost } from '../../../src/core/run/paired-host.ts';
 import type { ReplicaAnswer } from '../../../src/core/run/worker-calls.ts';
 import { type StartWorker, WorkerHost } from '../../../src/core/run/worker-host.ts';
 import type { ScenarioCommand } from '../../../src/core/scenario/types.ts';
-import { protocolIds } from '../../support/runs/budget.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
 import { catalogueSessions, drawShort, runSession, type Session } from '../../support/runs/sessions.ts';
 
 const cache = join(process.cwd(), 'node_modules/.cache/test');
@@ -80,7 +80,7 @@ describe('replicas in threads of their own', () => {
   ];
   const [, faultFree] = catalogueSessions as [Session, Session];
 
-  it.each(protocolIds)(
+  it.each(sampleIds)(
     'do what they do inline, through crashes, a lost disk, a damaged state and a lie: %s',
     async (id) => {
       const drawn = drawShort(1, id);

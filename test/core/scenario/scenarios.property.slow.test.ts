@@ -10,6 +10,7 @@ import { printFile, validateScenario } from '../../../src/core/scenario/validate
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
 import { knownForTests as known, leastScenario } from '../../support/known.ts';
 import { parseRows } from '../../support/ledger/rows.ts';
+import { isSoak } from '../../support/suite.ts';
 
 const number = fc.oneof(
   fc.constantFrom(0, 1, 2, 3, 4, 7, 10, 0.5, 0.001, -1, 1e9, Number.MAX_SAFE_INTEGER),
@@ -144,7 +145,7 @@ describe('any value', () => {
         const checked = validateScenario(value, known);
         if (!checked.ok) expect(checked.problem).toMatch(/^expected .+, found .+, at \/[^\n\r]*$/);
       }),
-      { numRuns: 2_000 },
+      { numRuns: isSoak ? 2_000 : 500 },
     );
   });
 
@@ -176,7 +177,7 @@ describe('any text', () => {
         const parsed = parseFile(text, known);
         if (!parsed.ok) expect(parsed.problem).toMatch(/^expected .+, found .+, at [^\n\r]+$/);
       }),
-      { numRuns: 2_000 },
+      { numRuns: isSoak ? 2_000 : 500 },
     );
   });
 
@@ -196,7 +197,7 @@ describe('any text', () => {
         if (!parsed.ok)
           expect(parsed.problem.split(EXAMPLE)[0]).toMatch(/^[^\n\r]*expected .+, found [^\n\r]+$/);
       }),
-      { numRuns: 2_000 },
+      { numRuns: isSoak ? 2_000 : 500 },
     );
   });
 });
@@ -205,8 +206,8 @@ describe('a drawn scenario', () => {
   const behaviours = ['silent', 'equivocate', 'wrong-digest'];
   const protocol = { cluster: byzantineCluster, behaviours, bugs: [] };
 
-  it('is valid for 2,000 seeds, with and without liars', () => {
-    for (let seed = 1; seed <= 2_000; seed++) {
+  it('is valid for many seeds, with and without liars', () => {
+    for (let seed = 1; seed <= (isSoak ? 2_000 : 500); seed++) {
       for (const liars of [false, true]) {
         const drawn = drawScenario(seed, { protocol: 'pbft', liars }, protocol);
         expect(validateScenario(drawn, known)).toEqual({ ok: true, value: drawn });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { simulate } from '../../../src/cli/simulate.ts';
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
-import { protocolIds } from '../../support/runs/budget.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
 import { runSession } from '../../support/runs/sessions.ts';
 import { runWritten } from '../../support/runs/written.ts';
 
@@ -150,7 +150,7 @@ it.each([
   await expect(run(network)).rejects.toThrow(place);
 });
 
-it.each(protocolIds)('%s: every message of a drawn run keeps the bound', async (protocol) => {
+it.each(sampleIds)('%s: every message of a drawn run keeps the bound', async (protocol) => {
   const options = { protocol, liars: false, small: true, gst: true };
   const drawn = drawScenario(1, options, known.protocols[protocol]);
   const scenario = { ...drawn, until: { ...drawn.until, ms: 6000 } };

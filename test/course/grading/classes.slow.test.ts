@@ -18,8 +18,9 @@ import { collectHandIns } from '../../../src/course/grading/service/collect.ts';
 import { DUE, type Person, SITES, type Submission } from '../../support/course-sites.ts';
 import { QUIET } from '../../support/custom-challenge.ts';
 import { handIn, TITLE } from '../../support/grading.ts';
+import { isSoak } from '../../support/suite.ts';
 
-const RUNS = Number(process.env.RUNS ?? 30);
+const RUNS = Number(process.env.RUNS ?? (isSoak ? 30 : 10));
 
 const NAMES = [
   ['Wei', 'Wang'],

@@ -3,6 +3,7 @@
  * `STEPS=PATTERN` takes only some steps. `npm run test:browsers` takes this journey in Firefox and WebKit.
  */
 import { expect, type Page } from '@playwright/test';
+import { isSoak } from '../../support/suite.ts';
 import { driverOf } from '../browsers/chromium.ts';
 import { WINDOW } from '../browsers/driver.ts';
 import { closeDialog, listSteps } from '../browsers/journey.ts';
@@ -16,14 +17,17 @@ import { lostText } from '../support/spacing.ts';
 /** A laptop's screen of 1366 x 768 at 200 %. */
 const ZOOMED = { width: 683, height: 384 };
 
+/** CI leaves the labs, the smaller screens and the rest of a lesson to the soak. */
+const STEPS = process.env.STEPS ?? (isSoak ? '' : '^(?!lab-|screen-|lesson-ends)');
+
 test.use({ viewport: WINDOW });
 
-test('every screen works by keyboard alone, and can be read at 200 %', async ({ page }) => {
+test('the screens work by keyboard alone, and can be read at 200 %', async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./');
   const visitor = await keyboardVisitorOf(driverOf(page));
-  for (const [name, step] of listSteps('keyboard', process.env.STEPS))
+  for (const [name, step] of listSteps('keyboard', STEPS))
     await test.step(name, async () => {
       const faults = await visitor.audit(step);
       await expectReadableWhenZoomed(page, name);

@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { hiddenLiar } from '../../../src/core/scenario/hidden.ts';
 import { seedOfName } from '../../../src/course/challenges/model/seed.ts';
 import { challenge, challenges, gradeFile, solutionOf } from '../../support/challenges.ts';
+import { isSoak } from '../../support/suite.ts';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { judgement, openCourse, pressTurns, waitUntilIdle } from '../support/course.ts';
 import { resize } from '../support/geometry.ts';
@@ -156,10 +157,10 @@ test(
       await tell(page, 0, 1, 'retreat');
       await expect(page.locator('.challenge-scores strong')).toHaveText('1 liar, 1 move');
     },
-    'on a phone: the hardest challenge, one with an adversary, and one without a ring': async (page) => {
+    'on a phone: one with an adversary, one without a ring, and in the soak the hardest': async (page) => {
       await resize(page, 390, 844);
       const kinds = [
-        challenges.at(-1),
+        isSoak ? challenges.at(-1) : undefined,
         challenges.find(({ adversary }) => adversary.length > 0),
         challenges.find(({ scene }) =>
           scene.some(({ key, text }) => key === 'show' && !/ring|both/.test(text)),

@@ -4,13 +4,14 @@
  * button is not whole in sight, if any text is under 12 px, if the focus or a value of its point is not
  * drawn, if a mark covers a label, and if a phone shows over twelve controls. With a size such as
  * `WALK=1366x650` before the command, it takes that window and runs every answer. `LESSONS=2,4.1` takes only
- * these chapters and lessons.
+ * these chapters and lessons. CI takes only the first lesson of each chapter, and the windows take turns.
  */
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
 import { arrangeLessons } from '../../../src/course/path/model/curriculum.ts';
-import { chosenLessons, lessons } from '../../support/course.ts';
+import { chosenLessons, lessons, sampleLessons } from '../../support/course.ts';
+import { isSoak } from '../../support/suite.ts';
 import { lookAtBeat } from '../support/beat-faults.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
 import { waitUntilIdle } from '../support/course.ts';
@@ -20,7 +21,8 @@ import { hasten } from '../support/open.ts';
 
 const ALL = process.env.WALK !== undefined;
 const SIZES = ALL ? [process.env.WALK] : ['390x664', '1366x650'];
-const IS_WHOLE = chosenLessons.length === lessons.length;
+const IS_SAMPLE = !isSoak && !ALL && process.env.LESSONS === undefined;
+const IS_WHOLE = !IS_SAMPLE && chosenLessons.length === lessons.length;
 
 const MAIN = '.course-buttons .primary';
 const BACK = '.course-buttons > button:first-of-type';
@@ -30,9 +32,10 @@ const LIST = '.course-answers select';
 
 test.use({ reuseContext: false, serviceWorkers: 'allow', reducedMotion: 'reduce' } as object);
 
-for (const size of SIZES)
-  test(`the whole course at ${size}, offline and by keyboard`, async ({ page }) => {
+for (const [turn, size] of SIZES.entries())
+  test(`the course at ${size}, offline and by keyboard`, async ({ page }) => {
     test.setTimeout(ALL ? 0 : 3_600_000);
+    const taken = IS_SAMPLE ? sampleLessons.filter((_, at) => at % SIZES.length === turn) : chosenLessons;
     const [width, height] = size.split('x').map(Number);
     await page.setViewportSize({ width, height });
     await watchCanvases(page);
@@ -42,9 +45,9 @@ for (const size of SIZES)
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { polling: 100 });
     await close();
     await withoutErrors(page, async () => {
-      await page.goto(`${address}#/lesson/${chosenLessons[0].id}`);
+      await page.goto(`${address}#/lesson/${taken[0].id}`);
       await page.reload();
-      for (const unit of arrangeLessons(chosenLessons)) {
+      for (const unit of arrangeLessons(taken)) {
         // Only the core follows from the summary before it.
         if (unit.kind !== 'core') await page.goto(`${address}#/lesson/${unit.lessons[0].id}`);
         for (const lesson of unit.lessons) {

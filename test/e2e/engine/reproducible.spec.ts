@@ -1,7 +1,7 @@
 /**
  * One session, one trace hash: in Node inline, in Chromium with a worker per replica, in Chromium inline.
- * Over a third of the catalogue and some drawn scenarios of every protocol; test/core/run/hosts.slow.test.ts
- * compares the whole catalogue in Node.
+ * Over a part of the catalogue and some drawn scenarios of every protocol; test/core/run/hosts.slow.test.ts
+ * compares more of them in Node.
  */
 
 import { expect, type Page } from '@playwright/test';
@@ -11,6 +11,7 @@ import { runScenario } from '../../../src/assembly/run.ts';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
+import { isSoak } from '../../support/suite.ts';
 import { test } from '../support/journey.ts';
 import { openPage } from '../support/open.ts';
 
@@ -19,7 +20,9 @@ const longest = 400;
 /** Drawn scenarios in all, shared among the protocols. */
 const drawn = 10;
 
-const catalogue = catalogueIds.filter((_, i) => i % 3 === 0).flatMap((id) => findScenario(id, known) ?? []);
+const catalogue = catalogueIds
+  .filter((_, i) => i % (isSoak ? 3 : 24) === 0)
+  .flatMap((id) => findScenario(id, known) ?? []);
 const protocols = Object.entries(known.protocols);
 const drawnScenarios = protocols.flatMap(([protocol, manifest]) =>
   Array.from({ length: Math.ceil(drawn / protocols.length) }, (_, i) =>

@@ -1,5 +1,6 @@
 /** The page under a mock of the browser's translator. */
 import { expect } from '@playwright/test';
+import { isSoak } from '../../support/suite.ts';
 import { driverOf } from '../browsers/chromium.ts';
 import { closeDialog, listSteps } from '../browsers/journey.ts';
 import { visitorOf } from '../browsers/visitor.ts';
@@ -7,15 +8,18 @@ import { test } from '../support/journey.ts';
 import { visit } from '../support/screens.ts';
 import { findTranslationFaults, startTranslator } from '../support/translator.ts';
 
-test('every screen works while it is translated', async ({ page }) => {
+const STEPS = process.env.STEPS ?? (isSoak ? '' : '^(home|introduction|challenge|sandbox|search|manual)$');
+
+test('the screens work while they are translated', async ({ page }) => {
   const visitor = visitorOf(driverOf(page));
   await page.goto('./');
   await visitor.see('[data-replica]');
   await page.evaluate(startTranslator);
-  for (const [name, step] of listSteps('mouse', process.env.STEPS))
+  for (const [name, step] of listSteps('mouse', STEPS))
     await test.step(name, async () => {
-      // The first two steps have tried motion, which is slow.
-      if (name === 'lesson-ends') await page.emulateMedia({ reducedMotion: 'reduce' });
+      // The steps before these have tried motion, which is slow.
+      if (name === 'lesson-ends' || name === 'challenge')
+        await page.emulateMedia({ reducedMotion: 'reduce' });
       await step(visitor);
       await expect.poll(() => page.evaluate(findTranslationFaults)).toEqual([]);
       await closeDialog(visitor);

@@ -3,7 +3,7 @@
  * be smaller than 12 px, covered or cut off.
  */
 import { expect, type Page } from '@playwright/test';
-import { packs } from '../../../src/assembly/protocols.ts';
+import { samplePacks } from '../../support/runs/sample.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
 import { resize } from '../support/geometry.ts';
 import { journeyOnNewPage, test } from '../support/journey.ts';
@@ -25,7 +25,7 @@ test(
   'the sandbox can be read in every window',
   journeyOnNewPage({
     'each protocol, late in its last featured scenario': async (page) => {
-      for (const { definition, featured } of packs.filter((pack) => pack.featured !== undefined)) {
+      for (const { definition, featured } of samplePacks.filter((pack) => pack.featured !== undefined)) {
         await openPage(page, `#/${definition.id}/${featured.at(-1)}?at=207`);
         await look(page, definition.id);
       }

@@ -1,7 +1,7 @@
 /**
  * Walks all screens on a small laptop, a projector and a phone. No text may be cut off or overlap another,
  * and caption, picture, question, answers and result must be in view. Labs and protocols come from the links
- * of the page, so a new one is walked too.
+ * of the page, so a new one is walked too. CI takes a sample of the protocols, lessons and challenges.
  */
 
 import { expect, type Page } from '@playwright/test';
@@ -12,6 +12,8 @@ import { listPractice } from '../../../src/course/practice/service/protocols.ts'
 import { ofToday } from '../../support/address.ts';
 import { challenges, solutionOf } from '../../support/challenges.ts';
 import { lessons } from '../../support/course.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
+import { everyNth } from '../../support/suite.ts';
 import { expectNoAxeViolations } from '../support/axe.ts';
 import { watchCanvases } from '../support/canvas-words.ts';
 import { decide, judgement, mainButton, pressInLesson, readToEnd, waitUntilIdle } from '../support/course.ts';
@@ -94,7 +96,10 @@ test(
     labs: async (page) => lookAtAll(page, await cardsOf(page, 'Labs')),
 
     'a question and its answer in each chapter': async (page) => {
-      for (const { id, text } of lessons.filter(({ number }) => number.endsWith('.3'))) {
+      for (const { id, text } of everyNth(
+        lessons.filter(({ number }) => number.endsWith('.3')),
+        3,
+      )) {
         const step = readLesson(text).steps.find(({ answers }) => answers[0]?.rightIf);
         await visit(page, `#/lesson/${id}/${step.id}?choice=1`);
         await look(page, id);
@@ -107,10 +112,10 @@ test(
 );
 
 test(
-  'every protocol can be read in these three sizes',
+  'the protocols can be read in these three sizes',
   journeyOnNewPage({
     'a decision of each protocol, its answer, and the end of its round': async (page) => {
-      for (const { id } of await listPractice()) {
+      for (const { id } of everyNth(await listPractice(), 3)) {
         await visit(page, `#/practice/${id}/leader?seed=1`);
         await look(page, `practice of ${id}`);
         for (let at = 0; at < DECISIONS; at++) {
@@ -124,7 +129,10 @@ test(
     },
 
     'each protocol, at its start and at the end of its first run': async (page) => {
-      for (const hash of await cardsOf(page, 'Protocols')) {
+      const cards = await cardsOf(page, 'Protocols');
+      const sample = cards.filter((hash) => sampleIds.includes(hash.slice('#/'.length)));
+      expect(sample).toHaveLength(sampleIds.length);
+      for (const hash of sample) {
         await visit(page, hash);
         await look(page, hash);
         await page.evaluate(() => quorumscope.player.store.getState().actions.move({ kind: 'answer' }));
@@ -142,10 +150,10 @@ test(
 );
 
 test(
-  'every challenge can be read in these three sizes',
+  'the challenges can be read in these three sizes',
   journeyOnNewPage({
     'at its start and solved': async (page) => {
-      for (const challenge of challenges) {
+      for (const challenge of everyNth(challenges, 6)) {
         const { id } = challenge;
         await visit(page, `#/challenge/${id}`);
         if (challenge.seed === 'by name') await page.getByRole('button', { name: 'Only practise' }).click();

@@ -1,7 +1,7 @@
 /** The sandbox in a window: how little it shows at first, every view of its panel, paper, and zoom. */
 
 import { expect, type Page } from '@playwright/test';
-import { packs } from '../../../src/assembly/protocols.ts';
+import { samplePacks } from '../../support/runs/sample.ts';
 import { areas, expectNoAxeViolations } from '../support/axe.ts';
 import { resize, stillBox } from '../support/geometry.ts';
 import { journey, test } from '../support/journey.ts';
@@ -17,7 +17,7 @@ test(
     'every protocol opens with one line above, few controls and a large picture': async (page) => {
       await resize(page, 1366, 650);
       await openPage(page);
-      for (const { definition } of packs.toReversed()) {
+      for (const { definition } of samplePacks.toReversed()) {
         await page.getByRole('button', { name: /^Protocol: / }).press('Enter');
         await page.getByRole('menuitemradio', { name: new RegExp(`^${definition.title}`) }).press('Enter');
         await expect(page.getByRole('button', { name: /^Protocol: / })).toHaveText(definition.title);

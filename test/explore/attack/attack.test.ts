@@ -1,4 +1,4 @@
-/** The search for attacks, on PBFT. Other packs have their own test/product/search.test.ts. */
+/** The search for attacks, on PBFT. Other packs have their own test/product/search.slow.test.ts. */
 
 import { describe, expect, it } from 'vitest';
 import { buildAttack } from '../../../src/explore/attack/attack-of.ts';

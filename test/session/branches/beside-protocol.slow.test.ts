@@ -6,8 +6,9 @@ import { examplesOf } from '../../support/fixtures.ts';
 import { good } from '../../support/pages.ts';
 import { openScenario } from '../../support/runs/beside.ts';
 import { logIds } from '../../support/runs/budget.ts';
+import { sampleLogIds } from '../../support/runs/sample.ts';
 
-const others = logIds.filter((id) => id !== 'pbft');
+const others = sampleLogIds.filter((id) => id !== 'pbft');
 
 it.each(others)(
   'runs the same acts under another protocol, and leaves the open run as it is: %s',

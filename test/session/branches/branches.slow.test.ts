@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
-import { logIds } from '../../support/runs/budget.ts';
+import { sampleLogIds } from '../../support/runs/sample.ts';
 
 let engine: EngineApi;
 
@@ -126,7 +126,7 @@ describe('branches', () => {
     expect(later.frame.replicas[3]?.status).toBe('crashed');
   });
 
-  it.each(logIds.slice(1))('go over to %s at the time that was shown beside', async (protocol) => {
+  it.each(sampleLogIds.slice(1))('go over to %s at the time that was shown beside', async (protocol) => {
     const { frame } = await openAt(100);
     const { info } = good(await engine.keepProtocol(frame.cursor, protocol));
     const [, other] = info.branches;

@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { FAULT_TOOLS, partitionOff, whyUnavailable } from '../../../src/session/frames/fault-tools.ts';
 import { listValues } from '../../../src/session/frames/letters.ts';
 import { WITHOUT_FAULT } from '../../../src/session/frames/way.ts';
-import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 const commandsOf = (page: Sandbox) => page.now().info.session.session.commands;
 const apply = (page: Sandbox, ...commands) =>
@@ -38,13 +39,13 @@ async function without(page: Sandbox, place: number, at: number) {
   return { frame: way.frames.at(-1), leftOut: way.without.leftOut, differences };
 }
 
-describe.each(firstScenarios)('%s', (id) => {
-  it.each([...FAULT_TOOLS, 'drop one', 'delay one'])('%s', async (name) => {
+describe.each(sampleScenarios)('%s', (id) => {
+  it.for([...FAULT_TOOLS, 'drop one', 'delay one'])('%s', async (name, { skip }) => {
     const [tool, one] = name.split(' ');
     const page = await sandbox(id);
     const never = await sandbox(id);
     for (const run of [page, never]) await run.play(1);
-    if (whyUnavailable(tool, page.now().frame) !== null) return;
+    if (whyUnavailable(tool, page.now().frame) !== null) skip();
     for (let left = 10; one && left > 0 && page.now().frame.inFlight.length === 0; left--)
       for (const run of [page, never]) await run.play(1);
     await page.use(tool, one ? page.now().frame.inFlight[0].id : 1);

@@ -10,6 +10,7 @@ import { loadCommentary } from '../../../src/engine/captions.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import type { PlayheadMove } from '../../../src/session/playback/move.ts';
 import { good, openScenario } from '../../support/pages.ts';
+import { isSoak } from '../../support/suite.ts';
 
 /** A scenario with such a time limit may never come to rest. */
 const SHORT_MS = 5000;
@@ -47,7 +48,7 @@ describe.each(catalogue)('$id', ({ id, hidden, until }) => {
   });
 });
 
-it.each(packs.flatMap(({ featured = [] }) => featured.slice(0, 3)))(
+it.each(packs.flatMap(({ featured = [] }) => featured.slice(0, isSoak ? 3 : 1)))(
   'Deliver skips no caption of %s',
   async (id) => {
     const { captions = [], conclusion } = await loadCommentary(id);

@@ -12,9 +12,10 @@ import { decodeLink, encodeLink } from '../../../src/core/scenario/links/encodin
 import { createEngine } from '../../../src/engine/engine.ts';
 import { limits } from '../../../src/session/limits.ts';
 import { listChoices, listFlights, takeLiar } from '../../support/app/liar.ts';
-import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
 import { good } from '../../support/pages.ts';
-import { runsOf } from '../../support/runs/budget.ts';
+import { seedsOf } from '../../support/runs/budget.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 const DELIVERIES = 24;
 /** Each answer, undo and redo replays the run from its last checkpoint, so these are close together. */
@@ -96,11 +97,11 @@ async function expectSameFromLink(page) {
   expect(await engine.traceHash(frame.cursor)).toBe(await hashOf(page));
 }
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it('random choices are heard, stored and undone, and break no guarantee of safety', async () => {
     let answers = 0;
     let judged = 0;
-    for (let seed = 0; seed < runsOf('choices'); seed++) {
+    for (const seed of seedsOf('choices')) {
       const replicas = seed % 3 === 2 ? 7 : 4;
       const { page, tolerated } = await openRun(id, seed, replicas);
       // R0 proposes first under most protocols, so it lies more often than the others.

@@ -8,6 +8,7 @@ import { answer, listChoices, listFlights, takeLiar } from '../../support/app/li
 import { firstScenarios, type Sandbox, sandbox } from '../../support/app/sandbox.ts';
 import { loadFiles, template, unload } from '../../support/cli/custom-protocols.ts';
 import { scenarioOf, use } from '../../support/problems/runs.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 const MAX_DELIVERIES = 30;
 const LATER_DELIVERIES = 14;
@@ -102,7 +103,7 @@ async function playDefaults(page: Sandbox): Promise<number> {
   return checked;
 }
 
-describe.each(firstScenarios)('later choices in %s', (id) => {
+describe.each(sampleScenarios)('later choices in %s', (id) => {
   it.each([[[0]], [[0, 1]], [[1, 2]]])('with the liars %j, each one sends its two values', async (liars) => {
     const page = await sandbox(id);
     const { frame, info } = page.now();

@@ -4,6 +4,7 @@ import { PRETENCE_RULE } from '../../../src/core/kernel/lie.ts';
 import * as registry from '../../../src/protocols/registry.ts';
 import { answer, playToChoice, takeLiar } from '../../support/app/liar.ts';
 import { type Sandbox, sandbox } from '../../support/app/sandbox.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const definitions = Object.values(registry).map(({ definition }) => definition);
 const scenarios = Object.values(registry)
@@ -34,28 +35,31 @@ describe.each(scenarios)('%s', (id) => {
     [0, 2, 3, 4, 5, 20].flatMap((done) => [0, 1, replicas - 1].map((liar) => [replicas, done, liar])),
   );
 
-  it.each(cases)('%i replicas, %i deliveries: R%i forks the log with two payments', async (n, done, liar) => {
-    const page = await openAfter(id, n, done);
-    await page.use('lie', liar);
-    const countValues = () => new Set(proposalsOf(page, liar).map(({ summary }) => summary.digest)).size;
-    for (let left = 2; left > 0 && countValues() < 2; left--) await page.play(1);
-    expect(countValues()).toBe(2);
+  it.each(everyNth(cases, 5))(
+    '%i replicas, %i deliveries: R%i forks the log with two payments',
+    async (n, done, liar) => {
+      const page = await openAfter(id, n, done);
+      await page.use('lie', liar);
+      const countValues = () => new Set(proposalsOf(page, liar).map(({ summary }) => summary.digest)).size;
+      for (let left = 2; left > 0 && countValues() < 2; left--) await page.play(1);
+      expect(countValues()).toBe(2);
 
-    const { frame } = page.now();
-    const proposals = proposalsOf(page, liar);
-    const { view, slot } = proposals[0].summary;
-    const letters = [...new Set(proposals.map(({ summary }) => frame.letters[summary.digest]))];
-    expect(frame.board.key.map(({ letter }) => letter)).toEqual(expect.arrayContaining(letters));
-    expect(frame.replicas[liar].glyph).toMatchObject({ view, leaders: [liar], change: null });
+      const { frame } = page.now();
+      const proposals = proposalsOf(page, liar);
+      const { view, slot } = proposals[0].summary;
+      const letters = [...new Set(proposals.map(({ summary }) => frame.letters[summary.digest]))];
+      expect(frame.board.key.map(({ letter }) => letter)).toEqual(expect.arrayContaining(letters));
+      expect(frame.replicas[liar].glyph).toMatchObject({ view, leaders: [liar], change: null });
 
-    await playToFork(page, slot);
-    const { board, broken } = page.now().frame;
-    const column = board.columns.findIndex((other) => other.slot === slot);
-    const cells = board.rows.filter(({ lies }) => !lies).map((row) => row.cells[column]);
-    expect(broken.property).toBe('agreement');
-    expect([...new Set(cells.map(({ letter }) => letter))]).toEqual(letters);
-    expect(cells.filter(({ form, isRefused }) => form !== 'final' || isRefused)).toEqual([]);
-  });
+      await playToFork(page, slot);
+      const { board, broken } = page.now().frame;
+      const column = board.columns.findIndex((other) => other.slot === slot);
+      const cells = board.rows.filter(({ lies }) => !lies).map((row) => row.cells[column]);
+      expect(broken.property).toBe('agreement');
+      expect([...new Set(cells.map(({ letter }) => letter))]).toEqual(letters);
+      expect(cells.filter(({ form, isRefused }) => form !== 'final' || isRefused)).toEqual([]);
+    },
+  );
 
   it.each([0, 1, 2])('R%i uses the payment that waits, and needs only one more client', async (liar) => {
     const page = await openAfter(id, 3, 1);

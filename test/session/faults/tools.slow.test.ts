@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { listCures } from '../../../src/app/stage/fault-overlay/cures.ts';
 import { FAULT_TOOLS, partitionOff, whyUnavailable } from '../../../src/session/frames/fault-tools.ts';
-import { firstScenarios, sandbox } from '../../support/app/sandbox.ts';
+import { sandbox } from '../../support/app/sandbox.ts';
+import { sampleScenarios } from '../../support/runs/sample.ts';
 
 const commandsOf = (page) => page.now().info.session.session.commands;
 const apply = (page, commands) => page.press(page.engine.applyFault(page.now().frame.cursor, { commands }));
@@ -27,7 +28,7 @@ const CURES = {
   drop: 'lifting',
 };
 
-describe.each(firstScenarios)('%s', (id) => {
+describe.each(sampleScenarios)('%s', (id) => {
   it('each tool leaves a fault that its cure ends, and that one undo takes back', async () => {
     const page = await sandbox(id);
     await page.play(1);

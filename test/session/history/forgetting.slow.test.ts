@@ -15,8 +15,10 @@ import { PageRun } from '../../../src/session/run/page-run.ts';
 import type { PageSession } from '../../../src/session/run/page-session.ts';
 import { sessionFile } from '../../../src/session/run/session-data.ts';
 import { branchTo, good, pageSession } from '../../support/pages.ts';
-import { casesOf, protocolIds } from '../../support/runs/budget.ts';
+import { protocolIds, sessionCases } from '../../support/runs/budget.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
 import { drawSession } from '../../support/runs/sessions.ts';
+import { everyNth, isSoak } from '../../support/suite.ts';
 
 /** Two ranges of some 120 events each. */
 const little: RetentionLimits = {
@@ -65,12 +67,12 @@ const moves: readonly PlayheadMove['kind'][] = [
 ];
 
 describe('an engine that forgets', () => {
-  it.each(casesOf('forgetting'))(
+  it.each(sessionCases)(
     'answers as one that does not: %s, seed %i',
     async (protocol, seed) => {
       const roll = rng(100 * seed + protocolIds.indexOf(protocol));
       const pair = await pairOf(pageSession(await drawSession(seed, protocol)));
-      for (let turn = 0; turn < 16; turn++) await askSomething(pair, roll(0, length), roll);
+      for (let turn = 0; turn < (isSoak ? 16 : 10); turn++) await askSomething(pair, roll(0, length), roll);
     },
     300_000,
   );
@@ -248,7 +250,8 @@ describe('the budget', () => {
 
 describe('a message', () => {
   it('is found by its id as a search through all events finds it', async () => {
-    for (const [seed, protocol] of protocolIds.entries()) {
+    for (const protocol of everyNth(sampleIds, 4)) {
+      const seed = protocolIds.indexOf(protocol);
       const session = pageSession(await drawSession(seed, protocol));
       const pair = await pairOf(session);
       const run = await PageRun.begin(session, null, null, all);

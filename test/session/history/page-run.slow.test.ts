@@ -16,7 +16,8 @@ import { clientsShown } from '../../../src/session/run/inputs.ts';
 import { PageRun } from '../../../src/session/run/page-run.ts';
 import { verdictsAt } from '../../../src/session/verdicts/verdicts-at.ts';
 import { branchTo, pageSession, runTo } from '../../support/pages.ts';
-import { casesOf, protocolIds, taskIds } from '../../support/runs/budget.ts';
+import { protocolIds, sessionCases, taskIds } from '../../support/runs/budget.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
 import { catalogueSessions, drawSession, type Session } from '../../support/runs/sessions.ts';
 
 function sessionOf(id: string): Session {
@@ -48,7 +49,7 @@ function short(event: TraceEvent): string {
 }
 
 describe('a moment that is shown', () => {
-  it.each(['primary-crash', 'corrupted-state', 'lost-disk', ...protocolIds])(
+  it.each(['primary-crash', 'corrupted-state', 'lost-disk', ...sampleIds])(
     'of %s is what a run that has come just so far shows',
     async (id) => {
       const session = pageSession(await sessionFor(id));
@@ -67,7 +68,7 @@ describe('a moment that is shown', () => {
     },
   );
 
-  it.each(['primary-crash', 'lost-disk', ...protocolIds])(
+  it.each(['primary-crash', 'lost-disk', ...sampleIds])(
     'of session %s is what the engine was then',
     async (which) => {
       const session = pageSession(await sessionFor(which, 2));
@@ -112,7 +113,7 @@ describe('a run that begins again in the past', () => {
     }
   });
 
-  it.each(casesOf('branches'))(
+  it.each(sessionCases)(
     'with a change inside an instant equals the same session from scratch: %s, seed %i',
     async (protocol, seed) => {
       const choice = 100 * seed + protocolIds.indexOf(protocol);

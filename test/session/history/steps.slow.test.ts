@@ -10,7 +10,8 @@ import type { Scenario, ScenarioCommand } from '../../../src/core/scenario/types
 import { receivedMessage } from '../../../src/session/history/taken-in.ts';
 import type { PageRun } from '../../../src/session/run/page-run.ts';
 import { pageSession, runTo } from '../../support/pages.ts';
-import { logIds, protocolIds } from '../../support/runs/budget.ts';
+import { logIds } from '../../support/runs/budget.ts';
+import { sampleIds } from '../../support/runs/sample.ts';
 import { drawShort } from '../../support/runs/sessions.ts';
 
 const length = 1_500;
@@ -72,7 +73,7 @@ function handleMessages({ recording, length: end }: PageRun): ScenarioCommand[] 
 }
 
 describe('the steps of a run', () => {
-  it.each(protocolIds)('follow what caused what, in drawn runs of %s', async (protocol) => {
+  it.each(sampleIds)('follow what caused what, in drawn runs of %s', async (protocol) => {
     let lost = 0;
     for (let seed = 1; seed <= 3; seed++) {
       const run = await runOf(drawShort(seed, protocol));
@@ -83,7 +84,7 @@ describe('the steps of a run', () => {
     expect(lost).toBeGreaterThan(logIds.includes(protocol) ? 20 : 0);
   });
 
-  it.each(protocolIds)('do so where disks are lost and messages handled: %s', async (protocol) => {
+  it.each(sampleIds)('do so where disks are lost and messages handled: %s', async (protocol) => {
     const scenario = { ...drawShort(1, protocol), commands: [] };
     const before = await runOf(scenario);
     const byHand = handleMessages(before);
@@ -109,7 +110,7 @@ describe('the steps of a run', () => {
     for (const { index } of lost) expect(stepIn(run)(index)).toBeGreaterThanOrEqual(bolt?.step ?? 0);
   });
 
-  it.each(protocolIds)('are known of a message on its way, too: %s', async (protocol) => {
+  it.each(sampleIds)('are known of a message on its way, too: %s', async (protocol) => {
     const run = await runOf(drawShort(3, protocol));
     for (let cursor = 50; cursor < run.length; cursor += 150) {
       for (const { from, sentAt, sentStep } of run.frame(cursor).inFlight) {

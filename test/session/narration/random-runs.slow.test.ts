@@ -12,10 +12,12 @@ import { fixtures } from '../../support/fixtures.ts';
 import { Audit } from '../../support/narration/audit.ts';
 import { checkFacts, checkRun } from '../../support/narration/check.ts';
 import { drawRun, KINDS_OF_RUN, listWantedCircumstances } from '../../support/narration/runs.ts';
-import { protocolIds } from '../../support/runs/budget.ts';
+import { countRuns, hasBudget, listSeeds, protocolIds } from '../../support/runs/budget.ts';
 
-const seeds = [...Array(Number(process.env.RUNS ?? KINDS_OF_RUN)).keys()];
+const seeds = listSeeds(countRuns(KINDS_OF_RUN));
 const PRESSES = 40;
+/** The budget of each random run. Most are much shorter, and a regression has no limit. */
+const MAX_EVENTS = 1_000;
 
 describe.each(protocolIds)('%s', (id) => {
   it('has true captions and reasons, and tells its key events', {
@@ -26,7 +28,8 @@ describe.each(protocolIds)('%s', (id) => {
     for (const seed of new Set([...seeds, ...regressions])) {
       const { scenario, act } = drawRun(id, seed);
       audit.source = `seed ${seed}`;
-      await checkRun(await narrated(scenario, PRESSES, true, act), audit);
+      const maxEvents = hasBudget && !regressions.includes(seed) ? MAX_EVENTS : undefined;
+      await checkRun(await narrated(scenario, PRESSES, true, act, maxEvents), audit);
     }
     for (const given of rare) {
       const scenario = typeof given === 'string' ? findSource(given, known) : given;

@@ -12,13 +12,13 @@ import { drawAt, integerBetween, streamKey } from '../../../src/core/kernel/rand
 import { createEngine, type EngineApi } from '../../../src/engine/engine.ts';
 import type { Moved, Problem } from '../../../src/session/open/call.ts';
 import type { SessionSource } from '../../../src/session/run/sources.ts';
-import { casesOf, protocolIds } from '../../support/runs/budget.ts';
+import { protocolIds, sessionCases } from '../../support/runs/budget.ts';
 import { catalogueSessions, drawSession } from '../../support/runs/sessions.ts';
 
 /** Events after which a run is compared. */
 const LONGEST = 1_200;
 
-it.each(casesOf('carried'))(
+it.each(sessionCases)(
   'a random session of %s has one trace hash in every form: seed %i',
   async (protocol, seed) => {
     await expectOneHash(10 * protocolIds.indexOf(protocol) + seed, protocol);

@@ -13,6 +13,7 @@ import type { Intervention } from '../../../src/session/branches/intervention.ts
 import { limits } from '../../../src/session/limits.ts';
 import type { Moved } from '../../../src/session/open/call.ts';
 import { good, openScenario } from '../../support/pages.ts';
+import { everyNth } from '../../support/suite.ts';
 
 const ACTS: readonly Intervention[] = [
   { do: 'crash', replica: 2 },
@@ -287,7 +288,7 @@ describe('a restart', () => {
     expect(good(await engine.restart({ count: 1000 })).info.load?.count).toBe(1000);
   });
 
-  it.each(catalogueIds)('of %s with nothing changed leaves it the catalogue’s', async (id) => {
+  it.each(everyNth(catalogueIds, 5))('of %s with nothing changed leaves it the catalogue’s', async (id) => {
     const { engine, at } = await openScenario(id);
     expect(sessionOf(good(await engine.restart({}))).scenario).toBe(id);
     expect(sessionOf(good(await engine.restart({ replicas: at.info.replicas + 3 }))).scenario).not.toBe(id);

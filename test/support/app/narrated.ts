@@ -12,12 +12,14 @@ export const DELIVER = { kind: 'round', skipsRoutine: true } as const;
 /**
  * @param hasWords if false, the protocol is narrated as one that supplies no words
  * @param act what the user does before a Deliver, if anything
+ * @param maxEvents a Deliver that goes beyond this event is the last, and is left out
  */
 export async function narrated(
   scenario: object,
   presses: number,
   hasWords = true,
   act?: (frame: Frame) => object | undefined,
+  maxEvents = Number.POSITIVE_INFINITY,
 ) {
   const session = createSession(null);
   const engine = collectCalls(session, [...firstServices, ...sessionServices]);
@@ -31,7 +33,7 @@ export async function narrated(
     const from = now.frame.cursor;
     now = await engine.move(from, DELIVER);
     const { frame, info, stopped } = now;
-    if (frame.cursor === from) break;
+    if (frame.cursor === from || frame.cursor > maxEvents) break;
     const said = captionForFrame(frame, info, stopped);
     const text = Object.values(captionWords(said, frame, info))
       .join(' ')

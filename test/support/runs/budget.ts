@@ -1,48 +1,50 @@
 /**
- * How many random runs each test suite makes. The protocols share them, except that each one has 50 seeds
- * with pinned hashes: so a new protocol makes the tests longer. The limits are numbers of runs, so every
- * machine makes the same runs. `RUNS=200` before a command sets the number for every suite that it runs.
+ * How much each random sweep simulates for one protocol. In CI, it takes seeds until its events are used up.
+ * The soak takes a number of seeds, however long their runs are, and `RUNS=200` sets that number.
  */
 import { protocols } from '../../../src/assembly/protocols.ts';
+import { isSoak } from '../suite.ts';
+import { untilEvents } from './events.ts';
+import { sampleIds } from './sample.ts';
 
-const asked = Number(process.env['RUNS'] ?? 0);
+const { RUNS } = process.env;
+if (RUNS !== undefined && !/^[1-9]\d{0,6}$/.test(RUNS))
+  throw new Error(`expected a number from 1 to 9999999, found '${RUNS}', at RUNS`);
 
-/** A new suite takes its runs from the others. */
-const runs = {
-  /** Whole scenarios, judged by every verdict. Their hashes are pinned, so each protocol has this many. */
-  swarm: 50,
-  /** Small scenarios that combine features, to test the stated guarantees. Each protocol has this many. */
-  guarantees: 10,
-  /** Short runs with as many liars as stated. Each protocol, size, tolerance and attack has this many. */
-  tolerances: 1,
-  /** Sessions whose liars are played with random choices. Each protocol has this many. */
-  choices: 3,
-  /** Short runs that are checked against the model of a proof. Each protocol with a proof has this many. */
-  models: 30,
+export const hasBudget = !isSoak && RUNS === undefined;
+
+/** `seeds` is the most that CI takes, so that a sweep of tiny runs ends too. */
+const SWEEPS = {
+  /** Small scenarios that combine features, to test the stated guarantees. */
+  guarantees: { events: 20_000, seeds: 10, soakSeeds: 100 },
+  /** Sessions whose liars are played with random choices. */
+  choices: { events: 2_000, seeds: 3, soakSeeds: 3 },
+  /** Short runs that are checked against the model of a proof. */
+  models: { events: 40_000, seeds: 30, soakSeeds: 500 },
   /** Whole scenarios with faults of every kind. */
-  everyFault: 75,
-  /** Whole scenarios with options that only one protocol has. */
-  options: 24,
-  /** Schedules that cut different links at every turn. */
-  schedules: 80,
-  /** Whole scenarios whose explanations are compared with the trace. */
-  explanations: 10,
-  /** Stalls whose reasons are compared with the trace. */
-  stalls: 75,
-  /** Sessions that are saved and loaded as a link, a file and a database record. */
-  carried: 10,
-  /** Sessions that run once on each kind of host. */
-  hosts: 10,
-  /** Sessions that branch off in their past. */
-  branches: 15,
-  /** Sessions on an engine that forgets parts of its history. */
-  forgetting: 5,
-  /** Traces that are judged again with other names for the replicas. */
-  renamed: 15,
+  everyFault: { events: 2_000, seeds: 5, soakSeeds: 50 },
+  /** Whole scenarios whose messages and effects are checked against the contracts. */
+  conformance: { events: 10_000, seeds: 6, soakSeeds: 6 },
+  /** Small scenarios in which the network becomes stable. */
+  gst: { events: 4_000, seeds: 4, soakSeeds: 20 },
 };
 
-export function runsOf(suite: keyof typeof runs): number {
-  return asked > 0 ? Math.ceil(asked) : runs[suite];
+/** The number of runs of a sweep whose runs have a limited length: `RUNS`, or else the usual one. */
+export function countRuns(usual: number): number {
+  return Number(RUNS ?? usual);
+}
+
+export function listSeeds(count: number, first = 0): number[] {
+  return Array.from({ length: count }, (_, index) => first + index);
+}
+
+export function runsOf(sweep: keyof typeof SWEEPS): number {
+  return countRuns(isSoak ? SWEEPS[sweep].soakSeeds : SWEEPS[sweep].seeds);
+}
+
+/** Finish the run of each seed before you take the next. */
+export function seedsOf(sweep: keyof typeof SWEEPS, seeds = listSeeds(runsOf(sweep))): Iterable<number> {
+  return hasBudget ? untilEvents(SWEEPS[sweep].events, seeds) : seeds;
 }
 
 export const protocolIds: readonly string[] = Object.keys(protocols);
@@ -53,8 +55,7 @@ export const logIds = protocolIds.filter((id) => !protocols[id]?.spec?.values);
 /** The others have inputs, and test/simulation/tasks.slow.test.ts checks them. */
 export const taskIds = protocolIds.filter((id) => !logIds.includes(id));
 
-/** The runs of a suite as protocol and seed. Every protocol has as many, and at least one. */
-export function casesOf(suite: keyof typeof runs): readonly (readonly [protocol: string, seed: number])[] {
-  const seeds = Array.from({ length: Math.ceil(runsOf(suite) / protocolIds.length) }, (_, seed) => seed);
-  return protocolIds.flatMap((protocol) => seeds.map((seed) => [protocol, seed] as const));
-}
+/** Protocol and seed of the short random sessions with which features of the page are tested. */
+export const sessionCases = sampleIds.flatMap((id) =>
+  listSeeds(countRuns(1)).map((seed) => [id, seed] as const),
+);

@@ -10,16 +10,13 @@ import { runScenario } from '../../../src/assembly/run.ts';
 import { workloadRows } from '../../../src/assembly/workload.ts';
 import type { RunReport } from '../../../src/core/scenario/expect.ts';
 import type { KnownProtocol, OperationRow, Scenario } from '../../../src/core/scenario/types.ts';
-import { validateScenario } from '../../../src/core/scenario/validate.ts';
-import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
-import { runsOf } from './budget.ts';
+import { countRuns, hasBudget, listSeeds } from './budget.ts';
+import { drawPinned, hasLiars, PINNED_SEEDS } from './drawn.ts';
 import { fault } from './swarm.ts';
 
 const FILE = new URL('../../golden/trace-hashes.json', import.meta.url);
-const PINNED_SEEDS = 50;
-/** The quick suite runs one seed without liars and one with them. */
-const QUICK_SEEDS = 2;
 const pinned = readPinned();
+const chosen = JSON.parse(readFileSync(new URL('./chosen-runs.json', FILE), 'utf8'));
 
 function readPinned(): Record<string, string> {
   return JSON.parse(readFileSync(FILE, 'utf8'));
@@ -47,18 +44,21 @@ function pin(name: string, traceHash: string): void {
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(all), null, 2)}\n`);
 }
 
-/** One test for each drawn seed of the protocol that belongs to this suite. */
-export function itRunsSeeds(protocol: string, suite: 'quick' | 'slow'): void {
-  const all = Array.from({ length: runsOf('swarm') }, (_, seed) => seed);
-  const seeds = suite === 'quick' ? all.slice(0, QUICK_SEEDS) : all.slice(QUICK_SEEDS);
+export function getChosenRuns(protocol: string): { scenarios: string[]; seeds: number[] } {
+  if (protocol in chosen) return chosen[protocol];
+  throw new Error(`No runs of ${protocol} are chosen, so run: node test/golden/choose-runs.mjs ${protocol}`);
+}
+
+/** One test for each seed. CI takes the chosen ones, but all hashes are rewritten together. */
+export function itRunsSeeds(protocol: string): void {
+  const takesAll = !hasBudget || process.env.GOLDEN === 'rewrite';
+  const seeds = takesAll ? listSeeds(countRuns(PINNED_SEEDS)) : getChosenRuns(protocol).seeds;
   it.each(seeds)(
     `${protocol} seed %i has its hash, is safe, and makes progress when the network is good`,
     async (seed) => {
       const rules = known.protocols[protocol] as KnownProtocol;
-      const liars = seed % 2 === 1;
-      const checked = validateScenario(drawScenario(seed, { protocol, liars }, rules), known);
-      if (!checked.ok) throw new Error(checked.problem);
-      const report = await run(checked.value);
+      const liars = hasLiars(seed);
+      const report = await run(drawPinned(protocol, seed));
       if (seed < PINNED_SEEDS) expectPinned(`${protocol} seed ${seed}`, report);
 
       // A protocol for crashes promises nothing when somebody lies.

@@ -1,15 +1,15 @@
 /** The market does the same under every protocol, however it divides the commands into slots. */
 
 import { expect, it } from 'vitest';
-import { logIds } from '../../../../test/support/runs/budget.ts';
 import { runSource } from '../../../../test/support/runs/lie-runs.ts';
+import { sampleLogIds } from '../../../../test/support/runs/sample.ts';
 import { known } from '../../../assembly/known.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { tradingDay } from '../scenarios/trading-day.ts';
 import { lyingOracles } from '../scenarios/wrong-prices.ts';
 import { marketCalls } from '../ui/calls.ts';
 
-const ids = logIds;
+const ids = sampleLogIds;
 const miners = ids.filter((id) => known.protocols[id]?.options?.blockMs !== undefined);
 
 it.each(ids)('%s: the bid is in time, and the auction ends', async (id) => {

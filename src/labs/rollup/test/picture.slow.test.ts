@@ -2,6 +2,7 @@
 import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { markup, textOf } from '../../../../test/support/app/render.ts';
+import { everyNth } from '../../../../test/support/suite.ts';
 import { snapshotToTrie } from '../../../core/ledger/application.ts';
 import { balanceOf, readAccount } from '../../../core/ledger/state/account.ts';
 import { createTrieView } from '../../../core/ledger/state/view.ts';
@@ -27,7 +28,7 @@ const stories = [
 
 const partOf = (html, name, tag) => html.match(new RegExp(`class="rlp-${name}[^>]*>(.*?)</${tag}>`))[1];
 
-it.each(stories)('%s, played by %s: %s', async (lie, side, choices) => {
+it.each(everyNth(stories, 3))('%s, played by %s: %s', async (lie, side, choices) => {
   const [cache, decisions] = [createGameCache(8), { lie, side, choices: choices.match(/\w+/g) ?? [] }];
   const { scenes } = await cache.story(decisions);
   const run = await PageRun.begin(readSession((await cache.run(decisions)).source), null, null);

@@ -1,7 +1,7 @@
 /** Stories about a rollup: what they cost, and that the replicas of every protocol carry them out. */
 
 import { expect, it } from 'vitest';
-import { logIds } from '../../../../test/support/runs/budget.ts';
+import { sampleLogIds } from '../../../../test/support/runs/sample.ts';
 import { assemble } from '../../../assembly/assemble.ts';
 import { known } from '../../../assembly/known.ts';
 import { listModules } from '../../../assembly/ledger.ts';
@@ -57,7 +57,7 @@ it('a batch with all its roots fits into a row, however many steps are asked for
   expect(checked.ok && checked.value.workload.commands.at(-1)?.kind).toBe('refute');
 });
 
-it.each(logIds)('%s orders a dispute to its end', async (protocol) => {
+it.each(sampleLogIds)('%s orders a dispute to its end', async (protocol) => {
   const { clients, verdicts } = await report('false-root', protocol);
   expect(clients).toMatchObject({ submitted: 36, accepted: 36, rejections: [] });
   expect(verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);

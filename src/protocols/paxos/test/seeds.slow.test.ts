@@ -1,4 +1,4 @@
 /** The drawn runs whose trace hashes are pinned. */
 import { itRunsSeeds } from '../../../../test/support/runs/pinned.ts';
 
-itRunsSeeds('paxos', 'slow');
+itRunsSeeds('paxos');

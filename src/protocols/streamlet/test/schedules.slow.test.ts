@@ -4,14 +4,14 @@
  * planted bugs the same schedules break it, so they would have found one.
  */
 import { describe, expect, it } from 'vitest';
-import { runsOf } from '../../../../test/support/runs/budget.ts';
+import { countRuns } from '../../../../test/support/runs/budget.ts';
 import { known } from '../../../assembly/known.ts';
 import { runScenario } from '../../../assembly/run.ts';
 import { workloadRows } from '../../../assembly/workload.ts';
 import { drawAt, streamKey } from '../../../core/kernel/random.ts';
 import { validateScenario } from '../../../core/scenario/validate.ts';
 
-const schedules = runsOf('schedules');
+const schedules = countRuns(80);
 const halfEpochs = 20;
 
 /** Cuts before every half epoch: messages are sent when an epoch begins and in its middle. */

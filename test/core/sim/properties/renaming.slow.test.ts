@@ -16,7 +16,8 @@ import type { KnownProtocol, ScenarioCommand } from '../../../../src/core/scenar
 import { createMonitor } from '../../../../src/core/sim/monitor.ts';
 import { drawScenario } from '../../../../src/explore/swarm/draw/draw.ts';
 import { createRng } from '../../../../src/explore/swarm/draw/rng.ts';
-import { casesOf, logIds } from '../../../support/runs/budget.ts';
+import { countRuns } from '../../../support/runs/budget.ts';
+import { sampleLogIds } from '../../../support/runs/sample.ts';
 
 /** By replica: its new number. */
 type Names = readonly ReplicaId[];
@@ -110,9 +111,9 @@ async function recordRun(protocol: string, seed: number) {
   return { assembly, events };
 }
 
-it.each(logIds)('a run of %s has the same verdicts under other names', async (protocol) => {
+it.each(sampleLogIds)('a run of %s has the same verdicts under other names', async (protocol) => {
   const seen: string[] = [];
-  const smallest = casesOf('renamed').filter(([id]) => id === protocol).length;
+  const smallest = countRuns(1);
   // A replica does not fall behind in every run, so a few more may be needed.
   for (let seed = 0; seed < smallest + 5; seed++) {
     if (seed >= smallest && seen.join().includes('catch-up pending')) break;

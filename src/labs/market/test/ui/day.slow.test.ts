@@ -6,6 +6,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { good } from '../../../../../test/support/pages.ts';
+import { everyNth } from '../../../../../test/support/suite.ts';
 import { PageRun } from '../../../../session/run/page-run.ts';
 import { readSession } from '../../../../session/run/page-session.ts';
 import { faults, funds, jumpAt, maxRise, minRise, other, seller } from '../../model/day.ts';
@@ -137,7 +138,7 @@ it.each(isComplete ? faults : ['none'])(
   async (fault) => {
     const costOf = ({ loss }) => loss.value + loss.fee;
     const atLowerPrice = new Map();
-    for (const rise of everyRise) {
+    for (const rise of isComplete ? everyRise : everyNth(everyRise, 6)) {
       let withLargerFund = null;
       for (const fund of funds.toReversed()) {
         const end = good(await playDay({ rise, fund, fault })).moments.at(-1);

@@ -1,5 +1,6 @@
 /** Compares every small state of three acceptors with a model. `SITUATIONS=1000` raises the bounds. */
 import { expect, it } from 'vitest';
+import { everyNth, isSoak } from '../../../../../test/support/suite.ts';
 import { loadSolver } from '../../../../assembly/situation/ask.ts';
 import { drawAt, streamKey } from '../../../../core/kernel/random.ts';
 import { confirm, describeSituation, listClaims } from './ask-all.ts';
@@ -139,7 +140,8 @@ function expectBothAnswers(counts): void {
 
 it('answers about complete tables as the model does', LIMIT, async () => {
   const counts = {};
-  for (const rows of allStates()) await compare(rows, [], true, counts);
+  for (const [index, rows] of allStates().entries())
+    await compare(rows, [], isFull || isSoak || index % 7 === 0, counts);
   expectBothAnswers(counts);
 });
 
@@ -157,7 +159,7 @@ it('says no about unknown cells only if the model does for every way to fill the
   const key = streamKey(1, 'situation');
   let draws = 0;
   let tables = 0;
-  for (const state of allStates())
+  for (const state of isFull ? allStates() : everyNth(allStates(), 5))
     for (const share of [0.1, 0.2, 0.2, 0.3, 0.3, 0.4, 0.5, 0.7]) {
       const rows = state.map((cells) => cells.map((cell) => (drawAt(key, draws++) < share ? '?' : cell)));
       const down = [0, 1, 2].filter(() => drawAt(key, draws++) < 0.15);

@@ -1,7 +1,7 @@
 /** Drawn runs with what the swarm does not draw: reads, changes of several members, and checkQuorum. */
 import { expect, it } from 'vitest';
 import { checkExplanations } from '../../../../../test/support/explanations/check.ts';
-import { runsOf } from '../../../../../test/support/runs/budget.ts';
+import { countRuns, listSeeds } from '../../../../../test/support/runs/budget.ts';
 import { run, verdictsOf } from '../../../../../test/support/runs/members.ts';
 import { known } from '../../../../assembly/known.ts';
 import type { KnownProtocol, Scenario, ScenarioCommand } from '../../../../core/scenario/types.ts';
@@ -42,7 +42,7 @@ function drawn(seed: number): Scenario {
 }
 
 /** In seed 47, a liar answers a read truly. In 2200, the members change while a read is answered. */
-const seeds = new Set([...Array.from({ length: runsOf('explanations') }, (_, seed) => seed), 47, 2200]);
+const seeds = new Set([...listSeeds(countRuns(10)), 47, 2200]);
 
 it.each([...seeds])('seed %i keeps what Raft promises, and is explained truly', async (seed) => {
   const report = await run(drawn(seed));

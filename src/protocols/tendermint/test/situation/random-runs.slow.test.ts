@@ -3,13 +3,14 @@
  * later in those runs. `SITUATIONS=5000` takes that many states, and prints the counts.
  */
 import { expect, it } from 'vitest';
+import { isSoak } from '../../../../../test/support/suite.ts';
 import { known } from '../../../../assembly/on-demand/known.ts';
 import { loadPack } from '../../../../assembly/on-demand/load.ts';
 import { askSituation } from '../../../../assembly/situation/ask.ts';
 import { solver } from '../../situation/solver.ts';
 import { playRun } from './runs.ts';
 
-const SIZE = Number(process.env.SITUATIONS ?? 1000);
+const SIZE = Number(process.env.SITUATIONS ?? (isSoak ? 1000 : 300));
 /** The real replicas confirm the answer for one of this many tables. */
 const PLAY_EVERY = 25;
 const LOCKED = 1;
