@@ -9,7 +9,7 @@ import type { Submission } from '../../../course/grading/model/sources/submissio
 import { limits as searchLimits } from '../../../explore/attack/limits.ts';
 import type { Arguments } from '../../arguments.ts';
 import { parseSearchFlags, searchFlags } from '../../check.ts';
-import { type Cli, createProgress } from '../../cli.ts';
+import { type Cli, createProgress, warn } from '../../cli.ts';
 import type { Command } from '../../command.ts';
 import { demandFlags, readDemands } from '../../custom/demand-flags.ts';
 import { startTrial, type TrialTask } from '../../custom/trial-process.ts';
