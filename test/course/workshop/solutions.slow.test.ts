@@ -1,14 +1,16 @@
 /**
  * The stages fit solutions that are written differently: three right and three wrong ones for each, all
- * model-written. With `SEARCH=1`, the right ones also face the search, which takes some minutes.
+ * model-written. CI takes one of each. With `SEARCH=1`, the right ones also face the search, which takes some
+ * minutes.
  */
 import { afterAll, expect, it } from 'vitest';
 import { unload } from '../../support/cli/custom-protocols.ts';
+import { oneOfEach } from '../../support/suite.ts';
 import { judge, readSolutions, readStage, withAttacks } from '../../support/workshop.ts';
 
 afterAll(unload);
 
-it.each([...readSolutions()])(
+it.each(oneOfEach([...readSolutions()], ([name]) => (process.env.SEARCH ? name : name.split('-', 2).join())))(
   '%s',
   async (name, lines) => {
     const [id, kind] = name.split('-');
