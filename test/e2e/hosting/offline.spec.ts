@@ -182,7 +182,8 @@ async function newVersion(page: Page, site: Site): Promise<void> {
  * until it has been idle for 30 seconds. Under a debugger it runs on, so the test stops it.
  */
 async function stopIdleWorker(page: Page): Promise<void> {
-  await page.waitForLoadState('networkidle');
+  // A request that was made during the change of workers may never end, and then the network is never idle.
+  await page.waitForLoadState('networkidle', { timeout: 15_000 }).catch(() => undefined);
   const debug = await page.context().newCDPSession(page);
   await debug.send('ServiceWorker.enable');
   await debug.send('ServiceWorker.stopAllWorkers');
