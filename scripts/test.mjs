@@ -25,9 +25,9 @@ import {
 import { playwrightCounts, vitestCounts } from './testing/test-reports.mjs';
 
 const HELP = `npm test -- [NAME…], npm run test:soak -- [NAME… | --shard K/N], or npm run test:changed -- [COMMIT]
-    npm test       Checks types and lint, runs the quick tests, and takes one journey if it finds a browser.
+    npm test       Checks types and lint, builds the page, and runs the quick tests, one of them in a browser.
     test:slow      Runs what .ci/run adds to npm test, and installs the programs that this needs.
-    test:soak      Runs every test with all its combinations and long random runs.
+    test:soak      Runs every test for all protocols, lessons and windows, and the long random runs.
     test:changed   Runs the tests nearest to your uncommitted changes, or to all changes since COMMIT.
     NAME           Run only the test files whose paths contain this name, whether quick or slow.
     --shard K/N    Run only part K of N, as in --shard 1/4.`;
@@ -114,11 +114,11 @@ async function runStaticChecks() {
   if (plan.rules) await runStep('import rules', 'rules', plan.rules);
 }
 
-/** @returns {Promise<boolean>} whether the page was built, which only a browser needs */
+/** @returns {Promise<boolean>} whether the page was built */
 async function buildPage() {
-  if (browser === null) return false;
+  if (!plan.playwright) return false;
   const isBuilt = await runStep('build', 'vite', ['build', '--logLevel', 'error']);
-  if (isBuilt && plan.size) await runStep('size', 'size', plan.size);
+  if (isBuilt && plan.size && browser !== null) await runStep('size', 'size', plan.size);
   return isBuilt;
 }
 

@@ -70,23 +70,22 @@ it('builds nothing when the project itself installs its dependencies', () => {
   expect(readdirSync(clone)).not.toContain('lib');
 });
 
-if (isSoak) {
-  it('installs the same programs from git as from its tarball, and runs them', {
+describe.runIf(isSoak)('installed from git', () => {
+  it('has the same files as its tarball, and runs', {
     timeout: LONGEST_MS,
   }, () => {
     commitSources();
     createProject(fromGit);
     const install = readCommands('docs/install.md', /^npm install .*git\+file.*$/m);
     followManual(fromGit, install.replace('/path/to/quorumscope', `"${repository}"`));
-    const listPrograms = (project: string) =>
-      readdirSync(join(project, 'node_modules/quorumscope/lib'), { recursive: true }).sort();
-    expect(listPrograms(fromGit)).toEqual(listPrograms(fromTarball));
-    expect(existsSync(join(fromGit, 'node_modules/quorumscope/dist/index.html'))).toBe(true);
+    const listFiles = (project: string) =>
+      readdirSync(join(project, 'node_modules/quorumscope'), { recursive: true }).sort();
+    expect(listFiles(fromGit)).toEqual(listFiles(fromTarball));
     const command = join(fromGit, 'node_modules/.bin/quorumscope');
     const report = execFileSync(command, ['run', 'first-light', '--json'], { encoding: 'utf8' });
     expect(JSON.parse(report)).toMatchObject({ scenario: 'first-light', endedBecause: 'quiet' });
   });
-}
+});
 
 describe('installed from its tarball', { timeout: LONGEST_MS }, () => {
   const project = fromTarball;

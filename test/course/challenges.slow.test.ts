@@ -12,15 +12,9 @@ import { createGuidedSearcher } from '../../src/explore/attack/guided.ts';
 import { readQuestion } from '../../src/explore/attack/question.ts';
 import { challenges, gradeFile, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 import { lessons } from '../support/course.ts';
-import { everyNth } from '../support/suite.ts';
 
-/**
- * `TRIES=500` before the command searches every challenge for longer, and plays every entry of the first
- * menus.
- */
+/** `TRIES=500` before the command searches longer, and plays every entry of the first menus. */
 const TRIES = Number(process.env.TRIES ?? 0);
-
-const searched = everyNth(challenges, 4);
 
 /** More presses of Wait and Deliver than this would bore a player. */
 const MAX_PRESSES = 40;
@@ -35,7 +29,6 @@ it('every challenge has an id and a title of its own', () => {
 });
 
 describe.each(challenges)('$id', (challenge) => {
-  const isSearched = TRIES > 0 || searched.includes(challenge);
   let begun: GameState;
   let solved: GameState;
   let name = 'Ada';
@@ -69,20 +62,18 @@ describe.each(challenges)('$id', (challenge) => {
       expect((await runRehearsal(begun, section)).outcome, section?.text).not.toBe('solved');
   });
 
-  if (isSearched)
-    it('is not solved by an entry of the first menus alone', async () => {
-      const offers = (await listOffers(begun)).filter(({ refused }) => refused === null);
-      // The first entry of an act is usually the leader's.
-      const firsts = offers.filter((offer) => offer === offers.find(({ label }) => label === offer.label));
-      for (const { turn } of TRIES > 0 ? offers : firsts)
-        expect((await runRehearsal(await afterTurn(begun, turn))).outcome, turn).not.toBe('solved');
-    }, 600_000);
+  it('is not solved by an entry of the first menus alone', async () => {
+    const offers = (await listOffers(begun)).filter(({ refused }) => refused === null);
+    // The first entry of an act is usually the leader's.
+    const firsts = offers.filter((offer) => offer === offers.find(({ label }) => label === offer.label));
+    for (const { turn } of TRIES > 0 ? offers : firsts)
+      expect((await runRehearsal(await afterTurn(begun, turn))).outcome, turn).not.toBe('solved');
+  }, 600_000);
 
   // The first tries leave out one move of the solution each.
-  if (isSearched)
-    it('is not solved below par by a search among its own acts', async () => {
-      expect((await beatPar(begun, TRIES || challenge.par.moves))?.turns).toBeUndefined();
-    }, 600_000);
+  it('is not solved below par by a search among its own acts', async () => {
+    expect((await beatPar(begun, TRIES || challenge.par.moves))?.turns).toBeUndefined();
+  }, 600_000);
 
   // The search for attacks has other moves than the menus, so only its number of liars can be compared.
   if (isAboutFork(challenge))

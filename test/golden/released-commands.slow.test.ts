@@ -1,5 +1,5 @@
 /**
- * Command lines that a release answered rightly must keep their answer, perhaps with a warning. The exit
+ * Command lines that a release answered correctly must keep their answer, perhaps with a warning. The exit
  * codes and answers in the table were recorded from version 0.4.0, and are never rewritten.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

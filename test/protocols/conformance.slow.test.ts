@@ -4,7 +4,7 @@
  * of it from its first day.
  */
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { protocols } from '../../src/assembly/protocols.ts';
 import { runScenario } from '../../src/assembly/run.ts';
@@ -50,20 +50,25 @@ const hostile: readonly unknown[] = [
   Symbol('x'),
 ];
 
-describe.each(Object.entries(protocols))('%s', async (id, manifest) => {
+describe.each(Object.entries(protocols))('%s', (id, manifest) => {
   const runs: Run[] = [];
-  for (const seed of seedsOf('conformance')) {
-    const scenario = drawScenario(
-      seed,
-      { protocol: id, liars: false, everyFault: seed % 2 === 1 },
-      { ...(known.protocols[id] as KnownProtocol), behaviours: [] },
+  let effects = [];
+  let samples: Sample[] = [];
+
+  beforeAll(async () => {
+    for (const seed of seedsOf('conformance')) {
+      const scenario = drawScenario(
+        seed,
+        { protocol: id, liars: false, everyFault: seed % 2 === 1 },
+        { ...(known.protocols[id] as KnownProtocol), behaviours: [] },
+      );
+      runs.push(await runSession({ scenario, commands: [], hashes: false }));
+    }
+    effects = runs.flatMap(({ events }) =>
+      events.flatMap((event) => (event.kind === 'replica' ? event.effects : [])),
     );
-    runs.push(await runSession({ scenario, commands: [], hashes: false }));
-  }
-  const effects = runs.flatMap(({ events }) =>
-    events.flatMap((event) => (event.kind === 'replica' ? event.effects : [])),
-  );
-  const samples = runs.flatMap(samplesOf);
+    samples = runs.flatMap(samplesOf);
+  });
 
   it('cites rules that have a sentence, and fills its blanks', () => {
     const told = effects

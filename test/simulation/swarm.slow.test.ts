@@ -1,6 +1,6 @@
 /**
  * Drawn runs with options that only one protocol has, and what the swarm draws. The runs with the default
- * options are those of test/golden/trace-hashes.slow.test.ts.
+ * options are those of each pack's seeds.slow.test.ts.
  */
 
 import { describe, expect, it } from 'vitest';
@@ -43,7 +43,7 @@ it.each(variants)(
   '%s with %j is safe, and makes progress when the network is good',
   async (protocol, own) => {
     const faults: string[] = [];
-    for (let seed = 1; seed <= countRuns(24) / variants.length; seed++) {
+    for (let seed = 1; seed <= Math.max(1, countRuns(24) / variants.length); seed++) {
       const wrong = await faultOf(seed, protocol, own);
       if (wrong !== null) faults.push(wrong);
     }

@@ -1,5 +1,5 @@
 /**
- * With 3 to 10 replicas, each tolerance that a protocol states holds against that many colluding liars. The
+ * At several sizes, each tolerance that a protocol states holds against that many colluding liars. The
  * controls show that the same attacks succeed with one liar more. `RUNS=20` makes more runs, and prints
  * counts. The liars tell two halves different things, send clients the same wrong result, or lie at random.
  * Nakamoto is left out, because its safety is only a probability.
@@ -10,7 +10,7 @@ import { guaranteeOf, toleranceOf } from '../../src/core/kernel/verdicts/assumpt
 import { type Conspiracy, runConspiracy, statedTolerances } from '../support/guarantees/colluders.ts';
 import { countRuns, hasBudget, protocolIds } from '../support/runs/budget.ts';
 
-/** Three sizes in a row have each remainder of n / 3 and of n / 2. */
+/** Three sizes in a row cover every remainder modulo 2 and 3. */
 const SIZES = hasBudget ? [4, 5, 6] : [3, 4, 5, 6, 7, 8, 9, 10];
 
 /** A control gives up after this many seeds. */

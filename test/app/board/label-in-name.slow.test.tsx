@@ -7,10 +7,10 @@ import { GridView } from '../../../src/app/board/grid/grid-view.tsx';
 import type { Room } from '../../../src/app/board/parts/measure.ts';
 import { SlotsView } from '../../../src/app/board/slots/slots-view.tsx';
 import { TreeView } from '../../../src/app/board/tree/tree-view.tsx';
+import { packs } from '../../../src/assembly/protocols.ts';
 import type { Board } from '../../../src/session/frames/board.ts';
 import { markup } from '../../support/app/render.ts';
 import { good, openScenario } from '../../support/pages.ts';
-import { samplePacks } from '../../support/runs/sample.ts';
 
 /** On a phone and on a laptop. */
 const ROOMS: readonly Room[] = [
@@ -58,18 +58,19 @@ function findCells(html: string): readonly { readonly name: string; readonly vis
     });
 }
 
-it.each(
-  samplePacks.map((pack) => [pack.definition.id, pack.featured ?? [pack.scenarios[0]?.id ?? '']] as const),
-)('%s', async (_, scenarios) => {
-  const cells: ReturnType<typeof findCells>[number][] = [];
-  for (const id of scenarios.slice(-3)) {
-    const { engine } = await openScenario(id);
-    const { cursor } = good(await engine.move(0, { kind: 'event', target: 300 })).frame;
-    for (const share of [0.2, 0.5, 1]) {
-      const { board } = good(await engine.frame(Math.floor(share * cursor)));
-      for (const room of ROOMS) cells.push(...findCells(await markup(viewOf(board as Board, room))));
+it.each(packs.map((pack) => [pack.definition.id, pack.featured ?? [pack.scenarios[0]?.id ?? '']] as const))(
+  '%s',
+  async (_, scenarios) => {
+    const cells: ReturnType<typeof findCells>[number][] = [];
+    for (const id of scenarios.slice(-3)) {
+      const { engine } = await openScenario(id);
+      const { cursor } = good(await engine.move(0, { kind: 'event', target: 300 })).frame;
+      for (const share of [0.2, 0.5, 1]) {
+        const { board } = good(await engine.frame(Math.floor(share * cursor)));
+        for (const room of ROOMS) cells.push(...findCells(await markup(viewOf(board as Board, room))));
+      }
     }
-  }
-  expect(cells.some(({ visible }) => visible !== '')).toBe(true);
-  expect(cells.filter(({ name, visible }) => !name.includes(visible))).toEqual([]);
-});
+    expect(cells.some(({ visible }) => visible !== '')).toBe(true);
+    expect(cells.filter(({ name, visible }) => !name.includes(visible))).toEqual([]);
+  },
+);

@@ -1,5 +1,5 @@
 /**
- * A fault always gets an answer. The table crosses the first scenario of every protocol with the six common
+ * A fault always gets an answer. The table crosses the first scenario of a protocol with the six common
  * faults of its leader, at the start, in the middle and at rest. `TABLE=1` before the command prints it.
  */
 import { beforeAll, describe, expect, it } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Every setting and every preset that the sandbox offers can be run, in the first scenario of each protocol.
+ * Every setting and every preset that the sandbox offers can be run, in the first scenario of a protocol.
  */
 import { describe, expect, it } from 'vitest';
 import { listNamedLies } from '../../../src/app/controls/lies/named-lies.ts';

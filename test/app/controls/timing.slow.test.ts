@@ -1,4 +1,4 @@
-/** The controls for timeouts, GST and single replicas, in the first scenario of every protocol. */
+/** The controls for timeouts, GST and single replicas, in the first scenario of a protocol. */
 import { describe, expect, it } from 'vitest';
 import { sendRequest, timeOutNow } from '../../../src/app/controls/faults/replica-actions.tsx';
 import { fieldTexts, readFields } from '../../../src/app/controls/settings/fields.ts';

@@ -178,17 +178,17 @@ it.each([
   expect(findWrittenLies(played, readLesson(text).steps[0], tasks.get(played))).toHaveLength(expected);
 });
 
-it.each([
+it.for([
   ['two-liars', ['PREPARE: A B silence', 'PRE-PREPARE: A B silence']],
   ['new-leader-proves', ['NEW-VIEW: A B silence']],
   ['raft-meets-a-liar', ['APPEND-ENTRIES: A B silence']],
   ['last-minute', ['CHAIN: attack silence']],
   ['pass-it-on', ['READY: A silence']],
   ['three-generals', ['RELAY: attack retreat silence']],
-])('the liar of %s has the options of its protocol', async (id, expected) => {
+])('the liar of %s has the options of its protocol', async ([id, expected], { skip }) => {
   // A lesson leaves the course together with its protocol or lab.
   const text = lessons.find((other) => other.id === id)?.text;
-  if (text === undefined) return;
+  if (text === undefined) skip();
   const lies = (await playLessonText(text)).flatMap(({ lie }) => lie ?? []);
   expect(lies.map((lie) => `${lie.choice.about.type}: ${lettersOf(lie).join(' ')}`)).toEqual(expected);
 });

@@ -17,7 +17,7 @@ import { lostText } from '../support/spacing.ts';
 /** A laptop's screen of 1366 x 768 at 200 %. */
 const ZOOMED = { width: 683, height: 384 };
 
-/** CI leaves the labs, the smaller screens and the rest of a lesson to the soak. */
+/** CI leaves the labs, the less used pages and the rest of a lesson to the soak. */
 const STEPS = process.env.STEPS ?? (isSoak ? '' : '^(?!lab-|screen-|lesson-ends)');
 
 test.use({ viewport: WINDOW });

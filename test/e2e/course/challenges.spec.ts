@@ -157,7 +157,9 @@ test(
       await tell(page, 0, 1, 'retreat');
       await expect(page.locator('.challenge-scores strong')).toHaveText('1 liar, 1 move');
     },
-    'on a phone: one with an adversary, one without a ring, and in the soak the hardest': async (page) => {
+    'on a phone: challenges with an adversary, without a ring, and (in the soak) the hardest': async (
+      page,
+    ) => {
       await resize(page, 390, 844);
       const kinds = [
         isSoak ? challenges.at(-1) : undefined,

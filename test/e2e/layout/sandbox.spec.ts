@@ -24,7 +24,7 @@ test.beforeEach(({ page }) => watchCanvases(page));
 test(
   'the sandbox can be read in every window',
   journeyOnNewPage({
-    'each protocol, late in its last featured scenario': async (page) => {
+    'a protocol, late in its last featured scenario': async (page) => {
       for (const { definition, featured } of samplePacks.filter((pack) => pack.featured !== undefined)) {
         await openPage(page, `#/${definition.id}/${featured.at(-1)}?at=207`);
         await look(page, definition.id);

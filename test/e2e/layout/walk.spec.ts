@@ -95,7 +95,7 @@ test(
 
     labs: async (page) => lookAtAll(page, await cardsOf(page, 'Labs')),
 
-    'a question and its answer in each chapter': async (page) => {
+    'a question and its answer in a lesson': async (page) => {
       for (const { id, text } of everyNth(
         lessons.filter(({ number }) => number.endsWith('.3')),
         3,
@@ -114,7 +114,7 @@ test(
 test(
   'the protocols can be read in these three sizes',
   journeyOnNewPage({
-    'a decision of each protocol, its answer, and the end of its round': async (page) => {
+    'a decision in practice, its answer, and the end of its round': async (page) => {
       for (const { id } of everyNth(await listPractice(), 3)) {
         await visit(page, `#/practice/${id}/leader?seed=1`);
         await look(page, `practice of ${id}`);
@@ -128,7 +128,7 @@ test(
       }
     },
 
-    'each protocol, at its start and at the end of its first run': async (page) => {
+    'a protocol, at its start and at the end of its first run': async (page) => {
       const cards = await cardsOf(page, 'Protocols');
       const sample = cards.filter((hash) => sampleIds.includes(hash.slice('#/'.length)));
       expect(sample).toHaveLength(sampleIds.length);

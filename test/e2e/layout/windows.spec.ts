@@ -14,7 +14,7 @@ const CONTROLS = 'main :is(button, select, summary, input):not(.picture *, .term
 test(
   'the sandbox in a window',
   journey({
-    'every protocol opens with one line above, few controls and a large picture': async (page) => {
+    'a protocol opens with one line above, few controls and a large picture': async (page) => {
       await resize(page, 1366, 650);
       await openPage(page);
       for (const { definition } of samplePacks.toReversed()) {

@@ -1,5 +1,5 @@
 /**
- * Plays liars with random choices under every protocol. Receivers hear what was chosen, safety holds within
+ * Plays liars with random choices. Receivers hear what was chosen, safety holds within
  * the tolerated faults, and each choice is in the link and can be undone.
  */
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-/** The default of each fault tool under every protocol, with its cure and its undo. */
+/** The default of each fault tool, with its cure and its undo. */
 import { describe, expect, it } from 'vitest';
 import { listCures } from '../../../src/app/stage/fault-overlay/cures.ts';
 import { FAULT_TOOLS, partitionOff, whyUnavailable } from '../../../src/session/frames/fault-tools.ts';

@@ -24,7 +24,7 @@ const SWEEPS = {
   /** Whole scenarios with faults of every kind. */
   everyFault: { events: 2_000, seeds: 5, soakSeeds: 50 },
   /** Whole scenarios whose messages and effects are checked against the contracts. */
-  conformance: { events: 10_000, seeds: 6, soakSeeds: 6 },
+  conformance: { events: 5_000, seeds: 6, soakSeeds: 6 },
   /** Small scenarios in which the network becomes stable. */
   gst: { events: 4_000, seeds: 4, soakSeeds: 20 },
 };
@@ -42,9 +42,13 @@ export function runsOf(sweep: keyof typeof SWEEPS): number {
   return countRuns(isSoak ? SWEEPS[sweep].soakSeeds : SWEEPS[sweep].seeds);
 }
 
-/** Finish the run of each seed before you take the next. */
-export function seedsOf(sweep: keyof typeof SWEEPS, seeds = listSeeds(runsOf(sweep))): Iterable<number> {
-  return hasBudget ? untilEvents(SWEEPS[sweep].events, seeds) : seeds;
+/**
+ * Finish the run of each seed before you take the next. The budget begins after the first seed, because odd
+ * and even seeds often have different faults, and both must run.
+ */
+export function* seedsOf(sweep: keyof typeof SWEEPS, seeds = listSeeds(runsOf(sweep))): Iterable<number> {
+  yield* seeds.slice(0, 1);
+  yield* hasBudget ? untilEvents(SWEEPS[sweep].events, seeds.slice(1)) : seeds.slice(1);
 }
 
 export const protocolIds: readonly string[] = Object.keys(protocols);

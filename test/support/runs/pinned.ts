@@ -15,6 +15,8 @@ import { drawPinned, hasLiars, PINNED_SEEDS } from './drawn.ts';
 import { fault } from './swarm.ts';
 
 const FILE = new URL('../../golden/trace-hashes.json', import.meta.url);
+/** Coverage favours seeds with liars, but a protocol for crashes is judged only without them. */
+const HONEST_SEEDS = [0, 2];
 const pinned = readPinned();
 const chosen = JSON.parse(readFileSync(new URL('./chosen-runs.json', FILE), 'utf8'));
 
@@ -52,7 +54,8 @@ export function getChosenRuns(protocol: string): { scenarios: string[]; seeds: n
 /** One test for each seed. CI takes the chosen ones, but all hashes are rewritten together. */
 export function itRunsSeeds(protocol: string): void {
   const takesAll = !hasBudget || process.env.GOLDEN === 'rewrite';
-  const seeds = takesAll ? listSeeds(countRuns(PINNED_SEEDS)) : getChosenRuns(protocol).seeds;
+  const sample = new Set([...HONEST_SEEDS, ...getChosenRuns(protocol).seeds]);
+  const seeds = takesAll ? listSeeds(countRuns(PINNED_SEEDS)) : [...sample];
   it.each(seeds)(
     `${protocol} seed %i has its hash, is safe, and makes progress when the network is good`,
     async (seed) => {

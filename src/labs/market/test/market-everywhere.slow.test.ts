@@ -1,6 +1,7 @@
-/** The market does the same under every protocol, however it divides the commands into slots. */
+/** The market does the same under any protocol, however it divides the commands into slots. */
 
 import { expect, it } from 'vitest';
+import { logIds } from '../../../../test/support/runs/budget.ts';
 import { runSource } from '../../../../test/support/runs/lie-runs.ts';
 import { sampleLogIds } from '../../../../test/support/runs/sample.ts';
 import { known } from '../../../assembly/known.ts';
@@ -10,7 +11,7 @@ import { lyingOracles } from '../scenarios/wrong-prices.ts';
 import { marketCalls } from '../ui/calls.ts';
 
 const ids = sampleLogIds;
-const miners = ids.filter((id) => known.protocols[id]?.options?.blockMs !== undefined);
+const miners = logIds.filter((id) => known.protocols[id]?.options?.blockMs !== undefined);
 
 it.each(ids)('%s: the bid is in time, and the auction ends', async (id) => {
   const engine = createEngine();

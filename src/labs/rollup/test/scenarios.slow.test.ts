@@ -1,4 +1,4 @@
-/** Stories about a rollup: what they cost, and that the replicas of every protocol carry them out. */
+/** Stories about a rollup: what they cost, and that the replicas carry them out. */
 
 import { expect, it } from 'vitest';
 import { sampleLogIds } from '../../../../test/support/runs/sample.ts';
