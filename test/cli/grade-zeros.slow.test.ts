@@ -193,3 +193,9 @@ it.each([
   const { code, err } = await gradeWithEvents([['close', 1]], `--must ${flags}`);
   expect([code, err.startsWith('Warning: ')]).toEqual([0, warns]);
 });
+
+it('gives a missing student no 0 while a decision matches nothing', async () => {
+  const book = list('Notes', '');
+  expect(await gradeClass(book, null)).toMatchObject({ grades: '1 0 0', points: '0' });
+  expect(await gradeClass(book, null, '7002')).toMatchObject({ grades: '1 0 _', points: '' });
+});

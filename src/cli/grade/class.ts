@@ -119,7 +119,8 @@ export async function readClass(
     decided,
     due,
     points: points.value,
-    missing,
+    // A decision that matches nothing may be meant for a student who seems to have no work.
+    missing: problems.length > 0 ? 'keep' : missing,
     chosenColumns: column.value ?? [],
     notes,
     problems,
