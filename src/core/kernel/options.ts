@@ -13,6 +13,8 @@ export interface ProtocolOptions {
   readonly clientRetry: TimeUs;
   /** Replicas execute a request when it is prepared, before it is committed. */
   readonly tentative: boolean;
+  /** Lowers the protocol's quotas to this size. Read it with `quotaOf`. Absent: they keep their sizes. */
+  readonly quota?: number;
   /** By replica: its voting weight at the start. Absent: 1 for each. */
   readonly weights?: readonly number[];
   /**
@@ -25,6 +27,14 @@ export interface ProtocolOptions {
    * options then hold its shortest time, and those of the verdicts hold the longest time of any replica.
    */
   readonly ranges?: Readonly<Record<string, readonly TimeRange[]>>;
+}
+
+/**
+ * The size of a quota in this run, such as the number of blocks in one answer. A scenario can lower all
+ * quotas, so that a short run fills them.
+ */
+export function quotaOf({ quota }: Pick<ProtocolOptions, 'quota'>, usual: number): number {
+  return Math.min(usual, quota ?? usual);
 }
 
 export type OwnValue = number | boolean | string;

@@ -136,6 +136,7 @@ function resolveOptions(
     requestTimeout: longestTime(options.requestTimeoutMs),
     clientRetry: toMicroseconds(options.clientRetryMs),
     tentative: options.tentative,
+    ...(options.quota !== undefined && { quota: options.quota }),
     ...(weights && { weights }),
     ...(declared !== undefined && { own: ownValues(declared, options.own) }),
     ...(ranges.length > 0 && { ranges: Object.fromEntries(ranges) }),

@@ -56,6 +56,7 @@ export const limits = {
   untilMs: 1_000_000_000,
   checkpointInterval: 10_000,
   windowSlots: 20_000,
+  quota: 10_000,
   /** Account numbers are 32 bits wide. */
   account: 0xffff_ffff,
   /** Accounts in one field of a row. */

@@ -64,6 +64,9 @@ export const optionsSchema = object(
       'simulated',
     ),
     tentative: v.optional(flag('Execute when prepared, before commit.'), false),
+    quota: v.exactOptional(
+      integer(2, limits.quota, 'Lowers quotas, such as the blocks in one answer, so that a test fills them.'),
+    ),
     own: v.exactOptional(withDescription(ownOptions, 'Options that only this protocol has.')),
   },
   'Options of the protocol.',
