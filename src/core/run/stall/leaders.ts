@@ -42,6 +42,8 @@ export function awaitedCandidate(
 export function deafCandidate(stuck: Stuck, moment: StallContext): DeafCandidate | null {
   const { manifest, wait } = moment;
   if (!manifest.heartbeats || wait.limit !== 'passed' || !isDeaf(stuck, moment)) return null;
+  // Such a candidate cannot win a pre-vote, so it disturbs nobody.
+  if (manifest.heartbeats(moment.config.options).preVote) return null;
   const candidate = stuck.replica;
   const followers = wait.replicas.filter(
     (id) => id !== candidate && awaitedCandidate(id, moment) === candidate,
