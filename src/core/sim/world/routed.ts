@@ -10,44 +10,50 @@ import {
   type NetworkGuarantees,
   promisesAfter,
 } from '../network/guarantees.ts';
-import type { FoldedWorld, WorldConfig } from './trace-world.ts';
-import { noteLoss, type WorldState } from './world-state.ts';
+import type { TraceWorld, WorldConfig, WorldObserver } from './trace-world.ts';
+import { longestLinkDelay, noteLoss, type WorldState } from './world-state.ts';
 
-export type RoutedState = WorldState & { promises: NetworkGuarantees };
+type RoutedState = WorldState & { promises: NetworkGuarantees };
 
-export function followRoutes(world: FoldedWorld, state: RoutedState, { network }: WorldConfig): void {
-  const { begin, finish, longestDelay: linkDelay } = world;
+/** What the world says about the way of a message. */
+export type Paths = Pick<TraceWorld, 'isLossless' | 'isOpenLink' | 'isCutOff' | 'downRelays'>;
+
+export function hasRoutes(state: WorldState): state is RoutedState {
+  return state.promises !== null;
+}
+
+export function routedPaths(state: RoutedState, isUp: TraceWorld['isUp']): Paths {
   const obstacles = (from: Endpoint, to: Endpoint) =>
-    findObstacles(state.promises, state.links, world.isUp, [from, to]);
-
-  world.isLossless = (from: Endpoint, to: Endpoint) =>
-    isGoodRoute(state.promises, state.links, world.isUp, [from, to]);
-  world.isOpenLink = (from, to) => findRoute(state.promises, state.links, world.isUp, [from, to]) !== null;
-  world.isCutOff = (from, to) => obstacles(from, to).isCut;
-  world.downRelays = (from, to) => obstacles(from, to).relays;
-  world.longestDelay = () => Math.max(linkDelay(), state.promises.longestDelay);
-  world.measuredDelay = () => Math.max(linkDelay(), state.promises.measuredDelay);
-
-  world.begin = (event) => {
-    const signs = begin(event);
-    noteLosses(world, state, event);
-    state.promises = promisesAfter(state.promises, event, linkDelay(), world, network.gst?.at);
-    state.slowest = Math.max(state.slowest, state.promises.measuredDelay);
-    if (state.promises.disturbed.length === 0) return signs;
-    state.version++;
-    return signs | sign.due;
+    findObstacles(state.promises, state.links, isUp, [from, to]);
+  return {
+    isLossless: (from: Endpoint, to: Endpoint) => isGoodRoute(state.promises, state.links, isUp, [from, to]),
+    isOpenLink: (from, to) => findRoute(state.promises, state.links, isUp, [from, to]) !== null,
+    isCutOff: (from, to) => obstacles(from, to).isCut,
+    downRelays: (from, to) => obstacles(from, to).relays,
   };
+}
 
-  world.finish = (event) => {
-    finish(event);
-    if (state.promises.disturbed.length === 0) return;
-    state.promises = { ...state.promises, disturbed: [] };
-    state.version++;
+export function followRoutes(world: TraceWorld, state: RoutedState, { network }: WorldConfig): WorldObserver {
+  const { gst } = network;
+  return {
+    begin(event) {
+      noteLosses(world, state, event);
+      state.promises = promisesAfter(state.promises, event, longestLinkDelay(state, gst), world, gst?.at);
+      state.slowest = Math.max(state.slowest, state.promises.measuredDelay);
+      if (state.promises.disturbed.length === 0) return 0;
+      state.version++;
+      return sign.due;
+    },
+    finish() {
+      if (state.promises.disturbed.length === 0) return;
+      state.promises = { ...state.promises, disturbed: [] };
+      state.version++;
+    },
   };
 }
 
 /** A good route loses a message only when its relay crashes, or when a queue is full. */
-function noteLosses(world: FoldedWorld, state: WorldState, event: TraceEvent): void {
+function noteLosses(world: TraceWorld, state: WorldState, event: TraceEvent): void {
   if (event.kind === 'lost' && event.why === 'relay') noteLoss(state, event.envelope.from, event.envelope.to);
   for (const { from, to, lost } of event.sent) {
     if (lost !== 'loss' || !world.isLossless(from, to)) continue;

@@ -7,18 +7,18 @@ import type { SimCommand } from '../../kernel/commands/types.ts';
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { everyone, type ReplicaGroup } from './connected.ts';
 import { isParted, type Links, linksAfter } from './links.ts';
-import type { FoldedWorld, TraceWorld } from './trace-world.ts';
+import type { TraceWorld, WorldObserver } from './trace-world.ts';
 import type { WorldState } from './world-state.ts';
 
 type Pair = readonly [from: ReplicaId, to: ReplicaId];
 
 /** Records the first split of a run. Only protocols whose safety assumes synchrony need this. */
-export function followSplits(world: FoldedWorld, state: WorldState): void {
-  const { begin } = world;
-  world.begin = (event) => {
-    const signs = begin(event);
-    if (event.kind === 'command') noteSplit(world, state);
-    return signs;
+export function followSplits(world: TraceWorld, state: WorldState): WorldObserver {
+  return {
+    begin(event) {
+      if (event.kind === 'command') noteSplit(world, state);
+      return 0;
+    },
   };
 }
 

@@ -15,7 +15,7 @@ import type { Violation } from '../../kernel/verdicts/always.ts';
 import type { LostDiskRule } from '../../kernel/verdicts/lost-disk.ts';
 import type { World } from '../../kernel/verdicts/property.ts';
 import type { Beyond, Faults } from '../../kernel/verdicts/tolerance.ts';
-import type { NetworkConfig } from '../network/network-config.ts';
+import type { Gst, NetworkConfig } from '../network/network-config.ts';
 import type { Assumed, Conduct } from './conduct.ts';
 import type { Membership } from './membership.ts';
 import type { LogEntry } from './reference-log.ts';
@@ -46,7 +46,14 @@ export interface WorldConfig {
   /** Absent if the protocol has no spec. */
   readonly assumed?: Assumed;
   /** It is handed in, so the page loads it only for a network with a GST. */
-  readonly followGst?: ((world: FoldedWorld, state: GstState, config: WorldConfig) => void) | undefined;
+  readonly followGst?: ((world: TraceWorld, state: GstState, gst: Gst) => WorldObserver) | undefined;
+}
+
+/** Follows something that only some runs have. The world calls it after its own part of each half. */
+export interface WorldObserver {
+  /** Returns the signs that it adds to the event. */
+  begin(event: TraceEvent): number;
+  finish?(): void;
 }
 
 /** The part of `WorldState` that `followGst` changes. */

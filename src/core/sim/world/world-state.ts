@@ -9,7 +9,7 @@ import type { Reply } from '../../kernel/message.ts';
 import type { ClientEvent, TraceEvent } from '../../kernel/trace.ts';
 import type { Beyond } from '../../kernel/verdicts/tolerance.ts';
 import { firstPromises, type NetworkGuarantees } from '../network/guarantees.ts';
-import { isRouted, latestArrival } from '../network/network-config.ts';
+import { type Gst, isRouted, latestArrival } from '../network/network-config.ts';
 import { type Conduct, parseMessageEnds } from './conduct.ts';
 import {
   afterDamage,
@@ -259,6 +259,11 @@ export function applyRuleHits(state: WorldState, event: TraceEvent, config: Worl
 /** A lost message counts only between replicas, and only if its receiver could have got it. */
 export function noteLoss(state: WorldState, from: Endpoint, to: Endpoint): void {
   if (typeof from === 'number' && typeof to === 'number' && state.running[to]) state.wasCut = true;
+}
+
+/** The longest delay of a link, with what the rules add. If a GST is given, this is the delay after it. */
+export function longestLinkDelay({ links }: WorldState, gst?: Gst): TimeUs {
+  return Math.min(links.longestDelay, gst?.delta ?? links.longestDelay) + longestHitDelay(links.hits);
 }
 
 function noteLinkDelays(state: WorldState, before: Links, at: TimeUs, { network }: WorldConfig): void {

@@ -11,6 +11,7 @@ import { plainSpec } from '../../kernel/spec.ts';
 import type { CommandEvent } from '../../kernel/trace.ts';
 import type { Faults } from '../../kernel/verdicts/tolerance.ts';
 import { sign } from '../event-flags.ts';
+import { latestArrival } from '../network/network-config.ts';
 import { findOtherMembers } from './blame.ts';
 import type { Assumed } from './conduct.ts';
 import { hasMissed } from './connected.ts';
@@ -19,15 +20,21 @@ import { describeValue, requestsIn, stateWithRoot } from './describe.ts';
 import { lookUp } from './int-map.ts';
 import { isCut, isGood } from './links.ts';
 import { resultsOf } from './results.ts';
-import { followRoutes, type RoutedState } from './routed.ts';
-import { isIdleRuleCommand, longestHitDelay, losesOnLink } from './rule-hits.ts';
+import { followRoutes, hasRoutes, type Paths, routedPaths } from './routed.ts';
+import { isIdleRuleCommand, losesOnLink } from './rule-hits.ts';
 import { wasSent } from './sent-votes.ts';
 import { followSplits, noteSplit, repeatsSplit } from './splits.ts';
 import { executedSlot } from './timeline.ts';
 import { longestArmedTimer } from './timers.ts';
-import type { FoldedWorld, WorldConfig } from './trace-world.ts';
+import type { FoldedWorld, WorldConfig, WorldObserver } from './trace-world.ts';
 import { beginEvent, finishEvent, type Judged } from './world-fold.ts';
-import { applyRuleHits, copyWorldState, newWorldState, type WorldState } from './world-state.ts';
+import {
+  applyRuleHits,
+  copyWorldState,
+  longestLinkDelay,
+  newWorldState,
+  type WorldState,
+} from './world-state.ts';
 
 /**
  * The members of the world that change from event to event. They belong to a class, because Node 20
@@ -90,20 +97,19 @@ function assumesSynchrony({ cluster }: WorldConfig): boolean {
 function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
   const judged = new Readings(state);
   const standingOf = (replica: ReplicaId) => state.standings[replica];
+  const isUp = (replica: ReplicaId) => state.running[replica] === true && state.paused[replica] === false;
+  const { gst } = config.network;
   const asked: Omit<FoldedWorld, keyof Readings> = {
     replicas: config.replicas,
     faults: config.faults,
     cluster: config.cluster,
     spec: config.assumed?.spec ?? plainSpec,
     membersAt: (slot) => membersAt(state.membership.history, slot),
-    isUp: (replica) => state.running[replica] === true && state.paused[replica] === false,
+    isUp,
     isCorrect: (replica) => isCorrect(standingOf(replica)),
     isStateCorrect: (replica) => isStateCorrect(standingOf(replica)),
     isGoodLink: (from, to) => world.isLossless(from, to) && !losesOnLink(state.links.hits, from, to),
-    isLossless: (from, to) => isGood(state.links, from, to),
-    isOpenLink: (from, to) => !isCut(state.links, from, to),
-    isCutOff: (from, to) => isCut(state.links, from, to),
-    downRelays: () => [],
+    ...(hasRoutes(state) ? routedPaths(state, isUp) : directPaths(state)),
     application: config.application,
     answerTo: (read, snapshot) => answerRead(config.application, read, snapshot),
     lastOperation: (client) => lookUp(state.lastRequests, clientNumber(client))?.operation ?? '',
@@ -111,8 +117,8 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     requestsIn: (digest) => requestsIn(config, state, digest),
     describeValue: (digest) => describeValue(config, state, digest),
     stateWithRoot: (slot, root) => stateWithRoot(config, state, slot, root),
-    longestDelay: () => state.links.longestDelay + longestHitDelay(state.links.hits),
-    measuredDelay: () => world.longestDelay(),
+    longestDelay: () => Math.max(longestLinkDelay(state, gst), state.promises?.longestDelay ?? 0),
+    measuredDelay: () => Math.max(longestLinkDelay(state, gst), state.promises?.measuredDelay ?? 0),
     ruleHits: () => state.links.hits,
     lastCommandAt: () => state.lastCommandAt,
     hasRepairs: () => state.hasRepairs,
@@ -128,18 +134,36 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     resultsOf: (client, timestamp) => resultsOf(state.results, client, timestamp),
     rootAt: (slot) => lookUp(state.roots, slot),
     faultsNow: () => summariseFaults(config, state, world),
-    begin: (event) =>
-      beginEvent(config, state, judged, event) | (applyRuleHits(state, event, config) ? sign.due : 0),
-    finish: (event) => finishEvent(config, state, judged, event),
+    begin(event) {
+      let signs = beginEvent(config, state, judged, event);
+      if (applyRuleHits(state, event, config)) signs |= sign.due;
+      for (const observer of observers) signs |= observer.begin(event);
+      return signs;
+    },
+    finish(event) {
+      finishEvent(config, state, judged, event);
+      for (const observer of observers) observer.finish?.();
+    },
     skipIfIdle: (event) => skipIfIdle(event, state, world),
     clone: () => createWorldView(config, copyWorldState(state)),
   };
   const world: FoldedWorld = Object.assign(judged, asked);
-  config.followGst?.(world, state, config);
-  if (config.assumed !== undefined) followConduct(world, state, judged, config.assumed);
-  if (state.promises !== null) followRoutes(world, state as RoutedState, config); // promises is not null
-  if (assumesSynchrony(config)) followSplits(world, state);
+  const { followGst, assumed } = config;
+  const observers: WorldObserver[] = [];
+  if (gst && followGst) observers.push(followGst(world, state, gst));
+  if (assumed) observers.push(followConduct(world, state, judged, assumed));
+  if (hasRoutes(state)) observers.push(followRoutes(world, state, config));
+  if (assumesSynchrony(config)) observers.push(followSplits(world, state));
   return world;
+}
+
+function directPaths(state: WorldState): Paths {
+  return {
+    isLossless: (from, to) => isGood(state.links, from, to),
+    isOpenLink: (from, to) => !isCut(state.links, from, to),
+    isCutOff: (from, to) => isCut(state.links, from, to),
+    downRelays: () => [],
+  };
 }
 
 function skipIfIdle(event: CommandEvent, state: WorldState, world: FoldedWorld): boolean {
@@ -153,25 +177,34 @@ function skipIfIdle(event: CommandEvent, state: WorldState, world: FoldedWorld):
   return true;
 }
 
-function followConduct(world: FoldedWorld, state: WorldState, judged: Judged, assumed: Assumed): void {
-  const plain = world.begin;
-  world.begin = (event) => {
-    const signs = plain(event);
-    state.conduct = assumed.conductAfter(state.conduct, event, world);
-    if (event.kind === 'replica' && assumed.countsAsTraitor(state.conduct, event.replica, world))
-      judged.decided = [];
-    return event.still ? signs | sign.due : signs;
+function followConduct(
+  world: FoldedWorld,
+  state: WorldState,
+  judged: Judged,
+  assumed: Assumed,
+): WorldObserver {
+  return {
+    begin(event) {
+      state.conduct = assumed.conductAfter(state.conduct, event, world);
+      if (event.kind === 'replica' && assumed.countsAsTraitor(state.conduct, event.replica, world))
+        judged.decided = [];
+      return event.still ? sign.due : 0;
+    },
   };
 }
 
 function summariseFaults(
-  { safeDelay, assumed, isTooSlow }: WorldConfig,
+  { safeDelay, assumed, isTooSlow, network }: WorldConfig,
   state: WorldState,
   world: FoldedWorld,
 ): Faults {
   const { standings, speeds, wasCut, wasAbsent, slowest } = state;
   const ids = [...standings.keys()];
-  const lapses = assumed?.lapsesOf(state.conduct, world) ?? [];
+  const lapses = [...(assumed?.lapsesOf(state.conduct, world) ?? [])];
+  const late = state.lateLinks.find(({ replicas }) => !replicas.some(world.hasLied));
+  if (late) lapses.push(late);
+  // Before GST, a message can take longer than Δ.
+  const earlyDelay = Math.min(longestLinkDelay(state), latestArrival(network.gst, 0));
   const restarted = ids.filter((id) => world.isUp(id) && hasMissed(world, id));
   const faults: Faults = {
     ...(lapses.length > 0 && { lapses }),
@@ -187,7 +220,7 @@ function summariseFaults(
     speeds,
     wasCut,
     wasAbsent,
-    wasSlow: Math.max(slowest, world.measuredDelay()) > safeDelay,
+    wasSlow: Math.max(slowest, earlyDelay, world.measuredDelay()) > safeDelay,
   };
   const otherMembers = findOtherMembers(world, faults);
   return otherMembers ? { ...faults, otherMembers } : faults;
