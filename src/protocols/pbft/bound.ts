@@ -3,7 +3,7 @@
  * of faulty primaries with their doubled timeouts, resends at ticks, the protocol's phases and the requests
  * ahead. The bound is generous: a correct PBFT always answers within it.
  */
-import type { TimeUs, WaitConfig } from '../kit/index.ts';
+import { quotaOf, type TimeUs, type WaitConfig } from '../kit/index.ts';
 import { idleTicks, limits } from './limits.ts';
 import { configuredQuorum } from './options.ts';
 
@@ -65,6 +65,7 @@ function queueTime(config: WaitConfig, timeout: TimeUs): TimeUs {
  * state transfer replaces everything below the window.
  */
 function missedTime({ options, missed, longestDelay }: WaitConfig): TimeUs {
-  const answers = Math.ceil(Math.min(missed, options.windowSlots) / limits.statusCertificates);
+  const perAnswer = quotaOf(options, limits.statusCertificates);
+  const answers = Math.ceil(Math.min(missed, options.windowSlots) / perAnswer);
   return answers * ((idleTicks * options.requestTimeout) / 2 + 2 * longestDelay);
 }

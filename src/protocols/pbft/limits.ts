@@ -2,10 +2,12 @@
 export const limits = {
   /** Early messages kept per signer and slot of the window: two of each phase. */
   asidePerSlot: 6,
-  /** Messages sent in answer to one STATUS. */
+  /** Messages about slots in the answer to one STATUS. CHECKPOINTs have a quota of the same size. */
   statusAnswers: 48,
   /** Commit certificates among these answers. Each one carries a request and q signatures. */
   statusCertificates: 8,
+  /** Checkpoints that may be certified while a fetched state is on its way. An older state is refused. */
+  overtakenCheckpoints: 1_024,
 } as const;
 
 /** Ticks between two STATUS messages of a replica that waits for nothing. */

@@ -31,6 +31,7 @@ import type {
   Prepare,
   PreparedCertificate,
   Proposal,
+  State,
   ViewChange,
 } from './messages.ts';
 
@@ -40,6 +41,8 @@ export interface PbftState {
   readonly mode: ChartStateOf<typeof modeChart>;
   /** Consecutive view changes without a newly executed request. Each one doubles the timeout T. */
   readonly failures: number;
+  /** The tick at which a state transfer first restarted the request timer; null again after progress. */
+  readonly resumedAt: number | null;
   /** The highest slot assigned in this view, by this primary or by the NEW-VIEW. */
   readonly seqNo: Slot;
   /** The last stable checkpoint. Its slot is the low water mark h. */
@@ -95,6 +98,8 @@ export interface SlotState {
   /** The prepared certificate of the highest view. It survives view changes until the slot is stable. */
   readonly prepared: PreparedCertificate | null;
   readonly preparedRequest: Request | null;
+  /** The requests that it voted for in earlier views. Another replica may hold a certificate for any. */
+  readonly earlierRequests: readonly Request[];
   /** Proves that the slot is decided, in any view. */
   readonly certificate: CommitCertificate | null;
   /** The tick at which the replica first saw a message for this slot in this view. */
@@ -105,11 +110,14 @@ export type Pending =
   | { readonly cause: 'commit' | 'execute'; readonly slot: Slot; readonly execute: readonly Request[] }
   | { readonly cause: 'restore'; readonly slot: Slot; readonly replies: ReplyTable };
 
-export interface StableCheckpoint {
+export interface CertifiedCheckpoint {
   readonly slot: Slot;
   readonly digest: Digest;
   readonly proof: readonly Checkpoint[];
-  /** Null at slot 0: the genesis state needs no transfer. */
+}
+
+export interface StableCheckpoint extends CertifiedCheckpoint {
+  /** Null while the replica fetches it, and at slot 0, because the genesis state needs no transfer. */
   readonly content: CheckpointContent | null;
   readonly since: number;
 }
@@ -138,12 +146,13 @@ export interface CheckpointTally {
  * A certified checkpoint whose state this replica lacks. `asked` counts the FETCHes sent. It is 0 while the
  * replica may still reach the checkpoint by executing slots.
  */
-export interface Transfer {
-  readonly slot: Slot;
-  readonly digest: Digest;
-  readonly proof: readonly Checkpoint[];
+export interface Transfer extends CertifiedCheckpoint {
   readonly since: number;
   readonly asked: number;
+  /** Earlier certified checkpoints, whose states may be on their way. Each would be a step forward. */
+  readonly overtaken: readonly CertifiedCheckpoint[];
+  /** STATEs that came before the proof of their checkpoint, at most one from each sender. */
+  readonly early: readonly { readonly from: ReplicaId; readonly message: State }[];
 }
 
 export interface Aside {
@@ -168,6 +177,7 @@ export function initialState(ctx: StepContext): PbftState {
     view: 0,
     mode: modeChart.start({ timeout: ctx.options.requestTimeout }).state,
     failures: 0,
+    resumedAt: null,
     seqNo: 0,
     stable: { slot: 0, digest: '', proof: [], content: null, since: 0 },
     lastExec: 0,
@@ -193,6 +203,7 @@ export function initialState(ctx: StepContext): PbftState {
 }
 
 const freshSlot = slotChart.start({}).state;
+const noRequests: readonly Request[] = [];
 
 export function emptySlot(slot: Slot, view: View, since: number): SlotState {
   return {
@@ -205,6 +216,7 @@ export function emptySlot(slot: Slot, view: View, since: number): SlotState {
     commits: emptyTally,
     prepared: null,
     preparedRequest: null,
+    earlierRequests: noRequests,
     certificate: null,
     since,
   };
@@ -242,6 +254,7 @@ export function withSlots(state: PbftState, slots: PbftState['slots']): Required
     view: state.view,
     mode: state.mode,
     failures: state.failures,
+    resumedAt: state.resumedAt,
     seqNo: state.seqNo,
     stable: state.stable,
     lastExec: state.lastExec,
@@ -282,6 +295,7 @@ export function withVotes(
     commits,
     prepared: entry.prepared,
     preparedRequest: entry.preparedRequest,
+    earlierRequests: entry.earlierRequests,
     certificate: entry.certificate,
     since: entry.since,
   };

@@ -37,9 +37,15 @@ import { armStatus, onStatusTick, sendStatus, statusTimer } from './recovery/sta
 import { isPlanted } from './rules.ts';
 import { initialState, type PbftState } from './state.ts';
 import type { Done, Recheck, Turn } from './turn.ts';
-import { advanceChange, onBadNewView, onModeTimer, onViewChange } from './view-change/change.ts';
+import {
+  advanceChange,
+  onBadNewView,
+  onModeTimer,
+  onTimerResumed,
+  onViewChange,
+} from './view-change/change.ts';
 import { onBody } from './view-change/fetch-body.ts';
-import { logProposals, onNewView } from './view-change/new-view.ts';
+import { onNewView } from './view-change/new-view.ts';
 import { validateNewView, validateViewChange } from './view-change/validate.ts';
 
 export const steps: Steps<PbftMessage, PbftState, Recheck> = {
@@ -84,10 +90,11 @@ function look(turn: Turn, what: Recheck): Done {
     case 'change':
       return advanceChange(turn);
     case 'release':
-      logProposals(turn);
       return releaseAside(turn);
     case 'propose':
       return isPlanted(turn.ctx, 'no-pre-prepare') ? numberAlone(turn) : propose(turn);
+    case 'resumed':
+      return onTimerResumed(turn);
     case 'status':
       return sendStatus(turn);
     default:

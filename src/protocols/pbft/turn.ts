@@ -15,7 +15,7 @@ export { broadcast, type Done, persist, recheck, send } from '../kit/index.ts';
 export { cite, refuse } from './rules.ts';
 
 /** What to check again: the thresholds of a slot, or a rule about the whole replica. */
-export type Recheck = Slot | 'execute' | 'stable' | 'change' | 'release' | 'propose' | 'status';
+export type Recheck = Slot | 'execute' | 'stable' | 'change' | 'release' | 'propose' | 'status' | 'resumed';
 
 export type Turn = TurnOf<PbftState, Recheck>;
 

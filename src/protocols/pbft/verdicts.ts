@@ -210,12 +210,16 @@ function watermark(window: number): AlwaysRule<{ readonly low: Map<ReplicaId, Sl
   return {
     id: 'pbft/watermark',
     promise: 'Correct replicas voted between their watermarks only.',
-    reads: ['stable', 'PRE-PREPARE', 'PREPARE', 'COMMIT'],
+    reads: ['stable', 'persist', 'PRE-PREPARE', 'PREPARE', 'COMMIT'],
     judge({ low: lows }, event, world) {
       if (event.kind !== 'replica') return null;
       const { replica, effects } = event;
       for (const effect of effects) {
         if (effect.kind === 'stable') lows.set(replica, effect.slot);
+        // After a NEW-VIEW, a replica stores the checkpoint before it has its state.
+        if (effect.kind === 'persist' && effect.key === 'stable') {
+          lows.set(replica, (effect.value as Pick<Checkpoint, 'slot'>).slot);
+        }
         const vote = sentVote(effect);
         if (vote === null || vote.replica !== replica || isResend(effect)) continue;
         const low = lows.get(replica) ?? 0;

@@ -20,11 +20,16 @@ import {
   type Tally,
   voteOf,
   votesFor,
-  type WaitingRequest,
 } from '../../kit/index.ts';
 import { type Checkpoint, type CheckpointCertificate, checkpoint } from '../messages.ts';
 import { isPlanted } from '../rules.ts';
-import { type CheckpointContent, entriesOf, type PbftState, type Transfer } from '../state.ts';
+import {
+  type CertifiedCheckpoint,
+  type CheckpointContent,
+  entriesOf,
+  type StableCheckpoint,
+  slotOf,
+} from '../state.ts';
 import {
   broadcast,
   cite,
@@ -38,9 +43,16 @@ import {
   update,
 } from '../turn.ts';
 import { quorumText } from '../view/words.ts';
-import { signalMode, watchRequests } from '../view-change/mode.ts';
+import { signalMode, watchProgress, watchRequests } from '../view-change/mode.ts';
 import { explainDiverged } from './reasons.ts';
-import { askForState, checkpointDigest } from './transfer.ts';
+import {
+  aimTransfer,
+  askForState,
+  checkpointDigest,
+  findAwaited,
+  takeEarlyState,
+  transferFrom,
+} from './transfer.ts';
 
 /** Stores the state after this slot and sends a CHECKPOINT. */
 export function takeCheckpoint(turn: Turn, { slot, root, snapshot }: Applied): Done {
@@ -63,10 +75,16 @@ export function takeCheckpoint(turn: Turn, { slot, root, snapshot }: Applied): D
  */
 function keepSigned({ state, effects }: Turn): Done {
   const { ownCheckpoints: own, signedBefore, stable } = state;
+  const lowest = firstLacked(stable);
   const older = signedBefore.filter(
-    ({ slot }) => slot > stable.slot && !own.some((candidate) => candidate.slot === slot),
+    ({ slot }) => slot >= lowest && !own.some((candidate) => candidate.slot === slot),
   );
   effects.push({ kind: 'persist', key: 'checkpoints', value: [...own, ...older], derived: true });
+}
+
+/** The first slot whose state the stable checkpoint does not supply or replace. */
+function firstLacked({ slot, content }: StableCheckpoint): Slot {
+  return content === null ? slot : slot + 1;
 }
 
 /** Counts a CHECKPOINT inside the window. Returns false if its signer already has one for this slot. */
@@ -138,6 +156,7 @@ export function onCheckpointCertificate(
   /** Others send this certificate when this replica cannot get there by executing slots. */
   const { transfer } = turn.state;
   if (transfer?.slot === slot && transfer.asked === 0) askForState(turn);
+  if (turn.state.stable.slot === low) takeEarlyState(turn);
 }
 
 /** Looks for checkpoints with a quorum. The highest comes first, so that the window moves only once. */
@@ -157,37 +176,39 @@ function agreedDigest(votes: Tally<Checkpoint>, ctx: StepContext): Digest | null
 }
 
 /** q replicas agree on the state at a slot. This replica either has the same state or must fetch it. */
-export function onCheckpointCertified(
-  turn: Turn,
-  slot: number,
-  digest: Digest,
-  proof: readonly Checkpoint[],
-): Done {
+function onCheckpointCertified(turn: Turn, slot: number, digest: Digest, proof: readonly Checkpoint[]): Done {
   const { state } = turn;
   if (slot <= state.stable.slot) return;
   const own = state.ownCheckpoints.find((candidate) => candidate.slot === slot);
   if (own?.digest === digest) return makeStable(turn, { slot, digest, proof }, own.content);
   const known = state.transfer;
+  aimTransfer(turn, { slot, digest, proof });
   if (known !== null && known.slot > slot) return;
   const isNew = known?.slot !== slot;
   const asked = known?.asked ?? 0;
-  if (isNew) update(turn, { transfer: { slot, digest, proof, since: state.tick, asked } });
   if (isNew && own) {
     const because = { self: turn.ctx.self, slot, expected: digest, found: own.digest };
     cite(turn, 'diverged', because, () => explainDiverged(turn.ctx, slot, proof));
   }
   /** A replica that is only late may still reach the state by executing slots, so it asks at a tick. */
   const hopeless = own !== undefined || slot > highWatermark(turn);
-  if (asked === 0 ? hopeless : isNew) askForState(turn);
+  /** After a round of FETCHes, only ticks repeat them. A state for each checkpoint could flood the links. */
+  const asksAgain = isNew && asked < turn.ctx.replicas;
+  if (asked === 0 ? hopeless : asksAgain) askForState(turn);
+}
+
+/** §4.4: the checkpoint of a NEW-VIEW moves the window at once, even if its state has to be fetched. */
+export function adoptCheckpoint(turn: Turn, certified: CertifiedCheckpoint): Done {
+  const { slot, digest, proof } = certified;
+  onCheckpointCertified(turn, slot, digest, proof);
+  if (slot <= turn.state.stable.slot) return;
+  moveWindow(turn, certified, null);
+  if (turn.state.transfer?.asked === 0) askForState(turn);
 }
 
 /** Moves h to the slot and discards everything at or below it, in memory and on disk. */
-function makeStable(
-  turn: Turn,
-  checkpoint: Pick<Transfer, 'slot' | 'digest' | 'proof'>,
-  content: CheckpointContent,
-): Done {
-  const { slot, digest, proof } = checkpoint;
+function moveWindow(turn: Turn, certified: CertifiedCheckpoint, content: CheckpointContent | null): Done {
+  const { slot, digest, proof } = certified;
   const before = turn.state;
   persist(turn, 'stable', { slot, digest, proof, content });
   forgetBelow(turn, slot);
@@ -199,8 +220,16 @@ function makeStable(
     seqNo: Math.max(before.seqNo, slot),
     ownCheckpoints: before.ownCheckpoints.filter((candidate) => candidate.slot > slot),
     checkpoints: before.checkpoints.filter((candidate) => candidate.slot > slot),
-    transfer: before.transfer !== null && before.transfer.slot > slot ? before.transfer : null,
+    transfer: transferFrom(before.transfer, firstLacked(stable)),
   };
+  takeAhead(turn);
+  recheck(turn, 'stable', 'release', 'propose');
+}
+
+/** This replica has the state of a certified checkpoint. */
+function makeStable(turn: Turn, certified: CertifiedCheckpoint, content: CheckpointContent): Done {
+  const { slot, proof } = certified;
+  moveWindow(turn, certified, content);
   const { root } = content;
   turn.effects.push({ kind: 'stable', slot, root, certificate: proof });
   const signers = proof.map((vote) => vote.replica);
@@ -208,9 +237,8 @@ function makeStable(
   if (turn.state.transfer === null && turn.state.mode.phase.state === 'transferring') {
     signalMode(turn, 'restored');
     watchRequests(turn);
+    recheck(turn, 'resumed');
   }
-  takeAhead(turn);
-  recheck(turn, 'stable', 'release', 'propose');
 }
 
 /** Deletes the disk records of the slots that become stable. Only slots of the old window have records. */
@@ -220,6 +248,9 @@ function forgetBelow(turn: Turn, slot: Slot): Done {
   for (let n = low + 1; n <= last; n++) {
     persist(turn, `log/${n}`, null);
     persist(turn, `prepared/${n}`, null);
+    if (slotOf(turn.state, n)?.earlierRequests.length) {
+      turn.effects.push({ kind: 'persist', key: `requests/${n}`, value: null, derived: true });
+    }
   }
 }
 
@@ -238,25 +269,21 @@ function takeAhead(turn: Turn): Done {
 
 /** Makes the fetched state the stable checkpoint. Decided slots above it are then executed again. */
 export function finishRestore(turn: Turn, { slot, root, snapshot }: Applied, replies: ReplyTable): Done {
-  const { transfer } = turn.state;
-  update(turn, { lastExec: slot, replies, ...afterRestore(turn.state, slot, replies) });
+  const { transfer, waiting, ownCheckpoints, maxExecuted } = turn.state;
+  const executed = waiting.filter(
+    ({ request }) => request.timestamp <= (replies[request.client]?.timestamp ?? 0),
+  );
+  update(turn, {
+    lastExec: slot,
+    maxExecuted: Math.max(maxExecuted, slot),
+    replies,
+    waiting: waiting.filter((request) => !executed.includes(request)),
+    ownCheckpoints: ownCheckpoints.filter((candidate) => candidate.slot < slot),
+  });
   cite(turn, 'restored', { self: turn.ctx.self, slot });
-  if (transfer?.slot !== slot) return;
-  makeStable(turn, { ...transfer, digest: checkpointDigest(root, replies) }, { root, snapshot, replies });
+  const certified = findAwaited(transfer, slot);
+  if (certified === undefined) return;
+  if (executed[0] !== undefined) watchProgress(turn, executed[0]);
+  makeStable(turn, certified, { root, snapshot, replies });
   recheck(turn, 'status');
-}
-
-/** Drops the waiting requests that the fetched state has executed, and the checkpoints of the old state. */
-function afterRestore(
-  state: PbftState,
-  slot: number,
-  replies: ReplyTable,
-): Pick<PbftState, 'ownCheckpoints' | 'maxExecuted' | 'waiting'> {
-  const isNew = ({ request }: WaitingRequest): boolean =>
-    request.timestamp > (replies[request.client]?.timestamp ?? 0);
-  return {
-    ownCheckpoints: state.ownCheckpoints.filter((candidate) => candidate.slot < slot),
-    maxExecuted: Math.max(state.maxExecuted, slot),
-    waiting: state.waiting.filter(isNew),
-  };
 }

@@ -70,7 +70,7 @@ export const checkpointRules = {
     title: 'send the state',
     source: checkpoints,
     sentence: 'R{self} sends R{to} its state of slot {slot}.',
-    code: ['CHECKPOINT', 'on FETCH of a state: send it, if it is here'],
+    code: ['CHECKPOINT', 'on FETCH of a state: send it, or my later stable one with its proof'],
     refusals: { 'unknown-state': 'the state of slot {slot} is not here' },
   },
   restored: {

@@ -1,6 +1,7 @@
 /**
  * State transfer: a replica FETCHes the state of a certified checkpoint from another one, checks every
- * hash of the STATE against the certified digest, and installs it.
+ * hash of the STATE against the certified digest, and installs it. The others do not wait for it, so the
+ * state that arrives may be older or newer than the last one that it asked for.
  */
 import {
   type Digest,
@@ -8,9 +9,13 @@ import {
   digestValue,
   type ReplicaId,
   type ReplyTable,
+  type Slot,
   type Snapshot,
+  takeKept,
 } from '../../kit/index.ts';
+import { limits } from '../limits.ts';
 import type { Fetch, State } from '../messages.ts';
+import type { CertifiedCheckpoint, Transfer } from '../state.ts';
 import { cite, type Done, refuse, send, type Turn, update } from '../turn.ts';
 import { signalMode } from '../view-change/mode.ts';
 
@@ -19,6 +24,32 @@ import { signalMode } from '../view-change/mode.ts';
  */
 export function checkpointDigest(root: Digest, replies: ReplyTable): Digest {
   return digestText(`STATE|${root}|${digestValue(replies)}`);
+}
+
+/** Notes a certified checkpoint whose state this replica lacks. The latest one is the transfer's target. */
+export function aimTransfer(turn: Turn, certified: CertifiedCheckpoint): Done {
+  const { transfer, tick } = turn.state;
+  const isLatest = certified.slot > (transfer?.slot ?? 0);
+  if (transfer === null || transfer.asked === 0) {
+    if (isLatest)
+      update(turn, { transfer: { ...certified, since: tick, asked: 0, overtaken: [], early: [] } });
+    return;
+  }
+  if (findAwaited(transfer, certified.slot) !== undefined) return;
+  const { slot, digest, proof } = isLatest ? transfer : certified;
+  const overtaken = [...transfer.overtaken, { slot, digest, proof }].slice(-limits.overtakenCheckpoints);
+  update(turn, { transfer: { ...transfer, ...(isLatest && certified), overtaken } });
+}
+
+/** The certified checkpoint of this slot, if its state would help. */
+export function findAwaited(transfer: Transfer | null, slot: Slot): CertifiedCheckpoint | undefined {
+  return transfer?.slot === slot ? transfer : transfer?.overtaken.find((earlier) => earlier.slot === slot);
+}
+
+/** What is left of a transfer when states below this slot no longer help. */
+export function transferFrom(transfer: Transfer | null, slot: Slot): Transfer | null {
+  if (transfer === null || transfer.slot < slot) return null;
+  return { ...transfer, overtaken: transfer.overtaken.filter((earlier) => earlier.slot >= slot) };
 }
 
 /**
@@ -42,11 +73,48 @@ export function askForState(turn: Turn): Done {
   send<Fetch>(turn, to, { type: 'FETCH', what: 'state', slot, digest }, transfer.asked > 0);
 }
 
-/** Accepts a STATE only if this replica asked for it and its content has the certified digest. */
+/** Accepts a STATE only while this replica asks for one. */
 export function onState(turn: Turn, message: State, from: ReplicaId): Done {
-  const { transfer } = turn.state;
-  const { slot, digest, snapshot, replies } = message;
-  if (transfer === null || transfer.slot !== slot || transfer.digest !== digest || transfer.asked === 0) {
+  const { transfer, stable } = turn.state;
+  const { slot } = message;
+  if (transfer !== null && transfer.asked > 0) {
+    if (findAwaited(transfer, slot) !== undefined) return installState(turn, message, from);
+    takeEarlyState(turn);
+    if (slot > stable.slot && keepEarlyState(turn, message, from)) return;
+  }
+  refuse(turn, 'state-not-asked', { slot, from });
+}
+
+/**
+ * Keeps a STATE until the proof of its checkpoint comes. The sender's previous one stays while its proof is
+ * still to be expected, because otherwise slow proofs would never find their states.
+ */
+function keepEarlyState(turn: Turn, message: State, from: ReplicaId): boolean {
+  const { transfer, view } = turn.state;
+  if (transfer === null) return false;
+  const previous = transfer.early.find((kept) => kept.from === from);
+  if (previous !== undefined && previous.message.slot > transfer.slot) return false;
+  const others = transfer.early.filter((kept) => kept !== previous);
+  update(turn, { transfer: { ...transfer, early: [...others, { from, message }] } });
+  const { type, slot } = message;
+  cite(turn, 'set-aside', { type, view, slot, self: turn.ctx.self, still: 'lacks the proof of this state' });
+  return true;
+}
+
+/** Installs a STATE that was kept, if its checkpoint is certified by now. */
+export function takeEarlyState(turn: Turn): Done {
+  for (;;) {
+    const { transfer, pending } = turn.state;
+    const ready = transfer?.early.find(({ message }) => findAwaited(transfer, message.slot));
+    if (transfer === null || ready === undefined || pending !== null) return;
+    update(turn, { transfer: { ...transfer, early: transfer.early.filter((kept) => kept !== ready) } });
+    takeKept(turn, ready.message, () => installState(turn, ready.message, ready.from));
+  }
+}
+
+/** Restores a STATE if its content has the certified digest. */
+function installState(turn: Turn, { slot, digest, snapshot, replies }: State, from: ReplicaId): Done {
+  if (findAwaited(turn.state.transfer, slot)?.digest !== digest) {
     return refuse(turn, 'state-not-asked', { slot, from });
   }
   const root = turn.ctx.verifySnapshot(snapshot);

@@ -4,7 +4,7 @@
  * would break the rules of the view or the window.
  */
 
-import { type ReplicaId, takeKept, type View } from '../../kit/index.ts';
+import { quotaOf, type ReplicaId, takeKept, type View } from '../../kit/index.ts';
 import { limits } from '../limits.ts';
 import { isPlanted } from '../rules.ts';
 import { type Aside, isActive, type PbftState, type SlotMessage, slotOf } from '../state.ts';
@@ -71,8 +71,12 @@ function setAside(turn: Turn, from: ReplicaId, message: SlotMessage): Done {
   const { state, ctx } = turn;
   const { type, view, slot } = message;
   const signer = 'replica' in message ? message.replica : from;
-  const kept = state.aside[signer] ?? [];
-  const max = limits.asidePerSlot * ctx.options.windowSlots;
+  const max = quotaOf(ctx.options, limits.asidePerSlot) * ctx.options.windowSlots;
+  const all = state.aside[signer] ?? [];
+  // A laggard needs the slots after the state that it fetches, so those before it make room.
+  const fetched = state.transfer?.slot ?? 0;
+  const covered = all.length < max ? -1 : all.findIndex((aside) => aside.message.slot <= fetched);
+  const kept = covered < 0 ? all : all.toSpliced(covered, 1);
   if (kept.length >= max) return refuse(turn, 'too-many-aside', { type, signer, most: max });
   /** All certificates of a slot are equivalent, so one is enough, whichever replica sent it. */
   const known = isProof(message) ? state.aside.flat() : kept;

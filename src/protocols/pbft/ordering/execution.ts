@@ -89,8 +89,8 @@ function finishCommit(turn: Turn, executed: readonly Request[], applied: Applied
     if (said === null || said.digest !== entry?.certificate?.digest) answer(turn, done, replay);
   }
   if (request !== null && executed.length === 0) answer(turn, request, true);
-  /** The client's next request may already be waiting in place of this one. It has made progress too. */
-  const waited = request === null ? undefined : waitingOf(turn.state.waiting, request.client);
+  // Only a new request is progress. Its client's next one may already be waiting in its place.
+  const waited = executed[0] && waitingOf(turn.state.waiting, executed[0].client);
   if (request !== null) removeWaiting(turn, request);
   cite(turn, 'executed', { self: turn.ctx.self, slot, requests: executed.length });
   if (entry !== null && phaseOf(entry) === 'committed') signalSlot(turn, slot, 'executed');

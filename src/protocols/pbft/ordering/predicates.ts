@@ -66,20 +66,12 @@ export function isInWindow(state: PbftState, slot: Slot, cluster: Pick<StepConte
 }
 
 /**
- * §4.4: n ≤ min-s. The slot is decided, but the NEW-VIEW does not propose its value again. In the paper, h
- * moves to min-s at once. Here it moves only when the state arrives, so the window does not exclude the slot.
- */
-export function isCoveredByNewView({ newView }: PbftState, slot: Slot): boolean {
-  return newView?.changes.some(({ stableSlot }) => slot <= stableSlot) ?? false;
-}
-
-/**
  * True if an unexecuted slot already has this request, either proposed in this view or decided in any view.
  * Executed slots need no check, because callers ask only about waiting requests.
  */
 export function isAssigned(state: PbftState, digest: Digest): boolean {
   const last = state.stable.slot + state.slots.length;
-  for (let slot = state.lastExec + 1; slot <= last; slot++) {
+  for (let slot = Math.max(state.lastExec, state.stable.slot) + 1; slot <= last; slot++) {
     const entry = slotOf(state, slot);
     if (entry?.proposal?.digest === digest || entry?.certificate?.digest === digest) return true;
   }

@@ -43,7 +43,7 @@ import {
 import { commitsText, heldText, markSelf, preparesText } from '../view/words.ts';
 import { watchRequests } from '../view-change/mode.ts';
 import { compareCommits } from './evidence.ts';
-import { hasCounted, isCommittedLocal, isCoveredByNewView, isPrepared, takesPart } from './predicates.ts';
+import { hasCounted, isCommittedLocal, isPrepared, takesPart } from './predicates.ts';
 import {
   explainCommitted,
   explainConflict,
@@ -87,9 +87,7 @@ export function onPrePrepare(turn: Turn, message: PrePrepare): Done {
   if (replica === turn.ctx.self) return refuse(turn, 'own-proposal', { view, slot });
   if (known !== null) return onSecondProposal(turn, entry, known, message);
   const isCertified = entry.certificate !== null && phaseOf(entry) !== 'idle';
-  if (isCertified || isCoveredByNewView(turn.state, slot)) {
-    return refuse(turn, 'already-committed', { view, slot });
-  }
+  if (isCertified) return refuse(turn, 'already-committed', { view, slot });
   acceptProposal(turn, message, null);
 }
 
@@ -134,6 +132,11 @@ function votesAgain({ ctx }: Turn, tally: Tally<Prepare | Commit>, digest: Diges
 export function logProposal(turn: Turn, proposal: Proposal, request: Request | null): Done {
   const entry = entryOf(turn, proposal.slot);
   updateSlot(turn, entry, { proposal, request });
+  // The new record replaces that of an earlier view, whose request must stay on disk.
+  if (entry.earlierRequests.some((earlier) => requestDigest(earlier) !== proposal.digest)) {
+    const key = `requests/${proposal.slot}`;
+    turn.effects.push({ kind: 'persist', key, value: entry.earlierRequests, derived: true });
+  }
   persist(turn, `log/${proposal.slot}`, { proposal, request });
 }
 

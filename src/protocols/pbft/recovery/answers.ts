@@ -8,6 +8,7 @@ import {
   type Mask,
   type Message,
   maskFromHex,
+  quotaOf,
   type ReplicaId,
   type Slot,
   voteOf,
@@ -17,26 +18,27 @@ import type { Body, CheckpointCertificate, Fetch, SlotReport, State, Status } fr
 import { makePrepare, withRequest } from '../ordering/votes.ts';
 import { isPlanted } from '../rules.ts';
 import {
-  type CheckpointContent,
   entriesOf,
   isActive,
   type PbftState,
   type SlotState,
+  type StableCheckpoint,
   slotOf,
 } from '../state.ts';
 import { cite, type Done, refuse, send, type Turn } from '../turn.ts';
 import { findBody } from '../view-change/fetch-body.ts';
 import { isOld } from './status.ts';
 
-/** Sends what `from` lacks, lowest slots first, up to `limits.statusAnswers` messages. */
+/** Sends what `from` lacks, lowest slots first. CHECKPOINTs must not crowd out the slots before them. */
 export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
   const later = laterCheckpoint(turn, status);
+  const quota = quotaOf(turn.ctx.options, limits.statusAnswers);
   const answers = [
     ...viewAnswer(turn, status),
     ...(later === null ? [] : [later]),
-    ...checkpointVotes(turn, status),
-    ...slotAnswers(turn, status, later?.slot ?? status.stableSlot),
-  ].slice(0, limits.statusAnswers);
+    ...checkpointVotes(turn, status).slice(0, quota),
+    ...slotAnswers(turn, status, later?.slot ?? status.stableSlot).slice(0, quota),
+  ];
   cite(turn, 'status', {
     from,
     view: status.view,
@@ -82,19 +84,20 @@ function checkpointVotes({ state }: Turn, { stableSlot }: Status): readonly Mess
 function slotAnswers(turn: Turn, status: Status, low: Slot): readonly Message[] {
   const { state, ctx } = turn;
   const high = low + ctx.options.windowSlots;
+  const done = Math.max(status.executedSlot, status.stableSlot);
   const together = votesTogether(turn, status);
   const answers: Message[] = [];
   let certificates = 0;
   for (const entry of entriesOf(state)) {
     const { slot, certificate, since } = entry;
     const report = status.slots.find((candidate) => candidate.slot === slot);
-    if (slot <= status.executedSlot || slot > high || report?.committed) continue;
+    if (slot <= done || slot > high || report?.committed) continue;
     /** A replica cannot use votes of another view, or votes for a proposal that it lacks. */
     const canVote = together && report?.proposal === true;
     // Without the commit phase, a decision has no COMMITs that could prove it.
     if (certificate !== null && certificate.commits.length > 0) {
       if (canVote && !isOld(state, since)) continue;
-      if (certificates++ < limits.statusCertificates) answers.push(certificate);
+      if (certificates++ < quotaOf(ctx.options, limits.statusCertificates)) answers.push(certificate);
     } else if (together && isOld(state, since)) {
       answers.push(...voteAnswers(turn, entry, report));
     }
@@ -131,27 +134,25 @@ export function onFetch(turn: Turn, fetch: Fetch, from: ReplicaId): Done {
   send<Body>(turn, from, { type: 'BODY', request });
 }
 
+/** A state that is gone is replaced by the stable one. A second FETCH could come too late for that too. */
 function answerState(turn: Turn, from: ReplicaId, { slot, digest }: Fetch): Done {
-  const { stable } = turn.state;
-  const content = findCheckpointContent(turn, slot, digest);
-  if (content !== null) {
-    const { snapshot, replies } = content;
-    const message: State = { type: 'STATE', slot, digest, snapshot, replies };
-    cite(turn, 'send-state', { self: turn.ctx.self, slot, to: from });
-    send(turn, from, message);
-  } else if (stable.slot > slot) {
-    send(turn, from, stableCertificate(turn.state));
-  } else {
-    refuse(turn, 'unknown-state', { slot, from });
-  }
+  const { stable, ownCheckpoints, signedBefore } = turn.state;
+  const asked = [stable, ...ownCheckpoints, ...signedBefore].find(
+    (held) => held.slot === slot && held.digest === digest && held.content !== null,
+  );
+  if (asked !== undefined) return sendState(turn, from, asked);
+  if (stable.slot <= slot) return refuse(turn, 'unknown-state', { slot, from });
+  send(turn, from, stableCertificate(turn.state));
+  sendState(turn, from, stable);
 }
 
-/** The content of this replica's checkpoint with this slot and digest, stable or not. */
-function findCheckpointContent({ state }: Turn, slot: number, digest: string): CheckpointContent | null {
-  const { stable, ownCheckpoints, signedBefore } = state;
-  if (stable.slot === slot && stable.digest === digest) return stable.content;
-  const signed = [...ownCheckpoints, ...signedBefore];
-  return (
-    signed.find((checkpoint) => checkpoint.slot === slot && checkpoint.digest === digest)?.content ?? null
-  );
+function sendState(
+  turn: Turn,
+  to: ReplicaId,
+  { slot, digest, content }: Omit<StableCheckpoint, 'proof'>,
+): Done {
+  if (content === null) return;
+  const { snapshot, replies } = content;
+  cite(turn, 'send-state', { self: turn.ctx.self, slot, to });
+  send<State>(turn, to, { type: 'STATE', slot, digest, snapshot, replies });
 }

@@ -5,7 +5,7 @@
  */
 import { addVote, hasVoted, type Request, type Stable, type View } from '../../kit/index.ts';
 import { slotChart } from '../charts.ts';
-import { askForState } from '../checkpoint/transfer.ts';
+import { aimTransfer, askForState } from '../checkpoint/transfer.ts';
 import { ticksBeforeResend } from '../limits.ts';
 import type { NewView, PreparedCertificate, Proposal, ViewChange } from '../messages.ts';
 import { addWaiting } from '../ordering/request.ts';
@@ -21,8 +21,8 @@ import {
   withSlot,
 } from '../state.ts';
 import { type Done, isPrimary, recheck, type Turn, update } from '../turn.ts';
+import { addRequest } from '../view-change/fetch-body.ts';
 import { signalMode, watchRequests } from '../view-change/mode.ts';
-import { newProposals } from '../view-change/new-proposals.ts';
 import { armStatus, sendStatus } from './status.ts';
 
 interface ViewRecord {
@@ -54,14 +54,16 @@ export function onRecover(turn: Turn, stable: Stable): Done {
   armStatus(turn);
   sendStatus(turn);
   watchRequests(turn);
-  recheck(turn, 'change', 'release', 'propose');
+  recheck(turn, 'change', 'propose');
 }
 
 /** The application starts from the checkpoint's state. Decisions above it come back through STATUS. */
 function recoverStable(turn: Turn, record: Omit<StableCheckpoint, 'since'> | undefined): Done {
-  if (record === undefined || record.content === null) return;
+  if (record === undefined) return;
   const { slot, content } = record;
-  if (turn.ctx.verifySnapshot(content.snapshot) !== content.root) return recoverOrderOnly(turn, record);
+  if (content === null || turn.ctx.verifySnapshot(content.snapshot) !== content.root) {
+    return recoverOrderOnly(turn, record);
+  }
   update(turn, {
     stable: { ...record, since: longAgo },
     seqNo: slot,
@@ -73,11 +75,11 @@ function recoverStable(turn: Turn, record: Omit<StableCheckpoint, 'since'> | und
   turn.effects.push({ kind: 'restore', slot, snapshot: content.snapshot });
 }
 
-/** The state on disk is damaged. The checkpoint still binds the replica, but others must send its state. */
+/** The state on disk is missing or damaged. The checkpoint still binds the replica, which fetches it. */
 function recoverOrderOnly(turn: Turn, { slot, digest, proof }: Omit<StableCheckpoint, 'since'>): Done {
-  const transfer = { slot, digest, proof, since: 0, asked: 0 };
   const stable = { slot, digest, proof, content: null, since: longAgo };
-  update(turn, { stable, seqNo: slot, maxExecuted: slot, transfer });
+  update(turn, { stable, seqNo: slot, maxExecuted: slot });
+  aimTransfer(turn, { slot, digest, proof });
   askForState(turn);
 }
 
@@ -93,15 +95,15 @@ function recoverView(turn: Turn, record: ViewRecord | undefined): Done {
 }
 
 function recoverLog(turn: Turn, stable: Stable): Done {
-  const { stable: checkpoint, newView } = turn.state;
-  const low = checkpoint.slot;
-  const assigned = newView === null ? low : newProposals(newView.changes, turn.ctx).maxSlot;
-  update(turn, { seqNo: Math.max(low, assigned) });
+  const low = turn.state.stable.slot;
   for (let slot = low + 1; slot <= low + turn.ctx.options.windowSlots; slot++) {
     const log = stable[`log/${slot}`] as LogRecord | undefined;
     const prepared = stable[`prepared/${slot}`] as PreparedRecord | undefined;
     if (log === undefined && prepared === undefined) continue;
-    turn.state = withSlot(turn.state, recoverSlot(turn, slot, log, prepared));
+    const entry = recoverSlot(turn, slot, log, prepared);
+    const stored = (stable[`requests/${slot}`] ?? []) as readonly Request[];
+    const earlierRequests = log && entry.proposal === null ? addRequest(stored, log.request) : stored;
+    turn.state = withSlot(turn.state, { ...entry, earlierRequests });
     if (log === undefined) continue;
     if (log.proposal.view === turn.state.view) update(turn, { seqNo: slot });
     if (log.request !== null) addWaiting(turn, log.request);
@@ -119,7 +121,7 @@ function recoverSlot(
   const certificate = prepared?.certificate ?? null;
   const empty = emptySlot(slot, state.view, longAgo);
   const entry = { ...empty, prepared: certificate, preparedRequest: prepared?.request ?? null };
-  /** A proposal of an earlier view is obsolete. The stored NEW-VIEW contains the current ones. */
+  /** A proposal of an earlier view is obsolete. */
   if (log === undefined || log.proposal.view !== state.view || !isActive(state)) return entry;
   const { proposal, request } = log;
   const chart = slotChart.send(entry.chart, { type: isPrimary(turn) ? 'proposed' : 'accepted' }).state;

@@ -3,7 +3,16 @@
  * been lost. A replica that waits for nothing reports at every fifth tick, so that it notices when it is
  * behind.
  */
-import { emptyMask, type Mask, maskToHex, primaryOf, withReplica } from '../../kit/index.ts';
+import {
+  emptyMask,
+  type Mask,
+  maskToHex,
+  primaryOf,
+  quotaOf,
+  type StepContext,
+  type TimeUs,
+  withReplica,
+} from '../../kit/index.ts';
 import { askForState } from '../checkpoint/transfer.ts';
 import { idleTicks, limits, ticksBeforeResend } from '../limits.ts';
 import type { SlotReport, Status } from '../messages.ts';
@@ -15,9 +24,12 @@ import { askAllForBodies } from '../view-change/fetch-body.ts';
 export const statusTimer = 'status';
 
 /** Two ticks per request timeout, without jitter. */
+export function tickLength({ options }: StepContext): TimeUs {
+  return Math.max(1, Math.floor(options.requestTimeout / 2));
+}
+
 export function armStatus(turn: Turn): Done {
-  const after = Math.max(1, Math.floor(turn.ctx.options.requestTimeout / 2));
-  turn.effects.push({ kind: 'arm', timer: statusTimer, after });
+  turn.effects.push({ kind: 'arm', timer: statusTimer, after: tickLength(turn.ctx) });
 }
 
 export function onStatusTick(turn: Turn): Done {
@@ -67,7 +79,7 @@ function resendRequests(turn: Turn): Done {
   const lost = state.waiting.filter(
     (request) => isOld(state, request.since) && !isAssigned(state, request.digest),
   );
-  for (const { request } of lost.slice(0, limits.statusAnswers)) {
+  for (const { request } of lost.slice(0, quotaOf(ctx.options, limits.statusAnswers))) {
     send(turn, to, request, true);
   }
 }

@@ -18,6 +18,7 @@ import { askForState } from '../checkpoint/transfer.ts';
 import { type PreparedCertificate, type ViewChange, viewChange } from '../messages.ts';
 import { refuseOldView } from '../ordering/aside.ts';
 import { comparePrepared } from '../ordering/evidence.ts';
+import { tickLength } from '../recovery/status.ts';
 import { isPlanted } from '../rules.ts';
 import { entriesOf, isActive, type PbftState } from '../state.ts';
 import {
@@ -25,6 +26,7 @@ import {
   type Cluster,
   cite,
   type Done,
+  isPrimary,
   persist,
   quorumOf,
   recheck,
@@ -46,6 +48,24 @@ export function onModeTimer(turn: Turn, timer: 'request' | 'new-view'): Done {
   if (timer === 'request' && turn.state.transfer !== null) return askForState(turn);
   const actions = moveMode(turn, modeChart.fire(turn.state.mode, timer));
   runActions(turn, actions, { startViewChange: () => leaveViewAfter(turn, timer) });
+}
+
+/**
+ * Our own rule: a state transfer gives the primary a fresh timeout only once between two steps of progress.
+ * Otherwise it could starve a request for ever, by making each backup fetch a state before its timer expires.
+ */
+export function onTimerResumed(turn: Turn): Done {
+  const { mode, waiting, resumedAt, tick } = turn.state;
+  const [oldest] = waiting;
+  if (oldest === undefined || !isActive(turn.state) || isPrimary(turn)) return;
+  if (resumedAt === null || resumedAt < oldest.since) {
+    update(turn, { resumedAt: tick });
+    return;
+  }
+  const fullTicks = tick - resumedAt - 1;
+  if (fullTicks * tickLength(turn.ctx) < mode.variables.timeout) return;
+  signalMode(turn, 'joined');
+  leaveViewAfter(turn, 'request');
 }
 
 function leaveViewAfter(turn: Turn, timer: 'request' | 'new-view'): Done {
@@ -145,7 +165,7 @@ function startViewChange(turn: Turn, view: View): Done {
   setFailures(turn, turn.state.failures + 1);
   update(turn, { view, tentative: null, newView: null, changeTick: turn.state.tick });
   const message = makeViewChange(turn);
-  keepPrepared(turn);
+  forgetIfPlanted(turn);
   update(turn, { changes: turn.state.changes.with(ctx.self, message) });
   persist(turn, 'view', { view, active: false, change: message, newView: null });
   const slots = slotWords(message.prepared.map((certificate) => certificate.proposal.slot));
@@ -166,8 +186,8 @@ function listPrepared(state: PbftState, ctx: Cluster): readonly PreparedCertific
   return entriesOf(state).flatMap(({ prepared }) => (prepared === null ? [] : [prepared]));
 }
 
-/** Keeps certificates until their slots are stable, as the next view may fail. A planted bug drops them. */
-function keepPrepared(turn: Turn): Done {
+/** Certificates stay until their slots are stable, as the next view may fail. A planted bug drops them. */
+function forgetIfPlanted(turn: Turn): Done {
   if (!isPlanted(turn.ctx, 'certificates-forgotten')) return;
   const forgotten = entriesOf(turn.state).map((entry) => ({ ...entry, prepared: null }));
   update(turn, { slots: listOf(forgotten) });

@@ -28,7 +28,15 @@ function slotBody(entry: SlotState, digest: Digest): Request | null {
   const { proposal, request, prepared, preparedRequest, certificate } = entry;
   if (request !== null && proposal?.digest === digest) return request;
   if (preparedRequest !== null && prepared?.proposal.digest === digest) return preparedRequest;
-  return certificate?.digest === digest ? certificate.request : null;
+  if (certificate?.digest === digest) return certificate.request;
+  return entry.earlierRequests.find((earlier) => requestDigest(earlier) === digest) ?? null;
+}
+
+/** The list with this request in it once. */
+export function addRequest(requests: readonly Request[], request: Request | null): readonly Request[] {
+  if (request === null) return requests;
+  const digest = requestDigest(request);
+  return requests.some((known) => requestDigest(known) === digest) ? requests : [...requests, request];
 }
 
 /** Slots with a proposal but without its request. */

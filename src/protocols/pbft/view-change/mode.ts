@@ -47,9 +47,10 @@ export function watchRequests(turn: Turn): Done {
  * received that one first. Otherwise a primary could ignore one client for ever by serving the others.
  */
 export function watchProgress(turn: Turn, executed: WaitingRequest): Done {
-  const { view } = turn.state.mode.phase;
-  if (!('normal' in view) || view.normal !== 'waiting') return;
-  const [oldest] = turn.state.waiting;
-  if (oldest === undefined) signalMode(turn, 'drained');
-  else if (executed.since <= oldest.since + 1) signalMode(turn, 'progressed');
+  const { waiting, mode, resumedAt } = turn.state;
+  const [oldest] = waiting;
+  if (oldest !== undefined && executed.since > oldest.since + 1) return;
+  if (resumedAt !== null) update(turn, { resumedAt: null });
+  const { view } = mode.phase;
+  if ('normal' in view && view.normal === 'waiting') signalMode(turn, oldest ? 'progressed' : 'drained');
 }

@@ -4,7 +4,7 @@
  */
 import { listOf, primaryOf, type Slot, sign } from '../../kit/index.ts';
 import { slotChart } from '../charts.ts';
-import { onCheckpointCertified } from '../checkpoint/checkpoint.ts';
+import { adoptCheckpoint } from '../checkpoint/checkpoint.ts';
 import { type NewView, newView as newViewType, type Proposal, type ViewChange } from '../messages.ts';
 import { refuseOldView } from '../ordering/aside.ts';
 import { comparePrepared } from '../ordering/evidence.ts';
@@ -27,7 +27,7 @@ import {
 } from '../turn.ts';
 import { slotWords } from '../view/words.ts';
 import { describeNewView } from './carried.ts';
-import { askForBodies, findBody } from './fetch-body.ts';
+import { addRequest, askForBodies, findBody } from './fetch-body.ts';
 import { signalMode, watchRequests } from './mode.ts';
 import { newProposals } from './new-proposals.ts';
 import { explainAcceptedNewView, explainSentNewView } from './reasons.ts';
@@ -79,6 +79,7 @@ function install(turn: Turn, newView: NewView): Done {
     ...dropOlderViews(turn.state, newView),
     seqNo: Math.max(demanded.maxSlot, turn.state.stable.slot),
     newViewTick: turn.state.tick,
+    resumedAt: null,
   };
   signalMode(turn, 'installed');
   const because = {
@@ -93,14 +94,14 @@ function install(turn: Turn, newView: NewView): Done {
     const explain = () => explainAcceptedNewView(newView, demanded);
     cite(turn, 'new-view', { ...because, ...describeNewView(newView, demanded) }, explain);
   }
-  adoptCheckpoint(turn, newView);
+  moveToMinSlot(turn, newView, demanded.minSlot);
   keepExecuted(turn);
-  logProposals(turn);
+  logProposals(turn, newView);
   watchRequests(turn);
   recheck(turn, 'release', 'propose', 'change', 'execute');
 }
 
-/** Drops votes and proposals of older views, and keeps prepared and commit certificates. */
+/** Drops votes and proposals of older views, and keeps their requests and certificates. */
 function dropOlderViews(state: PbftState, newView: NewView): PbftState {
   const { view } = newView;
   const renew = (entry: SlotState): SlotState => ({
@@ -108,6 +109,7 @@ function dropOlderViews(state: PbftState, newView: NewView): PbftState {
     chart: slotChart.send(entry.chart, { type: 'renewed', about: entry.slot }).state,
     prepared: entry.prepared,
     preparedRequest: entry.preparedRequest,
+    earlierRequests: addRequest(entry.earlierRequests, entry.request),
     certificate: entry.certificate,
   });
   const changes = state.changes.map((change) => (change && change.view > view ? change : null));
@@ -122,22 +124,19 @@ function dropOlderViews(state: PbftState, newView: NewView): PbftState {
 function keepExecuted(turn: Turn): Done {
   if (!isPlanted(turn.ctx, 'executed-again')) return;
   const { slot, content } = turn.state.stable;
-  update(turn, { lastExec: slot, replies: content?.replies ?? {} });
+  if (slot <= turn.state.lastExec) update(turn, { lastExec: slot, replies: content?.replies ?? {} });
 }
 
-/** min-s may be above this replica's h. V contains the proof of that checkpoint. */
-function adoptCheckpoint(turn: Turn, { changes }: NewView): Done {
-  const { minSlot } = newProposals(changes, turn.ctx);
+/** §4.4: h moves to min-s, so no slot up to it is proposed or voted on again. V contains its proof. */
+function moveToMinSlot(turn: Turn, { changes }: NewView, minSlot: Slot): Done {
   const source = changes.find((change) => change.stableSlot === minSlot);
   const digest = source?.checkpoints[0]?.digest;
   if (source === undefined || digest === undefined) return;
-  onCheckpointCertified(turn, minSlot, digest, source.checkpoints);
+  adoptCheckpoint(turn, { slot: minSlot, digest, proof: source.checkpoints });
 }
 
-/** Logs the proposals of O that are in the window and not logged yet. Runs again when the window moves. */
-export function logProposals(turn: Turn): Done {
-  const { newView } = turn.state;
-  if (newView === null || !isActive(turn.state)) return;
+/** Logs the proposals of O. This replica's own stable checkpoint may already cover some of them. */
+function logProposals(turn: Turn, newView: NewView): Done {
   const logged: Slot[] = [];
   for (const proposal of newView.proposals) {
     const { slot } = proposal;

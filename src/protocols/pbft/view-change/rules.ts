@@ -149,7 +149,7 @@ export const changeRules = {
     sentence:
       'R{primary}’s NEW-VIEW follows from its VIEW-CHANGEs: R{self} is in view {view}. Slots proposed ' +
       'again: {slots}.',
-    code: ['NEW-VIEW', '  otherwise: install w; log O; broadcast PREPAREs for it'],
+    code: ['NEW-VIEW', '  otherwise: install w; raise h to min-s; log O; broadcast PREPAREs for it'],
     refusals: {
       'new-view-not-primary': ['R{primary} is the leader of view {view}, not R{found}', follows],
       'new-view-too-small': ['V needs {needed} VIEW-CHANGEs, has {found}', follows],
