@@ -166,14 +166,19 @@ function refusal(client: ClientState, envelope: Envelope, world: ClientWorld): R
   const { outstanding } = client;
   if (outstanding === null || message.timestamp !== outstanding.request.timestamp) return 'not-waiting';
   const earlier = outstanding.replies.find((reply) => reply.replica === message.replica);
-  if (earlier !== undefined && !replaces(message, earlier)) return 'duplicate';
+  if (earlier !== undefined && !replaces(message, earlier, envelope)) return 'duplicate';
   const genuine = world.authenticator.verify(message.replica, replyDigest(message), message.signature);
   return genuine ? null : 'bad-signature';
 }
 
-/** A final reply replaces the replica's tentative one, as does one of a later view (OSDI'99 §5.1). */
-function replaces(reply: Reply, earlier: Reply): boolean {
-  return earlier.tentative && (!reply.tentative || reply.view > earlier.view);
+/**
+ * A final reply replaces the replica's tentative one, as does one of a later view (OSDI'99 §5.1). A repaired
+ * replica may also correct its final result, and still counts once. It must send the correction itself, or a
+ * liar could undo it by replaying the old reply.
+ */
+function replaces(reply: Reply, earlier: Reply, { from }: Envelope): boolean {
+  if (earlier.tentative) return !reply.tentative || reply.view > earlier.view;
+  return !reply.tentative && reply.result !== earlier.result && from === reply.replica;
 }
 
 function receivedAction(
