@@ -244,7 +244,8 @@ export class ReplicaProcess {
     if (corrupted === null) {
       return { ...done, refused: `R${this.self} has no such account, or the balance would leave its range` };
     }
-    this.state = { ...this.state, application: corrupted.state };
+    // A tentative copy would replace the damaged state at the commit. Without it, the slot is executed again.
+    this.state = { ...this.state, application: corrupted.state, tentative: null };
     return { refused: null, note: corrupted.note, root: this.application.root(corrupted.state) };
   }
 
