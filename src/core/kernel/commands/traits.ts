@@ -18,7 +18,7 @@ interface CommandTraits {
   readonly isLie?: true;
   /** It only decides when messages and timers arrive, or if. A minimised schedule replaces it. */
   readonly isTiming?: true;
-  /** It can slow a request down although all replicas stay connected. `progress` starts to wait anew. */
+  /** It can cause a delay although all replicas stay connected. The waits that it concerns restart. */
   readonly restartsWait?: true;
   /** It can bring back a replica or a link, so that a replica has something to catch up on. */
   readonly mayRepair?: true;

@@ -12,6 +12,7 @@ import type { Verdict } from '../../kernel/verdicts/property.ts';
 import { listFaulty } from '../../kernel/verdicts/tolerance.ts';
 import { stalledViews } from '../../kernel/verdicts/values.ts';
 import { sign } from '../event-flags.ts';
+import { restartsWait } from '../properties/lasting-wait.ts';
 import { waitConditions } from '../properties/liveness-conditions.ts';
 import {
   type Explain,
@@ -97,6 +98,8 @@ interface Memory {
   owed: PropertyFinding | null;
   /** Why the protocol promises nothing now; null if it does. */
   excuse: UnmetCondition | null;
+  /** What the wait depends on, as one text to compare. */
+  circumstances: string;
   since: TimeUs;
   until: TimeUs;
   /** `until` has been moved, because a replica has tossed a coin. */
@@ -128,7 +131,15 @@ function createDutyProperty(task: ProblemConfig, duty: Obligation): SharedProper
 }
 
 /** The first event wakes the verdict. */
-const unasked = { violation: null, open: [], owed: null, excuse: null, since: -1, until: -1 } as const;
+const unasked = {
+  violation: null,
+  open: [],
+  owed: null,
+  excuse: null,
+  circumstances: '',
+  since: -1,
+  until: -1,
+} as const;
 
 function judge(
   task: ProblemConfig,
@@ -153,12 +164,12 @@ function judge(
     const slots = isDisturbed || memory.since < 0 ? memory.instances.keys() : [...memory.open, ...changed];
     const wrong = review(task, duty, memory, [...new Set(slots)], world);
     if (wrong !== null) return wrong;
-    memory.since = Math.max(event.at, world.settledAt);
-    memory.waitsForCoins = false;
-    const bound = memory.excuse === null ? waitBound(task, world) : never;
-    // Rounds go on by themselves, and may bring a decision that nothing promises.
-    const latest = isLockStep(task.spec) ? endless : never;
-    memory.until = memory.owed === null ? never : Math.min(memory.since + bound, latest);
+    // Neither an unrelated command nor a decision in a later slot gives the oldest slot more time.
+    const circumstances = summariseCircumstances(memory, world);
+    const hasAdvanced = changed.some((slot) => slot === memory.open[0]);
+    if (hasAdvanced || circumstances !== memory.circumstances || restartsWait(event, world))
+      beginWait(task, memory, event.at, world);
+    memory.circumstances = circumstances;
   }
   if (task.countsViews) memory.count = countEvent(memory.count, event, world);
   if (memory.owed !== null && memory.until !== never && isOutOfViews(memory.count))
@@ -171,6 +182,20 @@ function judge(
     reasonFor(memory.owed),
     '\nNo message is on its way, and no timer runs.',
   );
+}
+
+function summariseCircumstances({ open, excuse }: Memory, world: TraceWorld): string {
+  const awaited = awaitedGroup(world);
+  return [open[0], excuse?.kind, awaited, isJoined(awaited, world), world.longestDelay()].join(' ');
+}
+
+function beginWait(task: ProblemConfig, memory: Memory, at: TimeUs, world: TraceWorld): void {
+  memory.since = Math.max(at, world.settledAt);
+  memory.waitsForCoins = false;
+  const bound = memory.excuse === null ? waitBound(task, world) : never;
+  // Rounds go on by themselves, and may bring a decision that nothing promises.
+  const latest = isLockStep(task.spec) ? endless : never;
+  memory.until = memory.owed === null ? never : Math.min(memory.since + bound, latest);
 }
 
 /** Finds who owes what in these slots. Returns a decision that can no longer be made good. */

@@ -2,7 +2,8 @@
  * CATCH_UP: every correct replica that is up and connected reaches the slot that the others have executed. It
  * holds while no replica is behind. In each connected group, the property watches one slot at a time, and is
  * violated if a replica takes longer than the bound to reach it. When all have reached the slot, the highest
- * slot that any of them has executed is next.
+ * slot that any of them has executed is next. A wait goes on for as long as enough of its group stay
+ * connected.
  */
 import type { ReplicaId, Slot, TimeUs } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
@@ -10,6 +11,7 @@ import { inMs } from '../../kernel/time-text.ts';
 import type { TraceEvent } from '../../kernel/trace.ts';
 import type { Verdict } from '../../kernel/verdicts/property.ts';
 import { sign } from '../event-flags.ts';
+import { limits } from '../limits.ts';
 import {
   connectedGroups,
   everyone,
@@ -19,6 +21,7 @@ import {
 } from '../world/connected.ts';
 import { membersNow } from '../world/membership.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
+import { findLastingGroups, restartsWait } from './lasting-wait.ts';
 import { noLink, type WaitPolicy, waitConditions, whyProgressNotPromised } from './liveness-conditions.ts';
 import { type Explain, withReason } from './reason.ts';
 import {
@@ -44,6 +47,10 @@ interface Watch {
   behind: number;
   since: TimeUs;
   until: TimeUs;
+  /** What the time limit was computed from. Null if there is none. */
+  measured: { readonly from: TimeUs; readonly wait: Parameters<WaitPolicy['bound']>[0] } | null;
+  /** True if the group is now part of a larger one. It is then watched only until this wait ends. */
+  readonly isPart: boolean;
 }
 
 interface Memory {
@@ -72,7 +79,7 @@ function createRule(waitPolicy: WaitPolicy): TimedRule<Memory> {
     observe(memory, event, world) {
       const overdue = memory.watches.find(({ until }) => event.at > until);
       if (overdue !== undefined) memory.violation = tooLate(waitPolicy, memory, overdue, event, world);
-      if (memory.version !== world.version) look(waitPolicy, memory, event.at, world);
+      if (memory.version !== world.version) look(waitPolicy, memory, event, world);
       if (event.kind === 'replica') move(waitPolicy, memory, event.replica, event.at, world);
     },
     verdict,
@@ -101,21 +108,52 @@ function tooLate(
 }
 
 /**
- * The replicas that are up, correct and connected have changed, so the wait starts again. It concerns the
- * heaviest groups, and all others that the protocol promises progress.
+ * The replicas that are up, correct and connected may have changed. The property watches the heaviest groups,
+ * all others that the protocol promises progress, and what is left of those that are already waiting.
  */
-function look(waitPolicy: WaitPolicy, memory: Memory, at: TimeUs, world: TraceWorld): void {
+function look(waitPolicy: WaitPolicy, memory: Memory, event: TraceEvent, world: TraceWorld): void {
   memory.version = world.version;
+  const watches = restartsWait(event, world)
+    ? new Map<string, Watch>()
+    : continueWaits(waitPolicy, memory, world);
   const groups = connectedGroups(world, everyone(world));
   const votes = (group: ReplicaGroup = []): number => weightOf(membersNow(world.membership), group);
+  for (const members of groups) {
+    if (votes(members) < votes(groups[0]) && whyProgressNotPromised(world, members) !== null) continue;
+    const waiting = watches.get(members.join());
+    const watch = { ...(waiting ?? createWatch(members, world)), isPart: false };
+    if (waiting === undefined) aim(waitPolicy, memory, watch, event.at, world);
+    watches.set(members.join(), watch);
+  }
+  memory.watches = [...watches.values()];
+}
+
+function createWatch(members: ReplicaGroup, world: TraceWorld): Watch {
   const isLed = world.cluster.model === 'crash' && world.cluster.work === undefined;
-  memory.watches = groups
-    .filter((group) => votes(group) === votes(groups[0]) || whyProgressNotPromised(world, group) === null)
-    .map((members) => {
-      const leaders = isLed ? findOutsiders(world, members) : [];
-      return { members, isMember: new Set(members), leaders, target: 0, behind: 0, since: at, until: never };
-    });
-  for (const watch of memory.watches) aim(waitPolicy, memory, watch, at, world);
+  const leaders = isLed ? findOutsiders(world, members) : [];
+  const idle = { target: 0, behind: 0, since: 0, until: never, measured: null };
+  return { members, isMember: new Set(members), leaders, isPart: true, ...idle };
+}
+
+/** By group: its oldest wait in which some members still lack the slot, and others still have it. */
+function continueWaits(waitPolicy: WaitPolicy, memory: Memory, world: TraceWorld): Map<string, Watch> {
+  const watches = new Map<string, Watch>();
+  for (const { members, target, since, measured } of memory.watches.toSorted((a, b) => a.since - b.since)) {
+    if (measured === null || watches.size >= limits.groups) continue;
+    for (const group of findLastingGroups([members], world)) {
+      const watch = createWatch(group, world);
+      const behind = laggards(memory, watch, target).length;
+      if (behind === 0 || behind === group.length || watch.leaders.length > 0) continue;
+      if (watches.has(group.join())) continue;
+      // New liars and fewer miners need more time. Timers that have grown during the wait earn none.
+      const liars = Math.max(measured.wait.liars, waitConditions(world, [group]).liars);
+      const wait = { ...measured.wait, liars, connected: group.length };
+      const until = measured.from + waitPolicy.bound(wait);
+      if (until === never) continue;
+      watches.set(group.join(), { ...watch, target, behind, since, until, measured: { ...measured, wait } });
+    }
+  }
+  return watches;
 }
 
 /** The replica of this event may have executed slots, or restored a snapshot. */
@@ -135,8 +173,9 @@ function move(
     if (before < watch.target && after >= watch.target) watch.behind--;
     if (before >= watch.target && after < watch.target) watch.behind++;
     // The last member that had the watched slot can lose it in a restart.
-    if (watch.behind === 0 || watch.behind === watch.members.length)
-      aim(waitPolicy, memory, watch, at, world);
+    if (watch.behind > 0 && watch.behind < watch.members.length) continue;
+    if (watch.isPart) memory.watches = memory.watches.filter((other) => other !== watch);
+    else aim(waitPolicy, memory, watch, at, world);
   }
 }
 
@@ -148,10 +187,13 @@ function aim(waitPolicy: WaitPolicy, memory: Memory, watch: Watch, at: TimeUs, w
   watch.target = watch.behind === 0 ? 0 : target;
   watch.since = at;
   watch.until = never;
+  watch.measured = null;
   if (watch.target === 0 || leaders.length > 0 || whyProgressNotPromised(world, members) !== null) return;
   const missed = target - Math.min(...members.map((member) => memory.executed[member] as Slot));
-  const bound = waitPolicy.bound({ ahead: 0, missed, ...waitConditions(world, [members]) });
-  watch.until = Math.max(at, world.settledAt) + bound;
+  const wait = { ahead: 0, missed, ...waitConditions(world, [members]) };
+  const from = Math.max(at, world.settledAt);
+  watch.measured = { from, wait };
+  watch.until = from + waitPolicy.bound(wait);
 }
 
 function highest({ executed }: Memory, { members }: Watch): Slot {

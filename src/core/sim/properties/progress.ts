@@ -6,7 +6,6 @@
  * miners that leave.
  */
 
-import { hasTrait } from '../../kernel/commands/traits.ts';
 import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import type { Reply } from '../../kernel/message.ts';
 import type { WaitConditions } from '../../kernel/protocol.ts';
@@ -14,10 +13,9 @@ import { inMs } from '../../kernel/time-text.ts';
 import type { ClientEvent, TraceEvent } from '../../kernel/trace.ts';
 import type { Verdict } from '../../kernel/verdicts/property.ts';
 import { sign } from '../event-flags.ts';
-import { limits } from '../limits.ts';
 import { connectedGroups, everyone, type ReplicaGroup } from '../world/connected.ts';
-import { hasNewHit } from '../world/rule-hits.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
+import { findLastingGroups, restartsWait } from './lasting-wait.ts';
 import {
   sizeOfLargest,
   type WaitPolicy,
@@ -84,9 +82,12 @@ function createRule(waitPolicy: WaitPolicy): TimedRule<Memory> {
     deadline: ({ waiting }) => earliestDeadline(waiting),
     observe(memory, event, world) {
       memory.violation = overdue(waitPolicy, memory, event, world);
-      const restarts = event.kind === 'command' && hasTrait(event.command, 'restartsWait');
-      if (restarts || hasNewHit(world.ruleHits(), event)) memory.waiting = restartWaits(memory);
-      if (memory.version !== world.version) reconsider(waitPolicy, memory, event.at, world);
+      if (memory.version !== world.version) {
+        memory.waiting = memory.waiting.map((request) =>
+          restartsWait(event, world, request.client) ? { ...request, groups: [] } : request,
+        );
+        reconsider(waitPolicy, memory, event.at, world);
+      }
       if (event.kind === 'client') onClient(waitPolicy, memory, event, world);
     },
     verdict: (memory, explain, world) =>
@@ -118,11 +119,6 @@ function overdue(
   return null;
 }
 
-/** A user interfered with a message, a link or a timer. No replica is to blame, so the wait restarts. */
-function restartWaits({ waiting }: Memory): Memory['waiting'] {
-  return waiting.map((request) => ({ ...request, groups: [] }));
-}
-
 /**
  * While enough members of a group stay connected, the wait goes on without the others. Otherwise it starts
  * again.
@@ -132,17 +128,13 @@ function reconsider(waitPolicy: WaitPolicy, memory: Memory, at: TimeUs, world: T
   memory.connected = new Map();
   const ahead = memory.waiting.length - 1;
   memory.waiting = memory.waiting.map((request) => {
-    const groups = Number.isFinite(request.until) ? whatIsLeft(request, world) : [];
+    const groups = Number.isFinite(request.until)
+      ? findLastingGroups(request.groups, world, request.client)
+      : [];
     if (groups.length === 0) return begun(waitPolicy, memory, request, ahead, at, world);
     const conditions = { ...request.conditions, connected: sizeOfLargest(groups) };
     return withAhead(waitPolicy, { ...request, groups, conditions }, request.ahead);
   });
-}
-
-function whatIsLeft({ groups, client }: OpenRequest, world: TraceWorld): readonly ReplicaGroup[] {
-  const parts = groups.flatMap((group) => connectedGroups(world, group, client));
-  const different = [...new Map(parts.map((part) => [part.join(), part])).values()].slice(0, limits.groups);
-  return different.filter((part) => whyProgressNotPromised(world, part, client) === null);
 }
 
 function onClient(waitPolicy: WaitPolicy, memory: Memory, event: ClientEvent, world: TraceWorld): void {
