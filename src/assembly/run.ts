@@ -18,7 +18,7 @@ import type { OperationRow, Scenario } from '../core/scenario/types.ts';
 import { summariseLogs } from '../core/sim/replica-logs.ts';
 import { createReport } from '../core/sim/report.ts';
 import type { ReplicaEntry, ReplicaLog, RunReport } from '../core/sim/report-types.ts';
-import { tooFewReplicas } from '../core/text/fault-budget.ts';
+import { tooFewReplicas } from '../core/text/small-cluster.ts';
 import { type Assembly, assemble } from './assemble.ts';
 import { loaded } from './loaded.ts';
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/assembly/protocols.ts';
 import { twoTransfers } from '../../src/core/scenario/planted.ts';
-import { tooFewReplicas } from '../../src/core/text/fault-budget.ts';
+import { tooFewReplicas } from '../../src/core/text/small-cluster.ts';
 import { createEngine } from '../../src/engine/engine.ts';
 import { goldenWords } from '../support/golden-words.ts';
 import { good } from '../support/pages.ts';

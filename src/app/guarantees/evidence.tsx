@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { weightOf } from '../../core/kernel/members.ts';
 import { guaranteeNames, guaranteeOf, isSafety } from '../../core/kernel/verdicts/assumptions.ts';
-import type { Faulty } from '../../core/kernel/verdicts/tolerance.ts';
+import { type Faulty, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
 import { describeAssumptions, describeLimit } from '../../core/text/assumptions.ts';
-import { restartWords } from '../../core/text/fault-budget.ts';
+import { explainCounted } from '../../core/text/fault-budget.ts';
 import { describeLapse, explainAgreement, tooManyFaulty, workWords } from '../../core/text/faults.ts';
 import { shareOfVotes } from '../../core/text/member-changes.ts';
 import { endpointNames, formatCount, plural } from '../../core/text/names.ts';
@@ -67,10 +67,10 @@ function describeFaults(moment: JudgedMoment): readonly string[] {
       ...listWarnings(moment),
     ];
   const who = now.length === 0 ? 'No replica is' : `${endpointNames(now)} ${plural(now.length, 'is', 'are')}`;
-  const isNamed = now.length > 0 && faulty.beyond?.every(({ kind }) => kind === 'count');
+  const isNamed = listCounted(faulty).length > 0 && faulty.beyond?.every(({ kind }) => kind === 'count');
   return [
-    isNamed ? [] : `${who} faulty.`,
-    describeTolerance(faulty) + restartWords(faulty),
+    isNamed ? [] : `${who} faulty${faulty.repaired ? ' at the moment' : ''}.`,
+    describeTolerance(faulty) + explainCounted(faulty),
     listWarnings(moment),
     hasFaultyLinks(moment) ? 'Some links lose or delay messages, which makes no replica faulty.' : [],
     bugs.map(({ title }) => `A rule is dropped (${title}).`),
@@ -80,7 +80,7 @@ function describeFaults(moment: JudgedMoment): readonly string[] {
 
 function describeTolerance(faulty: Faulty): string {
   if (faulty.work !== undefined) return workWords(faulty);
-  const votes = weightOf(faulty, faulty.now);
+  const votes = weightOf(faulty, listCounted(faulty));
   const share = faulty.weights && (shareOfVotes(votes, faulty) ?? formatCount(votes, 'vote'));
   if (share) return `Faulty replicas hold ${share}. ${tooManyFaulty(faulty) ?? ''}`;
   return tooManyFaulty(faulty) ?? `The cluster is set up for f = ${faulty.limit}.`;

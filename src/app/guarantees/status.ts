@@ -1,8 +1,8 @@
 /** Sums up the faults, safety and liveness of one moment in a few words each. */
 import { isSafety } from '../../core/kernel/verdicts/assumptions.ts';
 import type { Verdict } from '../../core/kernel/verdicts/property.ts';
-import { type Beyond, endangersOnlyClients } from '../../core/kernel/verdicts/tolerance.ts';
-import { tooFewReplicas } from '../../core/text/fault-budget.ts';
+import { type Beyond, endangersOnlyClients, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
+import { tooFewReplicas } from '../../core/text/small-cluster.ts';
 import type { Frame, ReplicaFrame } from '../../session/frames/frame.ts';
 import type { RunInfo } from '../../session/open/run-info.ts';
 import type { Obstacle, PageVerdict } from '../../session/verdicts/obstacle.ts';
@@ -49,14 +49,14 @@ export const OBSTACLES: Readonly<Record<Obstacle, GuaranteeStatus>> = {
 
 export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
   const { frame, info } = moment;
-  const { now, beyond = [] } = frame.faulty;
+  const { now, beyond = [], repaired, safety } = frame.faulty;
   if (frame.viewer !== undefined)
     return {
       state: 'unknown',
       text: now.length > 0 ? formatCount(now.length, 'proven liar') : 'Faults unknown',
     };
   const state = beyond.length + listWarnings(moment).length > 0 ? 'warning' : 'neutral';
-  if (now.length > 0) {
+  if (now.length > 0 || safety.onlyByRepaired) {
     if (frame.faulty.work) return { state, text: `${countFaulty(frame)}: ${frame.faulty.work} % of work` };
     const areTooMany = beyond.some(({ kind }) => TOO_MANY.includes(kind));
     return { state, text: countFaulty(frame) + (areTooMany ? ': too many' : '') };
@@ -66,13 +66,18 @@ export function faultStatus(moment: JudgedMoment): GuaranteeStatus {
     return { state, text: typeof info.tooSmall === 'string' ? 'Risky quorums' : 'Too few replicas' };
   if (state === 'warning') return { state, text: beyond.length > 0 ? 'Outside the model' : 'Risky change' };
   if (hasFaultyLinks(moment)) return { state, text: 'Faulty links' };
+  if (repaired !== undefined) return { state, text: countFaulty(frame) };
   return { state, text: info.applicationBugs?.length ? 'Ledger bug' : 'No faults' };
 }
 
-function countFaulty({ faulty: { now }, replicas }: Frame): string {
-  const [kind, ...others] = new Set(replicas.filter(({ id }) => now.includes(id)).map(faultName));
-  if (others.length > 0) return `${now.length} faulty`;
-  return kind === 'liar' ? formatCount(now.length, kind) : `${now.length} ${kind}`;
+function countFaulty({ faulty, replicas }: Frame): string {
+  const counted = listCounted(faulty);
+  const names = replicas
+    .filter(({ id }) => counted.includes(id))
+    .map((replica) => (faulty.now.includes(replica.id) ? faultName(replica) : 'repaired'));
+  const [kind, ...others] = new Set(names);
+  if (others.length > 0) return `${counted.length} faulty`;
+  return kind === 'liar' ? formatCount(counted.length, kind) : `${counted.length} ${kind}`;
 }
 
 function faultName({ behaviour, status, corrupted }: ReplicaFrame): string {

@@ -231,7 +231,9 @@ function guaranteeLines({ guarantees }: RunReport): readonly string[] {
 /** The faulty replicas, if they explain a violation or look sound in the table. */
 function faultyLines({ verdicts, tolerance, guarantees, faulty, replicas, n }: RunReport): readonly string[] {
   const isViolated = verdicts.some(({ verdict }) => verdict === 'violated');
-  const looksSound = faulty.some(
+  // If safety has lapsed, its own lines name the repaired replicas.
+  const repaired = guarantees?.safety.applies ? (tolerance?.repaired ?? []) : [];
+  const looksSound = [...faulty, ...repaired].some(
     (id) => replicas[id]?.status === 'up' && replicas[id].behaviour === 'honest',
   );
   if (tolerance === undefined || (tolerance.tolerated && !isViolated && !looksSound)) return [];

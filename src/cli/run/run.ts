@@ -18,7 +18,7 @@ import { accept, type Checked, formatList, refuse, show } from '../../core/scena
 import { type ColumnMapping, columnNames, STATEMENT_FIELDS } from '../../core/scenario/rows/columns.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
 import { validateScenario } from '../../core/scenario/validate.ts';
-import { tooFewReplicas } from '../../core/text/fault-budget.ts';
+import { tooFewReplicas } from '../../core/text/small-cluster.ts';
 import { type Arguments, wholeNumber } from '../arguments.ts';
 import {
   badInput,

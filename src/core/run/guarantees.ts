@@ -22,11 +22,17 @@ export function reportGuarantees(
     return summariseFaults(manifest, members, faults);
   };
   const faulty = judge();
-  const { beyond = [], work } = faulty;
+  const { beyond = [], work, repaired } = faulty;
   const because = faultySummary(faulty);
   const agreement = judge('agreement');
   return {
-    tolerance: { tolerated: beyond.length === 0, beyond, ...(work !== undefined && { work }), because },
+    tolerance: {
+      tolerated: beyond.length === 0,
+      beyond,
+      ...(work !== undefined && { work }),
+      ...(repaired && { repaired }),
+      because,
+    },
     guarantees: {
       safety: createEntry(judge('safety'), 'safety'),
       liveness: createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness'),

@@ -73,7 +73,18 @@ export function describeBroken(faulty: Faulty, name: ToleranceName): string | nu
     sentences.push('Those votes still count for anybody who has not learnt of the change.');
   if (broken.some(({ kind }) => ['cut', 'delay', 'absence'].includes(kind)))
     sentences.push(`${faulty.protocol ?? 'The protocol'} assumes that every message arrives soon.`);
+  if (broken.length > 0 && name !== 'liveness') sentences.push(...explainRepaired(faulty));
   return sentences.join(' ') || null;
+}
+
+/** One sentence, or none if no replica has been repaired. */
+export function explainRepaired({ repaired }: Faulty): readonly string[] {
+  if (repaired === undefined) return [];
+  const [have, count, they] = repaired.length === 1 ? ['has', 'counts', 'it'] : ['have', 'count', 'they'];
+  return [
+    `${endpointNames(repaired)} ${have} been repaired but still ${count} as faulty for safety, ` +
+      `because a repair does not take back what ${they} sent or stored before.`,
+  ];
 }
 
 /** The subject of "tolerates". Safety is split into agreement and clients only if their limits differ. */
@@ -112,6 +123,7 @@ function beyondWords({ kind, replicas, relays }: Beyond, faulty: Faulty, name: T
   const isImpossible = faulty[name].faulty < 0;
   const named = endpointNames(replicas);
   const have = `${named} ${plural(replicas.length, 'has', 'have')}`;
+  const had = replicas.some((id) => faulty.repaired?.includes(id)) ? ' had' : '';
   const [first, second] = replicas.map(endpointName);
   const way = second ? `from ${first} to ${second}` : `between ${first} and a client`;
   const split = `Without ${endpointNames(relays ?? [])} to pass messages on, some of the other replicas`;
@@ -125,7 +137,7 @@ function beyondWords({ kind, replicas, relays }: Beyond, faulty: Faulty, name: T
     crashes: `${have} failed. ${assumes('that at most f do')}`,
     liar: `${have} lied. ${protocol} tolerates no liar.`,
     'lost-disk': `${have} lost a disk. ${protocol} tolerates no lost disk.`,
-    damage: `${have} a damaged state. ${protocol} tolerates no damaged state.`,
+    damage: `${have}${had} a damaged state. ${protocol} tolerates no damaged state.`,
     count: `${excess}.`,
     size: isImpossible
       ? `The cluster is too small for f = ${limit}.`

@@ -16,7 +16,7 @@ import { ruleClause } from './standing-rules.ts';
 /** The sentences name this many ends in a list, and this many bundles of links. The data has them all. */
 const named = { ends: 8, bundles: 3 } as const;
 
-const FAULTS: Readonly<Record<FaultyReplicas['kind'], readonly [string, string]>> = {
+const FAULTS: Readonly<Record<FaultyReplicas['kind'] | 'damaged-disk', readonly [string, string]>> = {
   crashed: ['is down', 'are down'],
   paused: ['is paused', 'are paused'],
   lied: ['is a liar', 'are liars'],
@@ -26,6 +26,7 @@ const FAULTS: Readonly<Record<FaultyReplicas['kind'], readonly [string, string]>
   ],
   'lost-disk': ['has lost its disk', 'have lost their disks'],
   damaged: ['has a damaged state', 'have damaged states'],
+  'damaged-disk': ['has a damaged disk', 'have damaged disks'],
 };
 
 export function causeWords(causes: readonly Cause[], viewWord: string): readonly string[] {
@@ -77,8 +78,10 @@ function describeCause(cause: Exclude<Cause, BadLinks>, viewWord: string): reado
       return lockWords(cause, viewWord);
     case 'chance':
       return [`The time limit holds only with high probability, because ${cause.luck}.`];
-    default:
-      return [`${formatEndpoints(cause.replicas)} ${plural(cause.replicas.length, ...FAULTS[cause.kind])}.`];
+    default: {
+      const forms = FAULTS[cause.disk ? 'damaged-disk' : cause.kind];
+      return [`${formatEndpoints(cause.replicas)} ${plural(cause.replicas.length, ...forms)}.`];
+    }
   }
 }
 

@@ -109,9 +109,13 @@ function isFailure({ colluders, everyFault }: SwarmBatch, report: RunReport, ver
   return !everyFault || kind === 'eventually' || isPromised(report, property);
 }
 
-/** No number of crashes excuses a fork. A miner that lies can be lucky with any part of the work. */
+/**
+ * No number of crashes excuses a fork. Nor does a repaired replica, or a wrong repair would go unnoticed. A
+ * miner that lies can be lucky with any part of the work.
+ */
 function isPromised({ tolerance, guarantees }: RunReport, property: string): boolean {
-  return !tolerance?.work && guarantees?.[toleranceOf('safety', property)].applies !== false;
+  const guarantee = guarantees?.[toleranceOf('safety', property)];
+  return !tolerance?.work && (guarantee?.applies !== false || guarantee.onlyByRepaired === true);
 }
 
 function effectiveChanges({ members = [], commits }: RunReport): number {

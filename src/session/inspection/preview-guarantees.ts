@@ -4,7 +4,7 @@ import { clusterWith, createElectorate, findShortfall } from '../../core/kernel/
 import { membersWith } from '../../core/kernel/members.ts';
 import { type Faulty, noFaults, summariseFaults } from '../../core/kernel/verdicts/tolerance.ts';
 import type { Scenario } from '../../core/scenario/types.ts';
-import { tooFewReplicas } from '../../core/text/fault-budget.ts';
+import { tooFewReplicas } from '../../core/text/small-cluster.ts';
 import type { RestartWith } from '../run/sources.ts';
 
 export type ClusterChanges = Pick<RestartWith, 'replicas' | 'faults' | 'own'>;

@@ -228,7 +228,7 @@ export class PageRun {
   }
 
   /**
-   * After the start, only commands, decisions, snapshots, stable checkpoints and lapses change the faults.
+   * Only starts, commands, decisions, snapshots, stable checkpoints and lapses change the faults.
    */
   private trackStatus(event: TraceEvent): void {
     const had = (kind: EffectKind) =>
@@ -242,7 +242,8 @@ export class PageRun {
       (event.kind === 'lost' && event.why === 'relay') ||
       world.measuredDelay() !== this.measuredDelay ||
       cites(event, cluster.leakRule);
-    const isNews = event.index === 0 || event.kind === 'command' || isStable || mayLapse;
+    const isRestart = event.kind === 'replica' && event.input.kind === 'recover';
+    const isNews = event.index === 0 || event.kind === 'command' || isRestart || isStable || mayLapse;
     if (!isNews && !had('commit') && !had('restore')) return;
     this.measuredDelay = world.measuredDelay();
     if (isStable) this.recording.noteStable();

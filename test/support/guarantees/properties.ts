@@ -190,7 +190,9 @@ function checkTiming({ scenario, report, trace }: Run): Outcome {
 /** A failure is an exception only if the protocol's fixtures declare it as a published limitation. */
 function judgeGuarantee(property: ToleranceName, run: Run, found?: string, counts = {}): Outcome {
   const { scenario, report } = run;
-  if (!report.guarantees[property].applies)
+  const { applies, onlyByRepaired } = report.guarantees[property];
+  // Replicas must survive these faults in turn, although the report does not promise it.
+  if (!applies && !onlyByRepaired)
     return { property, scenario, counts: { [`${property} lost outside its assumptions`]: Boolean(found) } };
   const { limitations = [] } = fixtures[report.protocol];
   const limitation = found && limitations.find((each) => each.of === property && each.explains(run));

@@ -81,7 +81,7 @@ function captionSentences(said: CaptionContent, frame: Frame, info: RunInfo): re
 function toleranceWords({ faulty }: Frame): string {
   // Miners may lie, as long as the honest ones do most of the work.
   const isMined = faulty.work !== undefined;
-  return !isMined && faulty.beyond?.some(({ kind }) => ['liar', 'lost-disk', 'damage'].includes(kind))
+  return !isMined && faulty.liveness.broken.some(({ kind }) => ['liar', 'lost-disk', 'damage'].includes(kind))
     ? `${faulty.protocol} tolerates only crashes, so its guarantees no longer apply.`
     : (tooManyFaulty(faulty) ?? '');
 }

@@ -1,7 +1,7 @@
 /**
  * Says when a replica that lost its disk counts as correct again. Such a replica follows the protocol. But it
  * has forgotten what it signed, and may now sign the opposite. So it counts as faulty until that is
- * impossible. Each protocol defines this moment.
+ * impossible. Each protocol defines this moment. The assumptions of safety go on counting it even then.
  */
 import type { ReplicaId, Slot, View } from '../ids.ts';
 import type { Message } from '../message.ts';

@@ -32,6 +32,8 @@ export type Cause =
 export interface FaultyReplicas {
   readonly kind: 'crashed' | 'paused' | 'lied' | 'restarted' | 'lost-disk' | 'damaged';
   readonly replicas: readonly ReplicaId[];
+  /** For `damaged`: they have all refused the state on their disks, and have no other. */
+  readonly disk?: true;
 }
 
 /**

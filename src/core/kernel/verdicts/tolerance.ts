@@ -23,8 +23,14 @@ export interface Faults {
   readonly lied: readonly ReplicaId[];
   /** Their state is damaged now. */
   readonly damaged: readonly ReplicaId[];
+  /** Those of them that have refused the damaged state on their disk, and have no other. Absent: none. */
+  readonly badDisks?: readonly ReplicaId[];
   /** They lost their disk, and what they forgot still matters. */
   readonly diskless: readonly ReplicaId[];
+  /** The same two faults at any time in the run. Safety counts these. Absent: there were none. */
+  readonly ever?: Pick<Faults, 'damaged' | 'diskless'>;
+  /** The liars that follow the protocol again. Absent: none. */
+  readonly formerLiars?: readonly ReplicaId[];
   /** They are back, but the protocol does not make up for what they missed. Absent: none. */
   readonly restarted?: readonly ReplicaId[];
   /** An honest replica follows a chain on which absent ones have lost stake. */
@@ -81,6 +87,8 @@ export interface Beyond {
 export interface JudgedAssumptions extends Assumptions {
   /** The assumptions of this guarantee that the run has broken. */
   readonly broken: readonly Beyond[];
+  /** True if the run would meet the assumptions without the replicas that have been repaired. */
+  readonly onlyByRepaired?: true;
   /** The members for whom the limits are stated, if these are not the present ones. */
   readonly members?: OtherMembers;
 }
@@ -104,6 +112,9 @@ export interface Faulty extends Weighed, ByTolerance<JudgedAssumptions> {
   readonly liars: readonly ReplicaId[];
   /** As in `Faults`. */
   readonly restarted?: readonly ReplicaId[];
+  readonly formerLiars?: readonly ReplicaId[];
+  /** They have got over a damaged state or a lost disk, which now counts only for safety. Absent: none. */
+  readonly repaired?: readonly ReplicaId[];
   /** f, by weight. */
   readonly limit: number;
   /** The broken assumptions of both guarantees, one of each kind. Absent: none. */
@@ -124,11 +135,27 @@ export function listFaulty({ down, lied, damaged, diskless, restarted = [] }: Fa
   return union(down, lied, damaged, diskless, restarted);
 }
 
-export function summariseFaults(protocol: ProtocolInfo, members: Electorate, faults: Faults): Faulty {
+/** The replicas that count as faulty for at least one guarantee. */
+export function listCounted({ now, repaired = [] }: Faulty): readonly ReplicaId[] {
+  return union(now, repaired);
+}
+
+/**
+ * The faults that count for safety. A repair does not take back the votes, replies and snapshots of the time
+ * before it, and those of several replicas can add up. Miners have no votes that they could forget.
+ */
+export function withPastFaults(faults: Faults, { work }: ClusterRules): Faults {
+  return { ...faults, ...faults.ever, ...(work && { diskless: faults.diskless }) };
+}
+
+export function summariseFaults(protocol: ProtocolInfo, members: Electorate, present: Faults): Faulty {
   const { title, cluster } = protocol;
-  const now = listFaulty(faults);
-  const mining = cluster.work && byWork(members, faults);
-  const judge = (name: ToleranceName): JudgedAssumptions => {
+  const now = listFaulty(present);
+  const lasting = withPastFaults(present, cluster);
+  const untrusted = listUntrusted(present);
+  const repaired = listUntrusted(lasting).filter((id) => !untrusted.includes(id));
+  const judge = (name: ToleranceName, faults: Faults): JudgedAssumptions => {
+    const mining = cluster.work && byWork(members, faults);
     const counted = findCountedMembers(name, protocol, members, faults);
     const assumed = assumptionsOf(protocol, counted)[name];
     const broken = mining ? mining.beyond : byVotes(name, assumed, cluster, counted, faults);
@@ -140,22 +167,30 @@ export function summariseFaults(protocol: ProtocolInfo, members: Electorate, fau
       ...(counted !== members && { members: toOtherMembers(counted, members) }),
     };
   };
-  const [safety, liveness] = [judge('safety'), judge('liveness')];
+  const judgeSafety = (name: ToleranceName): JudgedAssumptions => {
+    const judged = judge(name, lasting);
+    const onlyByRepaired = judged.broken.length > 0 && judge(name, present).broken.length === 0;
+    return onlyByRepaired ? { ...judged, onlyByRepaired } : judged;
+  };
+  const safety = judgeSafety('safety');
+  const liveness = judge('liveness', present);
   const beyond = [...new Map([...safety.broken, ...liveness.broken].map((one) => [one.kind, one])).values()];
   return {
     safety,
-    agreement: judge('agreement'),
+    agreement: judgeSafety('agreement'),
     liveness,
     total: members.total,
     quorum: members.quorum,
     now,
-    liars: faults.lied,
-    ...(faults.restarted && { restarted: faults.restarted }),
+    liars: present.lied,
+    ...(present.restarted && { restarted: present.restarted }),
+    ...(present.formerLiars && { formerLiars: present.formerLiars }),
+    ...(repaired.length > 0 && { repaired }),
     limit: members.faults,
     ...weighed(members),
     ...(beyond.length > 0 && { beyond }),
     ...(cluster.model === 'crash' && { protocol: title }),
-    ...(mining && { work: mining.work }),
+    ...(cluster.work && { work: byWork(members, present).work }),
   };
 }
 
@@ -246,7 +281,7 @@ function findExcess(
 }
 
 /** A replica that has forgotten its votes, or computes wrong results, counts as a liar. */
-function listUntrusted({ lied, damaged, diskless }: Faults): readonly ReplicaId[] {
+export function listUntrusted({ lied, damaged, diskless }: Faults): readonly ReplicaId[] {
   return union(lied, damaged, diskless);
 }
 

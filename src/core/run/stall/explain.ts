@@ -22,7 +22,7 @@ import type { StallContext, Stuck } from './context.ts';
 import { type FaultSet, findLoss, linksFromTo, toCauses, workingReplicas } from './faults.ts';
 import { awaitedCandidate, badRotation, deafCandidate, lastingLeader } from './leaders.ts';
 import { findBlockingLocks } from './locks.ts';
-import { faultsAgainstQuorum } from './quorum.ts';
+import { damageAgainstQuorum, faultsAgainstQuorum } from './quorum.ts';
 import { neededHits, overdueHits } from './rules.ts';
 
 export const noCause = 'No cause was established.';
@@ -107,6 +107,7 @@ function findCauses(
   const absent = everyone(world).filter((id) => !working.includes(id));
   const blamed = [
     ...againstQuorum,
+    ...(isCertain || deeper !== null ? [] : damageAgainstQuorum(moment)),
     ...(deeper?.kind === 'rotation' ? [faultsAround(deeper.replicas, moment)] : []),
     ...(deeper?.kind === 'locks' ? [{ replicas: absent }] : []),
     ...(stuck && !isCertain ? faultsOnTheWay(stuck, moment) : []),

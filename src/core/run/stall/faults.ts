@@ -40,7 +40,7 @@ export function workingReplicas(world: TraceWorld): ReplicaGroup {
 
 /** Each replica stands under the first kind that fits it. */
 function faultyReplicas(replicas: ReplicaGroup, { world }: StallContext): readonly FaultyReplicas[] {
-  const { down, lied, restarted = [], diskless, damaged } = world.faultsNow();
+  const { down, lied, restarted = [], diskless, damaged, badDisks = [] } = world.faultsNow();
   const kinds = [
     ['crashed', down.filter((id) => !world.isPaused(id))],
     ['paused', down],
@@ -52,7 +52,11 @@ function faultyReplicas(replicas: ReplicaGroup, { world }: StallContext): readon
   const kindOf = (id: ReplicaId) => kinds.find(([, faulty]) => faulty.includes(id))?.[0];
   return kinds
     .map(([kind]) => ({ kind, replicas: replicas.filter((id) => kindOf(id) === kind) }))
-    .filter((cause) => cause.replicas.length > 0);
+    .filter((cause) => cause.replicas.length > 0)
+    .map((cause): FaultyReplicas => {
+      const isOnDisk = cause.kind === 'damaged' && cause.replicas.every((id) => badDisks.includes(id));
+      return isOnDisk ? { ...cause, disk: true } : cause;
+    });
 }
 
 function badLinks(links: readonly Link[], world: TraceWorld): readonly Cause[] {

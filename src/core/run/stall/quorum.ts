@@ -38,6 +38,19 @@ export function faultsAgainstQuorum(moment: StallContext): readonly FaultSet[] {
   return blamed.map((fault) => ({ ...fault, links: fault.links?.filter(isUsed) ?? [] }));
 }
 
+/**
+ * The damaged replicas and the absent ones, if the rest are no quorum. A damaged replica still votes, so it
+ * is blamed only when the wait is too long, or when nobody has a state to give to the others.
+ */
+export function damageAgainstQuorum({ wait, world }: StallContext): readonly FaultSet[] {
+  const { damaged, badDisks = [] } = world.faultsNow();
+  const working = workingReplicas(world);
+  const sound = working.filter((id) => !damaged.includes(id));
+  if (sound.length === working.length || isQuorum(sound, world)) return [];
+  const isStuck = wait.limit === 'passed' || working.every((id) => badDisks.includes(id));
+  return isStuck ? [{ replicas: everyone(world).filter((id) => !sound.includes(id)) }] : [];
+}
+
 /** Those that surely keep messages back come first. A liar may vote, and a lossy link may deliver. */
 function listFaults(moment: StallContext): readonly FaultSet[] {
   const { config, wait, world } = moment;

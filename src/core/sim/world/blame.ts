@@ -2,7 +2,7 @@
 import type { Electorate } from '../../kernel/cluster.ts';
 import type { Slot } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
-import type { Faults } from '../../kernel/verdicts/tolerance.ts';
+import { type Faults, listUntrusted, withPastFaults } from '../../kernel/verdicts/tolerance.ts';
 import { everyone } from './connected.ts';
 import { membersNeededBy, membersNow } from './membership.ts';
 import type { TraceWorld } from './trace-world.ts';
@@ -23,10 +23,10 @@ export function assignBlame(world: TraceWorld, slot?: Slot): FaultsAndMembers {
  * Liveness needs a quorum of all members that have a slot to decide. Safety also depends on former members,
  * because they can still deceive whoever has not learnt of the change.
  */
-export function findOtherMembers(world: TraceWorld, { lied, damaged }: Faults): Faults['otherMembers'] {
+export function findOtherMembers(world: TraceWorld, faults: Faults): Faults['otherMembers'] {
   const { history, asked } = world.membership;
   if (history.length === 1 && asked.length === 0) return undefined;
-  const deceivers = [...new Set([...lied, ...damaged])];
+  const deceivers = listUntrusted(withPastFaults(faults, world.cluster));
   const working = everyone(world).filter((id) => world.isUp(id) && world.isCorrect(id));
   return {
     safety: history.filter((members) => weightOf(members, deceivers) > members.faults),

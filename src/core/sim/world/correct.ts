@@ -15,8 +15,13 @@ export interface FaultStatus {
   readonly lied: boolean;
   /** The roots of a damaged state since the damage, by slot. Null for an undamaged state. */
   readonly damaged: ReadonlyMap<Slot, Digest> | null;
-  /** True if a state on its disk was damaged. That matters only if a new process believes it. */
-  readonly hasBadDisk?: true;
+  /** True if a state on its disk was damaged. That matters only when a new process reads it. */
+  readonly hasBadDisk?: boolean;
+  /** Set when a new process refuses that state. It is `mended` once the replica has another one. */
+  readonly refusedDisk?: 'waiting' | 'mended';
+  /** These two stay true after a repair. */
+  readonly wasDamaged?: true;
+  readonly hasLostDisk?: true;
   /** How far the replica had got before it lost its disk. Null while its votes are judged. */
   readonly forgotten: LostProgress | null;
   /** The highest stable checkpoint that the replica announced with its current disk. */
@@ -52,13 +57,27 @@ export function isStateCorrect(standing: FaultStatus | undefined): boolean {
   return isHonest(standing) && standing?.damaged === null;
 }
 
+export function wasFaulty({ lied, wasDamaged, hasLostDisk }: FaultStatus = honest): boolean {
+  return wasDamaged ?? hasLostDisk ?? lied;
+}
+
 /** A lie ends correctness for good. */
 export function afterLie(standing: FaultStatus): FaultStatus {
   return standing.lied ? standing : { ...standing, lied: true };
 }
 
 export function afterDamage(standing: FaultStatus): FaultStatus {
-  return { ...standing, damaged: new Map() };
+  return { ...standing, damaged: new Map(), wasDamaged: true };
+}
+
+/** The replica believes nothing false, so all verdicts go on judging it. */
+export function afterRefusedDisk(standing: FaultStatus): FaultStatus {
+  return { ...afterRecovery(standing), refusedDisk: 'waiting' };
+}
+
+/** The replica has restored a state or executed a slot. */
+export function afterNewState(standing: FaultStatus): FaultStatus {
+  return standing.refusedDisk === 'waiting' ? { ...standing, refusedDisk: 'mended' } : standing;
 }
 
 /**
@@ -72,7 +91,15 @@ export function afterLostDisk(standing: FaultStatus, windowSlots: number): Fault
     slot: Math.max(before.slot, stable + windowSlots),
     view: Math.max(before.view, regained.view),
   };
-  return { ...standing, forgotten, stable: 0, regained: nothing, damaged: damaged && new Map() };
+  return {
+    ...standing,
+    forgotten,
+    stable: 0,
+    regained: nothing,
+    damaged: damaged && new Map(),
+    hasBadDisk: false,
+    hasLostDisk: true,
+  };
 }
 
 /** The replica sent a message that commits it to a view. */

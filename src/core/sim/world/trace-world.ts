@@ -85,6 +85,7 @@ export interface SlotExecution {
   /** Null if it was the first slot. */
   readonly before: Snapshot | null;
   readonly after: Snapshot;
+  /** Reads and changes of members are among them, with receipts that the ledger did not write. */
   readonly operations: readonly Hex[];
   /** One per operation, in order. */
   readonly receipts: readonly Hex[];
@@ -97,7 +98,7 @@ export interface TraceWorld extends World {
   readonly voted: readonly Voted[];
   /** The final states that a replica with an undamaged state reached in this event. */
   readonly applied: readonly Applied[];
-  /** The slots among them that it executed, if the state before is known. */
+  /** The slots among them that it executed. */
   readonly executions: readonly SlotExecution[];
   /** The true results of the requests that an honest replica decided in this event. */
   readonly results: readonly RequestResult[];

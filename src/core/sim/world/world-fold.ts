@@ -7,9 +7,8 @@ import { surelyCorrect } from '../../kernel/cluster.ts';
 import type { Commit, Effect } from '../../kernel/effect.ts';
 import type { Endpoint, ReplicaId, Slot } from '../../kernel/ids.ts';
 import type { Applied } from '../../kernel/input.ts';
-import { isChange, membersAt, newest, weightOf } from '../../kernel/members.ts';
+import { membersAt, newest, weightOf } from '../../kernel/members.ts';
 import type { Message } from '../../kernel/message.ts';
-import { isRead } from '../../kernel/reads.ts';
 import type { ReplicaEvent, TraceEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
 import { countSupport } from './certificate.ts';
@@ -18,7 +17,9 @@ import {
   afterDamage,
   afterDecision,
   afterEqualState,
+  afterNewState,
   afterRecovery,
+  afterRefusedDisk,
   afterStable,
   afterView,
   afterVote,
@@ -123,9 +124,9 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
   let signs = 0;
   if (event.input.kind === 'recover') {
     onRecover(state.timeline, replica);
-    state.snapshots[replica] = undefined;
+    state.snapshots[replica] = null;
     state.lastEntries[replica] = null;
-    updateFaultStatus(state, replica, believesBadDisk(state, event) ? afterDamage : afterRecovery);
+    updateFaultStatus(state, replica, (standing) => afterReadingDisk(standing, state, event));
     signs |= sign.moved;
   }
   for (const effect of event.effects) signs |= foldEffect(config, state, judged, replica, effect);
@@ -137,6 +138,7 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
   if (isHeld(state, event)) signs |= sign.stated;
   if (event.applied.length > 0) {
     judged.settles = true;
+    updateFaultStatus(state, replica, afterNewState);
     const sound = isStateCorrect(state.standings[replica]);
     const results = executeReference(config.application, state, event, isHonest(state.standings[replica]));
     const executions = listExecutions(event, state.snapshots);
@@ -151,12 +153,12 @@ function beginReplica(config: WorldConfig, state: WorldState, judged: Judged, ev
   return signs;
 }
 
-/**
- * True if a new process starts from a damaged state on its disk, as one of Raft does. PBFT checks it first.
- */
-function believesBadDisk(state: WorldState, { replica, applied }: ReplicaEvent): boolean {
-  const restored = applied.filter(({ cause }) => cause === 'restore');
-  return state.standings[replica]?.hasBadDisk === true && restored.some((result) => !isKnown(state, result));
+/** Raft believes a damaged state on its disk. PBFT checks it first, and then starts without any. */
+function afterReadingDisk(standing: FaultStatus, state: WorldState, { applied }: ReplicaEvent): FaultStatus {
+  if (!standing.hasBadDisk) return afterRecovery(standing);
+  if (applied.length === 0) return afterRefusedDisk(standing);
+  const isBelieved = applied.some((result) => result.cause === 'restore' && !isKnown(state, result));
+  return isBelieved ? afterDamage(standing) : afterRecovery(standing);
 }
 
 /** True if the event may contain evidence: an honest replica sent a message, or heard an incorrect one. */
@@ -270,7 +272,7 @@ function isKnown({ roots }: WorldState, { slot, root }: Applied): boolean {
   return lookUp(roots, slot)?.root === root;
 }
 
-/** The slots that a replica executed in this event, if the state before is known. Keeps its last state. */
+/** The slots that a replica executed in this event. Keeps its last state. */
 function listExecutions(
   { replica, effects, applied }: ReplicaEvent,
   snapshots: WorldState['snapshots'],
@@ -282,13 +284,11 @@ function listExecutions(
     if (effect.kind === 'commit' && !commits.has(effect.slot)) commits.set(effect.slot, effect);
   for (const { cause, slot, receipts, snapshot } of applied) {
     if (cause === 'execute') continue;
-    const before = snapshots[replica];
+    const before = snapshots[replica] ?? null;
     snapshots[replica] = snapshot;
     const commit = commits.get(slot);
-    if (cause !== 'commit' || commit === undefined || before === undefined) continue;
+    if (cause !== 'commit' || commit === undefined) continue;
     const operations = commit.execute.map(({ operation }) => operation);
-    // A change of members and a read are no transactions of the application.
-    if (operations.some(isChange) || operations.some(isRead)) continue;
     found.push({ replica, slot, before, after: snapshot, operations, receipts });
   }
   return found;

@@ -41,15 +41,13 @@ export interface WorldState extends ClientHistory {
   readonly running: boolean[];
   readonly paused: boolean[];
   readonly standings: FaultStatus[];
-  /** By replica: true if it ever lied, was corrupted or lost its disk. */
-  readonly everFaulty: boolean[];
   /** By replica: the most work that it did, compared with an honest miner. Immutable. */
   speeds: readonly number[];
   /** By replica: the commands of the lies that it tells now. Immutable. */
   lies: Readonly<Record<ReplicaId, readonly LieCommand[]>>;
   readonly timeline: Timeline;
-  /** By replica: the application's state after the last slot; null before, undefined after a recovery. */
-  readonly snapshots: (Snapshot | null | undefined)[];
+  /** By replica: the application's state after the last slot; null in a new process. */
+  readonly snapshots: (Snapshot | null)[];
   links: Links;
   /** As in `Faults`. */
   wasCut: boolean;
@@ -86,11 +84,10 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     running: new Array<boolean>(replicas).fill(true),
     paused: new Array<boolean>(replicas).fill(false),
     standings: new Array<FaultStatus>(replicas).fill(honest),
-    everFaulty: new Array<boolean>(replicas).fill(false),
     speeds: new Array<number>(replicas).fill(1),
     lies: {},
     timeline: newTimeline(replicas),
-    snapshots: new Array<Snapshot | null | undefined>(replicas).fill(null),
+    snapshots: new Array<Snapshot | null>(replicas).fill(null),
     links: createLinks(network),
     wasCut: false,
     lostRelays: [],
@@ -129,7 +126,6 @@ export function copyWorldState(state: WorldState): WorldState {
     running: state.running.slice(),
     paused: state.paused.slice(),
     standings: state.standings.slice(),
-    everFaulty: state.everFaulty.slice(),
     timeline: copyTimeline(state.timeline),
     snapshots: state.snapshots.slice(),
     lastEntries: state.lastEntries.slice(),
@@ -161,7 +157,6 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
       forgetVotes(state.votes, command.replica);
       onLostDisk(state.timeline, command.replica);
       state.lastEntries[command.replica] = null;
-      state.everFaulty[command.replica] = true;
       updateFaultStatus(state, command.replica, (standing) => afterLostDisk(standing, config.windowSlots));
       return;
     case 'pause':
@@ -173,14 +168,12 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
         updateFaultStatus(state, command.replica, (standing) => ({ ...standing, hasBadDisk: true }));
         return;
       }
-      state.everFaulty[command.replica] = true;
       updateFaultStatus(state, command.replica, afterDamage);
       return;
     case 'behave': {
       const kept = (command.also && state.lies[command.replica]) || [];
       state.lies = { ...state.lies, [command.replica]: [...kept, command] };
       if (command.as === 'honest') return;
-      state.everFaulty[command.replica] = true;
       speedUp(state, command.replica, config.cluster.work?.speedOf(command, config.replicas, kept) ?? 1);
       updateFaultStatus(state, command.replica, afterLie);
       return;

@@ -15,7 +15,7 @@ import { latestArrival } from '../network/network-config.ts';
 import { findOtherMembers } from './blame.ts';
 import type { Assumed } from './conduct.ts';
 import { hasMissed } from './connected.ts';
-import { isCorrect, isStateCorrect } from './correct.ts';
+import { isCorrect, isStateCorrect, wasFaulty } from './correct.ts';
 import { describeValue, requestsIn, stateWithRoot } from './describe.ts';
 import { lookUp } from './int-map.ts';
 import { isCut, isGood } from './links.ts';
@@ -129,7 +129,7 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     wasSent: (vote) => wasSent(state.votes, vote),
     executedSlot: (replica) => executedSlot(state.timeline, replica),
     longestTimer: () => longestTimer(state, world),
-    wasFaulty: (replica) => state.everFaulty[replica] === true,
+    wasFaulty: (replica) => wasFaulty(standingOf(replica)),
     hasLied: (replica) => standingOf(replica)?.lied === true,
     resultsOf: (client, timestamp) => resultsOf(state.results, client, timestamp),
     rootAt: (slot) => lookUp(state.roots, slot),
@@ -206,7 +206,16 @@ function summariseFaults(
   // Before GST, a message can take longer than Δ.
   const earlyDelay = Math.min(longestLinkDelay(state), latestArrival(network.gst, 0));
   const restarted = ids.filter((id) => world.isUp(id) && hasMissed(world, id));
+  const formerLiars = ids.filter((id) => world.hasLied(id) && state.lies[id]?.at(-1)?.as === 'honest');
+  const badDisks = ids.filter((id) => standings[id]?.refusedDisk === 'waiting');
+  const ever = {
+    damaged: ids.filter((id) => standings[id]?.wasDamaged ?? standings[id]?.refusedDisk),
+    diskless: ids.filter((id) => standings[id]?.hasLostDisk),
+  };
   const faults: Faults = {
+    ...(formerLiars.length > 0 && { formerLiars }),
+    ...(badDisks.length > 0 && { badDisks }),
+    ...(ever.damaged.length + ever.diskless.length > 0 && { ever }),
     ...(lapses.length > 0 && { lapses }),
     ...(restarted.length > 0 && { restarted }),
     ...(state.believedLiars.length > 0 && { believedLiars: state.believedLiars }),
@@ -215,7 +224,7 @@ function summariseFaults(
     ...(isTooSlow?.(world.measuredDelay()) && { isTooSlow: true }),
     down: ids.filter((id) => !world.isUp(id)),
     lied: ids.filter(world.hasLied),
-    damaged: ids.filter((id) => standings[id]?.damaged !== null),
+    damaged: ids.filter((id) => standings[id]?.damaged !== null || badDisks.includes(id)),
     diskless: ids.filter((id) => standings[id]?.forgotten !== null),
     speeds,
     wasCut,

@@ -8,6 +8,7 @@ import type { Digest, Slot } from '../../../core/kernel/ids.ts';
 import { weightOf } from '../../../core/kernel/members.ts';
 import { toleranceOf } from '../../../core/kernel/verdicts/assumptions.ts';
 import type { Verdict } from '../../../core/kernel/verdicts/property.ts';
+import { listCounted } from '../../../core/kernel/verdicts/tolerance.ts';
 import { describeBroken, nameTolerance, workWords } from '../../../core/text/faults.ts';
 import { fill } from '../../../core/text/fill.ts';
 import { endpointNames, formatCount, plural, shortDigest } from '../../../core/text/names.ts';
@@ -89,16 +90,16 @@ function valueWords({ letter, digest, asks }: ContestedValue): string {
 }
 
 /** "There are 2 liars (R0 and R1)" */
-function countWords(faulty: Broken['faulty']): string {
+function countWords(who: Broken['replicas'], faulty: Broken['faulty']): string {
   const { now, lied, from, weights } = faulty;
-  const count = formatCount(now.length, lied ? 'liar' : 'faulty replica');
-  const votes = weights || from ? ` with ${formatCount(weightOf(faulty, now), 'vote')}` : '';
+  const count = formatCount(who.length, lied && who.length === now.length ? 'liar' : 'faulty replica');
+  const votes = weights || from ? ` with ${formatCount(weightOf(faulty, who), 'vote')}` : '';
   const since = from ? ` from slot ${from} on` : '';
-  return `There ${plural(now.length, 'is', 'are')} ${count} (${endpointNames(now)})${votes}${since}`;
+  return `There ${plural(who.length, 'is', 'are')} ${count} (${endpointNames(who)})${votes}${since}`;
 }
 
 function faultWords({ property, kind, faulty, replicas: named }: Broken, { replicas }: Frame): string | null {
-  const { now: who, work, mistaken, missing, timely, from } = faulty;
+  const { work, mistaken, missing, timely, from } = faulty;
   // The validity of a broadcast is liveness, unless a replica has delivered a wrong value.
   const isWrongValue = property === 'validity' && named.some((id) => replicas[id]?.decided !== undefined);
   const guarantee = kind === 'always' || isWrongValue ? 'safety' : 'liveness';
@@ -127,6 +128,7 @@ function faultWords({ property, kind, faulty, replicas: named }: Broken, { repli
     missing === undefined
       ? `: the protocol ${promised}`
       : `, but a rule of the protocol is missing (${missing.join('; ')})`;
+  const who = guarantee === 'safety' ? listCounted(faulty) : faulty.now;
   if (who.length === 0) return `Nobody is faulty${why}.`;
-  return `${countWords(faulty)}, which ${nameTolerance(faulty, tolerance)} tolerates${why}.`;
+  return `${countWords(who, faulty)}, which ${nameTolerance(faulty, tolerance)} tolerates${why}.`;
 }

@@ -5,6 +5,8 @@
  */
 import type { Snapshot } from '../../../../core/kernel/application.ts';
 import type { Hex } from '../../../../core/kernel/ids.ts';
+import { isChange } from '../../../../core/kernel/members.ts';
+import { isRead } from '../../../../core/kernel/reads.ts';
 import type { Audited } from '../../../../core/ledger/module.ts';
 import type { SlotExecution } from '../../../../core/sim/world/trace-world.ts';
 import { changesBetween, type RecordChange, recordAt } from './records.ts';
@@ -35,12 +37,21 @@ export function createStepReader(run: Audited): (execution: SlotExecution) => re
   };
 }
 
+/** To the ledger, a read or a change of members is no transaction, but it still takes a tick. */
+function readReceipts({ operations, receipts }: SlotExecution): readonly RawReceipt[] {
+  if (receipts.length === 0) return [unreadable];
+  return receipts.map((receipt, index) => {
+    const operation = operations[index] ?? '';
+    return isRead(operation) || isChange(operation) ? unreadable : readReceipt(receipt);
+  });
+}
+
 function stepsOf(
   execution: SlotExecution,
   { genesis, ledgerOf, operations: declared }: Audited,
 ): readonly TransactionStep[] {
   const { replica, slot, operations } = execution;
-  const receipts = execution.receipts.length === 0 ? [unreadable] : execution.receipts.map(readReceipt);
+  const receipts = readReceipts(execution);
   const start = execution.before ?? genesis;
   const within = receipts.length > 1 ? ledgerOf(replica).statesIn(start, slot, operations).slice(0, -1) : [];
   const ticks = recordAt(start, '0602')?.ticks ?? BigInt(slot - 1);
