@@ -21,6 +21,7 @@ import type { ReplicaEntry, ReplicaLog, RunReport } from '../core/sim/report-typ
 import { tooFewReplicas } from '../core/text/small-cluster.ts';
 import { type Assembly, assemble } from './assemble.ts';
 import { loaded } from './loaded.ts';
+import { reportOwnMistake } from './own-mistake.ts';
 
 export interface RunOptions {
   readonly onProgress?: (events: number, simulatedMs: number) => void;
@@ -131,7 +132,7 @@ export async function beginRun(
         ...(warnings.length > 0 && { warnings }),
         ...(notReached.length > 0 && { notReached }),
       });
-      return hashes ? report : { ...report, traceHash: '' };
+      return { ...report, ...reportOwnMistake(assembly, report), ...(!hashes && { traceHash: '' }) };
     },
   };
 }
@@ -177,19 +178,22 @@ function summariseReplicas({ engine, host, manifest, application, plan }: Assemb
   const { replicas, faults, options } = plan;
   return engine.state.replicas.map(({ status, behaviour }, id): ReplicaEntry => {
     const state = host.lastMemory(id);
-    const { mode, view, leaders, executedSlot } = manifest.glyph(state.protocol, {
+    const { mode, view, change, leaders, executedSlot } = manifest.glyph(state.protocol, {
       replicas,
       faults,
       options,
       self: id,
     });
+    // During a change, the glyph may already point to the leader of the next view.
+    const rotation = change && manifest.rotation?.(plan);
     return {
       id,
       status: status === 'up' && mode === 'state transfer' ? 'transferring' : status,
       behaviour,
       ...(state.behaviour?.also && { also: state.behaviour.also.map(({ as }) => as) }),
       view,
-      leader: leaders[0] ?? null,
+      ...(change && { wantsView: change.target }),
+      leader: rotation?.leaderOf(view) ?? leaders[0] ?? null,
       executedSlot,
       stateRoot: application.root(state.application),
     };

@@ -97,3 +97,19 @@ it.each([1, 2])('says if a liar had no second request to offer, with %i signed',
   const { report } = await runSource({ ...source, workload: { ...source.workload, count }, commands });
   expect(reportAsText(report, 1).includes('R0 had no second')).toBe(count === 1);
 });
+
+it('the table does not put a replica into a view that it only wants', async () => {
+  const network = { delayMs: { min: 10, max: 10 } };
+  const commands = [{ atMs: 25, do: 'expire', replica: 2, timer: 'request' }];
+  const { report } = await runSource({ ...source, network, commands, until: { ms: 200 } });
+  expect(report.replicas.map(({ wantsView }) => wantsView)).toEqual([undefined, undefined, 1, undefined]);
+  expect(reportAsText(report, 1)).toMatch(/^R2 .* wants view 1 +next: R1 /m);
+});
+
+it.each(Object.keys(known.protocols))('%s: a timeout does not change who leads a view', async (id) => {
+  const commands = [0, 1].map((replica) => ({ atMs: 0, do: 'crash', replica }));
+  const protocol = { id, replicas: 4 };
+  const { report } = await runSource({ version: 1, id: 'stuck', protocol, commands, until: { ms: 2000 } });
+  const leaders = new Map(report.replicas.map(({ view, leader }) => [view, leader]));
+  expect(report.replicas.filter(({ view, leader }) => leader !== leaders.get(view))).toEqual([]);
+});

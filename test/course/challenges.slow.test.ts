@@ -12,6 +12,7 @@ import { createGuidedSearcher } from '../../src/explore/attack/guided.ts';
 import { readQuestion } from '../../src/explore/attack/question.ts';
 import { challenges, gradeFile, handInOf, nameWithLiarOf } from '../support/challenges.ts';
 import { lessons } from '../support/course.ts';
+import { listMistakes } from '../support/runs/own-mistakes.ts';
 
 /** `TRIES=500` before the command searches longer, and plays every entry of the first menus. */
 const TRIES = Number(process.env.TRIES ?? 0);
@@ -54,6 +55,10 @@ describe.each(challenges)('$id', (challenge) => {
     expect([solved.outcome, computeScore(solved)]).toEqual(['solved', challenge.par]);
     expect(solved.turns.length - challenge.par.moves).toBeLessThanOrEqual(MAX_PRESSES);
     expect(await gradeFile(handInOf(solved, { name }))).toMatchObject({ solved: true, score: challenge.par });
+  });
+
+  it('is solved without a mistake in Quorumscope', () => {
+    expect(listMistakes(solved.scene.run)).toEqual([]);
   });
 
   it('is solved neither by doing nothing nor by a misconception', async () => {

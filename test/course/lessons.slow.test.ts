@@ -8,6 +8,7 @@ import { chosenLessons, lessons, playLessonText } from '../support/course.ts';
 import { gapsOf, sharesOf, shotsOf } from '../support/focus-gaps.ts';
 import { formatLengths, pointsAboveChance, shownChoices } from '../support/guessing.ts';
 import { lessons as releasedLessons } from '../support/released.ts';
+import { listMistakesDuring } from '../support/runs/own-mistakes.ts';
 import { findWrittenLies, gesturesFor } from '../support/runs/tool-tasks.ts';
 
 /** Digits that are part of a name or a formula. All others must come from the run. */
@@ -42,9 +43,12 @@ afterAll(() => {
 describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says }) => {
   const { head, steps } = readLesson(text);
   let all: PlayedStep[];
+  let mistakesByRun: unknown[][];
   const tasks = new Map();
   beforeAll(async () => {
-    all = await playLessonText(text, {}, tasks);
+    mistakesByRun = await listMistakesDuring(async () => {
+      all = await playLessonText(text, {}, tasks);
+    });
     choices.set(id, shownChoices(all));
   }, 300_000);
 
@@ -52,6 +56,11 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
   it.runIf(released)('has the right answers that it was released with', () => {
     const right = all.map(({ answers }) => answers.flatMap(({ isRight }, at) => (isRight ? at + 1 : [])));
     expect(right).toEqual(released.right);
+  });
+
+  it('shows no violation that would be called a mistake in Quorumscope', () => {
+    expect(mistakesByRun).not.toEqual([]);
+    expect(mistakesByRun.flat()).toEqual([]);
   });
 
   it('draws what its captions name, and has it in focus', () => {

@@ -41,6 +41,7 @@ it.each(scenarios)('$protocol.id: $id has its hash, its ending and its correctio
   const report = await run(scenario);
   expectPinned(id, report);
   expect.soft(unmetExpectations(scenario.expect, report)).toEqual([]);
+  expect.soft(report.probableMistake).toBeUndefined();
 
   // A correction since the second release is named if, and only if, the scenario runs differently.
   const before = released.runs[id];

@@ -8,7 +8,6 @@ import type { ScenarioCommand } from '../../src/core/scenario/types.ts';
 import type { BadTrace } from './bad-traces/shared.ts';
 import type { Oracle } from './explanations/oracle.ts';
 import type { Witness } from './explanations/witness.ts';
-import type { Run } from './guarantees/play.ts';
 import type { NarrationFixtures } from './narration/protocol.ts';
 
 export interface Fixtures {
@@ -31,15 +30,6 @@ export interface Fixtures {
   readonly quorumOptions?: readonly string[];
   /** Its paper proves safety only if messages arrive in time. */
   readonly safetyAssumesTiming?: true;
-  readonly limitations?: readonly Limitation[];
-}
-
-/** A published way in which a guarantee fails although its assumptions hold. */
-interface Limitation {
-  readonly of: 'safety' | 'liveness';
-  readonly name: string;
-  readonly source: string;
-  readonly explains: (run: Run) => boolean;
 }
 
 interface Explanations {

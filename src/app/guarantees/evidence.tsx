@@ -11,7 +11,9 @@ import { shareOfVotes } from '../../core/text/member-changes.ts';
 import { endpointNames, formatCount, plural } from '../../core/text/names.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import type { Obstacle } from '../../session/verdicts/obstacle.ts';
+import { saveSession } from '../parts/save-session.ts';
 import { Told } from '../parts/term.tsx';
+import { Button } from '../widgets/button.tsx';
 import { FaultList } from './fault-list.tsx';
 import { IndicatorFace, type TopicProps } from './indicator.tsx';
 import { hasFaultyLinks, isViolated, type JudgedMoment, listWarnings, STATUS_OF } from './status.ts';
@@ -37,14 +39,21 @@ export function TopicEvidence({
   const { moment } = list;
   const { faulty } = moment.frame;
   const verdicts = moment.verdicts.filter((verdict) => topic === guaranteeOf(verdict));
+  const [mistake] = verdicts.flatMap((verdict) => verdict.mistake ?? []);
+  const summary = mistake ? [mistake, 'Please report it with the saved run.'] : SUMMARIES[topic](moment);
   return (
     <div className="guarantee">
       <h3 className={`status-${STATUS_OF[topic](moment).state}`}>
         <IndicatorFace topic={topic} moment={moment} />
       </h3>
       <p>
-        <Told text={SUMMARIES[topic](moment).filter(Boolean).join(' ')} />
+        <Told text={summary.filter(Boolean).join(' ')} />
       </p>
+      {mistake && (
+        <div className="actions">
+          <Button onClick={() => saveSession(moment.info)}>Save the run as a file</Button>
+        </div>
+      )}
       {topic === 'faults' && <FaultList onLeave={list.onLeave} />}
       <p className="guarantee-assumes">
         {topic === 'faults'

@@ -29,12 +29,14 @@ export function Caption({ Offer, words }: CaptionProps) {
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
+  const mistake = useUi((state) => state.verdicts.find((verdict) => verdict.mistake)?.mistake);
   useCaptioned();
   const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
+  const notice = said?.kind === 'broken' ? mistake : undefined;
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div className="caption-words">{shown && <Words {...shown} />}</div>
+      <div className="caption-words">{shown && <Words {...shown} rest={notice ?? shown.rest} />}</div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />

@@ -8,6 +8,7 @@ import { hasTwoTolerances } from '../../core/kernel/verdicts/tolerance.ts';
 import { nameOfValue } from '../../core/kernel/verdicts/values.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
 import { firstName } from '../../core/scenario/renamed-verdicts.ts';
+import type { ReplicaEntry } from '../../core/sim/report-types.ts';
 import { percentWords } from '../../core/text/member-changes.ts';
 import { endpointNames, groupDigits } from '../../core/text/names.ts';
 import { formatColumns } from '../columns.ts';
@@ -28,6 +29,7 @@ export function publicReport(report: RunReport, wallMs: number): Report {
   const judged = { verdicts, ...(notPromised && { notPromised }), accused };
   const body = { messages, commits, replicas, clients, ...judged, bugs, refusals, faulty, tolerance };
   const optional = {
+    ...(report.probableMistake && { probableMistake: report.probableMistake }),
     ...(members && { members }),
     ...(gst && { gst }),
     ...(report.quorumWarning && { quorumWarning: report.quorumWarning }),
@@ -74,9 +76,10 @@ export function reportAsText(report: RunReport, wallMs: number): string {
     ...formatColumns(verdictRows(report)),
     '',
     ...guaranteeLines(report),
-    ...faultyLines(report),
+    ...(report.probableMistake ? [] : faultyLines(report)),
     ...accusedLines(report),
     ...refusalLines(report),
+    ...(report.probableMistake ? ['', ...mistakeLines(report)] : []),
     '',
   ].join('\n');
 }
@@ -156,19 +159,29 @@ function clientLines({ clients }: RunReport): readonly string[] {
 /** A protocol without leaders gets no column for them. */
 function replicaRows({ replicas, viewWord = 'view' }: RunReport): readonly (readonly string[])[] {
   const isLed = replicas.some(({ leader }) => typeof leader === 'number');
-  const rows = replicas.map(({ id, status, behaviour, also = [], view, leader, executedSlot, stateRoot }) => [
-    `R${id}`,
-    status,
-    [behaviour, ...also].join('+'),
-    `${viewWord} ${view}`,
-    ...(isLed ? [typeof leader === 'number' ? `R${leader}` : 'none'] : []),
-    `slot ${executedSlot}`,
-    stateRoot.slice(0, 16),
+  const rows = replicas.map((replica) => [
+    `R${replica.id}`,
+    replica.status,
+    [replica.behaviour, ...(replica.also ?? [])].join('+'),
+    viewCell(replica, viewWord),
+    ...(isLed ? [leaderCell(replica)] : []),
+    `slot ${replica.executedSlot}`,
+    replica.stateRoot.slice(0, 16),
   ]);
   return [
     ['replica', 'status', 'behaviour', viewWord, ...(isLed ? ['leader'] : []), 'executed', 'state root'],
     ...rows,
   ];
+}
+
+function viewCell({ view, wantsView }: ReplicaEntry, viewWord: string): string {
+  if (wantsView === view) return `wants ${viewWord} ${view}`;
+  return wantsView === undefined ? `${viewWord} ${view}` : `${viewWord} ${view}, wants ${wantsView}`;
+}
+
+function leaderCell({ leader, view, wantsView }: ReplicaEntry): string {
+  if (typeof leader !== 'number') return 'none';
+  return wantsView === view ? `next: R${leader}` : `R${leader}`;
 }
 
 function commitLines({ commits }: RunReport): readonly string[] {
@@ -244,6 +257,14 @@ function faultyLines({ verdicts, tolerance, guarantees, faulty, replicas, n }: R
 }
 
 const NOBODY_JUDGED = 'No replica is left to judge: all are faulty, and verdicts speak only of correct ones.';
+
+export function mistakeLines({ probableMistake }: RunReport): readonly string[] {
+  if (probableMistake === undefined) return [];
+  return [
+    `The run violates ${probableMistake.property}. ${probableMistake.text}`,
+    'Please report it with the file that reproduces it. The flag --save FILE writes that file.',
+  ];
+}
 
 /** The first proof against each convicted replica. */
 function accusedLines({ accused }: RunReport): readonly string[] {

@@ -24,7 +24,7 @@ type RequiredKeys = 'refusals' | 'tolerance' | 'guarantees' | 'viewWord';
 export interface Report extends Omit<RunReport, RequiredKeys>, Required<Pick<RunReport, RequiredKeys>> {
   /** How long the run took on this machine. */
   readonly wallMs: number;
-  readonly replicas: readonly Required<ReplicaEntry>[];
+  readonly replicas: readonly (ReplicaEntry & Required<Omit<ReplicaEntry, 'wantsView'>>)[];
   readonly verdicts: readonly Omit<Verdict, 'template'>[];
   readonly notPromised?: Readonly<Record<string, string>>;
   readonly accused: readonly Accused[];

@@ -32,8 +32,9 @@ import {
 } from '../cli.ts';
 import type { Command } from '../command.ts';
 import { load, type Runnable } from '../load.ts';
-import { reportAsJson, reportAsText, warningLines } from './format.ts';
+import { mistakeLines, reportAsJson, reportAsText, warningLines } from './format.ts';
 import { withBugs } from './planted.ts';
+import { saveRun } from './save.ts';
 import { formats, type TraceFile, traceFile } from './traces/formats.ts';
 
 const DEFAULT_TRACE_FORMAT = 'jsonl';
@@ -94,6 +95,10 @@ export const run: Command = {
       help: 'Choose the column of voting powers by its title, or by its number counted from 1.',
     },
     '--json': { help: 'Print the report as one JSON object.' },
+    '--save': {
+      value: 'OUT',
+      help: 'Write a session file that repeats this exact run, without flags or other files.',
+    },
     '--trace': {
       value: 'OUT',
       help: 'Write the events of the run to this file. Application states are left out.',
@@ -122,7 +127,11 @@ async function runFile(cli: Cli, given: Arguments): Promise<number> {
   const prepared = prepare(cli, given);
   if (!prepared.ok) return badInput(cli, prepared.problem);
   const outputs = openOutputs(cli, given, prepared.value.scenario);
-  return outputs.ok ? execute(cli, prepared.value, outputs.value) : badInput(cli, outputs.problem);
+  if (!outputs.ok) return badInput(cli, outputs.problem);
+  // The file is written first, so that it exists even if the run throws or never ends.
+  const path = given.value('--save');
+  const saved = path === null ? accept(null) : saveRun(cli, prepared.value, path);
+  return saved.ok ? execute(cli, prepared.value, outputs.value) : badInput(cli, saved.problem);
 }
 
 /** The outputs of a run, besides standard error. */
@@ -246,6 +255,7 @@ async function execute(
   const wallMs = Math.round(cli.now() - started);
   if (print !== null) cli.out(print(report, wallMs));
   else for (const line of warningLines(report)) cli.err(`${line}\n`);
+  if (print !== reportAsText) for (const line of mistakeLines(report)) cli.err(`${line}\n`);
   if (report.endedBecause === 'limit')
     cli.err('the run was ended by the limit on events and is incomplete\n');
   const { unmet, excused } = checkExpectations(scenario.expect, report, isChanged);

@@ -57,6 +57,8 @@ export interface ClusterRules {
    * and cut no link. Absent: they hold whatever the network does.
    */
   readonly timely?: true;
+  /** True if even tolerated liars can prevent progress, with the right timing. */
+  readonly liarsCanStall?: true;
   /** Present if replicas count by their work. Their number and f then say nothing. */
   readonly work?: WorkRules;
   /** True if replicas read a common clock. Their timers then cannot fire in any order. */

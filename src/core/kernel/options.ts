@@ -84,6 +84,8 @@ interface CountOption {
   readonly default: number;
   readonly least: number;
   readonly most: number;
+  /** Any other value than the default changes a rule of the protocol, such as the size of a quorum. */
+  readonly essential?: true;
 }
 
 interface FlagOption {

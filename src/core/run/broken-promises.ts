@@ -2,26 +2,18 @@
  * Decides which violations of a run contradict what the protocol promises. The others have an explanation:
  * the run left the assumptions, had bad luck, or met a limitation that the protocol declares.
  */
-import {
-  type ByTolerance,
-  guaranteeOf,
-  type ToleranceName,
-  toleranceOf,
-} from '../kernel/verdicts/assumptions.ts';
+import { guaranteeOf, type ToleranceName, toleranceOf } from '../kernel/verdicts/assumptions.ts';
 import type { Verdict } from '../kernel/verdicts/property.ts';
 import type { Cause } from '../kernel/verdicts/stall.ts';
-import type { JudgedAssumptions } from '../kernel/verdicts/tolerance.ts';
+import type { RunReport } from '../sim/report-types.ts';
 
-/** The parts of a `RunReport` that decide it. */
-export interface JudgedRun {
-  readonly verdicts: readonly Verdict[];
-  readonly guarantees?: ByTolerance<Pick<JudgedAssumptions, 'broken'>>;
-  readonly tolerance?: { readonly work?: number };
-}
+export type JudgedRun = Pick<RunReport, 'verdicts' | 'guarantees' | 'tolerance'>;
 
 /**
  * The known ways to stall within the assumptions. A stall gets such a cause only if the protocol declares it,
- * with `heartbeats`, `rotation` or a random timeout.
+ * with `heartbeats`, `rotation` or a random timeout. For the first two, see Harrison and Ng, How OmniPaxos
+ * handles partial connectivity, 2023, and
+ * https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/.
  */
 const limitations: readonly Cause['kind'][] = ['heartbeats', 'candidate', 'rotation', 'equal-timeouts'];
 
@@ -32,10 +24,14 @@ const probableWithMiners = ['agreement', 'prefix', 'total-order', 'decide-stable
 export function findBrokenPromises(run: JudgedRun): readonly Verdict[] {
   const violated = run.verdicts.filter(({ verdict }) => verdict === 'violated');
   const excused = violated.filter((verdict) => isExcused(verdict, run));
-  // All other guarantees build on agreement, so they end when it is lost with an excuse.
-  const forks = excused.filter((verdict) => toleranceFor(verdict) === 'agreement');
-  const end = Math.min(...forks.map(({ event }) => event ?? 0));
-  return violated.filter((verdict) => !excused.includes(verdict) && (verdict.event ?? 0) < end);
+  return violated.filter((verdict) => !excused.some((excuse) => covers(excuse, verdict)));
+}
+
+/** A guarantee ends with its first excused violation. All of them build on agreement, and end with it. */
+function covers(excused: Verdict, verdict: Verdict): boolean {
+  const ended = toleranceFor(excused);
+  const isAffected = ended === 'agreement' || ended === toleranceFor(verdict);
+  return isAffected && (excused.event ?? 0) <= (verdict.event ?? 0);
 }
 
 export function findLimitation({ stall }: Verdict): Cause | undefined {
@@ -47,10 +43,11 @@ function isExcused(verdict: Verdict, run: JudgedRun): boolean {
 }
 
 function hasLapsed(verdict: Verdict, { guarantees }: JudgedRun): boolean {
-  return guarantees?.[toleranceFor(verdict)].broken.length !== 0;
+  return guarantees?.[toleranceFor(verdict)].applies !== true;
 }
 
-function isOnlyProbable({ property, stall }: Verdict, { tolerance }: JudgedRun): boolean {
+function isOnlyProbable({ property, stall }: Verdict, { tolerance, guarantees }: JudgedRun): boolean {
+  if (property === 'progress' && guarantees?.liveness.onlyProbable) return true;
   if (tolerance?.work !== undefined && probableWithMiners.includes(property)) return true;
   return stall?.causes.some(({ kind }) => kind === 'chance') === true;
 }

@@ -25,6 +25,7 @@ export function reportGuarantees(
   const { beyond = [], work, repaired } = faulty;
   const because = faultySummary(faulty);
   const agreement = judge('agreement');
+  const canBeStalled = manifest.cluster.liarsCanStall && judge('liveness').liars.length > 0;
   return {
     tolerance: {
       tolerated: beyond.length === 0,
@@ -35,7 +36,10 @@ export function reportGuarantees(
     },
     guarantees: {
       safety: createEntry(judge('safety'), 'safety'),
-      liveness: createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness'),
+      liveness: {
+        ...createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness'),
+        ...(canBeStalled && { onlyProbable: true }),
+      },
       agreement: createEntry(agreement, 'agreement', explainAgreement(agreement, verdicts)),
     },
   };

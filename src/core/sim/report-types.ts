@@ -56,6 +56,8 @@ export interface RunReport {
     /** Safety among the replicas, without the clients. It may tolerate more liars than `safety`. */
     readonly agreement: GuaranteeEntry;
   };
+  /** The first violation that is probably a mistake in Quorumscope, and a notice about it. Absent: none. */
+  readonly probableMistake?: { readonly property: string; readonly text: string };
   /** Why the quorum cannot be safe or cannot be reached, or why the cluster is too small. */
   readonly quorumWarning?: string;
   /** The protocol's word for a view: "term". */
@@ -104,6 +106,8 @@ export interface GstEntry {
 export interface GuaranteeEntry extends JudgedAssumptions {
   /** True if the run met the assumptions. The verdicts say whether the guarantee held. */
   readonly applies: boolean;
+  /** Present if the run has liars, and the protocol declares that they may be able to stall it. */
+  readonly onlyProbable?: true;
   /** The assumptions in words. */
   readonly assumes: string;
   /** Why the guarantee applies or has lapsed, in words. */
@@ -178,7 +182,9 @@ export interface ReplicaEntry {
   /** The lies that it tells besides `behaviour`. Absent: none. */
   readonly also?: readonly string[];
   readonly view: View;
-  /** Who leads that view, as far as this replica knows. Null if nobody does. */
+  /** The view to which it is trying to change. Some protocols already count that as its `view`. */
+  readonly wantsView?: View;
+  /** Who leads `view`, as far as this replica knows. Null if nobody does. */
   readonly leader?: ReplicaId | null;
   /** The last slot that it has executed. */
   readonly executedSlot: Slot;

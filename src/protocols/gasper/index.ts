@@ -67,6 +67,7 @@ export const gasper = defineProtocol({
     clocked: true,
     slow: true,
     leakRule: 'gasper/leak',
+    liarsCanStall: true,
     conditions: {
       safety: 'This covers only final blocks, and ends once the inactivity leak takes stake away.',
       liveness:

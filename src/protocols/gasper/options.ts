@@ -24,6 +24,7 @@ export const ownOptions = {
     default: 40,
     least: 0,
     most: 100,
+    essential: true,
     says: 'The weight of a block that arrives in time, in percent of an average slot’s stake.',
   },
   leak: {

@@ -16,7 +16,7 @@ import {
 } from '../kit/index.ts';
 import { isPlanted } from './rules.ts';
 
-const size = { kind: 'count', default: 0, least: 0, most: 128 } as const;
+const size = { kind: 'count', default: 0, least: 0, most: 128, essential: true } as const;
 
 export const ownOptions = {
   electionMs: {

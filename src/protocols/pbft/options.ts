@@ -14,6 +14,7 @@ export const ownOptions = {
     default: 0,
     least: 0,
     most: 128,
+    essential: true,
     label: 'Quorum size',
     says: 'The votes that a decision needs. 0 means ⌊(n + f) / 2⌋ + 1.',
   },

@@ -18,6 +18,8 @@ export type Obstacle = 'no-quorum' | 'leader-cut-off' | 'rotation' | 'no-honest-
 export interface PageVerdict extends Verdict {
   /** Only a pending verdict has one, and only if its wait is no ordinary one. */
   readonly obstacle?: Obstacle;
+  /** Says that this violation is probably a mistake in Quorumscope. At most one verdict has it. */
+  readonly mistake?: string;
 }
 
 /** @param hasAllRules false if a rule was removed, so that a decision may need fewer votes or leaders */

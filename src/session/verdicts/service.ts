@@ -6,7 +6,14 @@ import { verdictsAt } from './verdicts-at.ts';
 
 export const verdictService = (session: OpenSession) => ({
   verdicts: defineCall({
-    full: (cursor: number) => verdictsAt(session.run, session.within(cursor)),
+    full: async (cursor: number) => {
+      const { assembly } = session.run;
+      const verdicts = verdictsAt(session.run, session.within(cursor));
+      if (verdicts.every(({ verdict }) => verdict !== 'violated')) return verdicts;
+      // A lost connection must not hide the violation.
+      const judge = await import('./mark-mistake.ts').catch(() => null);
+      return judge?.markMistake(assembly, verdicts) ?? verdicts;
+    },
     local: () => [],
   }),
   substitutes: defineCall({

@@ -9,6 +9,7 @@ import {
   guaranteeOf,
   type ToleranceName,
 } from '../../../src/core/kernel/verdicts/assumptions.ts';
+import { findLimitation } from '../../../src/core/run/broken-promises.ts';
 import type { Scenario } from '../../../src/core/scenario/types.ts';
 import type { Rng } from '../../../src/explore/swarm/draw/rng.ts';
 import { fixtures } from '../fixtures.ts';
@@ -187,15 +188,15 @@ function checkTiming({ scenario, report, trace }: Run): Outcome {
   };
 }
 
-/** A failure is an exception only if the protocol's fixtures declare it as a published limitation. */
+/** A failure is an exception only if a declared limitation explains it, and the network is still faulty. */
 function judgeGuarantee(property: ToleranceName, run: Run, found?: string, counts = {}): Outcome {
   const { scenario, report } = run;
   const { applies, onlyByRepaired } = report.guarantees[property];
   // Replicas must survive these faults in turn, although the report does not promise it.
   if (!applies && !onlyByRepaired)
     return { property, scenario, counts: { [`${property} lost outside its assumptions`]: Boolean(found) } };
-  const { limitations = [] } = fixtures[report.protocol];
-  const limitation = found && limitations.find((each) => each.of === property && each.explains(run));
+  const mayBeLimited = found && property === 'liveness' && canStillLose(scenario, run.trace);
+  const limitation = mayBeLimited && report.verdicts.map(findLimitation).find(Boolean);
   return {
     property,
     scenario,
@@ -206,7 +207,7 @@ function judgeGuarantee(property: ToleranceName, run: Run, found?: string, count
       [`runs with a topology within the assumptions of ${property}`]: scenario.network.topology !== undefined,
       [`runs with weights or new members within the assumptions of ${property}`]:
         report.members !== undefined,
-      ...(limitation && { [`exceptions: ${limitation.name}`]: 1 }),
+      ...(limitation && { [`exceptions: ${limitation.kind}`]: 1 }),
     },
   };
 }

@@ -4,18 +4,16 @@
  */
 import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
-import type { RunInfo } from '../../../session/open/run-info.ts';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
 import { PackageHelp } from '../../manual/package-help.tsx';
+import { saveSession } from '../../parts/save-session.ts';
 import { screenForHash } from '../../routes/screens.ts';
-import { toSessionFile } from '../../routes/session-link.ts';
 import { saveSituationFile } from '../../screens/situation/files.ts';
 import { RecentList } from '../../storage/recent.tsx';
 import { PageContext, type PageServices, useActions, useEngine, useUi } from '../../store/hooks/use-store.ts';
 import { Button } from '../../widgets/button.tsx';
-import { download, fileName } from '../../widgets/download.ts';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
 import { toSandbox } from './open-files.ts';
@@ -134,7 +132,9 @@ function List({ show, onOpenFile, onClose }: ListProps) {
   const items = [
     { title: 'Share a link, figure or video', Icon: Link, act: () => show('share') },
     { title: 'Open a file', Icon: FolderOpen, act: last(onOpenFile) },
-    ...(info ? [{ title: 'Save the session as a file', Icon: Download, act: last(() => save(info)) }] : []),
+    ...(info
+      ? [{ title: 'Save the session as a file', Icon: Download, act: last(() => saveSession(info)) }]
+      : []),
     ...(isSituation
       ? [{ title: 'Save the situation as a file', Icon: Download, act: last(saveSituation) }]
       : []),
@@ -183,11 +183,6 @@ function Themes() {
       ))}
     </fieldset>
   );
-}
-
-function save(info: RunInfo): void {
-  const name = fileName(info.scenario.id, `seed ${info.seed}`);
-  download(`${name}.json`, `${JSON.stringify(toSessionFile(info), null, 2)}\n`, 'application/json');
 }
 
 /** The list of keys, and the switch for single letters. */
