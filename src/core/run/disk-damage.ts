@@ -39,7 +39,15 @@ export function damagedDisk(
     return corrupted?.state ?? held;
   };
   const after = new Map([...disk].map(([key, value]) => [key, damage(value, 0)]));
-  return note === null ? null : { disk: after, note };
+  if (note === null) return null;
+  const damaged = { disk: after, note };
+  // A list holds spare copies, such as PBFT's signed checkpoints. They go bad too, but get no note.
+  for (const [key, value] of after) {
+    if (!Array.isArray(value)) continue;
+    const copies = value.map((copy) => damage(copy, 0));
+    after.set(key, copies);
+  }
+  return damaged;
 }
 
 /** A state is in the record itself or in one of its fields. */
