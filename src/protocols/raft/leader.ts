@@ -6,6 +6,7 @@ import {
   broadcast,
   type Done,
   type Explain,
+  quotaOf,
   type ReplicaId,
   type Request,
   recheck,
@@ -17,7 +18,7 @@ import { roleOf, signalRole } from './charts.ts';
 import { writeEntries } from './disk.ts';
 import { entriesFrom, entryAt, lastLogIndex, lastLogTerm, requestsWithoutEntry, termAt } from './log.ts';
 import { highestOnMajority, majoritySets, quorumFor, serversAtLeast } from './majority.ts';
-import { asksForChange, holdBackChanges, inheritChange } from './members.ts';
+import { asksForChange, holdBackChanges, inheritChange, mayReceive } from './members.ts';
 import { type Appended, digestOf, type Entry, type RaftMessageOf } from './messages.ts';
 import { explainAppend, explainCommitRule } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
@@ -61,10 +62,12 @@ export function heartbeat(turn: Turn): Done {
     return match === unanswered ? next : match + 1;
   });
   turn.state = { ...state, nextIndex };
-  for (const [id, next] of nextIndex.entries()) {
-    const prevLogIndex = Math.max(next - 1, state.base.slot);
-    if (id !== ctx.self) send(turn, id, { type: 'HEARTBEAT', ...argumentsAfter(state, prevLogIndex) });
-  }
+  for (const [id, next] of nextIndex.entries()) if (id !== ctx.self) sendHeartbeat(turn, id, next);
+}
+
+function sendHeartbeat(turn: Turn, to: ReplicaId, next: Slot): Done {
+  const prevLogIndex = Math.max(next - 1, turn.state.base.slot);
+  send(turn, to, { type: 'HEARTBEAT', ...argumentsAfter(turn.state, prevLogIndex) });
 }
 
 /**
@@ -130,11 +133,16 @@ function replicate(turn: Turn, to: readonly ReplicaId[], next: Slot, { resend }:
   const { state, ctx } = turn;
   const message = messageFrom(turn, next);
   const lastSent = message.type === 'APPEND-ENTRIES' ? next - 1 + message.entries.length : message.slot;
-  const nextIndex = state.nextIndex.map((old, id) => (to.includes(id) ? lastSent + 1 : old));
+  const receivers = to.filter((id) => id === ctx.self || mayReceive(turn, id, lastSent));
+  const nextIndex = state.nextIndex.map((old, id) => (receivers.includes(id) ? lastSent + 1 : old));
   turn.state = { ...state, nextIndex };
   // The leader has a nextIndex for itself too, so `to` can name all servers.
-  if (to.length === ctx.replicas) return broadcast(turn, message);
-  for (const id of to) if (id !== ctx.self) send(turn, id, message, resend);
+  if (receivers.length === ctx.replicas) return broadcast(turn, message);
+  for (const id of to) {
+    if (id === ctx.self) continue;
+    if (receivers.includes(id)) send(turn, id, message, resend);
+    else if (!resend) sendHeartbeat(turn, id, next);
+  }
 }
 
 /** As many entries from `next` on as one message holds, or the snapshot if they are deleted (§7). */
@@ -150,8 +158,8 @@ export function messageFrom(
   return { type: 'APPEND-ENTRIES', ...argumentsAfter(state, next - 1), entries };
 }
 
-export function maxEntries({ own, windowSlots }: Turn['ctx']['options']): number {
-  return own?.entriesPerMessage === 'one' ? 1 : windowSlots;
+export function maxEntries(options: Turn['ctx']['options']): number {
+  return options.own?.entriesPerMessage === 'one' ? 1 : quotaOf(options, options.windowSlots);
 }
 
 /** The arguments of AppendEntries, besides the entries. */

@@ -12,12 +12,14 @@ import {
   firstMembers,
   historyAfter,
   isChange,
+  isMember,
   keepWaiting,
   type MemberRules,
   type Members,
   membersAt,
   membersText,
   newest,
+  type ReplicaId,
   type Request,
   recheck,
   type Slot,
@@ -110,6 +112,20 @@ function mayChange(turn: Turn): boolean {
   if (configurationOf(turn).from > state.commitIndex) return false;
   if (isPlanted(ctx, 'change-too-early')) return true;
   return termAt(state, state.commitIndex) === state.currentTerm;
+}
+
+/**
+ * Whether the leader may send this server its log up to an index. The rule is ours, because the paper sends
+ * nothing to a server without a vote. An old leader may have left a change elsewhere that adds this server.
+ * With a newer log, the server would refuse the candidate that needs its vote, and yet never campaign. So it
+ * gets only committed entries, until a committed entry of this term rules out that change.
+ */
+export function mayReceive(leader: Server, id: ReplicaId, index: Slot): boolean {
+  const { state } = leader;
+  if (index <= state.commitIndex || termAt(state, state.commitIndex) === state.currentTerm) return true;
+  // A change follows a committed entry, so there is none if the leader was elected with an empty log.
+  if (termAt(state, 1) === state.currentTerm) return true;
+  return isMember(configurationOf(leader), id);
 }
 
 /** Once all that is committed is applied, a change that was held back may be free. */
