@@ -1,5 +1,12 @@
 /** Paxos: everything that other modules know about it. */
-import { defineProtocol, firstReply, requestDigest, type TimeUs, type WaitConfig } from '../kit/index.ts';
+import {
+  defineProtocol,
+  firstReply,
+  quotaOf,
+  requestDigest,
+  type TimeUs,
+  type WaitConfig,
+} from '../kit/index.ts';
 import { roleChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
@@ -17,9 +24,8 @@ function bound({ replicas, options, longestDelay, missed, ahead }: WaitConfig): 
   if (exchange >= time('election') || 4 * longestDelay >= time('backoff')) return Number.POSITIVE_INFINITY;
   // Each replica may try once with an old ballot or an old log, and luck may spoil twenty ballots.
   const ballots = (replicas + 20) * 2 * Math.max(time('election'), time('backoff'));
-  return (
-    2 * options.clientRetry + ballots + (4 + Math.ceil((missed + ahead) / options.windowSlots)) * exchange
-  );
+  const answers = 4 + Math.ceil((missed + ahead) / quotaOf(options, options.windowSlots));
+  return 2 * options.clientRetry + ballots + answers * exchange;
 }
 
 export const paxos = defineProtocol({

@@ -2,7 +2,16 @@
  * The learner (§2.3), and the state machine behind it (§3). Slots are learned in any order, and executed in
  * order. What is learned is not on disk: after a crash, the replica learns it again.
  */
-import { type Applied, commitOne, type Done, finish, type ReplicaId, recheck, send } from '../kit/index.ts';
+import {
+  type Applied,
+  commitOne,
+  type Done,
+  finish,
+  quotaOf,
+  type ReplicaId,
+  recheck,
+  send,
+} from '../kit/index.ts';
 import { roleOf } from './charts.ts';
 import { maxSlots, type PaxosMessageOf, type Proposal, proposalName } from './messages.ts';
 import { explainLearn } from './reasons.ts';
@@ -42,7 +51,7 @@ export function onFetch(turn: Turn, { first }: PaxosMessageOf<'FETCH'>, from: Re
   if (needsState) sendSnapshot(turn, from);
   const next = needsState ? (state.saved?.slot ?? 0) + 1 : first;
   const lacking = Object.values(state.learned).filter(({ slot }) => slot >= next);
-  for (const proposal of lacking.slice(0, ctx.options.windowSlots))
+  for (const proposal of lacking.slice(0, quotaOf(ctx.options, ctx.options.windowSlots)))
     send<PaxosMessageOf<'DECIDE'>>(turn, from, { type: 'DECIDE', ...proposal }, true);
 }
 
