@@ -8,6 +8,7 @@
 import { countFor, type Done, invariant, type View, votesFor } from '../kit/index.ts';
 import { precommit, prevote, propose, saveRound } from './broadcast.ts';
 import { decisionOf, execute, keepDecision } from './decisions.ts';
+import { passOnPolka } from './gossip.ts';
 import { addEarlyMessages, roundAhead, signersOf } from './log.ts';
 import { id, nil, type Proposal } from './messages.ts';
 import { uponPolkaOfOldRound, uponSecondProposal } from './planted-rules.ts';
@@ -175,6 +176,7 @@ function uponProposalAndPolka(turn: Turn): boolean {
     const short = !hasPolka(state, round, v) && { case: 'short' };
     cite(turn, 'lock', { ...blanks, ...short }, () => locks(state, v, needed));
     precommit(turn, v); // L40, L41
+    passOnPolka(turn, v);
   } else {
     // This replica has precommitted nil. Others may be locked on v, so v is what it has to propose.
     cite(turn, 'valid', because, () => remembers(state, v));

@@ -5,13 +5,14 @@
  * them, so a client need reach only one replica.
  */
 import {
+  at,
   broadcast,
   type Digest,
   type Done,
   hasReplica,
   type Inspect,
   isMember,
-  membersOf,
+  quotaOf,
   type Refusal,
   type ReplicaId,
   type Request,
@@ -25,7 +26,7 @@ import {
 } from '../kit/index.ts';
 import type { Relay, Status, Vote } from './messages.ts';
 import { cite } from './rules.ts';
-import { logOf, type TendermintState, type Turn } from './state.ts';
+import { type Laggard, logOf, type TendermintState, type Turn } from './state.ts';
 import { validatorsOf } from './validators.ts';
 
 /** The most answers to one STATUS. */
@@ -59,27 +60,72 @@ export function validateRelay(relay: Relay, ctx: StepContext, inspect: Inspect):
 export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
   const { state, ctx } = turn;
   const { slot, round } = status;
-  const relays = relaysFor(state, status);
+  const quota = quotaOf(ctx.options, maxAnswers);
+  const relays = slot < state.h ? decisionsFrom(state, slot, quota) : votesToRelay(state, status);
   const isSameRound = slot === state.h && round === state.round;
   const hasNoValue = isSameRound && relays.every(({ proposals }) => proposals.length === 0);
   const isIdle = hasNoValue && isMember(validatorsOf(state), from) && !hasSigned(state, from);
-  const requests = isIdle ? state.waiting.slice(0, maxAnswers).map(({ request }) => request) : [];
+  const requests = isIdle ? state.waiting.slice(0, quota).map(({ request }) => request) : [];
   const answers = [...relays, ...requests];
   cite(turn, 'status', { from, slot, round, answers: answers.length });
   for (const message of answers) send(turn, from, message, true);
   const lacksRequest =
     isSameRound && state.waiting.length === 0 && hasSigned(state, from) && !hasSigned(state, ctx.self);
-  if (slot > state.h || relays.length === maxAnswers || lacksRequest) send(turn, from, statusMessage(state));
+  const isFull = slot + quota <= state.h;
+  if (slot > state.h || isFull || lacksRequest) send(turn, from, statusMessage(state));
+  if (slot + quota < state.h && !state.laggards.some(({ replica }) => replica === from))
+    turn.state = { ...turn.state, laggards: [...state.laggards, { replica: from, next: slot + quota }] };
 }
 
 /**
- * A replica at an earlier height gets decisions, and one at this height all votes of the current round. If it
- * is in an earlier round, it also gets those of the round before. It can follow with them, because this
- * replica or more than a third of the others did.
+ * A height has ended. In one round trip to a distant replica, more may be decided than an answer holds. So
+ * each new decision also sends it two old ones, and it gains on the others however fast they are.
  */
-function relaysFor(state: TendermintState, { slot, round }: Status): readonly Relay[] {
+export function serveLaggards(turn: Turn): Done {
+  const { state } = turn;
+  if (state.laggards.length === 0) return;
+  const laggards: Laggard[] = [];
+  for (const { replica, next } of state.laggards) {
+    for (const relay of decisionsFrom(state, next, 2)) send(turn, replica, relay, true);
+    if (next + 2 < state.h) laggards.push({ replica, next: next + 2 });
+  }
+  turn.state = { ...state, laggards };
+}
+
+/**
+ * A height has begun, which restarts the timer of STATUS. By handing over one decision just before each
+ * timeout, a liar could remain the only source. So a replica that stays behind asks all others anyway.
+ */
+export function askIfStillBehind(turn: Turn): Done {
+  const { state, ctx } = turn;
+  if (!state.later.some(({ slot }) => slot > state.h)) {
+    if (state.askAt !== null) turn.state = { ...state, askAt: null };
+    return;
+  }
+  if (state.askAt !== null && ctx.now < state.askAt) return;
+  if (state.askAt !== null) broadcast(turn, statusMessage(state));
+  turn.state = { ...state, askAt: ctx.now + 5 * ctx.options.requestTimeout };
+}
+
+/**
+ * A liar that shows each polka to only one replica can keep the locks apart for ever, in rounds that end
+ * before a STATUS is due. So if values still compete after round n, a lock comes with its polka.
+ */
+export function passOnPolka(turn: Turn, value: Digest): Done {
+  const { state, ctx } = turn;
+  if (state.round <= ctx.replicas) return;
+  const proposed = Object.values(state.log).flatMap(({ PROPOSAL }) => PROPOSAL.groups);
+  if (proposed.some(({ digest }) => digest !== value))
+    broadcast(turn, createRelay(state, 'PREVOTE', state.round, value));
+}
+
+/**
+ * A replica at this height gets all votes of the current round. If it is in an earlier round, it also gets
+ * those of the round before. It can follow with them, because this replica or more than a third of the others
+ * did.
+ */
+function votesToRelay(state: TendermintState, { slot, round }: Status): readonly Relay[] {
   if (slot > state.h) return [];
-  if (slot < state.h) return decisionsFrom(state, slot);
   const rounds = round < state.round ? [state.round - 1, state.round] : [state.round];
   return rounds.flatMap((number) => [
     ...relaysForRound(state, 'PREVOTE', number),
@@ -87,8 +133,8 @@ function relaysFor(state: TendermintState, { slot, round }: Status): readonly Re
   ]);
 }
 
-function decisionsFrom({ decision }: TendermintState, first: Slot): readonly Relay[] {
-  const known = membersOf(decision).slice(first - 1, first - 1 + maxAnswers);
+function decisionsFrom({ decision }: TendermintState, first: Slot, count: number): readonly Relay[] {
+  const known = Array.from({ length: count }, (_, offset) => at(decision, first - 1 + offset) ?? []).flat();
   return known.map(({ proposal, votes }) => {
     const { slot, round } = proposal;
     return { type: 'RELAY', slot, round, proposals: [proposal], votes };

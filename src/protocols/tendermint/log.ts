@@ -12,6 +12,7 @@ import {
   keepEvidence,
   keepWaiting,
   moreThanAThird,
+  quotaOf,
   type Refusal,
   type ReplicaId,
   type Request,
@@ -119,11 +120,12 @@ function admitsSecond(turn: Turn, message: Signed, { groups }: Tally<Signed>): b
   if (keepEvidence(turn, first, message)) cite(turn, 'evidence', { signer, type, slot, round });
   if (same !== undefined) return false;
   if (isPlanted(turn.ctx, 'first-vote-only')) return false;
-  if (before.length < limits.valuesEach) return true;
+  const most = quotaOf(turn.ctx.options, limits.valuesEach);
+  if (before.length < most) return true;
   // More than a third include an honest replica, so liars alone cannot fill the log with values.
   const others = Math.max(...Object.values(logOf(turn.state, round)).map((tally) => countFor(tally, value)));
   if (others >= moreThanAThird(validatorsOf(turn.state).total)) return true;
-  refuse(turn, 'too-many-values', { signer, most: limits.valuesEach, slot, round });
+  refuse(turn, 'too-many-values', { signer, most, slot, round });
   return false;
 }
 
@@ -133,7 +135,7 @@ function keepForLater(turn: Turn, message: Signed): Done {
   const { type, slot, round, replica: signer } = message;
   const same = later.filter((kept) => kept.replica === signer);
   if (same.some(({ signature }) => signature === message.signature)) return;
-  const oldest = same.length < limits.laterEach ? undefined : same[0];
+  const oldest = same.length < quotaOf(turn.ctx.options, limits.laterEach) ? undefined : same[0];
   turn.state = { ...turn.state, later: [...later.filter((kept) => kept !== oldest), message] };
   cite(turn, 'later', { self: turn.ctx.self, signer, type, slot, round });
 }

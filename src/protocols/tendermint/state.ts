@@ -13,9 +13,11 @@ import {
   emptyTally,
   firstMembers,
   type MemberHistory,
+  type ReplicaId,
   type Slot,
   type StepContext,
   type Tally,
+  type TimeUs,
   type TurnOf,
   type View,
 } from '../kit/index.ts';
@@ -44,6 +46,10 @@ export interface TendermintState extends ClientRecords {
   /** Messages for later rounds and heights. */
   readonly later: readonly Signed[];
   readonly evidence: readonly Evidence<Signed>[];
+  /** The replicas that lacked more decisions than one answer holds. */
+  readonly laggards: readonly Laggard[];
+  /** When this replica sends a STATUS if it is still behind. Null if it is not behind. */
+  readonly askAt: TimeUs | null;
   /** The validators of each height. They follow from the decisions, so they need no record on disk. */
   readonly members: MemberHistory;
   /** True while the application executes the decision of height h. */
@@ -69,6 +75,12 @@ export type RoundLog = {
 export interface Decision {
   readonly proposal: Proposal;
   readonly votes: readonly Precommit[];
+}
+
+export interface Laggard {
+  readonly replica: ReplicaId;
+  /** The first height whose decision it has not been sent. */
+  readonly next: Slot;
 }
 
 /** The record `round` on disk. */
@@ -103,6 +115,8 @@ export function initialState(ctx: StepContext): TendermintState {
     log: {},
     later: [],
     evidence: [],
+    laggards: [],
+    askAt: null,
     members: [firstMembers(ctx)],
     executing: false,
     lastLog: emptyRound,

@@ -24,7 +24,7 @@ import {
   uponStart,
 } from './algorithm.ts';
 import { onExecuted } from './decisions.ts';
-import { onStatus, passOn, statusMessage, validateRelay } from './gossip.ts';
+import { askIfStillBehind, onStatus, passOn, serveLaggards, statusMessage, validateRelay } from './gossip.ts';
 import { addMessage, addRequest, validateProposal } from './log.ts';
 import { messages, type Signed, type TendermintMessage } from './messages.ts';
 import { onRecover, resume } from './recovery.ts';
@@ -88,6 +88,8 @@ function onTimer(turn: Turn, timer: TimerName): Done {
 function onApplied(turn: Turn, answer: Applied): Done {
   onExecuted(turn, answer);
   startNextHeight(turn);
+  serveLaggards(turn);
+  askIfStillBehind(turn);
   if (answer.slot === turn.state.replayTo) resume(turn);
   recheck(turn, 'rules');
 }
