@@ -95,6 +95,15 @@ it('an ordinary wait blames no crash while the others can supply the votes', asy
   expect(blamedIn(await run('pbft', [crash(0)], 500))).toEqual(['crashed']);
 });
 
+it('names a dropped rule, unless the wait is ordinary or no rule could help', async () => {
+  const protocol = { id: 'pbft', replicas: 4, bugs: ['nobody-joins'] };
+  const report = await run('pbft', [crash(0), ...cuts(0, ['c0', 3])], 2000, { protocol });
+  expect(blamedIn(report)).toEqual(['crashed', 'cut', 'dropped-rule']);
+  expect(report.guarantees.liveness.because).toContain('PB14');
+  expect(blamedIn(await run('pbft', [], 15, { protocol }))).toEqual([]);
+  expect(blamedIn(await run('pbft', [crash(0), crash(1)], 900, { protocol }))).toEqual(['crashed']);
+});
+
 it('names a full queue', async () => {
   const network = { delayMs: 10, bandwidthMbps: 0.002 };
   expect(blamedIn(await run('pbft', [crash(3)], 30_000, { network }))).toEqual(['full-queue']);

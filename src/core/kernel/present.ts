@@ -121,6 +121,8 @@ export interface ReplicaGlyph {
   readonly slots: readonly SlotGlyph[];
   /** The value that the replica is locked on, and the view in which it locked. Absent: it has no lock. */
   readonly lock?: { readonly digest: Digest; readonly view: View };
+  /** True if this lock forbids a vote for the latest proposal. It explains stalls. */
+  readonly isLockInTheWay?: boolean;
   /** A value that it has refused because of this lock, although a newer quorum backed that value. */
   readonly lockedOut?: Digest;
   /** The ring of a view change, which replaces the slot's ring: "to view 1, 2/3". */

@@ -154,6 +154,8 @@ export interface Manifest<S = unknown> {
   rounds?(run: { readonly faults: number; readonly bugs: ReadonlySet<string> }): number;
   /** Which draws can make that time too short, in a clause: "votes can split". Null or absent: none. */
   badLuck?(options: ProtocolOptions): string | null;
+  /** False if no luck could make one of these replicas the leader. A stall is then not blamed on chance. */
+  canElect?(replicas: readonly { readonly state: S; readonly ctx: DescribeContext }[]): boolean;
   /** The order of the leaders, if it is fixed and a commit needs several in a row. It explains stalls. */
   rotation?(config: PropertyConfig): Rotation | null;
   /** Present if a leader stays while the others hear its heartbeats. It explains stalls. */
@@ -207,6 +209,8 @@ export interface WaitConditions {
   readonly liars: number;
   /** The number of replicas that are up, correct and connected. It falls when some of them leave. */
   readonly connected: number;
+  /** With weights: the total weight, divided by that of the lightest member whose vote is needed. */
+  readonly leaderCycle?: number;
   /** The highest slot that a replica has executed. */
   readonly executed: Slot;
 }

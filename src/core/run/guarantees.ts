@@ -11,6 +11,7 @@ import { findLostRelays } from '../sim/world/splits.ts';
 import { describeAssumptions } from '../text/assumptions.ts';
 import { faultySummary } from '../text/fault-budget.ts';
 import { describeLapse, explainAgreement } from '../text/faults.ts';
+import { causeWords } from '../text/stall.ts';
 
 export function reportGuarantees(
   manifest: Manifest,
@@ -25,6 +26,7 @@ export function reportGuarantees(
   const { beyond = [], work, repaired } = faulty;
   const because = faultySummary(faulty);
   const agreement = judge('agreement');
+  const liveness = createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness');
   const canBeStalled = manifest.cluster.liarsCanStall && judge('liveness').liars.length > 0;
   return {
     tolerance: {
@@ -37,7 +39,7 @@ export function reportGuarantees(
     guarantees: {
       safety: createEntry(judge('safety'), 'safety'),
       liveness: {
-        ...createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness'),
+        ...nameDroppedRules(liveness, verdicts),
         ...(canBeStalled && { onlyProbable: true }),
       },
       agreement: createEntry(agreement, 'agreement', explainAgreement(agreement, verdicts)),
@@ -52,6 +54,15 @@ function createEntry(faulty: Faulty, name: ToleranceName, whyItApplies?: string 
     assumes: describeAssumptions(faulty, name),
     because: describeLapse(faulty, name) ?? whyItApplies ?? `The run meets the assumptions of ${name}.`,
   };
+}
+
+/** With all its rules, a protocol often gets through even where nothing is guaranteed. */
+function nameDroppedRules(entry: GuaranteeEntry, verdicts: RunReport['verdicts']): GuaranteeEntry {
+  if (entry.applies) return entry;
+  const causes = verdicts.flatMap(({ stall }) => stall?.causes ?? []);
+  const dropped = causes.filter(({ kind }) => kind === 'dropped-rule');
+  const sentences = new Set(causeWords(dropped, 'view'));
+  return { ...entry, because: [entry.because, ...sentences].join(' ') };
 }
 
 /** Some conditions, such as a partition, break the assumptions only while they keep somebody waiting. */

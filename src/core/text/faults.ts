@@ -153,7 +153,7 @@ function beyondWords({ kind, replicas, relays }: Beyond, faulty: Faulty, name: T
     'old-members': 'A client knows only former members, and too few of them can answer it.',
     'equal-timeouts': `${protocol} assumes that timeouts differ, but those of ${named} expire together.`,
     'one-replica': 'A client asks only one replica.',
-    leaders: 'Too few leaders in a row are working.',
+    leaders: 'The fixed order of the leaders has too few good ones in a row.',
     work: `${protocol} needs honest miners to do more than half of the work.`,
     'false-reply': `${have} sent a false reply, and a client believes the first one.`,
     leak: 'After the inactivity leak, two chains can become final, and nobody can be slashed.',

@@ -63,9 +63,11 @@ function describeCause(cause: Exclude<Cause, BadLinks>, viewWord: string): reado
       ];
     case 'rotation':
       return [
-        `A commit needs good leaders in ${cause.needs} ${viewWord}s in a row.`,
+        cause.unit === 'epoch'
+          ? `Finality needs good leaders in the first ${viewWord}s of ${cause.needs} epochs in a row.`
+          : `A commit needs good leaders in ${cause.needs} ${viewWord}s in a row.`,
         `Their order is fixed: without ${formatEndpoints(cause.replicas)}, ` +
-          `it never has more than ${cause.longest}.`,
+          (cause.longest === 0 ? 'it has none.' : `it never has more than ${cause.longest}.`),
       ];
     case 'old-members':
       return [`${cause.client} has missed a change, and trusts only ${formatEndpoints(cause.replicas)}.`];
@@ -76,6 +78,13 @@ function describeCause(cause: Exclude<Cause, BadLinks>, viewWord: string): reado
       ];
     case 'locks':
       return lockWords(cause, viewWord);
+    case 'unknown-lock': {
+      const holders = formatEndpoints(cause.replicas);
+      const locks = plural(cause.replicas.length, `lock of ${holders} holds`, `locks of ${holders} hold`);
+      return [`The ${locks} up the slot until a leader proposes the locked value.`];
+    }
+    case 'dropped-rule':
+      return [`A dropped rule may be to blame (${cause.title}).`];
     case 'chance':
       return [`The time limit holds only with high probability, because ${cause.luck}.`];
     default: {

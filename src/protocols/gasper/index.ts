@@ -12,7 +12,7 @@ import { validatorChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
 import { maxChain, maxPayload, messages } from './messages.ts';
 import { narration } from './narration.ts';
-import { ownOptions, slotLength, slotsPerEpoch } from './options.ts';
+import { leaderOf, ownOptions, slotLength, slotsPerEpoch } from './options.ts';
 import { rules } from './rules.ts';
 import { nothingSigned } from './state.ts';
 import { steps } from './steps.ts';
@@ -97,4 +97,14 @@ export const gasper = defineProtocol({
     evidence,
   },
   bound,
+  // A checkpoint is final only if the next one is justified too.
+  rotation(config) {
+    if (config.options.own?.leaders !== 'rotation') return null;
+    return {
+      inRow: 2,
+      period: config.replicas,
+      viewsPerEpoch: slotsPerEpoch,
+      leaderOf: (slot) => leaderOf(slot, config),
+    };
+  },
 });

@@ -21,7 +21,7 @@ import { narration } from './narration.ts';
 import { rules } from './rules.ts';
 import { steps } from './steps.ts';
 import { raftProperties } from './verdicts.ts';
-import { describeReplica, glyphOf, waitingFor } from './view.ts';
+import { canElect, describeReplica, glyphOf, waitingFor } from './view.ts';
 
 /** The options that a scenario can give Raft under `protocol.options.own`. */
 export const ownOptions = {
@@ -160,4 +160,5 @@ export const raft = defineProtocol({
     preVote: own?.preVote === true,
   }),
   badLuck: () => 'the votes of an election can split',
+  canElect,
 });

@@ -17,12 +17,14 @@ import {
   weighed,
 } from '../kit/index.ts';
 import { roleOf } from './charts.ts';
-import { entriesFrom, entryAt, isSame, lastLogIndex } from './log.ts';
+import { entriesFrom, entryAt, isSame, lastLogIndex, lastLogTerm } from './log.ts';
 import { isMajority, quorumFor, serversAtLeast } from './majority.ts';
 import { configurationOf, type Server } from './members.ts';
 import { digestOf } from './messages.ts';
-import type { RaftState, Read } from './state.ts';
+import { isUpToDate } from './request-vote.ts';
+import type { Place, RaftState, Read } from './state.ts';
 import { readAskedAbout } from './thesis/reads.ts';
+import { mayLead } from './thesis/removal.ts';
 
 const levels = { stored: 1, committed: 3, executed: 4 } as const;
 
@@ -143,6 +145,16 @@ export function waitingFor(state: RaftState, config: DescribeContext, goal?: Goa
   const old = open.find((entry) => entry.term < term);
   const before = old && { before: { slot: old.slot, term: old.term } };
   return { subject: { slot, term }, ...describeVotes(server, 'APPENDED', from), ...before };
+}
+
+/** True if one of these servers may campaign, and its log would get it a majority among them. */
+export function canElect(servers: readonly Server[]): boolean {
+  const lastOf = ({ state }: Server): Place => ({ slot: lastLogIndex(state), term: lastLogTerm(state) });
+  return servers.filter(mayLead).some((candidate) => {
+    const voters = servers.filter((voter) => isUpToDate(lastOf(candidate), lastOf(voter)));
+    const votes = voters.map(({ ctx }) => ctx.self);
+    return isMajority(candidate, votes);
+  });
 }
 
 /** What a leader's read lacks. A read that is confirmed waits for the open entries. */

@@ -5,8 +5,10 @@ import {
   convictedBy,
   defineProtocol,
   moreThanTwoThirds,
+  quotaOf,
   requestDigest,
   type TimeUs,
+  type View,
   type WaitConfig,
 } from '../kit/index.ts';
 import { board } from './board.ts';
@@ -25,17 +27,27 @@ import { describeReplica, glyphOf, waitingFor } from './view.ts';
 /**
  * The longest time that a request may wait once the network is good. The paper's proof needs timeouts that
  * exceed the delays, so some rounds may pass first. Each slot begins again with round 0.
+ * A lock can hold up a slot until its holder leads, and a light member seldom does.
  */
 function bound(config: WaitConfig): TimeUs {
-  const { options, replicas, longestDelay, longestTimer, ahead, missed } = config;
-  let perSlot = 0;
-  for (let round = 0, good = 0; good <= 2 * replicas; round++) {
+  const { options, replicas, longestDelay, longestTimer, ahead, missed, leaderCycle = 0 } = config;
+  function isLongEnough(round: View): boolean {
     const { propose, votes } = timeoutsOf(round, config);
-    perSlot += propose + 2 * votes + 4 * longestDelay;
-    if (votes > 2 * longestDelay && propose > votes + 2 * longestDelay) good++;
-    if (round > 1_000) return Number.POSITIVE_INFINITY;
+    return votes > 2 * longestDelay && propose > votes + 2 * longestDelay;
   }
-  const catchUp = 5 * options.requestTimeout * (2 + Math.ceil(missed / maxAnswers));
+  function durationOf(round: View): TimeUs {
+    const { propose, votes } = timeoutsOf(round, config);
+    return propose + 2 * votes + 4 * longestDelay;
+  }
+  let firstGood = 0;
+  while (!isLongEnough(firstGood)) {
+    firstGood++;
+    if (firstGood + 2 * replicas > 1_000) return Number.POSITIVE_INFINITY;
+  }
+  const last = firstGood + 2 * Math.max(replicas, leaderCycle);
+  // The durations form an arithmetic series.
+  const perSlot = ((last + 1) * (durationOf(0) + durationOf(last))) / 2;
+  const catchUp = 5 * options.requestTimeout * (2 + Math.ceil(missed / quotaOf(options, maxAnswers)));
   return 2 * options.clientRetry + 3 * longestTimer + catchUp + (1 + ahead) * perSlot;
 }
 

@@ -48,9 +48,18 @@ export function glyphOf(state: State, config: DescribeContext): ReplicaGlyph {
     slots: [slot - 1, slot].filter((height) => height > 0).map((height) => slotGlyph(state, height, config)),
     change: null,
     ...(state.lockedRound >= 0 && { lock: { digest: state.lockedValue, view: state.lockedRound } }),
+    ...(isLockInTheWay(state) && { isLockInTheWay: true }),
     ...(isSameLock && { lockedOut: lockedOut.value }),
     ...weighed(validatorsOf(state)),
   };
+}
+
+function isLockInTheWay({ log, lockedRound, lockedValue }: State): boolean {
+  if (lockedRound < 0) return false;
+  const latest = Object.values(log).findLast(({ PROPOSAL }) => PROPOSAL.groups.length > 0);
+  const proposal = latest?.PROPOSAL.groups[0]?.votes.vote;
+  if (proposal === undefined || proposal.round <= lockedRound) return false;
+  return proposal.validRound < lockedRound && id(proposal) !== lockedValue;
 }
 
 const levels = { open: 0, proposed: 1, valid: 2, executed: 4 } as const;

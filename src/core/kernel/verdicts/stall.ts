@@ -27,6 +27,8 @@ export type Cause =
   | OutdatedClient
   | EqualTimeouts
   | BlockingLocks
+  | UnknownLock
+  | DroppedRule
   | Chance;
 
 export interface FaultyReplicas {
@@ -91,6 +93,8 @@ export interface BadRotation {
   /** The views in a row that a commit needs, and the most that have good leaders. */
   readonly needs: number;
   readonly longest: number;
+  /** Present if these numbers count epochs, by the leaders of their first views. */
+  readonly unit?: 'epoch';
 }
 
 /** A client has missed a change of members, and too few of those that it knows can answer. */
@@ -122,6 +126,19 @@ export interface HeldLock {
   readonly replicas: readonly ReplicaId[];
 }
 
+/** No quorum is left without these replicas, and the leaders propose values that their locks forbid. */
+export interface UnknownLock {
+  readonly kind: 'unknown-lock';
+  readonly replicas: readonly ReplicaId[];
+}
+
+/** A planted bug has removed a rule, with which the replicas might have gone on. */
+export interface DroppedRule {
+  readonly kind: 'dropped-rule';
+  readonly bug: string;
+  readonly title: string;
+}
+
 /** Other draws could end the wait. */
 export interface Chance {
   readonly kind: 'chance';
@@ -135,6 +152,11 @@ export interface Rotation {
   readonly inRow: number;
   /** From any view, this many views show the whole order. */
   readonly period: number;
+  /**
+   * Present if only the first view of each epoch matters. `inRow` and `period` then count epochs. A leader
+   * that is down does no harm there, because an earlier block takes the place of its own.
+   */
+  readonly viewsPerEpoch?: number;
   leaderOf(view: View): ReplicaId;
 }
 

@@ -17,11 +17,20 @@ export function explainByChance(moment: StallContext): Chance | null {
   const luck = manifest.badLuck?.(config.options);
   if (!luck || !needsElection(moment) || bugs.length > 0 || everyone(world).some(world.hasLied)) return null;
   if (findOutsiders(world, wait.replicas).length > 0) return null;
+  if (!couldElect(moment)) return null;
   const hasCoin = world.spec.assumes.includes('common-coin');
   const draws = (id: ReplicaId): boolean =>
     Object.keys(stateOf(id)?.draws ?? {}).length > 0 && exactTimeout(id, 0, moment) === null;
   const waits = wait.replicas.some((id) => (hasCoin || draws(id)) && waitingOf(id) !== null);
   return waits ? { kind: 'chance', luck } : null;
+}
+
+function couldElect({ manifest, config, wait, stateOf }: StallContext): boolean {
+  const replicas = wait.replicas.flatMap((self) => {
+    const state = stateOf(self);
+    return state === null ? [] : [{ state: state.protocol, ctx: { ...config, self } }];
+  });
+  return manifest.canElect?.(replicas) ?? true;
 }
 
 interface Candidate {

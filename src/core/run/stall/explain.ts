@@ -19,9 +19,10 @@ import { replicaWaits } from '../../text/waiting.ts';
 import { faultsOnTheWay } from './awaited.ts';
 import { equalTimeouts, explainByChance } from './chance.ts';
 import type { StallContext, Stuck } from './context.ts';
+import { findDroppedRules } from './dropped-rules.ts';
 import { type FaultSet, findLoss, linksFromTo, toCauses, workingReplicas } from './faults.ts';
 import { awaitedCandidate, badRotation, deafCandidate, lastingLeader } from './leaders.ts';
-import { findBlockingLocks } from './locks.ts';
+import { findBlockingLocks, findUnknownLock } from './locks.ts';
 import { damageAgainstQuorum, faultsAgainstQuorum } from './quorum.ts';
 import { neededHits, overdueHits } from './rules.ts';
 
@@ -47,9 +48,11 @@ export function createExplainer(
     const first = firstStuck(moment);
     const stuck = first && (findBlocker(first, moment) ?? first);
     const [faults, deeper] = findCauses(stuck, moment);
-    const causes = [...faults, ...deeper];
+    const isHeldUp = faults.length + deeper.length > 0 || needsCause(moment);
+    const dropped = isHeldUp ? findDroppedRules(moment) : [];
+    const causes = [...faults, ...deeper, ...dropped];
     const stall: Stall = { replica: null, waiting: null, ...stuck, causes };
-    const sentences = causeWords(deeper, manifest.viewWord ?? 'view');
+    const sentences = causeWords([...deeper, ...dropped], manifest.viewWord ?? 'view');
     const isLeader = stuck !== first && stuck && glyphOf(stuck.replica)?.leaders.includes(stuck.replica);
     return {
       stall,
@@ -100,7 +103,12 @@ function findCauses(
   const deeper =
     deaf ??
     outdatedClient(moment) ??
-    (isCertain ? null : (findBlockingLocks(moment) ?? badRotation(moment) ?? equalTimeouts(moment))) ??
+    (isCertain
+      ? null
+      : (findBlockingLocks(moment) ??
+        findUnknownLock(moment) ??
+        badRotation(moment) ??
+        equalTimeouts(moment))) ??
     explainByChance(moment);
   const slow = findSlowness(moment);
   const working = workingReplicas(world);
@@ -109,7 +117,7 @@ function findCauses(
     ...againstQuorum,
     ...(isCertain || deeper !== null ? [] : damageAgainstQuorum(moment)),
     ...(deeper?.kind === 'rotation' ? [faultsAround(deeper.replicas, moment)] : []),
-    ...(deeper?.kind === 'locks' ? [{ replicas: absent }] : []),
+    ...(deeper?.kind === 'locks' || deeper?.kind === 'unknown-lock' ? [{ replicas: absent }] : []),
     ...(stuck && !isCertain ? faultsOnTheWay(stuck, moment) : []),
     { hits: slow?.hits ?? [] },
   ];

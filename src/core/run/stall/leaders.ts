@@ -6,7 +6,7 @@
 import type { ReplicaId } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
 import type { BadRotation, DeafCandidate, LastingLeader } from '../../kernel/verdicts/stall.ts';
-import { everyone, type ReplicaGroup } from '../../sim/world/connected.ts';
+import { everyone, findOutsiders, type ReplicaGroup } from '../../sim/world/connected.ts';
 import { membersNow } from '../../sim/world/membership.ts';
 import { losesOnLink } from '../../sim/world/rule-hits.ts';
 import type { StallContext, Stuck } from './context.ts';
@@ -76,30 +76,48 @@ export function lastingLeader(stuck: Stuck, moment: StallContext): LastingLeader
   return { kind: 'heartbeats', leader, followers, candidates, ...(option && { option }) };
 }
 
+export function badRotation(moment: StallContext): BadRotation | null {
+  const { manifest, config, wait, world, glyphOf } = moment;
+  const rotation = wait.client === undefined ? null : manifest.rotation?.(config);
+  if (!rotation) return null;
+  const { inRow, period, viewsPerEpoch } = rotation;
+  const members = membersNow(world.membership);
+  const good = viewsPerEpoch ? harmlessLeaders(moment) : workingLeaders(moment);
+  if (weightOf(members, good) < members.quorum) return null;
+  const first = Math.max(1, ...good.map((id) => glyphOf(id)?.view ?? 0));
+  let run = 0;
+  let longest = 0;
+  for (let turn = first; turn < first + period + inRow; turn++) {
+    run = good.includes(rotation.leaderOf(turn * (viewsPerEpoch ?? 1))) ? run + 1 : 0;
+    longest = Math.max(longest, run);
+  }
+  if (longest >= inRow) return null;
+  const replicas = everyone(world).filter((id) => !good.includes(id));
+  return { kind: 'rotation', replicas, needs: inRow, longest, ...(viewsPerEpoch && { unit: 'epoch' }) };
+}
+
 /**
  * A view fails if its leader is down, reaches no quorum or hears nobody. A liar may behave, so its views
  * count as good while the wait is in time.
  */
-export function badRotation({ manifest, config, wait, world, glyphOf }: StallContext): BadRotation | null {
-  const rotation = wait.client === undefined ? null : manifest.rotation?.(config);
-  if (!rotation) return null;
+function workingLeaders({ wait, world }: StallContext): ReplicaGroup {
   const members = membersNow(world.membership);
   const up = everyone(world).filter(world.isUp);
   const reachedBy = (leader: ReplicaId): ReplicaGroup =>
     up.filter((id) => id === leader || world.isOpenLink(leader, id));
   const hears = (leader: ReplicaId): boolean =>
     up.some((id) => id !== leader && world.isOpenLink(id, leader));
-  const good = (wait.limit === 'ahead' ? up : workingReplicas(world)).filter(
+  return (wait.limit === 'ahead' ? up : workingReplicas(world)).filter(
     (leader) => weightOf(members, reachedBy(leader)) >= members.quorum && hears(leader),
   );
-  if (weightOf(members, good) < members.quorum) return null;
-  const first = Math.max(1, ...good.map((id) => glyphOf(id)?.view ?? 0));
-  let [run, longest] = [0, 0];
-  for (let view = first; view < first + rotation.period + rotation.inRow; view++) {
-    run = good.includes(rotation.leaderOf(view)) ? run + 1 : 0;
-    longest = Math.max(longest, run);
-  }
-  if (longest >= rotation.inRow) return null;
-  const replicas = everyone(world).filter((id) => !good.includes(id));
-  return { kind: 'rotation', replicas, needs: rotation.inRow, longest };
+}
+
+/**
+ * An epoch fails if its first block reaches only some voters in time. A liar or a partly connected leader can
+ * cause that, but need not, so it is blamed only once the wait is too long.
+ */
+function harmlessLeaders({ wait, world }: StallContext): ReplicaGroup {
+  if (wait.limit !== 'passed') return everyone(world);
+  const outsiders = findOutsiders(world, wait.replicas).map(({ replica }) => replica);
+  return everyone(world).filter((id) => !world.isUp(id) || !(world.hasLied(id) || outsiders.includes(id)));
 }

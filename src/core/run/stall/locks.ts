@@ -4,7 +4,7 @@
  */
 import type { Digest } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
-import type { BlockingLocks, HeldLock } from '../../kernel/verdicts/stall.ts';
+import type { BlockingLocks, HeldLock, UnknownLock } from '../../kernel/verdicts/stall.ts';
 import type { ReplicaGroup } from '../../sim/world/connected.ts';
 import { membersNow } from '../../sim/world/membership.ts';
 import type { StallContext } from './context.ts';
@@ -29,6 +29,22 @@ export function findBlockingLocks(moment: StallContext): BlockingLocks | null {
   // Until the time limit has passed, a leader may still propose a locked value that enough replicas accept.
   if (wait.limit !== 'passed' && locks.some(({ digest }) => canGetQuorum(digest))) return null;
   return { kind: 'locks', replicas, locks };
+}
+
+/**
+ * With all rules, a lock is in the way only until its holder leads, but weights can make that a long wait.
+ */
+export function findUnknownLock({ bugs, wait, world, glyphOf }: StallContext): UnknownLock | null {
+  if (bugs.length > 0 || wait.goal === 'catch-up') return null;
+  const working = workingReplicas(world);
+  const replicas = working.filter((id) => {
+    const glyph = glyphOf(id);
+    return glyph?.isLockInTheWay && glyph.executedSlot === world.membership.decided;
+  });
+  const others = working.filter((id) => !replicas.includes(id));
+  const members = membersNow(world.membership);
+  const areNeeded = replicas.length > 0 && weightOf(members, others) < members.quorum;
+  return areNeeded ? { kind: 'unknown-lock', replicas } : null;
 }
 
 function listLocks(replicas: ReplicaGroup, { glyphOf }: StallContext): readonly HeldLock[] {

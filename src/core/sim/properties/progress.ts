@@ -3,7 +3,7 @@
  * measured wait begins when enough correct replicas are up and connected, without loss, with each other and
  * with the client. It starts again when too few of them are left. PROGRESS is violated if it exceeds the
  * protocol's bound. That is fixed when the wait begins. Only waiting requests of other clients extend it, and
- * miners that leave.
+ * miners or heavy members that leave.
  */
 
 import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
@@ -14,6 +14,7 @@ import type { ClientEvent, TraceEvent } from '../../kernel/trace.ts';
 import type { Verdict } from '../../kernel/verdicts/property.ts';
 import { sign } from '../event-flags.ts';
 import { connectedGroups, everyone, type ReplicaGroup } from '../world/connected.ts';
+import { leaderCycleOf } from '../world/membership.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import { findLastingGroups, restartsWait } from './lasting-wait.ts';
 import {
@@ -132,7 +133,8 @@ function reconsider(waitPolicy: WaitPolicy, memory: Memory, at: TimeUs, world: T
       ? findLastingGroups(request.groups, world, request.client)
       : [];
     if (groups.length === 0) return begun(waitPolicy, memory, request, ahead, at, world);
-    const conditions = { ...request.conditions, connected: sizeOfLargest(groups) };
+    const leaderCycle = Math.max(request.conditions.leaderCycle ?? 0, leaderCycleOf(groups, world));
+    const conditions = { ...request.conditions, connected: sizeOfLargest(groups), leaderCycle };
     return withAhead(waitPolicy, { ...request, groups, conditions }, request.ahead);
   });
 }
@@ -175,7 +177,7 @@ function begun(
     groups,
     from,
     whyNotPromised,
-    conditions: waitConditions(world, groups),
+    conditions: { ...waitConditions(world, groups), leaderCycle: leaderCycleOf(groups, world) },
   };
   return withAhead(waitPolicy, request, ahead);
 }

@@ -95,3 +95,25 @@ export function membersNeededBy(group: readonly ReplicaId[], world: Progress): r
     ...undecided.filter(canVote).map((members) => createElectorate(cluster, members)),
   ];
 }
+
+/**
+ * Where members lead as often as their weights say: in about so many turns, each member of a group's heaviest
+ * quorum leads once. It is 0 for other protocols.
+ */
+export function leaderCycleOf(groups: readonly (readonly ReplicaId[])[], world: Progress): number {
+  if (world.cluster.members?.weighted !== true) return 0;
+  const cycles = groups.flatMap((group) =>
+    membersNeededBy(group, world).map((members) => cycleAmong(members, group)),
+  );
+  return Math.max(0, ...cycles);
+}
+
+function cycleAmong({ weights, total, quorum }: Electorate, group: readonly ReplicaId[]): number {
+  const descending = group.map((id) => weights[id] ?? 0).sort((a, b) => b - a);
+  let votes = 0;
+  for (const weight of descending) {
+    votes += weight;
+    if (votes >= quorum) return Math.ceil(total / weight);
+  }
+  return 0;
+}

@@ -2,18 +2,18 @@
 import { type Done, isMember } from '../../kit/index.ts';
 import { roleOf, signalRole } from '../charts.ts';
 import { heartbeat } from '../leader.ts';
-import { configurationOf } from '../members.ts';
+import { configurationOf, type Server } from '../members.ts';
 import { cite } from '../rules.ts';
 import type { Turn } from '../state.ts';
 
 /**
  * A removed server may lead until its removal is committed, because it may be the only one with that entry.
  */
-export function mayLead(turn: Turn): boolean {
-  const { state, ctx } = turn;
-  const members = configurationOf(turn);
+export function mayLead(server: Server): boolean {
+  const { state, ctx } = server;
+  const members = configurationOf(server);
   if (isMember(members, ctx.self)) return true;
-  return members.from > state.commitIndex && isMember(configurationOf(turn, members.from - 1), ctx.self);
+  return members.from > state.commitIndex && isMember(configurationOf(server, members.from - 1), ctx.self);
 }
 
 /** A leader first applies all that it has committed, so that those clients get their results. */

@@ -22,6 +22,7 @@ it.each([
   const causes = [
     { kind: 'crashed', replicas: [3] },
     { kind: 'locks', replicas: [0], locks },
+    { kind: 'dropped-rule', bug: 'lock-never-opens' },
   ];
   expect(progress).toMatchObject({ verdict, stall: { causes } });
   expect(progress.because).toMatch(/R0 .*round 0.*R1 and R2 .*round 1/);
