@@ -138,14 +138,25 @@ describe('a reply is refused', () => {
     expect(client).toBe(before);
   });
 
-  it('when the same replica has answered: it counts once, whatever it says', () => {
+  it('when the same replica has answered: it counts once', () => {
     const { client } = take(waiting, reply({ replica: 1 }));
     for (const again of [
       reply({ replica: 1 }),
-      reply({ replica: 1, result: '01' }),
+      reply({ replica: 1, result: '01', tentative: true }),
       reply({ replica: 1, tentative: true }),
     ])
       expect(take(client, again).action.refused).toBe('duplicate');
+  });
+
+  it('unless it corrects its result, which gives it no second voice and which no replay undoes', () => {
+    const sendFrom = (from, client, result) =>
+      receive(client, { from, message: reply({ replica: 1, result }) }, 0, world);
+    let client = waiting;
+    for (const result of ['01', '02', '01', '02']) {
+      client = sendFrom(1, client, result).client;
+      expect(client.outstanding?.replies).toMatchObject([{ replica: 1, result }]);
+    }
+    expect(sendFrom(3, client, '01').action.refused).toBe('duplicate');
   });
 
   it('unless the final one follows the tentative one, which it replaces', () => {

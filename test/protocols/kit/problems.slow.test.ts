@@ -62,6 +62,13 @@ describe('a verdict is violated by one mistake, and holds without it', () => {
     expect([open, report.endedBecause]).toEqual([['termination violated'], 'violation']);
   });
 
+  it('does not wait longer because of an unrelated command', async () => {
+    make('flood', 'never');
+    const { simulatedMs } = (await run()).report;
+    const { open, report } = await run({ commands: at(Math.round(simulatedMs / 2), { do: 'heal' }) });
+    expect([open, report.simulatedMs]).toEqual([['termination violated'], simulatedMs]);
+  });
+
   it('promises no decision beside more than f crashes', async () => {
     make('benOr');
     expect((await run({ commands: at(0, crash(1), crash(2)) })).open).toEqual(['termination pending']);

@@ -61,6 +61,38 @@ describe('catch-up', () => {
     expect(stateOf(idleFor(trace, 1), 'catch-up')).toBe('violated');
   });
 
+  it.each<CommandBody>([
+    { do: 'submit', client: 'c0', operation: '00' },
+    { do: 'heal' },
+    { do: 'corrupt', replica: 0 },
+    { do: 'crash', replica: 0 },
+    { do: 'behave', replica: 0, as: 'silent' },
+    { do: 'cut', from: 'c0', to: 3 },
+    { do: 'link', from: 'c0', to: 3, lossRate: 0.5 },
+  ])('goes on waiting after an unrelated $do', (command) => {
+    const trace = lagging().wait(bound).command(command);
+    expect(stateOf(idleFor(trace, bound), 'catch-up')).toBe('pending');
+    expect(stateOf(idleFor(trace, 1), 'catch-up')).toBe('violated');
+  });
+
+  it('goes on waiting when another replica returns, which gets its own time', () => {
+    const start = () => lagging().command({ do: 'crash', replica: 0 }).wait(bound).recover(0);
+    const stuck = idleFor(start(), bound + 1);
+    expect(stuck.verdict('catch-up')).toMatchObject({ verdict: 'violated', replicas: [3] });
+    const trace = start().decide(3, 1, a);
+    expect(stateOf(idleFor(trace, 2 * bound), 'catch-up')).toBe('pending');
+    expect(idleFor(trace, 1).verdict('catch-up')).toMatchObject({ verdict: 'violated', replicas: [0] });
+  });
+
+  it('goes on waiting under a steady load', () => {
+    const trace = lagging();
+    for (let slot = 2; slot < 7; slot++) {
+      trace.wait(bound / 2).command({ do: 'submit', client: 'c0', operation: '00' });
+      for (const replica of [0, 1, 2]) trace.decide(replica, slot, null);
+    }
+    expect(trace.verdict('catch-up')).toMatchObject({ verdict: 'violated', replicas: [3] });
+  });
+
   it('sets the limit when the last moment is past, not at it', () => {
     const trace = lagging()
       .wait(2 * bound)

@@ -193,6 +193,20 @@ describe('progress', () => {
   it.each<[string, CommandBody[]]>([
     ['one crash', [{ do: 'crash', replica: 0 }]],
     ['one liar', [{ do: 'behave', replica: 0, as: 'silent' }]],
+    [
+      'a lost message of a liar',
+      [
+        { do: 'behave', replica: 0, as: 'silent' },
+        { do: 'drop', message: 'r0>1#1' },
+      ],
+    ],
+    [
+      'a timer of a liar',
+      [
+        { do: 'behave', replica: 0, as: 'silent' },
+        { do: 'expire', replica: 0 },
+      ],
+    ],
     ['one replica alone', [{ do: 'partition', groups: [[0], [1, 2, 3]] }]],
     ['a damaged state', [{ do: 'corrupt', replica: 0 }]],
     [
