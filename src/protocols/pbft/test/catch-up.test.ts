@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { digestText } from '../../../core/kernel/crypto/hash.ts';
 import type { Checkpoint, Status } from '../messages.ts';
 import { feed, genesis, signedRequest } from './support/host.ts';
-import { give, host } from './support/messages.ts';
+import { checkpointProof, commit, give, host } from './support/messages.ts';
 import { countSent, createNet } from './support/net.ts';
 import { chains, cutOff, order } from './support/runs.ts';
 
@@ -65,6 +65,17 @@ describe('STATUS', () => {
     net.until(net.now() + 20 * ms);
     expect(net.sent.slice(before).filter((sent) => sent.resend)).toEqual([]);
   });
+  it('CHECKPOINTs leave room in an answer for the slots that lead to them', () => {
+    const net = createNet({
+      options: { checkpointInterval: 1, quota: 2 },
+      delay: ({ to, message }) => (to === 3 || message.type === 'CHECKPOINT' ? null : 10 * ms),
+    });
+    order(net, 3);
+    net.until(1_000 * ms);
+    const answers = give(net.hosts[0] ?? expect.unreachable(), 3, emptyStatus);
+    const types = answers.flatMap((effect) => (effect.kind === 'send' ? effect.message.type : []));
+    expect(types).toEqual(['CHECKPOINT', 'CHECKPOINT', 'COMMIT-CERTIFICATE', 'COMMIT-CERTIFICATE']);
+  });
   it('answers are bounded', () => {
     const node = host(0, { n: 4, options: { windowSlots: 200, checkpointInterval: 100 } });
     for (let slot = 1; slot <= 150; slot++) give(node, 'c0', signedRequest(slot, 1));
@@ -98,6 +109,14 @@ describe('state transfer', () => {
     expect(net.hosts[3]?.executed.map((executed) => executed.slot)).toEqual([21]);
     order(net, 3, 22);
     expect(net.hosts.map((node) => node.state.lastExec)).toEqual([24, 24, 24, 24]);
+  });
+  it('early messages that the fetched state covers make room for later ones', () => {
+    const node = host(3, { n: 4, options: { quota: 2 } });
+    for (const vote of checkpointProof(40)) give(node, vote.replica, vote);
+    for (let slot = 25; slot <= 41; slot++)
+      give(node, 1, commit(1, { view: 0, slot, digest: digestText('A') }));
+    const kept = node.state.aside[1] ?? [];
+    expect([kept.length, kept.at(-1)?.message.slot]).toEqual([16, 41]);
   });
   it('one that is only late executes by itself and fetches nothing', () => {
     const net = createNet({ delay: ({ to }) => (to === 3 ? 100 : 10) * ms });

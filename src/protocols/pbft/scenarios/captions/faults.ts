@@ -102,7 +102,7 @@ export const faults: Commentaries = {
       {
         on: 'pbft/restored',
         replica: 3,
-        say: 'R3 has fetched the state after slot 16. A quorum had signed its hash, so R3 could check it.',
+        say: 'R3 has fetched the state after slot 12. A quorum had signed its hash, so R3 could check it.',
       },
     ],
     conclusion:
