@@ -3,7 +3,7 @@
 import { isLockStep, plainSpec } from '../../core/kernel/spec.ts';
 import { accept, type Checked, formatList, refuse, show } from '../../core/scenario/problem.ts';
 import type { SwarmBatch } from '../../explore/swarm/swarm.ts';
-import type { Arguments } from '../arguments.ts';
+import { type Arguments, wholeNumber } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
 import { readCores } from '../threads/threads.ts';
@@ -60,8 +60,17 @@ export function readPlan(cli: Cli, args: Arguments): Checked<Plan> {
     return refuse(`expected --${shapes[0]} or ${large}, found both, at the arguments`);
   if (args.has('--gst') && (known.cluster.timely === true || isLockStep(known.spec ?? plainSpec)))
     return refuse(`expected a protocol that does not assume synchrony, found ${show(protocol)}, at --gst`);
+  const deep = args.has('--deep');
+  const replaced = other ?? large ?? shapes.map((name) => `--${name}`)[0];
+  if (deep && replaced !== undefined)
+    return refuse(`expected --deep or ${replaced}, found both, at the arguments`);
+  const budget = wholeNumber(args, '--budget');
+  if (!budget.ok) return budget;
+  if (budget.value === 0) return refuse('expected at least 1 event, found 0, at --budget');
   // A queue knows a swarm by its batches. Without the new keys, it goes on with one that a release began.
   const added = {
+    ...(deep && { deep }),
+    ...(budget.value !== null && { budget: budget.value }),
     ...(everyFault && { everyFault }),
     ...Object.fromEntries(shapes.map((name) => [name, true])),
   };

@@ -1,4 +1,4 @@
-/** A queue that cannot be used, or a thread without memory, ends a command like bad input. */
+/** A queue that cannot be used, or a thread that hangs or lacks memory, ends a command like bad input. */
 
 export function queueProblem(expected: string, found: string, place: string): Error {
   return trouble('QueueProblem', `expected ${expected}, found ${found}, at ${place}`);
@@ -6,6 +6,14 @@ export function queueProblem(expected: string, found: string, place: string): Er
 
 export function memoryProblem(place: string): Error {
   return trouble('MemoryProblem', `expected enough memory, found a thread out of memory, at ${place}`);
+}
+
+export function hangProblem(place: string): Error {
+  return trouble('HangProblem', `expected a run that ends, found one that hangs, at ${place}`);
+}
+
+export function isHangProblem(error: unknown): error is Error {
+  return error instanceof Error && error.name === 'HangProblem';
 }
 
 export function isQueueProblem(error: unknown): error is Error {

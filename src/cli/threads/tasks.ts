@@ -4,7 +4,10 @@ import { runBatch as search } from '../../explore/attack/driver/batch.ts';
 import type { SearchTotals } from '../../explore/attack/text/progress.ts';
 import { runBatch, type SwarmBatch } from '../../explore/swarm/swarm.ts';
 
-export const tasks = { search, swarm: (batch: SwarmBatch) => runBatch(batch) };
+export const tasks = {
+  search,
+  swarm: (batch: SwarmBatch, onDeepRun?: (seed: number) => void) => runBatch(batch, undefined, onDeepRun),
+};
 
 export type TaskName = keyof typeof tasks;
 export type TaskInput<Name extends TaskName> = Parameters<(typeof tasks)[Name]>[0];

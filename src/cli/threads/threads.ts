@@ -7,8 +7,8 @@ import type { SearchTotals } from '../../explore/attack/text/progress.ts';
 import { type Arguments, type Flag, wholeNumber } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
-import { memoryProblem } from './errors.ts';
-import { type Pool, type TaskInput, type TaskName, tasks } from './tasks.ts';
+import { hangProblem, memoryProblem } from './errors.ts';
+import { type Pool, type TaskInput, type TaskName, type TaskResult, tasks } from './tasks.ts';
 
 /** @param memoryMb what each thread may use */
 export function openThreads(threads: number, memoryMb: number): Pool {
@@ -21,17 +21,37 @@ export function openThreads(threads: number, memoryMb: number): Pool {
   return {
     start: (name, inputs, onProgress) =>
       inputs.map((input, job) => {
-        const on = (progress: SearchTotals) => onProgress?.(progress, job);
-        const result = Promise.resolve(pool.exec('run', [name, input], { on })).catch((error) => {
-          throw error?.cause?.code === 'ERR_WORKER_OUT_OF_MEMORY'
-            ? memoryProblem(describeInput(input))
-            : error;
-        });
+        const result = runJob(pool, name, input, (progress) => onProgress?.(progress, job));
         result.catch(() => {});
         return result;
       }),
     close: async () => void (await pool.terminate(true)),
   };
+}
+
+/** A deep swarm announces each seed. So a run that hangs, or fills the memory, can be named. */
+async function runJob<Name extends TaskName>(
+  pool: workerpool.Pool,
+  name: Name,
+  input: TaskInput<Name>,
+  onProgress: (progress: SearchTotals) => void,
+): Promise<TaskResult<Name>> {
+  let place = describeInput(input);
+  let watchdog: NodeJS.Timeout | undefined;
+  function on(progress: SearchTotals | number): void {
+    if (typeof progress === 'number') {
+      place = `seed ${progress}`;
+      clearTimeout(watchdog);
+      watchdog = setTimeout(() => job.cancel(), limits.hangMs);
+    } else onProgress(progress);
+  }
+  const job = pool.exec('run', [name, input], { on });
+  return Promise.resolve(job)
+    .catch((error) => {
+      if (error instanceof workerpool.Promise.CancellationError) throw hangProblem(place);
+      throw error?.cause?.code === 'ERR_WORKER_OUT_OF_MEMORY' ? memoryProblem(place) : error;
+    })
+    .finally(() => clearTimeout(watchdog));
 }
 
 function describeInput(input: TaskInput<TaskName>): string {

@@ -20,12 +20,17 @@ import { makeLiar } from './versions.ts';
 type Tactic = (situation: AdversarySituation) => Acts;
 
 /** Some requests reach only some replicas, so that leaders propose different values. */
-export function openingActs(situation: AdversarySituation): Acts {
+export function cutClients(situation: AdversarySituation): Acts {
   const { harness, rng } = situation;
-  const cuts = harness.parts.plan.clients.flatMap(({ id: from }): Acts => {
+  return harness.parts.plan.clients.flatMap(({ id: from }): Acts => {
     if (isTimely(situation) || rng.chance('reaches-all', 0.5)) return [];
     return rng.some('unreached', allReplicas(situation)).map((to) => ({ do: 'cut', from, to }));
   });
+}
+
+export function openingActs(situation: AdversarySituation): Acts {
+  const { rng } = situation;
+  const cuts = cutClients(situation);
   return rng.chance('lies-at-once', 0.5)
     ? [...cuts, ...rng.pick('first-lie', [assignLie, collude])(situation)]
     : cuts;

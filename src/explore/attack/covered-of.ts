@@ -48,7 +48,7 @@ export async function listVerdicts(question: SearchQuestion): Promise<readonly V
 }
 
 /** It leaves out what the kit adds to every protocol, what clients do, and what only liars do. */
-function neverReached(manifest: Manifest, reached: SearchReach): Covered['neverReached'] {
+export function neverReached(manifest: Manifest, reached: SearchReach): Covered['neverReached'] {
   const { rules, refusals, refusalRules = {}, messages, acceptRule } = manifest;
   const nameOf = (rule: string): string => rule.slice(rule.indexOf('/') + 1);
   const isOwn = (rule = ''): boolean =>

@@ -84,17 +84,27 @@ export class Harness {
 
   /** @param reach notes what all runs of this harness reach */
   static async open(question: SearchQuestion, options: HarnessOptions = {}, reach?: Reach): Promise<Harness> {
-    const scenario = scenarioFor(question, options);
+    return Harness.openScenario(scenarioFor(question, options), reach);
+  }
+
+  /** The first act replaces those commands of the scenario that are still to come. */
+  static async openScenario(
+    scenario: Scenario,
+    reach?: Reach,
+    observe?: (event: TraceEvent) => void,
+  ): Promise<Harness> {
+    const { seed, commands, protocol } = scenario;
     const rows = workloadRows(scenario, null);
     invariant(rows.ok, 'expected valid rows in the scenario of a search');
-    const source = { scenario, rows: rows.value, seed: scenario.seed, commands: [], openEnded: false };
+    const source = { scenario, rows: rows.value, seed, commands, openEnded: false };
     const events: TraceEvent[] = [];
-    reach?.cluster(question.replicas);
+    reach?.cluster(protocol.replicas);
     const traffic = watchTraffic(scenario);
     const onEvent = (event: TraceEvent): void => {
       events.push(event);
       reach?.event(event);
       traffic?.observe(event);
+      observe?.(event);
     };
     return new Harness(scenario, await assemble(source, onEvent, { hashes: false }), events, reach);
   }
@@ -181,8 +191,14 @@ export class Harness {
   /** A plan never changes, so an engine with the new commands takes over the state. */
   private schedule(commands: readonly ScenarioCommand[]): void {
     const { setup, state } = this.engine;
+    // The nonce of a payment follows from the earlier ones, so they are planned again, and skipped.
+    const earlier = commands.some(isSubmit) ? this.commands.filter(isSubmit) : [];
     this.commands = [...this.commands, ...commands];
-    this.engine = new Engine({ ...setup, plan: this.parts.planner(commands) }, state);
-    state.nextCommand = 0;
+    this.engine = new Engine({ ...setup, plan: this.parts.planner([...earlier, ...commands]) }, state);
+    state.nextCommand = earlier.length;
   }
+}
+
+function isSubmit(command: ScenarioCommand): boolean {
+  return command.do === 'submit';
 }

@@ -9,7 +9,7 @@ import type { SearchQuestion } from './text/progress.ts';
 export type Acts = readonly ScenarioCommandBody[];
 
 export interface AdversarySituation {
-  readonly question: SearchQuestion;
+  readonly question: Pick<SearchQuestion, 'protocol' | 'replicas' | 'requests' | 'liars'>;
   readonly harness: Harness;
   readonly rng: Rng;
   /** The messages that were just sent and are on their way. */

@@ -225,10 +225,10 @@ export async function describeSmallestCase(best: FailingCase, property: string) 
   };
 }
 
-const STORY_LENGTH = 600;
+export const STORY_LENGTH = 600;
 
 /** A digest, because thousands of trials with thousands of commands would fill the memory. */
-function caseKey(of: FailingCase): string {
+export function caseKey(of: FailingCase): string {
   return digestText(JSON.stringify(toScenario(of)));
 }
 

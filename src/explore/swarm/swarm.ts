@@ -7,6 +7,7 @@ import { known } from '../../assembly/known.ts';
 import { runScenario } from '../../assembly/run.ts';
 import { workloadRows } from '../../assembly/workload.ts';
 import { invariant } from '../../core/kernel/assert.ts';
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import {
   type ByGuarantee,
   type GuaranteeName,
@@ -17,6 +18,9 @@ import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Beyond } from '../../core/kernel/verdicts/tolerance.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
 import type { Known, OperationRow, Scenario } from '../../core/scenario/types.ts';
+import { Reach } from '../covered/reach.ts';
+import type { SearchReach } from '../covered/text/reached.ts';
+import { runDeep } from './deep/run.ts';
 import { type DrawOptions, drawScenario } from './draw/draw.ts';
 import { drawMembersScenario } from './draw/draw-members.ts';
 import { brokeAssumption } from './draw/keep.ts';
@@ -24,6 +28,10 @@ import { brokeAssumption } from './draw/keep.ts';
 /** The seeds from `first` to `last`, both included. */
 export interface SwarmBatch extends DrawOptions {
   readonly members: boolean;
+  /** An adversary plays each run. It replaces all other options. */
+  readonly deep?: true;
+  /** No further run begins after this many events. */
+  readonly budget?: number;
   readonly first: number;
   readonly last: number;
 }
@@ -39,8 +47,11 @@ export interface SeedOutcome {
   readonly changes: number;
   /** The kinds of assumptions that the run broke. */
   readonly lapsed: ByGuarantee<readonly Beyond['kind'][]>;
-  /** Why the guarantee that failed had lapsed. Absent: the run met its assumptions. */
+  /** Why the guarantee that failed had lapsed, or what failed in a deep run. */
   readonly beyond?: string;
+  readonly events: number;
+  /** What the deep runs of the batch have reached so far. Absent if this run added nothing. */
+  readonly reached?: SearchReach;
 }
 
 interface Engine {
@@ -52,20 +63,47 @@ interface Engine {
   ): Promise<RunReport>;
 }
 
+/** @param onDeepRun is told each seed before its run begins */
 export async function runBatch(
   batch: SwarmBatch,
   engine: Engine = { known, runScenario },
+  onDeepRun?: (seed: number) => void,
 ): Promise<SeedOutcome[]> {
   const outcomes: SeedOutcome[] = [];
-  for (let seed = batch.first; seed <= batch.last; seed++) {
-    const scenario = scenarioForSeed(batch, seed, engine.known);
-    const rows = workloadRows(scenario, null);
-    if (!rows.ok) throw new Error(`a drawn scenario must be valid: ${rows.problem}`);
-    outcomes.push(
-      summariseRun(batch, seed, await engine.runScenario(scenario, rows.value, { hashes: false })),
-    );
+  const reach = new Reach();
+  let eventsLeft = batch.budget ?? Infinity;
+  for (let seed = batch.first; seed <= batch.last && eventsLeft > 0; seed++) {
+    if (batch.deep) onDeepRun?.(seed);
+    const outcome = batch.deep ? await runDeepSeed(batch, seed, reach) : await runSeed(batch, seed, engine);
+    outcomes.push(outcome);
+    eventsLeft -= outcome.events;
   }
   return outcomes;
+}
+
+async function runSeed(batch: SwarmBatch, seed: number, engine: Engine): Promise<SeedOutcome> {
+  const scenario = scenarioForSeed(batch, seed, engine.known);
+  const rows = workloadRows(scenario, null);
+  if (!rows.ok) throw new Error(`a drawn scenario must be valid: ${rows.problem}`);
+  return summariseRun(batch, seed, await engine.runScenario(scenario, rows.value, { hashes: false }));
+}
+
+async function runDeepSeed({ protocol }: SwarmBatch, seed: number, reach: Reach): Promise<SeedOutcome> {
+  const before = reach.reached;
+  const { report, failure, events, isFinished } = await runDeep(protocol, seed, { reach });
+  const { reached } = reach;
+  return {
+    seed,
+    violated: failure ? [{ property: failure.property, event: failure.event }] : [],
+    isStalled: failure === null && !isFinished,
+    isFork: report !== null && isFork(report),
+    broken: report?.verdicts.find(({ property }) => property === failure?.property)?.property ?? null,
+    changes: report ? effectiveChanges(report) : 0,
+    lapsed: listLapses(report?.guarantees),
+    events,
+    ...(failure && { beyond: failure.because }),
+    ...(!isSameData(reached, before) && { reached }),
+  };
 }
 
 export function scenarioForSeed(batch: SwarmBatch, seed: number, { protocols }: Known): Scenario {
@@ -81,8 +119,6 @@ function summariseRun(batch: SwarmBatch, seed: number, report: RunReport): SeedO
   const { guarantees } = report;
   const [failure] = failures;
   const failed = guarantees?.[failure ? toleranceOf(guaranteeOf(failure), failure.property) : 'liveness'];
-  const kindsOf = (name: GuaranteeName): Beyond['kind'][] =>
-    guarantees?.[name].broken.map(({ kind }) => kind) ?? [];
   return {
     seed,
     violated,
@@ -90,9 +126,16 @@ function summariseRun(batch: SwarmBatch, seed: number, report: RunReport): SeedO
     isFork: isFork(report),
     broken: (violated[0] ?? all[0])?.property ?? null,
     changes: effectiveChanges(report),
-    lapsed: { safety: kindsOf('safety'), liveness: kindsOf('liveness') },
+    lapsed: listLapses(guarantees),
+    events: report.events,
     ...(failed?.applies === false && { beyond: failed.because }),
   };
+}
+
+function listLapses(guarantees: RunReport['guarantees']): SeedOutcome['lapsed'] {
+  const kindsOf = (name: GuaranteeName): Beyond['kind'][] =>
+    guarantees?.[name].broken.map(({ kind }) => kind) ?? [];
+  return { safety: kindsOf('safety'), liveness: kindsOf('liveness') };
 }
 
 function isFork({ verdicts }: RunReport): boolean {

@@ -168,7 +168,7 @@ export function drawCombined(
   return [...lies, ...rules, ...(rng.chance('slow-group', 0.3) ? drawSlowGroup(rng, setting, usual) : [])];
 }
 
-function drawPattern(rng: Rng, setting: FaultSetting): MessagePattern {
+export function drawPattern(rng: Rng, setting: Pick<FaultSetting, 'replicas' | 'known'>): MessagePattern {
   const all = [...new Array(setting.replicas).keys()];
   const side = rng.pick('rule-side', ['from', 'to', null] as const);
   return {

@@ -19,13 +19,16 @@ import { drawOutage, drawPartition, endOfLoss, payment } from './draw-faults.ts'
 import { drawCollusion, drawLie } from './draw-lies.ts';
 import { createRng, type Rng } from './rng.ts';
 
-interface Setting {
+export interface MembersSetting {
   readonly rng: Rng;
   readonly cluster: ClusterRules;
   readonly replicas: number;
-  readonly clients: number;
   readonly faulty: readonly number[];
   readonly colluders: boolean;
+}
+
+interface Setting extends MembersSetting {
+  readonly clients: number;
 }
 
 /** Every disturbance ends by this time, in ms. */
@@ -81,7 +84,7 @@ function drawFaults(setting: Setting, liars: boolean, known: KnownProtocol): rea
   });
 }
 
-function isAllowed({ cluster, faulty, colluders }: Setting, members: Members): boolean {
+export function isAllowed({ cluster, faulty, colluders }: MembersSetting, members: Members): boolean {
   // Crashed replicas recover, so any number of them may be members.
   if (members.total === 0 || cluster.model === 'crash') return members.total > 0;
   const { faults, quorum } = createElectorate(cluster, members);
@@ -89,7 +92,7 @@ function isAllowed({ cluster, faulty, colluders }: Setting, members: Members): b
   return colluders ? votes > faults && votes < quorum : votes <= faults;
 }
 
-function drawWeight({ rng, cluster }: Setting): number {
+function drawWeight({ rng, cluster }: MembersSetting): number {
   return rng.chance('outside', 0.25) ? 0 : rng.whole('weight', 1, cluster.members?.weighted ? 6 : 1);
 }
 
@@ -103,7 +106,7 @@ function drawUntil<T>(draw: () => T, isGood: (drawn: T) => boolean): T {
 }
 
 /** The first faulty replica begins as a member. Some runs begin without weights. */
-function drawFirst(setting: Setting): Members {
+export function drawFirst(setting: MembersSetting): Members {
   const equal = membersWith(new Array<number>(setting.replicas).fill(1));
   if (setting.rng.chance('equal', 0.3) && isAllowed(setting, equal)) return equal;
   return drawUntil(
@@ -112,7 +115,7 @@ function drawFirst(setting: Setting): Members {
   );
 }
 
-function drawChange(setting: Setting, members: Members): WeightChange {
+export function drawChange(setting: MembersSetting, members: Members): WeightChange {
   const { rng, cluster, replicas } = setting;
   const some = () =>
     rng

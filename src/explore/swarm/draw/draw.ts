@@ -164,7 +164,7 @@ export function drawOptions(rng: Rng) {
   };
 }
 
-function openingBalances(accounts: number) {
+export function openingBalances(accounts: number) {
   return Array.from(
     { length: accounts },
     (_, i) => ({ account: i + 1, asset: 'USD', amount: '500' }) as const,

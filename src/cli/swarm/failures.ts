@@ -1,0 +1,46 @@
+/** Tells the user about each failing run of a swarm, and saves it if `--save` asks for that. */
+
+import { EDITION } from '../../core/scenario/edition.ts';
+import type { SessionFile } from '../../core/scenario/types.ts';
+import { printFile } from '../../core/scenario/validate.ts';
+import { toScenario } from '../../explore/minimise/candidates/case.ts';
+import { runDeep } from '../../explore/swarm/deep/run.ts';
+import { shrink } from '../../explore/swarm/deep/shrink.ts';
+import { type SeedOutcome, type SwarmBatch, scenarioForSeed } from '../../explore/swarm/swarm.ts';
+import type { Cli } from '../cli.ts';
+import { type Plan, shapeFlags } from './plan.ts';
+
+/** @param shrinks whether a deep run is shrunk before it is saved */
+export async function reportFailure(
+  cli: Cli,
+  { whole, save }: Plan,
+  { seed, violated, broken, beyond }: SeedOutcome,
+  shrinks: boolean,
+): Promise<void> {
+  const properties = violated.map(({ property }) => property).join(', ');
+  const why = beyond === undefined ? '' : ` (${beyond.replace(/\.$/, '')})`;
+  const what = `seed ${seed} ${properties === '' ? 'stalled' : `violated ${properties}`}${why}`;
+  if (save === null) {
+    const flags = `--protocol ${whole.protocol} --seeds ${seed}..${seed}${formatFlags(whole)}`;
+    cli.err(`${what}; to keep it: ${cli.program} swarm ${flags} --save .\n`);
+    return;
+  }
+  const run = whole.deep && (await runDeep(whole.protocol, seed));
+  const scenario = run ? toScenario(run) : scenarioForSeed(whole, seed, cli.known);
+  const complete: SessionFile = { version: 1, session: { scenario, seed, commands: [], edition: EDITION } };
+  const session = shrinks && run?.failure ? await shrink(run, run.failure) : complete;
+  const file = `${save}/${scenario.id}.session.json`;
+  const written = cli.writeText(file, printFile(session));
+  const canShrink = broken !== null && session === complete;
+  const smaller = canShrink ? `; smaller: ${cli.program} minimise ${file} --verdict ${broken}` : '';
+  if (written.ok) cli.err(`${what}; ${cli.program} run ${file}${smaller}\n`);
+  else cli.err(`${what}; not saved: ${written.problem}, at ${file}\n`);
+}
+
+function formatFlags(whole: SwarmBatch): string {
+  if (whole.deep) return ' --deep';
+  const lies = whole.colluders ? ' --colluders' : whole.liars ? ' --liars' : '';
+  const more = whole.members ? ' --members' : whole.everyFault ? ' --every-fault' : '';
+  const shape = shapeFlags.map((name) => (whole[name] ? ` --${name}` : '')).join('');
+  return `${lies}${more}${shape}`;
+}

@@ -1,0 +1,66 @@
+/** Judges a deep run by its verdicts and by the proof's model. A run also fails if the program throws. */
+
+import { loaded } from '../../../assembly/loaded.ts';
+import { checkRun } from '../../../assembly/proof.ts';
+import { reportSoFar } from '../../../assembly/run.ts';
+import type { TraceEvent } from '../../../core/kernel/trace.ts';
+import { QUORUM_SIZE } from '../../../core/proof/model.ts';
+import { findBrokenPromises } from '../../../core/run/broken-promises.ts';
+import type { Scenario } from '../../../core/scenario/types.ts';
+import type { RunReport } from '../../../core/sim/report-types.ts';
+import { Harness } from '../../attack/harness.ts';
+import type { Reach } from '../../covered/reach.ts';
+import { limits } from './limits.ts';
+
+export interface Failure {
+  /** The name of a verdict, `model/` and the guard that rejects a step, or `error`. */
+  readonly property: string;
+  readonly event: number | null;
+  readonly because: string;
+}
+
+export interface Judgement {
+  readonly harness: Harness;
+  /** Null after an error. */
+  readonly report: RunReport | null;
+  readonly failure: Failure | null;
+}
+
+/** Opens the scenario, lets `run` advance it, and judges how far it got. */
+export async function judge(
+  scenario: Scenario,
+  run: (harness: Harness, trace: readonly TraceEvent[]) => Promise<void>,
+  reach?: Reach,
+): Promise<Judgement> {
+  const trace: TraceEvent[] = [];
+  const harness = await Harness.openScenario(scenario, reach, (event) => {
+    if (trace.length < limits.modelEvents) trace.push(event);
+  });
+  try {
+    await run(harness, trace);
+    const report = reportSoFar({ ...harness.parts, engine: harness.engine });
+    const [broken] = findBrokenPromises(report);
+    const violation = broken && { property: broken.property, event: broken.event, because: broken.because };
+    return { harness, report, failure: violation ?? (await checkModel(harness, trace)) };
+  } catch (error) {
+    const because = error instanceof Error ? error.message : String(error);
+    return {
+      harness,
+      report: null,
+      failure: { property: 'error', event: harness.engine.state.events, because },
+    };
+  }
+}
+
+async function checkModel({ parts }: Harness, events: readonly TraceEvent[]): Promise<Failure | null> {
+  const { manifest, plan } = parts;
+  const pack = loaded.packs.find(({ definition }) => definition.id === manifest.id);
+  if (pack?.proof === undefined || loaded.customIds.includes(manifest.id)) return null;
+  const { proof } = await pack.proof();
+  const rejected = checkRun(proof, { manifest, plan, events })?.rejected;
+  // With too many faulty replicas, quorums need not overlap, and the model promises nothing.
+  if (!rejected || rejected.guards.includes(QUORUM_SIZE)) return null;
+  const { guards, event, replica, step, slot } = rejected;
+  const because = `The proof's model does not allow the step "${step}" of R${replica} in slot ${slot}.`;
+  return { property: `model/${guards[0]}`, event, because };
+}

@@ -1,0 +1,29 @@
+/**
+ * The limits of a deep run. Numbers of events are for four replicas, and grow with the square of the size.
+ */
+export const limits = {
+  /** The adversary disturbs the network for at most this many events, by the load of the run. */
+  hostileEvents: { tiny: 500, short: 1_000, steady: 1_000 },
+  /** A wait on the healed network is given up after this many events. The run then counts as stalled. */
+  waitEvents: 30_000,
+  /** The same for a wait to which no verdict sets a time limit. */
+  unpromisedEvents: 400,
+  /** Enough requests for clients that never pause. */
+  steadyRequests: 2_000,
+  /** The adversary gives about this many commands in a run, so that the run fits into a file. */
+  commands: 1_500,
+  /**
+   * The most votes that liars make up in a run, and replays without effect. Each reads all that they know.
+   */
+  lies: 60,
+  /** The replays that the liars try before they send one. */
+  replayTries: 12,
+  /** The undisturbed beginning may take this many events for each slot. */
+  warmUpEvents: 150,
+  /** The proof's model checks the first events of a run, because its cost grows with their square. */
+  modelEvents: 2_000,
+  /** The work of shrinking one failure, in events. Setting up a trial counts as `trialEvents`. */
+  shrinkEvents: 400_000,
+  trialEvents: 100,
+  untilMs: 100_000_000,
+} as const;

@@ -1,0 +1,59 @@
+/**
+ * How a deep run begins. The cluster may first decide some slots undisturbed, so that there are checkpoints
+ * and old messages. One replica may miss them, so that it has to catch up while the faults go on.
+ */
+
+import type { MessagePattern } from '../../../core/kernel/commands/types.ts';
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { adversaryPowers } from '../../../core/kernel/spec.ts';
+import { cutClients } from '../../attack/adversary.ts';
+import { type Acts, allReplicas } from '../../attack/situation.ts';
+import { crash, cutOff, pause } from './faults.ts';
+import type { Load } from './setting.ts';
+import { type DeepSituation, findCurrentView, listHonest, listTypes } from './situation.ts';
+
+export interface WarmUp {
+  readonly slots: number;
+  readonly begin: Acts;
+  readonly end: Acts;
+}
+
+const warmUpSlots: Readonly<Record<Load, readonly number[]>> = {
+  tiny: [0, 0, 0, 1],
+  short: [0, 2, 4, 8],
+  steady: [4, 20, 20, 70],
+};
+
+export function drawWarmUp(situation: DeepSituation): WarmUp {
+  const { rng, setting } = situation;
+  const slots = setting.known.spec ? 0 : rng.pick('warm-up', warmUpSlots[setting.load]);
+  if (slots === 0 || rng.chance('all-present', 0.25)) return { slots, begin: [], end: [] };
+  const absent = setting.distant ?? rng.pick('absent', listHonest(situation));
+  const { begin, end = [] } = rng.pick('absence', [crash, pause, cutOff])(situation, absent);
+  return { slots, begin, end: [...end, ...hinderCatchUp(situation, absent)] };
+}
+
+function hinderCatchUp(situation: DeepSituation, replica: ReplicaId): Acts {
+  const { rng } = situation;
+  const types = listTypes(situation, /neutral/);
+  const lost = rng.pick('hindered', [[], rng.some('hindered-types', types), types]);
+  return lost.map((type) => ({ do: 'drop-all', type, to: [replica] }));
+}
+
+/** Each of the next views may lose one phase on the way to some replicas, so that it ends half-finished. */
+export function drawFirstFaults(situation: DeepSituation): Acts {
+  const { rng, setting } = situation;
+  if (!adversaryPowers(setting.known).delays) return [];
+  const first = findCurrentView(situation);
+  const views = rng.pick('disturbed-views', [0, 0, 1, 2, 4, 12]);
+  const patterns = Array.from({ length: views }, (_, index) => drawLostPhase(situation, first + index));
+  const losses: Acts = patterns.flat().map((pattern) => ({ do: 'drop-all', ...pattern }));
+  return rng.chance('cuts-clients', 0.4) ? [...losses, ...cutClients(situation)] : losses;
+}
+
+function drawLostPhase(situation: DeepSituation, view: number): readonly MessagePattern[] {
+  const { rng } = situation;
+  const types = listTypes(situation, /proposal|vote/).slice(0, 3);
+  if (types.length === 0 || rng.chance('view-spared', 0.2)) return [];
+  return [{ type: rng.pick('lost-phase', types), view, to: rng.some('deaf', allReplicas(situation)) }];
+}

@@ -1,0 +1,111 @@
+/**
+ * Plays one deep run. The adversary watches the run, and adds ordinary commands between its instants. So the
+ * scenario with these commands repeats the run without the adversary.
+ */
+
+import type { TraceEvent } from '../../../core/kernel/trace.ts';
+import { isBusy } from '../../../core/sim/clients.ts';
+import type { Harness } from '../../attack/harness.ts';
+import type { Acts } from '../../attack/situation.ts';
+import { makeLiar } from '../../attack/versions.ts';
+import type { Rng } from '../draw/rng.ts';
+import { drawSpare, healExcept, watchRecovery } from './ending.ts';
+import { ask, drawFaults } from './faults.ts';
+import { drawLies } from './lies.ts';
+import { limits } from './limits.ts';
+import { drawFirstFaults, drawWarmUp } from './opening.ts';
+import type { DeepSetting } from './setting.ts';
+import { type DeepSituation, listExecutedSlots, type Strategy } from './situation.ts';
+
+/** Returns false if the events ran out while a verdict was still waiting for its time limit. */
+export async function play(
+  harness: Harness,
+  trace: readonly TraceEvent[],
+  setting: DeepSetting,
+  rng: Rng,
+): Promise<boolean> {
+  const { protocol, workload } = setting.scenario;
+  const { id, replicas } = protocol;
+  const question = { protocol: id, replicas, requests: workload.clients, liars: setting.liars.length };
+  const situation: DeepSituation = { question, harness, rng, setting, trace, events: [], inFlight: [] };
+  const { begin, strategies: lies } = drawLies(situation);
+
+  const pending = await warmUp(situation);
+  await disturb(situation, [...pending, ...begin, ...drawFirstFaults(situation)], lies);
+  if (rng.chance('second-disturbance', 0.15))
+    await disturb(situation, [...healExcept(situation, []), ...drawRequest(situation, 1)], lies);
+  // The fewest replicas wait for each other, so only a full cluster can leave a slow one behind.
+  if (rng.chance('heals-all', setting.load === 'steady' ? 0.8 : 0.15)) {
+    if (!(await awaitRecovery(situation, healExcept(situation, []), lies))) return false;
+  }
+  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.5)];
+  return awaitRecovery(situation, ending, lies);
+}
+
+/** The liars only listen meanwhile. Returns the acts that end the warm-up. */
+async function warmUp(situation: DeepSituation): Promise<Acts> {
+  const { harness, setting } = situation;
+  const { slots, begin, end } = drawWarmUp(situation);
+  if (slots === 0) return [];
+  const { state } = harness.engine;
+  const max = scale(situation, slots * limits.warmUpEvents);
+  const isOver = (): boolean =>
+    state.events >= max || !state.clients.some(isBusy) || Math.max(...listExecutedSlots(situation)) >= slots;
+  await advance(situation, [...setting.liars.map(makeLiar), ...begin], [], isOver);
+  return [...end, ...drawRequest(situation, 1)];
+}
+
+/** Without a further request, nothing wakes a replica that rests too early. */
+function drawRequest(situation: DeepSituation, chance: number): Acts {
+  const hasLog = situation.harness.engine.state.monitor.world.spec.solves === 'log';
+  return hasLog && situation.rng.chance('asks-again', chance) ? ask(situation).begin : [];
+}
+
+/** Lets faults happen for a random number of events, or until nothing is left to disturb. */
+async function disturb(situation: DeepSituation, first: Acts, lies: readonly Strategy[]): Promise<void> {
+  const { harness, rng, setting } = situation;
+  const { state } = harness.engine;
+  const max = scale(situation, limits.hostileEvents[setting.load]);
+  const end = state.events + rng.whole('hostile-events', max >> 4, max >> rng.whole('hostile-shift', 0, 2));
+  const isOver = (): boolean => state.events >= end || (harness.engine.isQuiet && rng.chance('stops', 0.2));
+  await advance(situation, first, [...drawFaults(situation), ...lies], isOver);
+}
+
+async function awaitRecovery(
+  situation: DeepSituation,
+  first: Acts,
+  lies: readonly Strategy[],
+): Promise<boolean> {
+  const { state } = situation.harness.engine;
+  const hasRecovered = watchRecovery(situation);
+  const end = state.events + scale(situation, limits.waitEvents);
+  const patience = scale(situation, limits.unpromisedEvents);
+  let lastPromise = state.events;
+  await advance(situation, first, lies, () => {
+    if (state.monitor.isWaiting()) lastPromise = state.events;
+    return hasRecovered() || state.events >= Math.min(end, lastPromise + patience);
+  });
+  return state.events < end;
+}
+
+async function advance(
+  situation: DeepSituation,
+  first: Acts,
+  strategies: readonly Strategy[],
+  isOver: () => boolean,
+): Promise<void> {
+  const { harness } = situation;
+  // New commands can revive a run that has nothing left to do.
+  if (harness.engine.ended !== null && harness.engine.ended !== 'quiet') return;
+  let events = await harness.instant(first);
+  while (harness.engine.ended === null && !isOver()) {
+    const sent = events.flatMap((event) => (event.kind === 'command' ? [] : event.sent));
+    const now = { ...situation, events, inFlight: sent.filter(({ lost }) => lost === null) };
+    const mayAct = harness.commands.length < limits.commands;
+    events = await harness.instant(mayAct ? strategies.flatMap((strategy) => strategy(now)) : []);
+  }
+}
+
+function scale({ question: { replicas } }: DeepSituation, events: number): number {
+  return Math.ceil((events * replicas * replicas) / 16);
+}

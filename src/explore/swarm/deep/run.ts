@@ -1,0 +1,54 @@
+/** One seed of `swarm --deep`: it draws a setting, plays the adversary against it, and judges the run. */
+
+import { known } from '../../../assembly/known.ts';
+import { invariant } from '../../../core/kernel/assert.ts';
+import type { TraceEvent } from '../../../core/kernel/trace.ts';
+import type { RunReport } from '../../../core/sim/report-types.ts';
+import type { Harness } from '../../attack/harness.ts';
+import type { Reach } from '../../covered/reach.ts';
+import type { FailingCase } from '../../minimise/candidates/case.ts';
+import { createRng } from '../draw/rng.ts';
+import { type Failure, judge } from './judge.ts';
+import { play } from './play.ts';
+import { drawSetting } from './setting.ts';
+
+/** Its scenario and its commands repeat the run. */
+export interface DeepRun extends FailingCase {
+  readonly report: RunReport | null;
+  readonly failure: Failure | null;
+  readonly events: number;
+  /** False if the replicas had not recovered when the events for the wait ran out. */
+  readonly isFinished: boolean;
+}
+
+interface DeepOptions {
+  readonly reach?: Reach;
+  /** Planted bugs, with which a test checks the adversary. */
+  readonly bugs?: readonly string[];
+}
+
+export async function runDeep(
+  protocol: string,
+  seed: number,
+  { reach, bugs = [] }: DeepOptions = {},
+): Promise<DeepRun> {
+  const rules = known.protocols[protocol];
+  invariant(rules !== undefined, `expected a known protocol, found ${protocol}`);
+  const rng = createRng(seed);
+  const setting = drawSetting(rng, seed, protocol, rules);
+  const scenario = { ...setting.scenario, protocol: { ...setting.scenario.protocol, bugs } };
+  let isFinished = true;
+  const attack = async (harness: Harness, trace: readonly TraceEvent[]): Promise<void> => {
+    isFinished = await play(harness, trace, setting, rng);
+  };
+  const { harness, report, failure } = await judge(scenario, attack, reach);
+  const { events, now } = harness.engine.state;
+  return {
+    scenario: { ...scenario, until: { quiet: false, ms: Math.max(1, now) / 1000 } },
+    commands: harness.commands,
+    report,
+    failure,
+    events,
+    isFinished,
+  };
+}

@@ -1,0 +1,135 @@
+/**
+ * Draws what is fixed before a deep run begins: its cluster, options, network and load, and who is faulty.
+ * Windows, batches, quotas and intervals are small, so that a short run crosses them.
+ */
+
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { type Members, membersWith } from '../../../core/kernel/members.ts';
+import type { OwnOption, OwnValue } from '../../../core/kernel/options.ts';
+import { adversaryPowers, plainSpec } from '../../../core/kernel/spec.ts';
+import { resolveScenario } from '../../../core/scenario/resolve.ts';
+import type { WrittenScenario } from '../../../core/scenario/schema.ts';
+import type { KnownProtocol, Scenario } from '../../../core/scenario/types.ts';
+import { openingBalances } from '../draw/draw.ts';
+import { drawInputs } from '../draw/draw-assumed.ts';
+import { drawFirst, isAllowed, type MembersSetting } from '../draw/draw-members.ts';
+import type { Rng } from '../draw/rng.ts';
+import { limits } from './limits.ts';
+
+/** `tiny`: one or two requests. `short`: enough for a few checkpoints. `steady`: clients never pause. */
+export type Load = keyof typeof limits.hostileEvents;
+
+export interface DeepSetting {
+  /** It has no commands, because the adversary chooses them during the run. */
+  readonly scenario: Scenario;
+  readonly known: KnownProtocol;
+  readonly load: Load;
+  /** As many replicas as the protocol tolerates. Changes of members keep their votes within f. */
+  readonly faulty: readonly ReplicaId[];
+  /** Those of them that lie. */
+  readonly liars: readonly ReplicaId[];
+  /** The replica that is far from all others, if there is one. */
+  readonly distant: ReplicaId | null;
+}
+
+export function drawSetting(rng: Rng, seed: number, protocol: string, known: KnownProtocol): DeepSetting {
+  const { cluster } = known;
+  const load = rng.chance('steady', 0.04) ? 'steady' : rng.pick<Load>('load', ['tiny', 'tiny', 'short']);
+  const hasWeights = cluster.members !== undefined && rng.chance('weights', 0.4);
+  const replicas = drawSize(rng, known, hasWeights);
+  // The first replicas usually lead first.
+  const order = rng.chance('faulty-lead', 0.3)
+    ? [...Array(replicas).keys()]
+    : rng.shuffled('faulty', replicas);
+  const faulty = order.slice(0, cluster.faultsOf(replicas));
+  const mayLie = cluster.model === 'byzantine' || cluster.work !== undefined;
+  const liars = mayLie && rng.chance('lies', 0.55) ? faulty : [];
+  const hasDistant = adversaryPowers(known).delays && rng.chance('distant', load === 'steady' ? 0.6 : 0.1);
+  const distant = hasDistant ? rng.whole('distant-replica', 0, replicas - 1) : null;
+  const members = hasWeights ? drawMembers({ rng, cluster, replicas, faulty, colluders: false }) : null;
+  const scenario = resolveScenario({
+    version: 1,
+    id: `swarm-${protocol}-${seed}-deep`,
+    title: `Drawn from seed ${seed}`,
+    story: [],
+    seed,
+    protocol: {
+      id: protocol,
+      replicas,
+      ...(members && { weights: [...members.weights] }),
+      bugs: [],
+      options: drawOptions(rng, known, replicas),
+    },
+    network: drawNetwork(rng, replicas, distant),
+    workload: { commands: [], opening: openingBalances(10), ...drawRequests(rng, load) },
+    commands: [],
+    until: { quiet: false, ms: limits.untilMs },
+    expect: { verdicts: {} },
+  });
+  return { scenario, known, load, faulty, liars, distant };
+}
+
+type WrittenOptions = WrittenScenario['protocol']['options'];
+
+/** With weights, a further replica can begin outside the members. */
+function drawSize(rng: Rng, { cluster }: KnownProtocol, hasWeights: boolean): number {
+  if (cluster.isFixed) return cluster.least;
+  if (rng.chance('larger', 0.1)) return cluster.least + rng.pick('more', [1, 2, 3, 3]);
+  return cluster.least + Number(hasWeights && rng.chance('outsider', 0.6));
+}
+
+/** In some runs one member is so light that it seldom leads, although a quorum can need its vote. */
+function drawMembers(setting: MembersSetting): Members {
+  const { rng, cluster, replicas } = setting;
+  const uneven = membersWith(rng.shuffled('light', replicas).map((place) => (place === 0 ? 1 : 30)));
+  const isUneven = cluster.members?.weighted && rng.chance('uneven', 0.4) && isAllowed(setting, uneven);
+  return isUneven ? uneven : drawFirst(setting);
+}
+
+function drawOptions(rng: Rng, known: KnownProtocol, replicas: number): WrittenOptions {
+  const checkpointInterval = rng.pick('checkpoint', [1, 1, 2, 4]);
+  const own: Record<string, OwnValue> = { ...drawInputs(rng, known.spec ?? plainSpec, replicas) };
+  for (const [name, option] of Object.entries(known.options ?? {})) {
+    const values = listOtherValues(name, option);
+    if (values.length > 0 && rng.chance('changes-option', 0.3)) own[name] ??= rng.pick('option', values);
+  }
+  return {
+    checkpointInterval,
+    windowSlots: checkpointInterval * rng.pick('window', [1, 2, 2]),
+    requestTimeoutMs: rng.pick('timeout', [100, 200, 400, 400]),
+    clientRetryMs: rng.pick('retry', [100, 300, 300]),
+    authenticator: 'simulated',
+    tentative: rng.chance('tentative', 0.2),
+    ...(rng.chance('has-quota', 0.7) && { quota: rng.pick('quota', [2, 2, 3]) }),
+    ...(Object.keys(own).length > 0 && { own }),
+  };
+}
+
+/** Other counts and times stay as they are, because the guarantees may rely on them, as on a quorum. */
+function listOtherValues(name: string, option: OwnOption): readonly OwnValue[] {
+  if (option.kind === 'flag') return option.essential ? [] : [!option.default];
+  if (option.kind === 'choice') return option.choices.filter((choice) => choice !== option.default);
+  if (option.kind === 'count' && name === 'batch') return [option.least];
+  return option.kind === 'ms' && option.least === 0 ? [0] : [];
+}
+
+function drawNetwork(rng: Rng, replicas: number, distant: ReplicaId | null): WrittenScenario['network'] {
+  const min = rng.pick('delay', [2, 10, 10]);
+  const delayMs = { min, max: min * rng.pick('jitter', [1, 2]) };
+  const network = { delayMs, lossRate: 0, duplicateRate: 0, links: [] };
+  if (distant === null) return network;
+  const others = [...Array(replicas).keys()].filter((replica) => replica !== distant);
+  const farMs = min * rng.pick('distance', [4, 12]);
+  const links = [
+    { from: distant, to: others, delayMs: farMs },
+    { from: others, to: distant, delayMs: farMs },
+  ];
+  return { ...network, links };
+}
+
+function drawRequests(rng: Rng, load: Load): Record<'clients' | 'count' | 'everyMs', number> {
+  const clients = rng.whole('clients', 1, load === 'tiny' ? 2 : 3);
+  if (load === 'steady') return { clients, count: limits.steadyRequests, everyMs: rng.pick('pace', [0, 40]) };
+  const count = load === 'tiny' ? clients : rng.whole('requests', 3, 10);
+  return { clients, count, everyMs: rng.pick('pace', [0, 0, 200]) };
+}
