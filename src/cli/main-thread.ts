@@ -23,7 +23,7 @@ import { withFile } from './custom/with-file.ts';
 import { dispatch } from './dispatch.ts';
 import { fileProblem, listFolder, openLines, readBytes, writeText } from './files.ts';
 import { extractQueueAddress } from './queue/address.ts';
-import { isMemoryProblem, isQueueProblem } from './threads/errors.ts';
+import { isHangProblem, isMemoryProblem, isQueueProblem } from './threads/errors.ts';
 
 /** The exit code for a defect of the program. */
 const defect = 3;
@@ -37,7 +37,7 @@ export async function runCommand(program: CliProgram): Promise<void> {
       ? await withFile({ ...cli, queue: taken.value.queue }, taken.value.args, dispatch)
       : badInput(cli, taken.problem);
   } catch (error) {
-    if (isMistake(error) || isQueueProblem(error) || isMemoryProblem(error)) {
+    if (isMistake(error) || isQueueProblem(error) || isMemoryProblem(error) || isHangProblem(error)) {
       process.exitCode = badInput(cli, error.message);
       // The threads and timers of a worker would keep the process alive.
       process.stdout.write('', () => process.stderr.write('', () => process.exit()));

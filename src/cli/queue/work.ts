@@ -10,7 +10,7 @@ import type { SearchTotals } from '../../explore/attack/text/progress.ts';
 import type { Arguments } from '../arguments.ts';
 import { badInput, type Cli } from '../cli.ts';
 import { limits } from '../limits.ts';
-import { isMemoryProblem } from '../threads/errors.ts';
+import { isHangProblem, isMemoryProblem } from '../threads/errors.ts';
 import type { Pool, TaskInput, TaskName } from '../threads/tasks.ts';
 import { memoryOfEach, openThreads, readCores } from '../threads/threads.ts';
 import { describeError, isPermanent, noAnswer } from './errors.ts';
@@ -92,5 +92,6 @@ function createProcessor(redis: Redis, memoryMb: number): (job: Work) => Promise
 function asMistake(error: unknown): JobResult {
   if (isMistake(error)) return { mistake: error.message };
   // The command repeats this as what it found.
-  throw isMemoryProblem(error) ? new Error(error.message.replace(/^.*found /, '')) : error;
+  const isProblem = isMemoryProblem(error) || isHangProblem(error);
+  throw isProblem ? new Error(error.message.replace(/^.*found /, '')) : error;
 }
