@@ -24,8 +24,8 @@ export function reportOwnMistake(
   const [first] = broken.toSorted((a, b) => (a.event ?? 0) - (b.event ?? 0));
   if (first === undefined) return { verdicts: run.verdicts };
   const text =
-    'This is probably a mistake in Quorumscope. ' +
-    `${title} promises to prevent it, and the run meets the assumptions of that promise.`;
+    'This is probably a mistake in Quorumscope, ' +
+    `because ${title} should keep this guarantee under the conditions of this run.`;
   return {
     verdicts: run.verdicts.map((each) => (broken.includes(each) ? withoutBlame(each, viewWord) : each)),
     probableMistake: { property: first.property, text },

@@ -24,19 +24,23 @@ interface CaptionProps {
 /** The layouts of caption.css, from the most spacious one. */
 const FITS = ['large', 'medium', 'small', 'run-on', 'smallest'];
 
+const OUR_MISTAKE = 'This is probably a mistake in Quorumscope. Select the red indicator to save the run.';
+
 export function Caption({ Offer, words }: CaptionProps) {
   const frame = useUi((state) => state.landed ?? state.frame);
   const info = useUi((state) => state.info);
   const waits = useUi((state) => (selectPlaying(state) ? readingTime(state) : 0));
   const stopped = useUi((state) => (state.frame === state.landed ? state.stopped : null));
-  const mistake = useUi((state) => state.verdicts.find((verdict) => verdict.mistake)?.mistake);
+  const mistakeAt = useUi((state) => state.verdicts.find(({ mistake }) => mistake)?.event);
   useCaptioned();
   const said = frame && info && !words ? captionForFrame(frame, info, stopped) : null;
   const shown = words ?? (said && frame && info && markedWords(said, frame, info));
-  const notice = said?.kind === 'broken' ? mistake : undefined;
+  const isOurs = said?.kind === 'broken' && said.broken.event === mistakeAt;
   return (
     <section className="caption" aria-label="Caption" data-says={said?.kind} data-in-view="">
-      <div className="caption-words">{shown && <Words {...shown} rest={notice ?? shown.rest} />}</div>
+      <div className="caption-words">
+        {shown && <Words {...shown} rest={isOurs ? OUR_MISTAKE : shown.rest} />}
+      </div>
       {said?.kind === 'rests' && Offer && <Offer rest={said.rest} />}
       {waits > 0 && (
         <div key={frame?.cursor} className="caption-time" style={{ animationDuration: `${waits}ms` }} />
