@@ -1,7 +1,7 @@
 /**
  * Every bound of a replica has a test in the simulator, and a row in the docs. The source shows the bounds:
  * its named numbers, and its refusals of what is too many or too far. `test/simulation/bounds.slow.test.ts`
- * runs the tests.
+ * runs the tests. A bound of a verdict has a row too, and a test whose title begins with "past" and its name.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -72,6 +72,33 @@ it.each([...Object.keys(boundTests), 'kit'])(
     expect(numbers.filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
   },
 );
+
+/** Named numbers with which no verdict forgets or overlooks anything. */
+const notBoundsOfVerdicts: Readonly<Record<string, readonly string[]>> = {
+  'what is told': ['maxNamed'],
+  'the size of a run': ['maxValues'],
+  'the time allowed for progress': ['stalledViews', 'coinPatience', 'delaysPerView', 'minGrowth'],
+  'the layout of a list': ['pageSlots'],
+  'what is computed again': ['recentStates', 'stateInterval'],
+};
+
+it('each bound of a verdict has a test, and a row in the docs', () => {
+  const files = ['src/core', 'src/protocols', 'test/core/sim'].flatMap((folder) =>
+    filesBelow(folder, ['.ts']),
+  );
+  const readAll = (pattern: RegExp): string =>
+    files
+      .filter((path) => pattern.test(path))
+      .map((path) => readFileSync(fromRoot(path), 'utf8'))
+      .join('\n');
+  const source = readAll(/^src\/(?!.*\/test\/).*\/(verdicts|sim\/(world|properties|problems))[/.]/);
+  const tests = readAll(/\.test\.ts$/);
+  const names = [...findNumbers(source), ...(source.match(/(?<=[^/]\blimits\.)\w+/g) ?? [])];
+  const bounds = names.filter((name) => !Object.values(notBoundsOfVerdicts).flat().includes(name));
+  expect(bounds).toContain('slotsWithMessages');
+  expect(bounds.filter((name) => !tests.includes(`it('past ${name}`))).toEqual([]);
+  expect(bounds.filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
+});
 
 it('finds a new bound in each of its forms', () => {
   const text =

@@ -2,10 +2,10 @@
 
 import { sizeOf } from '../kernel/crypto/hash.ts';
 import type { ClientId, Digest, ReplicaId, Slot, TimeUs } from '../kernel/ids.ts';
+import { type IntMap, lookUp, type Owner, valuesOf, withEntry } from '../kernel/maps/int-map.ts';
 import type { Message, Reply } from '../kernel/message.ts';
 import type { Envelope, TraceEvent } from '../kernel/trace.ts';
 import type { World } from '../kernel/verdicts/property.ts';
-import { type IntMap, lookUp, type Owner, valuesOf, withEntry } from './world/int-map.ts';
 
 export interface CommitCount {
   readonly slot: Slot;

@@ -14,14 +14,10 @@ export const limits = {
   held: 65_536,
   /** Liars remember at least this many of the messages that they received last, and at most twice as many. */
   heard: 512,
-  /** The number of latest views, and of latest slots in a view, whose votes are kept as evidence. */
-  votesKept: 512,
-  /** Statements of one signer that new ones are compared with: two windows of slots. */
+  /** Votes keep their messages for this many slots behind the first replica, and ahead of each other one. */
+  slotsWithMessages: 256,
+  /** Statements of an honest signer that new ones are compared with: two windows of slots. */
   comparedStatements: 512,
-  /** Blocks whose heights are kept for evidence. */
-  blocksKept: 4_096,
-  /** Blocks that are followed down a chain to find an unknown height. */
-  blocksInTheAir: 64,
   /** Accusations kept per replica. One is enough, but a few more are instructive. */
   accusationsEach: 16,
   /** Groups of connected replicas that a verdict looks at. Leaving out others only makes it more patient. */

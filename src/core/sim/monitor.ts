@@ -204,7 +204,7 @@ function createWaitPolicy({ plan, manifest, explain }: MonitorConfig): WaitPolic
 }
 
 function worldConfig(config: MonitorConfig): WorldConfig {
-  const { plan, manifest, application, forSpec, followGst } = config;
+  const { plan, manifest, application, forSpec, followGst, verify } = config;
   const { replicas, faults, options, network } = plan;
   const { bound } = createWaitPolicy(config);
   const faultFree = { longestTimer: 0, liars: 0, connected: replicas, executed: 0, ahead: 0, missed: 0 };
@@ -220,6 +220,10 @@ function worldConfig(config: MonitorConfig): WorldConfig {
     members: createElectorate(manifest.cluster, firstMembers(plan), faults),
     checkpointPhase: manifest.checkpoint?.phase ?? null,
     votes: (message) => manifest.votes(message),
+    isSigned(statement) {
+      const seal = 'signature' in statement.message ? manifest.evidence?.seal(statement) : undefined;
+      return seal && verify?.(statement.signer, seal.digest, seal.signature);
+    },
     lostDisk: manifest.lostDisk,
     application,
     valueDigest: manifest.valueDigest?.bind(manifest),

@@ -37,12 +37,13 @@ function finalLink(needed: number, read: Read): Property {
         if (event.kind !== 'replica' || world.hasLied(event.replica)) return null;
         const own = event.effects.flatMap((effect) => (effect.kind === 'broadcast' ? effect.message : []));
         for (const message of [...listReceived(event), ...own]) {
-          for (const { phase, signer, message: vote } of message.type === 'ATTEST' ? [] : read(message)) {
+          for (const statement of message.type === 'ATTEST' ? [] : read(message)) {
+            const { phase, signer, message: vote } = statement;
             const { source, sourceBlock, target, targetBlock } = vote as Attest;
-            if (phase !== 'ATTEST' || target - source > 2) continue;
-            const link = `${source} ${target} ${sourceBlock.slice(0, 12)} ${targetBlock.slice(0, 12)}`;
+            if (phase !== 'ATTEST' || target - source > 2 || linked.has(sourceBlock)) continue;
+            const link = `${source} ${target} ${sourceBlock} ${targetBlock}`;
             const known = voters.get(link) ?? [];
-            if (known.includes(signer)) continue;
+            if (known.includes(signer) || world.isSigned?.(statement) === false) continue;
             voters.set(link, [...known, signer]);
             if (known.length + 1 === needed) linked.set(sourceBlock, true);
           }
@@ -64,7 +65,7 @@ function surrounds(outer: Attest, inner: Attest): boolean {
 }
 
 /** A vote is compared with the one that came before it, if that one is at most this many epochs old. */
-const epochsCompared = 8;
+export const epochsCompared = 8;
 
 function surroundSlashed(epochLength: number): Property {
   return alwaysProperty(

@@ -14,7 +14,7 @@ import type { EvidenceRules } from '../../core/kernel/verdicts/evidence.ts';
 import type { StateInvariant } from '../../core/kernel/verdicts/invariants.ts';
 import type { LostDiskRule } from '../../core/kernel/verdicts/lost-disk.ts';
 import type { Property } from '../../core/kernel/verdicts/property.ts';
-import type { Read } from '../../core/kernel/verdicts/sent-votes.ts';
+import type { Read } from '../../core/kernel/verdicts/signed-votes.ts';
 import type { Chart } from '../../core/replica/chart-runner.ts';
 import type { MessageTable } from './messages/define.ts';
 import type { RuleTable } from './rules/define.ts';

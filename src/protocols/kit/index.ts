@@ -297,6 +297,7 @@ export { replacing, requestName, rivalClient, sendTo, sides } from './lies/lie-k
 
 // Verdicts. They judge the trace, and share no code with the steps that they judge.
 
+export { SlotMap } from '../../core/kernel/maps/slot-map.ts';
 export type { Vote } from '../../core/kernel/message.ts';
 export type { ReplicaEvent, TraceEvent } from '../../core/kernel/trace.ts';
 export { type AlwaysRule, alwaysProperty, type Violation } from '../../core/kernel/verdicts/always.ts';
@@ -312,14 +313,13 @@ export { commitsIn, disksLost, factProperties, onePerView } from '../../core/ker
 export type { LostDiskRule } from '../../core/kernel/verdicts/lost-disk.ts';
 export type { Property, World } from '../../core/kernel/verdicts/property.ts';
 export {
-  type Heard,
   hear,
+  hearVotes,
   oneQuorum,
-  type Read,
-  type SentVote,
   type SentVoteJudge,
   sentVoteProperties,
   sentVotesIn,
   votersFor,
   wasKnown,
 } from '../../core/kernel/verdicts/sent-votes.ts';
+export type { Heard, Read, SentVote, SignedVotes } from '../../core/kernel/verdicts/signed-votes.ts';

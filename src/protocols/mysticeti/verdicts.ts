@@ -1,12 +1,10 @@
 /** The lemma on which the safety of Mysticeti rests, judged by the trace: all decide each leader alike. */
-import { alwaysProperty, type LostDiskRule, type Property, type ReplicaId } from '../kit/index.ts';
+import { alwaysProperty, type LostDiskRule, type Property, type ReplicaId, SlotMap } from '../kit/index.ts';
 import type { Block } from './messages.ts';
 
 const decisions = new Set(
   ['commit', 'skip', 'anchor-commit', 'anchor-skip'].map((name) => `mysticeti/${name}`),
 );
-/** Older decisions are forgotten. */
-const roundsKept = 512;
 
 export function sameLeaders(): Property {
   return alwaysProperty(
@@ -21,7 +19,6 @@ export function sameLeaders(): Property {
           const [round, digest] = [Number(effect.because['round']), effect.because['digest']];
           const [other, theirs] = first.get(round) ?? [event.replica, digest];
           first.set(round, [other, theirs]);
-          first.delete(round - roundsKept);
           if (theirs === digest) continue;
           const did =
             theirs && digest ? 'committed another of its blocks' : digest ? 'committed it' : 'skipped it';
@@ -31,7 +28,7 @@ export function sameLeaders(): Property {
         return null;
       },
     },
-    { first: new Map<number, readonly [ReplicaId, unknown]>() },
+    { first: new SlotMap<readonly [ReplicaId, unknown]>() },
   );
 }
 

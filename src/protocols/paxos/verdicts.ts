@@ -11,7 +11,9 @@ import {
   type Property,
   type PropertyConfig,
   type ReplicaEvent,
+  type ReplicaId,
   requestDigest,
+  SlotMap,
   stated,
   type Violation,
   type World,
@@ -21,8 +23,6 @@ import type { PaxosMessage, Proposal } from './messages.ts';
 /** A proposal whose value is a digest, or these words. */
 type Acceptance = Omit<Proposal, 'request'> & { readonly value: string };
 const noOp = 'a no-op';
-/** The slots whose chosen values are remembered. */
-const slotsKept = 2_048;
 
 export function paxosProperties({ replicas, options }: PropertyConfig): readonly Property[] {
   const needed = Number(options.own?.acceptances) || majority(replicas);
@@ -111,24 +111,43 @@ function chosenStays(facts: Facts, event: ReplicaEvent, needed: number): Violati
   return null;
 }
 
+/** Who has accepted one value in one ballot. */
+interface Tally extends Omit<Acceptance, 'slot'> {
+  readonly acceptors: readonly ReplicaId[];
+}
+
+type Tallies = SlotMap<readonly Tally[]>;
+
+function findTally(tallies: Tallies, { slot, ballot, value }: Acceptance): Tally | undefined {
+  return tallies.get(slot)?.findLast((tally) => tally.ballot === ballot && tally.value === value);
+}
+
+function addAcceptor(tallies: Tallies, acceptance: Acceptance, replica: ReplicaId, needed: number): void {
+  const { slot, ballot, value } = acceptance;
+  const before = findTally(tallies, acceptance);
+  const known = before?.acceptors ?? [];
+  if (known.length >= needed || known.includes(replica)) return;
+  const others = tallies.get(slot)?.filter((tally) => tally !== before) ?? [];
+  tallies.set(slot, others.concat({ ballot, value, acceptors: known.concat(replica) }));
+}
+
 /** §2.1: nobody learns a value that is not chosen. A liar may have accepted anything. */
 function learnedIsChosen(replicas: number, needed: number): Property {
   const all = Array.from({ length: replicas }, (_, id) => id);
-  const isQuorum = (known: readonly string[], world: World): boolean =>
-    all.filter((id) => world.hasLied(id) || known.includes(`${id}`)).length >= needed;
-  return alwaysProperty<{ readonly facts: Facts }>(
+  const isQuorum = (known: readonly ReplicaId[], world: World): boolean =>
+    all.filter((id) => world.hasLied(id) || known.includes(id)).length >= needed;
+  return alwaysProperty<{ readonly tallies: Tallies }>(
     {
       id: 'paxos/learned-is-chosen',
       promise: 'Every value that a replica executed was chosen.',
       reads: ['persist', 'commit'],
-      judge({ facts }, event, world) {
+      judge({ tallies }, event, world) {
         if (event.kind !== 'replica') return null;
         const { replica } = event;
-        for (const acceptance of listAccepted(event)) add(facts, acceptorsKey(acceptance), `${replica}`);
+        for (const acceptance of listAccepted(event)) addAcceptor(tallies, acceptance, replica, needed);
         for (const { slot, view: ballot, digest } of world.hasLied(replica) ? [] : commitsIn(event)) {
           const learned = { slot, ballot, value: digest ?? noOp };
-          const known = String(facts.get(acceptorsKey(learned))).split(',');
-          if (isForgotten(facts, slot) || isQuorum(known, world)) continue;
+          if (isQuorum(findTally(tallies, learned)?.acceptors ?? [], world)) continue;
           const sentence =
             'R{replica} executed {value} in slot {slot}, but ballot {ballot} had not chosen it.';
           return { replicas: [replica], ...stated(sentence, { replica, ...learned }) };
@@ -136,15 +155,6 @@ function learnedIsChosen(replicas: number, needed: number): Property {
         return null;
       },
     },
-    { facts: new Map() },
+    { tallies: new SlotMap() },
   );
-}
-
-/** Forgets old slots in batches, as executions go on. */
-function isForgotten(facts: Facts, slot: number): boolean {
-  const forgotten = Number(facts.get('forgotten') ?? 0);
-  if (slot <= forgotten + 2 * slotsKept) return slot <= forgotten;
-  facts.set('forgotten', slot - slotsKept);
-  for (const name of [...facts.keys()]) if (Number.parseInt(name, 10) <= slot - slotsKept) facts.delete(name);
-  return false;
 }

@@ -8,6 +8,7 @@ import {
   type AlwaysRule,
   alwaysProperty,
   type Commit,
+  type Digest,
   type Effect,
   type LostDiskRule,
   type Property,
@@ -16,7 +17,9 @@ import {
   type ReplicaEvent,
   type ReplicaId,
   type Slot,
+  SlotMap,
   stated,
+  type View,
   type Violation,
   weakQuorum,
 } from '../kit/index.ts';
@@ -24,21 +27,15 @@ import type { Checkpoint, Proposal } from './messages.ts';
 import { newViewPreserves } from './verdicts/new-view.ts';
 import { correctEffects, nullDigest, sentVote, storedPrepared, valueSaid } from './verdicts/reading.ts';
 
-/** Windows of slots that are remembered. Correct replicas do not vote on older slots. */
-const windowsKept = 8;
-/** Views in which a remembered slot may be prepared. */
-const viewsPerSlot = 8;
-
 export function pbftProperties(config: PropertyConfig): readonly Property[] {
   const { options } = config;
-  const kept = windowsKept * options.windowSlots;
   return [
-    alwaysProperty(preparedUnique(kept), { said: new Map() }),
-    alwaysProperty(commitBacked(kept, config), { prepared: new Map(), stable: new Map() }),
-    alwaysProperty(checkpointAgree(kept), { said: new Map() }),
+    alwaysProperty(preparedUnique(), { said: new SlotMap() }),
+    alwaysProperty(commitBacked(config), { prepared: new SlotMap(), stable: new Map() }),
+    alwaysProperty(checkpointAgree(), { said: new SlotMap() }),
     alwaysProperty(watermark(options.windowSlots), { low: new Map() }),
-    alwaysProperty(newViewPreserves(kept, quorumOf(config)), {
-      commits: new Map(),
+    alwaysProperty(newViewPreserves(quorumOf(config)), {
+      commits: new SlotMap(),
       views: new Map(),
     }),
   ];
@@ -48,9 +45,16 @@ function quorumOf({ replicas, faults, options }: PropertyConfig): number {
   return Number(options.own?.quorum) || quorum(replicas, faults);
 }
 
+/** Correct replicas that prepared one value in one view, and what was prepared in that slot before. */
+interface Prepared {
+  readonly view: View;
+  readonly digest: Digest;
+  readonly replicas: readonly ReplicaId[];
+  readonly earlier: Prepared | undefined;
+}
+
 interface PreparedMemory {
-  /** By view, slot and digest: the correct replicas that were prepared. The lists are immutable. */
-  readonly prepared: Map<string, readonly ReplicaId[]>;
+  readonly prepared: SlotMap<Prepared>;
   /** The last stable checkpoint of each replica. */
   readonly stable: Map<ReplicaId, Slot>;
 }
@@ -59,7 +63,7 @@ interface PreparedMemory {
  * A decided slot was prepared by f + 1 correct replicas, or their stable checkpoints cover it. A prepared
  * replica writes its certificate to disk; this rule reads it there and counts the votes again.
  */
-function commitBacked(kept: number, config: PropertyConfig): AlwaysRule<PreparedMemory> {
+function commitBacked(config: PropertyConfig): AlwaysRule<PreparedMemory> {
   const { replicas, faults } = config;
   const needed = quorumOf(config) - 1;
   // A quorum above n − f tolerates so many liars that only n − q + 1 of its members must be honest.
@@ -73,13 +77,13 @@ function commitBacked(kept: number, config: PropertyConfig): AlwaysRule<Prepared
       for (const effect of effects) {
         const { replica } = event as ReplicaEvent;
         const proposal = storedPrepared(effect, needed);
-        if (proposal !== null) notePrepared(prepared, proposal, replica, kept);
+        if (proposal !== null) notePrepared(prepared, proposal, replica, honest);
         if (effect.kind === 'stable') stable.set(replica, effect.slot);
         if (effect.kind !== 'commit') continue;
-        const said = prepared.get(valueAt(effect));
-        if (said !== undefined && said.length >= honest) continue;
+        const said = findPrepared(prepared, effect)?.replicas ?? [];
+        if (said.length >= honest) continue;
         const backers = findBackers(effect, said, stable);
-        if (backers === null || backers.length >= honest) continue;
+        if (backers.length >= honest) continue;
         return unbackedViolation(effect, replica, backers, honest);
       }
       return null;
@@ -87,35 +91,38 @@ function commitBacked(kept: number, config: PropertyConfig): AlwaysRule<Prepared
   };
 }
 
-function valueAt({ view, slot, digest }: Pick<Commit, 'view' | 'slot' | 'digest'>): string {
-  return `${view}/${slot}/${digest ?? nullDigest}`;
+function findPrepared(
+  prepared: PreparedMemory['prepared'],
+  { view, slot, digest }: Pick<Commit, 'view' | 'slot' | 'digest'>,
+): Prepared | undefined {
+  let entry = prepared.get(slot);
+  while (entry && (entry.view !== view || entry.digest !== (digest ?? nullDigest))) entry = entry.earlier;
+  return entry;
 }
 
 function notePrepared(
   prepared: PreparedMemory['prepared'],
   proposal: Proposal,
   replica: ReplicaId,
-  kept: number,
+  enough: number,
 ): void {
-  const key = valueAt(proposal);
-  const known = prepared.get(key) ?? [];
-  if (known.includes(replica)) return;
-  prepared.set(key, [...known, replica]);
-  if (prepared.size > kept * viewsPerSlot) prepared.delete(prepared.keys().next().value as string);
+  const { view, slot, digest } = proposal;
+  const before = findPrepared(prepared, proposal);
+  const known = before?.replicas ?? [];
+  if (known.length >= enough || known.includes(replica)) return;
+  const last = prepared.get(slot);
+  const earlier = last === before ? last?.earlier : last;
+  prepared.set(slot, { view, digest, replicas: known.concat(replica), earlier });
 }
 
-/**
- * The correct replicas that prepared this value, or have a stable checkpoint that covers the slot. Null if
- * the slot is too old to be remembered.
- */
+/** The correct replicas that prepared this value, or have a stable checkpoint that covers the slot. */
 function findBackers(
   { slot }: Commit,
-  said: readonly ReplicaId[] | undefined,
+  said: readonly ReplicaId[],
   stable: PreparedMemory['stable'],
-): readonly ReplicaId[] | null {
+): readonly ReplicaId[] {
   const past = [...stable].filter(([, low]) => low >= slot).map(([replica]) => replica);
-  if (said === undefined && past.length > 0) return null;
-  return [...new Set([...(said ?? []), ...past])].sort((a, b) => a - b);
+  return [...new Set([...said, ...past])].sort((a, b) => a - b);
 }
 
 function unbackedViolation(
@@ -134,7 +141,7 @@ function unbackedViolation(
 }
 
 /** A replica that sends COMMIT(v, n, d) is prepared at (v, n, d). */
-function preparedUnique(kept: number): AlwaysRule<AgreementMemory> {
+function preparedUnique(): AlwaysRule<AgreementMemory> {
   return {
     id: 'pbft/prepared-unique',
     promise: 'No two honest replicas prepared different values at one view and slot.',
@@ -144,7 +151,7 @@ function preparedUnique(kept: number): AlwaysRule<AgreementMemory> {
         const vote = sentVote(effect);
         if (vote?.type !== 'COMMIT' || vote.replica !== (event as ReplicaEvent).replica) continue;
         const { view, slot } = vote;
-        const before = otherThan(vote, said, `${view}/${slot}`, kept);
+        const before = otherThan(vote, said, slot, view);
         if (before) return clash('Prepared at view {view}, slot {slot}', { view, slot }, before, vote);
       }
       return null;
@@ -153,7 +160,7 @@ function preparedUnique(kept: number): AlwaysRule<AgreementMemory> {
 }
 
 /** Two stable checkpoints of the same slot have the same digest. */
-function checkpointAgree(kept: number): AlwaysRule<AgreementMemory> {
+function checkpointAgree(): AlwaysRule<AgreementMemory> {
   return {
     id: 'pbft/checkpoint-agree',
     promise: 'No two honest replicas hold stable checkpoints of one slot that differ.',
@@ -164,7 +171,7 @@ function checkpointAgree(kept: number): AlwaysRule<AgreementMemory> {
         const { slot, certificate } = effect;
         const { digest = '' } = (certificate[0] ?? {}) as Partial<Checkpoint>;
         const own = { replica: (event as ReplicaEvent).replica, digest };
-        const before = otherThan(own, said, `${slot}`, kept);
+        const before = otherThan(own, said, slot);
         if (before) return clash('Stable at slot {slot}', { slot }, before, own);
       }
       return null;
@@ -174,22 +181,27 @@ function checkpointAgree(kept: number): AlwaysRule<AgreementMemory> {
 
 type SignedDigest = Pick<Proposal, 'replica' | 'digest'>;
 
+/** What a correct replica said first in one view, and what was said in that slot before. */
+interface Said extends SignedDigest {
+  readonly view: View;
+  readonly earlier: Said | undefined;
+}
+
 interface AgreementMemory {
-  /** By place: what a correct replica said there first. */
-  readonly said: Map<string, SignedDigest>;
+  readonly said: SlotMap<Said>;
 }
 
 /** What was said first at this place, if it differs. */
 function otherThan(
-  own: SignedDigest,
+  { replica, digest }: SignedDigest,
   said: AgreementMemory['said'],
-  place: string,
-  kept: number,
+  slot: Slot,
+  view: View = 0,
 ): SignedDigest | null {
-  const before = said.get(place);
-  if (before !== undefined) return before.digest === own.digest ? null : before;
-  said.set(place, own);
-  if (said.size > kept) said.delete(said.keys().next().value as string);
+  const earlier = said.get(slot);
+  for (let before = earlier; before !== undefined; before = before.earlier)
+    if (before.view === view) return before.digest === digest ? null : before;
+  said.set(slot, { replica, digest, view, earlier });
   return null;
 }
 

@@ -1,65 +1,49 @@
 /** The two lemmas on which the safety of Simplex rests (Chan and Pass 2023, §3), judged by the trace. */
 import {
-  alwaysProperty,
   type EvidenceRules,
   type LostDiskRule,
   oneQuorum,
   type Property,
   type PropertyConfig,
   type Read,
-  type ReplicaId,
+  type SentVoteJudge,
   sentVoteProperties,
   twoThirds,
+  votersFor,
 } from '../kit/index.ts';
 import type { Counted } from './messages.ts';
 
 const place: EvidenceRules['place'] = ({ view }) => `in height ${view}`;
 const opposite: Readonly<Record<string, string>> = { SKIP: 'FINALIZE', FINALIZE: 'SKIP' };
-/** The signers of older heights are forgotten. */
-const heightsKept = 256;
 
 export function simplexProperties({ replicas }: PropertyConfig, read: Read): readonly Property[] {
-  return [
-    ...sentVoteProperties('simplex', read, {
-      'one-block': ['At most one block of every height was notarised.', oneQuorum('VOTE', place)],
-    }),
-    finalOrSkipped(twoThirds(replicas), read),
-  ];
+  // A SKIP and a FINALIZE name no block, so they count as votes for an empty digest.
+  const readVotes: Read = (message) =>
+    read(message).map((statement) =>
+      statement.phase in opposite ? { ...statement, digest: '' } : statement,
+    );
+  return sentVoteProperties('simplex', readVotes, {
+    'one-block': ['At most one block of every height was notarised.', oneQuorum('VOTE', place)],
+    'final-or-skipped': [
+      'No height had both a quorum of FINALIZEs and a quorum of SKIPs.',
+      finalOrSkipped(twoThirds(replicas)),
+    ],
+  });
 }
 
-/** A vote counts once it is sent, whoever receives it. */
-function finalOrSkipped(needed: number, read: Read): Property {
-  return alwaysProperty(
-    {
-      id: 'simplex/final-or-skipped',
-      promise: 'No height had both a quorum of FINALIZEs and a quorum of SKIPs.',
-      reads: ['send', 'broadcast', 'reply'],
-      judge({ signers }, { sent }, world) {
-        for (const { from, message } of new Map(
-          sent.map((envelope) => [envelope.message, envelope]),
-        ).values()) {
-          if (message.type !== 'SKIP' && message.type !== 'FINALIZE') continue;
-          for (const { signer, phase, view } of read(message).filter(
-            (statement) => statement.signer === from,
-          )) {
-            const all = [...new Set([...(signers.get(`${phase} ${view}`) ?? []), signer])].sort(
-              (a, b) => a - b,
-            );
-            const others = signers.get(`${opposite[phase]} ${view}`) ?? [];
-            signers.set(`${phase} ${view}`, all);
-            if (world.isCorrect(signer)) signers.delete(`${phase} ${view - heightsKept}`);
-            if (all.length < needed || others.length < needed) continue;
-            const both = all.filter((id) => others.includes(id));
-            const names = both.map((id) => `R${id}`).join(', ');
-            const because = `Height ${view} has quorums of FINALIZEs and of SKIPs: ${names} signed both.`;
-            return { replicas: both, because };
-          }
-        }
-        return null;
-      },
-    },
-    { signers: new Map<string, readonly ReplicaId[]>() },
-  );
+function finalOrSkipped(needed: number): SentVoteJudge {
+  return (vote, { heard }) => {
+    const { view, slot, digest } = vote;
+    const phase = opposite[vote.phase];
+    if (phase === undefined) return null;
+    const others = votersFor(heard, { phase, view, slot, digest });
+    const voters = votersFor(heard, vote);
+    if (voters.length < needed || others.length < needed) return null;
+    const both = voters.filter((id) => others.includes(id)).sort((a, b) => a - b);
+    const names = both.map((id) => `R${id}`).join(', ');
+    const because = `Height ${view} has quorums of FINALIZEs and of SKIPs: ${names} signed both.`;
+    return { replicas: both, because };
+  };
 }
 
 /**

@@ -12,7 +12,7 @@ import {
   type Facts,
   type Heard,
   type HeightOf,
-  hear,
+  hearVotes,
   type LostDiskRule,
   oneQuorum,
   type Property,
@@ -22,7 +22,6 @@ import {
   type SentVoteJudge,
   type SignedStatement,
   sentVoteProperties,
-  sentVotesIn,
   stated,
   twoThirds,
   type Violation,
@@ -54,14 +53,20 @@ export function streamletProperties({ replicas }: PropertyConfig, read: Read): r
   ];
 }
 
-/** The length of the chain that ends in this block. Parents are proposed first. */
-function chainLength(lengths: Facts, { phase, digest, message }: SentVote): number | undefined {
-  if (phase === 'PROPOSE') {
-    const { parent } = message as Propose;
-    const below = parent === genesisDigest ? 0 : lengths.get(parent);
-    if (below !== undefined) lengths.set(digest, Number(below) + 1);
+/** The length of the chain that ends in this block. Until that is known, `lengths` has the block's parent. */
+function chainLength(lengths: Facts, { phase, digest, message, isCorrect }: SentVote): number | undefined {
+  if (phase === 'PROPOSE' && !lengths.has(digest)) lengths.set(digest, (message as Propose).parent);
+  const unknown: Digest[] = [];
+  let below: Digest | number | undefined = digest;
+  // A liar may show a block before its parent. Its chain is followed once an honest replica builds on it.
+  while (typeof below === 'string') {
+    const next: Digest | number | undefined = below === genesisDigest ? 0 : lengths.get(below);
+    if (typeof next === 'string') unknown.push(below);
+    below = isCorrect || unknown.length <= 1 ? next : undefined;
   }
-  return lengths.get(digest) as number | undefined;
+  if (below === undefined) return undefined;
+  for (const block of unknown.reverse()) lengths.set(block, ++below);
+  return below;
 }
 
 /** LONGEST_RULE: a correct replica never votes for a shorter chain, because its knowledge only grows. */
@@ -94,12 +99,15 @@ function streamKey(
     id: 'streamlet/stream-key',
     promise: 'No block was notarised at the length of one that is final by the rule of three.',
     reads: ['send', 'broadcast', 'reply', 'commit'],
-    judge({ heard, lengths, notarised, final }, event, world) {
-      for (const vote of sentVotesIn(event, world, read)) {
+    judge(memory, event, world) {
+      const { lengths, notarised, final } = memory;
+      const { votes, heard } = hearVotes(event, world, read, memory.heard);
+      for (const vote of votes) {
         const length = chainLength(lengths, vote);
-        if (!hear(heard, vote) || vote.phase !== 'VOTE' || length === undefined) continue;
-        if (votersFor(heard, vote).length !== needed) continue;
-        notarised.set(length, [...(notarised.get(length) ?? []), vote.digest]);
+        if (vote.phase !== 'VOTE' || length === undefined) continue;
+        const known = notarised.get(length) ?? [];
+        if (known.includes(vote.digest) || votersFor(heard, vote).length < needed) continue;
+        notarised.set(length, known.concat(vote.digest));
         const clash = beside(length, notarised, final);
         if (clash !== null) return clash;
       }

@@ -42,7 +42,13 @@ export function tendermintProperties(_config: PropertyConfig, read: Read) {
 const lockRule: SentVoteJudge = (vote, { heard }, isQuorum) => {
   const { phase, signer, digest, isCorrect } = vote;
   if (!isCorrect || phase === 'PROPOSAL' || digest === nil) return null;
-  const hasPolka: HasQuorum = (subject) => isQuorum(votersFor(heard, { ...subject, phase: 'PREVOTE' }));
+  const hasPolka: HasQuorum = ({ slot, view: last }, since = last) => {
+    const isPolka = (other: SentVote) =>
+      other.phase === 'PREVOTE' && other.digest === digest && isQuorum(votersFor(heard, other));
+    return (
+      heard.get(slot)?.some((other) => since <= other.view && other.view <= last && isPolka(other)) ?? false
+    );
+  };
   const lock = findLock(heard, vote);
   const without = `precommitted {digest} ${place(vote)}, which has no polka there`;
   const wrong =
@@ -80,20 +86,17 @@ function findLock(heard: Heard, { slot, signer, view }: SentVote): SentVote | un
   return own?.findLast((vote) => vote.view < view && vote.digest !== nil);
 }
 
-/** A liar can name any round. Votes that are further apart than this are not compared. */
-const comparedRounds = 2_000;
-
 /** Besides two votes in one round, a vote against a lock convicts, if no polka explains it. */
 export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
   alone: () => null,
   compared: { PREVOTE: 'PRECOMMIT', PRECOMMIT: 'PREVOTE' },
   together(first, second, _heightOf, hasQuorum) {
-    if (first.slot !== second.slot || Math.abs(first.view - second.view) > comparedRounds) return null;
+    if (first.slot !== second.slot) return null;
     const [lock, vote] = first.phase === 'PRECOMMIT' ? [first, second] : [second, first];
     if (lock.phase !== 'PRECOMMIT' || vote.phase !== 'PREVOTE') return null;
     if (lock.view >= vote.view || lock.digest === vote.digest || lock.digest === nil || vote.digest === nil)
       return null;
-    for (let view = lock.view; view < vote.view; view++) if (hasQuorum({ ...vote, view })) return null;
+    if (hasQuorum({ ...vote, view: vote.view - 1 }, lock.view)) return null;
     return `precommitted one value ${place(lock)} and prevoted another ${place(vote)}, with no polka between`;
   },
   order: ({ slot }) => ({ rank: slot, agreesUpTo: slot - 1 }),

@@ -4,11 +4,11 @@
 import { expect, it } from 'vitest';
 import { createHostParts } from '../../../src/assembly/parts-of.ts';
 import { createAuthenticator } from '../../../src/core/kernel/crypto/authenticator.ts';
+import { withEntry } from '../../../src/core/kernel/maps/int-map.ts';
 import { drive } from '../../../src/core/run/drive.ts';
 import { PairedHost } from '../../../src/core/run/paired-host.ts';
 import { ReplicaProcess } from '../../../src/core/run/replica-process.ts';
 import { WorkerHost } from '../../../src/core/run/worker-host.ts';
-import { withEntry } from '../../../src/core/sim/world/int-map.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
 import { at, listOf, membersOf, withMember } from '../../../src/protocols/kit/collections/chunked.ts';
 import { limits } from '../../../src/session/limits.ts';

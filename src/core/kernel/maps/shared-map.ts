@@ -65,9 +65,8 @@ export class SharedMap<K, V> implements Map<K, V> {
     this.numbers = new Map();
   }
 
-  /** An independent copy. */
-  fork(): SharedMap<K, V> {
-    const copy = new SharedMap<K, V>();
+  /** An independent copy. An empty map may be given to hold it. */
+  fork(copy = new SharedMap<K, V>()): SharedMap<K, V> {
     copy.pages = this.pages.slice();
     copy.first = this.first;
     copy.numbers = null;

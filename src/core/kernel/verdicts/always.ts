@@ -6,6 +6,7 @@
 import { isDigest } from '../form.ts';
 import type { ReplicaId } from '../ids.ts';
 import { SharedMap } from '../maps/shared-map.ts';
+import { SlotMap } from '../maps/slot-map.ts';
 import { type MessageTemplate, templateText } from '../message-template.ts';
 import type { TraceEvent } from '../trace.ts';
 import type { Property, Verdict, World } from './property.ts';
@@ -25,7 +26,8 @@ export interface AlwaysRule<M> {
   readonly promise: string;
   /** As in {@link Property}. */
   readonly reads?: Property['reads'];
-  judge(memory: M, event: TraceEvent, world: World): Violation | null;
+  /** A rule that has forgotten what it needs calls `admit`, and the verdict adds that sentence. */
+  judge(memory: M, event: TraceEvent, world: World, admit?: (unknown: string) => void): Violation | null;
 }
 
 /** Makes a verdict that one event can violate for good. Its memory is a copy of `given`, a record of maps. */
@@ -33,13 +35,16 @@ export function alwaysProperty<M extends object>(rule: AlwaysRule<M>, given: M, 
   const { id, promise, reads } = rule;
   const memory = copyMemory(given);
   let verdict = last ?? holding(id, promise);
+  const admit = (unknown: string): void => {
+    verdict = holding(id, `${promise} ${unknown}`);
+  };
   return {
     id,
     kind: 'always',
     reads,
     observe(event, world) {
       if (verdict.verdict === 'violated') return;
-      const violation = rule.judge(memory, event, world);
+      const violation = rule.judge(memory, event, world, admit);
       if (violation)
         verdict = {
           ...verdict,
@@ -77,6 +82,9 @@ function holding(property: string, because: string): Verdict {
 function copyMemory<M extends object>(memory: M): M {
   const copies: Record<string, unknown> = {};
   for (const [name, map] of Object.entries(memory))
-    copies[name] = map instanceof SharedMap ? map.fork() : SharedMap.of(map as Map<unknown, unknown>);
+    copies[name] =
+      map instanceof SharedMap || map instanceof SlotMap
+        ? map.fork()
+        : SharedMap.of(map as Map<unknown, unknown>);
   return copies as M;
 }

@@ -79,8 +79,14 @@ export type BlockOf = (block: Digest) => Omit<NamedBlock, 'digest'> | undefined;
 /** The length of the chain that ends in this block; null while some of its blocks are unknown. */
 export type HeightOf = (block: Digest) => number | null;
 
-/** True if a quorum may have signed this vote. A replica that voted twice counts for every value. */
-export type HasQuorum = (vote: Pick<SignedStatement, 'phase' | 'view' | 'slot' | 'digest'>) => boolean;
+/**
+ * True if a quorum may have signed this vote. A replica that voted twice counts for every value. With
+ * `since`, any one view from that one up to the vote's is enough.
+ */
+export type HasQuorum = (
+  vote: Pick<SignedStatement, 'phase' | 'view' | 'slot' | 'digest'>,
+  since?: View,
+) => boolean;
 
 /** A replica that its own signed statements convict. */
 export interface Accusation {

@@ -14,8 +14,16 @@ import type { Property, World } from './property.ts';
 /** A name that begins with a number is a fact of that slot. It is forgotten when the slot is old. */
 export type Facts = Map<string, string | number>;
 
-/** The number of slots whose facts are kept. */
-const slotsKept = 512;
+/** Facts are kept for this many slots behind the first replica, and as many around one that lags behind. */
+export const slotsKept = 512;
+
+interface Memory<R> {
+  readonly facts: Facts;
+  readonly records: Map<'shared', R>;
+  /** The lowest and the highest slot that have lost facts, and the slot at which that was last due. */
+  readonly forgotten: Map<'from' | 'to' | 'at', Slot>;
+}
+
 /** A sentence alone accuses the replica of the event. */
 export type FactJudge<R = undefined> = (
   facts: Facts,
@@ -62,12 +70,13 @@ export function factProperties<R = undefined>(
 ): readonly Property[] {
   const follow = createFollower(shared);
   return Object.entries(rules).map(([name, [promise, judge, reads]]) =>
-    alwaysProperty<{ readonly facts: Facts; readonly records: Map<'shared', R> }>(
+    alwaysProperty<Memory<R>>(
       {
         id: `${protocol}/${name}`,
         promise,
         reads: reads && ['commit', ...reads],
-        judge({ facts, records }, event, world) {
+        judge(memory, event, world, admit) {
+          const { facts, records } = memory;
           if (event.kind === 'command') {
             countDisk(facts, event);
             follow(records, event);
@@ -76,12 +85,16 @@ export function factProperties<R = undefined>(
           if (honest.includes(name) ? world.hasLied(event.replica) : !world.isCorrect(event.replica))
             return null;
           const found = judge(facts, event, world, follow(records, event));
-          for (const effect of event.effects)
-            if (effect.kind === 'commit' && effect.slot % slotsKept === 0) forgetBefore(facts, effect.slot);
+          for (const effect of event.effects) {
+            if (effect.kind !== 'commit') continue;
+            if (isForgotten(memory, effect.slot))
+              admit?.(`That is unknown for slot ${effect.slot}, which was too old to be checked again.`);
+            if (effect.slot % slotsKept === 0) forgetBefore(memory, effect.slot, world);
+          }
           return typeof found === 'string' ? { replicas: [event.replica], because: found } : found;
         },
       },
-      { facts: new Map(), records: new Map() },
+      { facts: new Map(), records: new Map(), forgotten: new Map() },
     ),
   );
 }
@@ -107,10 +120,27 @@ function countDisk(facts: Facts, { command, refused }: CommandEvent): void {
 }
 
 /** Called by each replica for the same slots, and done once for each. */
-function forgetBefore(facts: Facts, slot: Slot): void {
-  if (Number(facts.get('forgotten') ?? 0) >= slot) return;
-  facts.set('forgotten', slot);
-  for (const name of [...facts.keys()]) if (Number.parseInt(name, 10) <= slot - slotsKept) facts.delete(name);
+function forgetBefore({ facts, forgotten }: Memory<unknown>, newest: Slot, world: World): void {
+  if ((forgotten.get('at') ?? 0) >= newest) return;
+  forgotten.set('at', newest);
+  const old = newest - slotsKept;
+  const executed = Array.from({ length: world.replicas }, (_, id) => world.executedSlot?.(id) ?? newest);
+  const lagging = executed.filter((own, id) => own <= old && !world.hasLied(id));
+  let from = forgotten.get('from') ?? Number.POSITIVE_INFINITY;
+  let to = forgotten.get('to') ?? 0;
+  for (const name of [...facts.keys()]) {
+    const slot = Number.parseInt(name, 10);
+    const isOld = slot <= old && lagging.every((own) => Math.abs(slot - own) > slotsKept);
+    if (!isOld) continue;
+    facts.delete(name);
+    from = Math.min(from, slot);
+    to = Math.max(to, slot);
+  }
+  forgotten.set('from', from).set('to', to);
+}
+
+function isForgotten({ forgotten }: Memory<unknown>, slot: Slot): boolean {
+  return slot <= (forgotten.get('to') ?? -1) && slot >= (forgotten.get('from') ?? 0);
 }
 
 /** The slots that a replica decided in this event. */

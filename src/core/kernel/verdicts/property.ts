@@ -9,6 +9,8 @@ import type { Electorate } from '../cluster.ts';
 import type { Digest, Hex, ReplicaId, Slot } from '../ids.ts';
 import type { MessageTemplate } from '../message-template.ts';
 import type { TraceEvent } from '../trace.ts';
+import type { SignedStatement } from './evidence.ts';
+import type { SignedVotes } from './signed-votes.ts';
 import type { Stall } from './stall.ts';
 
 /** The properties that judge every protocol. Those of one protocol are written `protocol/name`. */
@@ -100,6 +102,12 @@ export interface World {
   isGoodLink(from: ReplicaId | string, to: ReplicaId | string): boolean;
   /** The largest delay of any link, in µs. */
   longestDelay(): number;
+  /** The last slot that the replica's process has executed, this event included. */
+  executedSlot?(replica: ReplicaId): Slot;
+  /** The record of signed votes, which `hearVotes` reads. */
+  readonly signed?: SignedVotes;
+  /** True if the statement has a valid signature. Undefined if that cannot be checked. */
+  isSigned?(statement: SignedStatement): boolean | undefined;
   /** The result that a read has in this state. Default: the state before the first slot. */
   answerTo?(read: Hex, state?: Snapshot): Hex | undefined;
   /** Set if a client has just accepted a read that fits no state between its question and its answer. */

@@ -1,32 +1,23 @@
 /**
  * Builds verdicts about what replicas signed and sent. A vote counts from the moment that it is sent, whoever
- * receives it. Liars' votes count too, as in the papers' proofs.
+ * sends or receives it. Liars' votes count too, as in the papers' proofs.
  */
 
-import type { Digest, ReplicaId, Slot, TimeUs } from '../ids.ts';
+import type { Digest, ReplicaId, TimeUs } from '../ids.ts';
 import { weightOf } from '../members.ts';
-import type { Message, Vote } from '../message.ts';
+import type { Message } from '../message.ts';
 import { stated } from '../message-template.ts';
 import type { Envelope, TraceEvent } from '../trace.ts';
 import { alwaysProperty, type Violation } from './always.ts';
 import type { EvidenceRules, HasQuorum } from './evidence.ts';
 import type { Facts } from './facts.ts';
 import type { Property, World } from './property.ts';
+import type { Heard, Read, SentVote } from './signed-votes.ts';
 
-/** Reads the signed statements in a message, as the protocol defines its messages. */
-export type Read = EvidenceRules['statements'];
-
-/** A vote that its signer has sent. */
-export interface SentVote extends Vote {
-  readonly message: Message;
-  /** True if the signer never lied. */
-  readonly isCorrect: boolean;
-  readonly sentAt: TimeUs;
-  /** By replica: when it arrives, unless a command changes that. Receivers can refuse what a liar sent. */
-  readonly dueAt: readonly TimeUs[];
-}
-
-/** The votes that the sender of this event signed itself. Proposals are votes of their own phase. */
+/**
+ * The validly signed votes that this event sends, also inside other messages, except those that it merely
+ * passes on. Proposals are votes of their own phase.
+ */
 export function sentVotesIn(
   { kind, at: sentAt, sent }: TraceEvent,
   world: World,
@@ -44,15 +35,14 @@ export function sentVotesIn(
     if (message === last) continue;
     last = message;
     for (const statement of read(message)) {
-      // A liar can show a vote inside another message only.
-      if (
-        statement.signer !== sender ||
-        statement.digest === null ||
-        (isCorrect && statement.message !== message)
-      )
-        continue;
-      const dueAt = isCorrect ? arrivals(sent, message) : [];
       const { signer, phase, view, slot, digest } = statement;
+      const isOwn = signer === sender;
+      // Liars can use each other's keys.
+      const mayBeNew = isOwn || (!isCorrect && !world.isCorrect(signer));
+      if (digest === null || !mayBeNew) continue;
+      const isValid = isCorrect || (world.isSigned?.(statement) ?? isOwn);
+      if (!isValid) continue;
+      const dueAt = isCorrect ? arrivals(sent, message) : [];
       votes.push({ signer, phase, view, slot, digest, message: statement.message, isCorrect, sentAt, dueAt });
     }
   }
@@ -67,17 +57,31 @@ function arrivals(sent: readonly Envelope[], message: Message): readonly TimeUs[
   return dueAt;
 }
 
-/** By slot: the votes sent there, in order. */
-export type Heard = Map<Slot, readonly SentVote[]>;
-/** Older slots are forgotten, because correct replicas vote in them no more. */
-const slotsKept = 64;
+/**
+ * The votes that this event sends for the first time, and all votes so far, from the simulator's record. That
+ * record follows one way to `read` votes. A verdict that reads them differently keeps them in `own`.
+ */
+export function hearVotes(
+  event: TraceEvent,
+  world: World,
+  read: Read,
+  own: Heard,
+): { readonly votes: readonly SentVote[]; readonly heard: Heard } {
+  const { signed } = world;
+  if (signed === undefined || (signed.reading !== null && signed.reading.read !== read))
+    return { votes: sentVotesIn(event, world, read).filter((vote) => hear(own, vote)), heard: own };
+  if (signed.reading?.event !== event.index) {
+    const votes = sentVotesIn(event, world, read).filter((vote) => signed.hear(vote));
+    signed.reading = { read, event: event.index, votes };
+  }
+  return { votes: signed.reading.votes, heard: signed.heard };
+}
 
 /** Remembers a sent vote. Returns false if the signer had sent it before. */
 export function hear(heard: Heard, vote: SentVote): boolean {
   const all = heard.get(vote.slot) ?? [];
   if (all.some((other) => other.signer === vote.signer && isSame(other, vote))) return false;
   heard.set(vote.slot, [...all, vote]);
-  if (vote.isCorrect) heard.delete(vote.slot - slotsKept);
   return true;
 }
 
@@ -99,7 +103,7 @@ export function wasKnown({ signer, sentAt, dueAt }: SentVote, later: SentVote, f
   return signer === later.signer || (isAsPlanned && (dueAt[later.signer] ?? later.sentAt) < later.sentAt);
 }
 
-/** Judges a new statement. `heard` contains it already. Other facts are remembered by name. */
+/** Judges a new statement. `heard` has all votes of its event already. Other facts are remembered by name. */
 export type SentVoteJudge = (
   vote: SentVote,
   memory: { readonly heard: Heard; readonly facts: Facts },
@@ -121,11 +125,12 @@ export function sentVoteProperties(
         reads: ['send', 'broadcast', 'reply'],
         judge(memory: Parameters<SentVoteJudge>[1], event, world) {
           if (event.kind === 'command') memory.facts.set('last command', event.at);
-          for (const vote of sentVotesIn(event, world, read)) {
+          const { votes, heard } = hearVotes(event, world, read, memory.heard);
+          for (const vote of votes) {
             const members = world.membersAt(vote.slot);
             const isQuorum = (replicas: readonly ReplicaId[]) =>
               weightOf(members, replicas) >= members.quorum;
-            const violation = hear(memory.heard, vote) ? judge(vote, memory, isQuorum) : null;
+            const violation = judge(vote, { heard, facts: memory.facts }, isQuorum);
             if (violation !== null) return violation;
           }
           return null;
@@ -143,11 +148,15 @@ export function oneQuorum(phase: string, place: EvidenceRules['place']): SentVot
       candidate.phase === phase && candidate.view === vote.view && candidate.digest !== vote.digest;
     const rivals = vote.phase === phase ? (heard.get(vote.slot)?.filter(isRival) ?? []) : [];
     if (rivals.length === 0) return null;
-    const voters = votersFor(heard, vote);
+    // An event can send both votes, and the later one completes the contradiction.
+    const all = heard.get(vote.slot) ?? [];
+    const last = all.findIndex((other) => other.signer === vote.signer && isSame(other, vote));
+    const soFar: Heard = new Map([[vote.slot, all.slice(0, last + 1)]]);
+    const voters = votersFor(soFar, vote);
     if (!isQuorum(voters)) return null;
-    const other = rivals.find((rival) => isQuorum(votersFor(heard, rival)));
+    const other = rivals.find((rival) => isQuorum(votersFor(soFar, rival)));
     if (other === undefined) return null;
-    const replicas = votersFor(heard, other).filter((replica) => voters.includes(replica));
+    const replicas = votersFor(soFar, other).filter((replica) => voters.includes(replica));
     const both = replicas.map((id) => `R${id}`).join(', ');
     const formatDigest = (digest: Digest): string => (/^0+$/.test(digest) ? 'nothing' : digest);
     const [first, second] = [formatDigest(other.digest), formatDigest(vote.digest)];

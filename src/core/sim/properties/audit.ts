@@ -4,8 +4,8 @@
  */
 import type { Snapshot } from '../../kernel/application.ts';
 import type { Digest, Hex } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
 import type { SlotExecution } from '../world/trace-world.ts';
 import { alwaysProperty, type SafetyRule, type SharedProperty } from './shared.ts';
 

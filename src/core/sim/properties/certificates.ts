@@ -33,7 +33,7 @@ export interface CertificateNeed {
   readonly namesSlot?: boolean;
   /** As in the manifest. */
   readonly anyShape?: boolean;
-  /** Honest replicas may vote twice in one place. Only the first vote is then known to have been sent. */
+  /** Honest replicas may vote twice in one place. The verdict then only counts the voters. */
   readonly votesTwice?: boolean;
 }
 

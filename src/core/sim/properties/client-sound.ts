@@ -6,11 +6,11 @@
  * unless it restores a snapshot. Otherwise the request must be decided before the client's next one.
  */
 import { clientNumber, type ReplicaId, type Slot } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import type { Reply } from '../../kernel/message.ts';
 import { isRead } from '../../kernel/reads.ts';
 import type { Accepted, ClientEvent, ReplicaEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
 import type { RequestResult } from '../world/results.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import { alwaysProperty, type PropertyFinding, type SafetyRule, type SharedProperty } from './shared.ts';

@@ -2,10 +2,10 @@
 
 import type { Commit } from '../../kernel/effect.ts';
 import type { Digest, ReplicaId, Slot } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import { sameRequests } from '../../kernel/message.ts';
 import { stated } from '../../kernel/message-template.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
 import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { nullRequest, requestNames } from './words.ts';
 

@@ -3,9 +3,9 @@
  * the same value again after a restart is a replay and changes nothing.
  */
 import type { Digest, Slot } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import { stated } from '../../kernel/message-template.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
 import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { nullRequest } from './words.ts';
 

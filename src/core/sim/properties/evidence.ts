@@ -5,14 +5,14 @@
  */
 
 import { convictedByFork, type Electorate } from '../../kernel/cluster.ts';
-import type { Digest, Endpoint, ReplicaId } from '../../kernel/ids.ts';
+import type { Digest, Endpoint, ReplicaId, Slot } from '../../kernel/ids.ts';
+import { copyOwned } from '../../kernel/maps/int-map.ts';
 import { weightOf } from '../../kernel/members.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { ReplicaEvent } from '../../kernel/trace.ts';
 import type { Accusation, EvidenceRules } from '../../kernel/verdicts/evidence.ts';
 import { sign } from '../event-flags.ts';
 import { addStatement, copyPool, type EvidencePool, emptyPool } from '../world/evidence-pool.ts';
-import { copyOwned } from '../world/int-map.ts';
 import type { TraceWorld } from '../world/trace-world.ts';
 import { type CommonLog, emptyLog, enterValue } from './common-log.ts';
 import {
@@ -40,11 +40,13 @@ export interface EvidenceProperty extends SharedProperty {
 interface Memory {
   readonly pool: EvidencePool;
   readonly log: CommonLog<Digest | null>;
+  /** The first fork that convicted too few replicas after statements had been forgotten. */
+  unknownAt: Slot | null;
 }
 
 export function evidence(
   config: EvidenceConfig,
-  memory: Memory = { pool: emptyPool(), log: emptyLog() },
+  memory: Memory = { pool: emptyPool(), log: emptyLog(), unknownAt: null },
   found: FirstViolation | null = null,
 ): EvidenceProperty {
   const property = alwaysProperty(createRule(config), memory, found);
@@ -62,10 +64,14 @@ function createRule(config: EvidenceConfig): SafetyRule<Memory> {
     id: 'evidence',
     wants: sign.stated | sign.decided,
     promise: `Signed statements convict faulty replicas only${afterFork}.`,
+    unknown: ({ unknownAt }) =>
+      unknownAt === null
+        ? null
+        : `That is unknown for the fork at slot ${unknownAt}, because old statements were forgotten.`,
     copy: copyMemory,
     judge(memory, event, world) {
       if (event.kind !== 'replica') return null;
-      const reader = { rules: config.rules, verify: config.verify, membersAt: world.membersAt };
+      const reader = { rules: config.rules, verify: config.verify, world };
       const known = memory.pool.accusations.length;
       for (const message of heldBy(event, world)) {
         for (const block of config.rules.blocks?.(message) ?? []) memory.pool.blocks.add(block);
@@ -98,7 +104,8 @@ function wrongly({ replica, because }: Accusation): PropertyFinding {
   return { replicas: [replica], because: `R${replica} is convicted though it was honest: it ${because}.` };
 }
 
-function incomplete({ log, pool }: Memory, replica: ReplicaId, world: TraceWorld): PropertyFinding | null {
+function incomplete(memory: Memory, replica: ReplicaId, world: TraceWorld): PropertyFinding | null {
+  const { log, pool } = memory;
   for (const { commit } of world.decided) {
     const conflict = enterValue(log, commit.slot, replica, commit.digest, (a, b) => a === b);
     if (conflict === null) continue;
@@ -107,6 +114,10 @@ function incomplete({ log, pool }: Memory, replica: ReplicaId, world: TraceWorld
     );
     const members = world.membersAt(commit.slot);
     if (weightOf(members, convicted) >= convictedByFork(members)) continue;
+    if (pool.forgottenUpTo >= 0) {
+      memory.unknownAt ??= commit.slot;
+      continue;
+    }
     const fork = `R${conflict.replica} and R${replica} decided different values at slot ${commit.slot}`;
     const who = convicted.length === 0 ? 'nobody' : `only ${replicaNames(convicted)}`;
     const because = `${fork}, but signed statements convict ${who}.`;
@@ -115,6 +126,6 @@ function incomplete({ log, pool }: Memory, replica: ReplicaId, world: TraceWorld
   return null;
 }
 
-function copyMemory({ pool, log }: Memory): Memory {
-  return { pool: copyPool(pool), log: copyOwned(log) };
+function copyMemory({ pool, log, unknownAt }: Memory): Memory {
+  return { pool: copyPool(pool), log: copyOwned(log), unknownAt };
 }

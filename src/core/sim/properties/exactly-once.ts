@@ -6,9 +6,16 @@
  */
 
 import { clientNumber, type ReplicaId, type Slot } from '../../kernel/ids.ts';
+import {
+  copyOwned,
+  type IntMap,
+  lookUp,
+  mapTable,
+  type Owner,
+  withEntry,
+} from '../../kernel/maps/int-map.ts';
 import type { Request } from '../../kernel/message.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, mapTable, type Owner, withEntry } from '../world/int-map.ts';
 import type { Decided } from '../world/timeline.ts';
 import { alwaysProperty, eachDecision, type SafetyRule, type SharedProperty } from './shared.ts';
 import { requestName } from './words.ts';

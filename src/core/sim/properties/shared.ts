@@ -44,6 +44,8 @@ export interface SafetyRule<Memory> {
   judge(memory: Memory, event: TraceEvent, world: TraceWorld): PropertyFinding | null;
   /** As in {@link Verdict}; null while all assumptions hold. */
   brokenAssumption?(memory: Memory): string | null;
+  /** A sentence about what the rule could not judge, because it had forgotten too much. */
+  unknown?(memory: Memory): string | null;
   /** An independent copy, which shares what neither copy changes. */
   copy(memory: Memory): Memory;
 }
@@ -99,7 +101,9 @@ class SafetyProperty<Memory> implements SharedProperty {
   }
 
   verdict(): Verdict {
-    const verdict = createVerdict(this, this.violation, this.rule.promise);
+    const { promise } = this.rule;
+    const unknown = this.rule.unknown?.(this.memory);
+    const verdict = createVerdict(this, this.violation, unknown ? `${promise} ${unknown}` : promise);
     const brokenAssumption = this.violation === null && this.rule.brokenAssumption?.(this.memory);
     if (!brokenAssumption) return verdict;
     const because = `${verdict.because} An assumption is broken: ${brokenAssumption}.`;

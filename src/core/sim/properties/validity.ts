@@ -5,10 +5,10 @@
  */
 import type { Commit } from '../../kernel/effect.ts';
 import { clientNumber, type Digest, type Hex } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import { type Request, sameRequest } from '../../kernel/message.ts';
 import type { ReplicaEvent, TraceEvent } from '../../kernel/trace.ts';
 import { sign } from '../event-flags.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../world/int-map.ts';
 import { alwaysProperty, type PropertyFinding, type SafetyRule, type SharedProperty } from './shared.ts';
 import { requestName, shortDigest } from './words.ts';
 

@@ -2,9 +2,9 @@
 import type { Snapshot } from '../../kernel/application.ts';
 import { requestDigest } from '../../kernel/crypto/signed.ts';
 import type { Digest, Slot } from '../../kernel/ids.ts';
+import { valuesOf } from '../../kernel/maps/int-map.ts';
 import type { Request } from '../../kernel/message.ts';
 import { requestWords } from '../properties/words.ts';
-import { valuesOf } from './int-map.ts';
 import { entryWithRoot, stateAfter } from './reference-log.ts';
 import type { WorldConfig } from './trace-world.ts';
 import type { WorldState } from './world-state.ts';

@@ -1,11 +1,12 @@
 /**
- * The evidence pool: the signed statements that correct replicas hold, by signer, and the replicas that they
- * convict. One vote is kept per phase, view and slot. Of the longer statements only the latest are kept, so
- * that a liar cannot fill the memory. The blocks that the statements refer to are kept too.
+ * The evidence pool: the replicas that signed statements convict. The votes that correct replicas hold are in
+ * the world's record. The pool has the latest statements that a protocol compares in pairs, and the blocks
+ * that they refer to.
  */
 
-import type { Electorate } from '../../kernel/cluster.ts';
-import type { Digest, Endpoint, ReplicaId, Slot, View } from '../../kernel/ids.ts';
+import type { Digest, Endpoint, ReplicaId, View } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
+import type { Vote } from '../../kernel/message.ts';
 import type {
   Accusation,
   EvidenceRules,
@@ -15,18 +16,17 @@ import type {
   StatementOrder,
 } from '../../kernel/verdicts/evidence.ts';
 import { limits } from '../limits.ts';
-import { copyOwned, type IntMap, lookUp, type Owner, withEntry } from './int-map.ts';
 import { KnownBlocks } from './known-blocks.ts';
-import { phaseNumber } from './sent-votes.ts';
+import type { TraceWorld } from './trace-world.ts';
 
 export interface EvidencePool {
   owner: Owner;
   /** The number of each phase name, in order of appearance. */
   phases: ReadonlyMap<string, number>;
-  /** By signer, phase, view and slot: the first vote with a valid signature. */
-  votes: IntMap<IntMap<IntMap<IntMap<SignedStatement>>>> | undefined;
   /** By signer and phase: the statements that new ones are compared with. */
   compared: IntMap<IntMap<StatementList>> | undefined;
+  /** The latest event of which an honest replica's statement is forgotten; −1 if there is none. */
+  forgottenUpTo: number;
   accusations: readonly Accusation[];
   readonly blocks: KnownBlocks;
 }
@@ -34,21 +34,23 @@ export interface EvidencePool {
 /** Statements, oldest first. Only the owner adds to this list; any other pool copies it first. */
 interface StatementList {
   readonly owner: Owner;
-  readonly statements: { readonly signed: SignedStatement; readonly rank: number }[];
+  readonly statements: { readonly signed: SignedStatement; readonly rank: number; readonly event: number }[];
   /** The highest rank and the latest view that the list has ever held. */
   rank: number;
   view: View;
+  /** The view of the statement that was forgotten last; −1 if there is none. */
+  forgottenView: View;
 }
 
 export interface EvidenceReader {
   readonly rules: EvidenceRules;
-  membersAt(slot: Slot): Electorate;
+  readonly world: Pick<TraceWorld, 'membersAt' | 'signed' | 'hasLied'>;
   verify(signer: Endpoint, digest: Digest, signature: unknown): boolean;
 }
 
 export function emptyPool(): EvidencePool {
   const blocks = new KnownBlocks();
-  return { owner: {}, phases: new Map(), votes: undefined, compared: undefined, accusations: [], blocks };
+  return { owner: {}, phases: new Map(), compared: undefined, forgottenUpTo: -1, accusations: [], blocks };
 }
 
 export function copyPool(pool: EvidencePool): EvidencePool {
@@ -62,23 +64,29 @@ export function addStatement(
   event: number,
   reader: EvidenceReader,
 ): void {
-  const isVote = statement.digest !== null;
-  const before = isVote ? voteBefore(pool, statement) : undefined;
-  if (before?.message === statement.message) return;
+  const { signed } = reader.world;
+  const before = isVote(statement) ? signed.findHeld(statement) : undefined;
+  const proof = before?.proof === 'dropped' ? null : before?.proof;
+  if (proof?.message === statement.message) return;
   const { seal, alone } = reader.rules;
   const { digest, signature } = seal(statement);
   // Two proposals of one value can still differ, such as in the round that they name.
-  if (before !== undefined && before.digest === statement.digest && seal(before).digest === digest) return;
+  if (before?.digest === statement.digest && (!proof || seal(proof).digest === digest)) return;
   if (!reader.verify(statement.signer, digest, signature)) return;
   if (before !== undefined) {
     const because = `signed two ${statement.phase}s with different contents ${reader.rules.place(statement)}`;
-    accuse(pool, event, because, [before, statement]);
+    if (proof) accuse(pool, event, because, [proof, statement]);
+    else accuse(pool, event, `${because}, of which the first is too old to be shown`, [statement]);
     return;
   }
-  if (isVote) enterVote(pool, statement);
+  if (isVote(statement)) signed.addProof(statement);
   compare(pool, statement, event, reader);
   const guilt = alone(statement);
   if (guilt !== null) accuse(pool, event, guilt, [statement]);
+}
+
+function isVote(statement: SignedStatement): statement is SignedStatement & Vote {
+  return statement.digest !== null;
 }
 
 const unordered: StatementOrder = { rank: 1, agreesUpTo: 0 };
@@ -89,7 +97,7 @@ function compare(
   event: number,
   reader: EvidenceReader,
 ): void {
-  const { rules } = reader;
+  const { rules, world } = reader;
   const { signer, phase } = statement;
   const comparedWith = rules.compared[phase];
   if (comparedWith === undefined) return;
@@ -99,9 +107,14 @@ function compare(
   const signatureOn = (signed: SignedStatement) => rules.seal(signed).signature;
   const isSame = ({ signed: other }: { readonly signed: SignedStatement }) =>
     other.view === statement.view && signatureOn(other) === signatureOn(statement);
-  if (statement.digest === null && before?.statements.some(isSame)) return;
+  const mayBeKnown = statement.digest === null && before !== undefined && statement.view <= before.view;
+  if (mayBeKnown && before.statements.findLast(isSame)) return;
   const heightOf: HeightOf = (block) => pool.blocks.heightOf(block);
-  const hasQuorum: HasQuorum = (vote) => mayHaveQuorum(pool, vote, reader.membersAt(vote.slot));
+  const hasQuorum: HasQuorum = (vote, since = vote.view) => {
+    const earlier = since < vote.view ? world.signed.viewsOf(vote.slot) : [];
+    const views = [vote.view, ...earlier.filter((view) => since <= view && view < vote.view)];
+    return views.some((view) => mayHaveQuorum(pool, { ...vote, view }, world));
+  };
   const { rank, agreesUpTo } = rules.order?.(statement, heightOf, pool.blocks.blockOf) ?? unordered;
   const mayConflict = (rank: number, view: View): boolean => rank > agreesUpTo || view > statement.view;
   const others = lookUp(own, phaseNumber(pool, comparedWith));
@@ -111,26 +124,47 @@ function compare(
     const guilt = rules.together(other, statement, heightOf, hasQuorum, pool.blocks.blockOf);
     if (guilt !== null) accuse(pool, event, guilt, [other, statement]);
   }
+  const isLiar = world.hasLied(signer);
+  // Otherwise a liar could replay forgotten statements to push out the newer ones.
+  if (!isLiar && mayBeKnown && statement.view <= before.forgottenView) return;
   const { owner } = pool;
   const after = before?.owner === owner ? before : copyList(before, owner);
   after.rank = Math.max(after.rank, rank);
   after.view = Math.max(after.view, statement.view);
-  after.statements.push({ signed: statement, rank });
-  if (after.statements.length > limits.comparedStatements) after.statements.shift();
+  after.statements.push({ signed: statement, rank, event });
+  forgetOldest(pool, after, isLiar);
   if (after !== before)
     pool.compared = withEntry(pool.compared, signer, withEntry(own, number, after, owner), owner);
 }
 
-function copyList(list: StatementList | undefined, owner: Owner): StatementList {
-  return { owner, statements: list?.statements.slice() ?? [], rank: list?.rank ?? 0, view: list?.view ?? 0 };
+/** A liar's statements stay as long as the honest ones of their time, however many more it signs. */
+function forgetOldest(pool: EvidencePool, list: StatementList, isLiar: boolean): void {
+  while (list.statements.length > limits.comparedStatements) {
+    const [oldest] = list.statements;
+    if (oldest === undefined || (isLiar && oldest.event > pool.forgottenUpTo)) return;
+    list.statements.shift();
+    list.forgottenView = oldest.signed.view;
+    pool.forgottenUpTo = Math.max(pool.forgottenUpTo, oldest.event);
+  }
 }
 
-/** True if a quorum may have signed this vote. Of a replica that voted twice, only one vote is kept. */
-function mayHaveQuorum(pool: EvidencePool, vote: Parameters<HasQuorum>[0], members: Electorate): boolean {
+function copyList(list: StatementList | undefined, owner: Owner): StatementList {
+  const { statements = [], rank = 0, view = 0, forgottenView = -1 } = list ?? {};
+  return { owner, statements: statements.slice(), rank, view, forgottenView };
+}
+
+/** True if a quorum may have signed this vote. A convicted replica may have signed anything. */
+function mayHaveQuorum(
+  pool: EvidencePool,
+  vote: Parameters<HasQuorum>[0],
+  world: EvidenceReader['world'],
+): boolean {
+  const members = world.membersAt(vote.slot);
   const twice = new Set(pool.accusations.map(({ replica }) => replica));
   let votes = 0;
   for (const [signer, weight] of members.weights.entries()) {
-    if (twice.has(signer) || voteBefore(pool, { ...vote, signer })?.digest === vote.digest) votes += weight;
+    if (twice.has(signer) || world.signed.findHeld({ ...vote, signer })?.digest === vote.digest)
+      votes += weight;
   }
   return votes >= members.quorum;
 }
@@ -150,29 +184,9 @@ function accuse(
   pool.accusations = [...pool.accusations, { replica, because, statements: messages, event }];
 }
 
-function voteBefore(
-  pool: EvidencePool,
-  { signer, phase, view, slot }: Pick<SignedStatement, 'signer' | 'phase' | 'view' | 'slot'>,
-) {
-  const number = pool.phases.get(phase);
-  if (number === undefined) return undefined;
-  return lookUp(lookUp(lookUp(lookUp(pool.votes, signer), number), view), slot);
-}
-
-/** Forgets votes that are far back in views or slots, because replicas send no more votes there. */
-function enterVote(pool: EvidencePool, statement: SignedStatement): void {
-  const { owner } = pool;
-  const { signer, phase, view, slot } = statement;
-  const number = phaseNumber(pool, phase);
-  const phases = lookUp(pool.votes, signer);
-  const slots = kept(withEntry(lookUp(lookUp(phases, number), view), slot, statement, owner), slot, owner);
-  const views = kept(withEntry(lookUp(phases, number), view, slots, owner), view, owner);
-  pool.votes = withEntry(pool.votes, signer, withEntry(phases, number, views, owner), owner);
-}
-
-function kept<V>(table: IntMap<V>, newest: number, owner: Owner): IntMap<V> {
-  const old = newest - limits.votesKept;
-  if (old < 0 || lookUp(table, old) === undefined) return table;
-  // An empty entry reads like one that was never written.
-  return withEntry(table as IntMap<V | undefined>, old, undefined, owner) as IntMap<V>;
+function phaseNumber(pool: EvidencePool, phase: string): number {
+  const known = pool.phases.get(phase);
+  if (known !== undefined) return known;
+  pool.phases = new Map(pool.phases).set(phase, pool.phases.size);
+  return pool.phases.size - 1;
 }

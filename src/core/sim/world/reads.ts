@@ -5,11 +5,11 @@
  */
 import type { Application } from '../../kernel/application.ts';
 import { clientNumber, type Hex, type Slot } from '../../kernel/ids.ts';
+import { type IntMap, lookUp, withEntry } from '../../kernel/maps/int-map.ts';
 import { answerRead, balanceIn, isRead } from '../../kernel/reads.ts';
 import type { ClientEvent } from '../../kernel/trace.ts';
 import type { Violation } from '../../kernel/verdicts/always.ts';
 import { type SentRequest, toldWords } from '../properties/words.ts';
-import { type IntMap, lookUp, withEntry } from './int-map.ts';
 import { type LogEntry, type ReferenceLogs, stateAfter } from './reference-log.ts';
 import { type RequestResults, resultsOf } from './results.ts';
 

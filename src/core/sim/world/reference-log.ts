@@ -6,9 +6,9 @@
 import type { Application, Executed, Snapshot } from '../../kernel/application.ts';
 import type { Commit } from '../../kernel/effect.ts';
 import type { Digest, Hex, Slot } from '../../kernel/ids.ts';
+import { type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import { type Request, sameRequests } from '../../kernel/message.ts';
 import type { ReplicaEvent } from '../../kernel/trace.ts';
-import { type IntMap, lookUp, type Owner, withEntry } from './int-map.ts';
 import type { RequestResult } from './results.ts';
 
 /** A decided slot. With its predecessors it forms a log, and null is the empty log. */

@@ -3,8 +3,8 @@
  * a client accepted the right one, and how often the ledger refused.
  */
 import { type ClientId, clientNumber, type Hex, type ReplicaId, type Slot } from '../../kernel/ids.ts';
+import { type IntMap, lookUp, type Owner, withEntry } from '../../kernel/maps/int-map.ts';
 import type { Request } from '../../kernel/message.ts';
-import { type IntMap, lookUp, type Owner, withEntry } from './int-map.ts';
 
 export interface RequestResult {
   readonly request: Request;

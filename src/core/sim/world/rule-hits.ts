@@ -26,7 +26,7 @@ export interface RuleHit {
 }
 
 /** A liar can invent types. With this many hits, further types are not told apart. */
-const maxHits = 256;
+export const maxHits = 256;
 
 /** The same list if no rule has touched a message of this event. New hits are appended. */
 export function addHits(before: readonly RuleHit[], { sent, index, at }: TraceEvent): readonly RuleHit[] {

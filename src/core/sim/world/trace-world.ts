@@ -22,6 +22,7 @@ import type { LogEntry } from './reference-log.ts';
 import type { RequestResult } from './results.ts';
 import type { RuleHit } from './rule-hits.ts';
 import type { Decided } from './timeline.ts';
+import type { VoteRecord } from './vote-record.ts';
 
 export interface WorldConfig {
   readonly replicas: number;
@@ -39,6 +40,7 @@ export interface WorldConfig {
   readonly checkpointPhase: string | null;
   /** The votes in a message: the message itself, and those that it carries. Total. */
   votes(message: Message): readonly Vote[];
+  readonly isSigned: NonNullable<World['isSigned']>;
   readonly lostDisk: LostDiskRule;
   /** The run's application without any planted bug. It executes the decided log for the verdicts. */
   readonly application: Application;
@@ -141,7 +143,8 @@ export interface TraceWorld extends World {
   /** The value of the last slot that the replica executed; undefined if a snapshot came after it. */
   lastValue(replica: ReplicaId): Digest | null | undefined;
   votes(message: Message): readonly Vote[];
-  /** True if the signer is known to have sent this vote, this event included. */
+  readonly signed: VoteRecord;
+  /** True if the signer sent this vote while it ran the protocol's own code, this event included. */
   wasSent(vote: Vote): boolean;
   /** The last slot that the replica's process has executed, this event included. */
   executedSlot(replica: ReplicaId): Slot;

@@ -7,6 +7,7 @@ import { surelyCorrect } from '../../kernel/cluster.ts';
 import type { Commit, Effect } from '../../kernel/effect.ts';
 import type { Endpoint, ReplicaId, Slot } from '../../kernel/ids.ts';
 import type { Applied } from '../../kernel/input.ts';
+import { lookUp, withEntry } from '../../kernel/maps/int-map.ts';
 import { membersAt, newest, weightOf } from '../../kernel/members.ts';
 import type { Message } from '../../kernel/message.ts';
 import type { ReplicaEvent, TraceEvent } from '../../kernel/trace.ts';
@@ -29,12 +30,10 @@ import {
   isHonest,
   isStateCorrect,
 } from './correct.ts';
-import { lookUp, withEntry } from './int-map.ts';
 import { afterCommit, afterReply } from './membership.ts';
 import { followClient } from './reads.ts';
 import { executeReference } from './reference-log.ts';
 import { type RequestResult, withResult } from './results.ts';
-import { recordVote, wasSent } from './sent-votes.ts';
 import { type Decided, onCommit, onRecover, reach } from './timeline.ts';
 import { afterArm } from './timers.ts';
 import type { SlotExecution, TraceWorld, Voted, WorldConfig } from './trace-world.ts';
@@ -226,10 +225,10 @@ function foldVotes(
     if (standing.damaged !== null && vote.phase === config.checkpointPhase) continue;
     const direct = vote.phase === message.type;
     // Passing on an old vote is no new statement, even if it is older than a lost disk.
-    if (!direct && wasSent(state.votes, vote)) continue;
+    if (!direct && state.votes.wasCast(vote)) continue;
     if (direct && standing.forgotten !== null && vote.phase !== config.checkpointPhase)
       updateFaultStatus(state, replica, (now) => afterVote(now, vote));
-    const before = recordVote(state.votes, vote);
+    const before = state.votes.addCast(vote);
     if (before === vote.digest || !isCorrect(standing)) continue;
     judged.voted.push({ vote, before, direct });
     signs = sign.voted;
@@ -253,7 +252,7 @@ function certify(
   const { voters, senders } = countSupport(certificate, statement, {
     replicas: config.replicas,
     votes: (message) => config.votes(message),
-    wasSent: (vote) => wasSent(state.votes, vote),
+    wasSent: (vote) => state.votes.wasCast(vote),
   });
   const members = membersAt(state.membership.history, slot);
   const { quorum, faults } = members;

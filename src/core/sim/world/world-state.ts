@@ -5,6 +5,7 @@ import { unreachable } from '../../kernel/assert.ts';
 import { affects, hasTrait } from '../../kernel/commands/traits.ts';
 import type { SimCommand } from '../../kernel/commands/types.ts';
 import type { Endpoint, ReplicaId, Slot, TimeUs } from '../../kernel/ids.ts';
+import { copyOwned, type IntMap } from '../../kernel/maps/int-map.ts';
 import type { Reply } from '../../kernel/message.ts';
 import type { ClientEvent, TraceEvent } from '../../kernel/trace.ts';
 import type { Beyond } from '../../kernel/verdicts/tolerance.ts';
@@ -20,17 +21,16 @@ import {
   isCorrect,
   isHonest,
 } from './correct.ts';
-import { copyOwned, type IntMap } from './int-map.ts';
 import { createLinks, type Links, linksAfter } from './links.ts';
 import { afterAsking, type Membership } from './membership.ts';
 import type { ClientHistory } from './reads.ts';
 import type { LogEntry } from './reference-log.ts';
 import { resultsOf } from './results.ts';
 import { addHits, hasNewHit, longestHitDelay } from './rule-hits.ts';
-import { forgetVotes, noVotes, type SentVotes } from './sent-votes.ts';
 import { copyTimeline, executedSlot, newTimeline, onLostDisk, type Timeline } from './timeline.ts';
 import { noTimers, type TimerDurations } from './timers.ts';
 import type { ReachedRoot, WorldConfig } from './trace-world.ts';
+import { VoteRecord } from './vote-record.ts';
 
 type LieCommand = SimCommand & { do: 'behave' };
 
@@ -72,7 +72,7 @@ export interface WorldState extends ClientHistory {
   lastCommandAt: TimeUs;
   hasRepairs: boolean;
   lastOverflowAt: TimeUs;
-  votes: SentVotes;
+  readonly votes: VoteRecord;
   timers: TimerDurations;
   roots: IntMap<ReachedRoot> | undefined;
 }
@@ -106,7 +106,7 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     lastCommandAt: -1,
     hasRepairs: false,
     lastOverflowAt: -1,
-    votes: noVotes(replicas),
+    votes: new VoteRecord(replicas),
     timers: noTimers(replicas),
     roots: undefined,
     results: undefined,
@@ -129,7 +129,7 @@ export function copyWorldState(state: WorldState): WorldState {
     timeline: copyTimeline(state.timeline),
     snapshots: state.snapshots.slice(),
     lastEntries: state.lastEntries.slice(),
-    votes: copyOwned(state.votes),
+    votes: state.votes.fork(),
   };
 }
 
@@ -154,7 +154,7 @@ export function applyCommand(state: WorldState, command: SimCommand, config: Wor
       return;
     case 'lose-disk':
       stop(state, command.replica);
-      forgetVotes(state.votes, command.replica);
+      state.votes.loseDisk(command.replica);
       onLostDisk(state.timeline, command.replica);
       state.lastEntries[command.replica] = null;
       updateFaultStatus(state, command.replica, (standing) => afterLostDisk(standing, config.windowSlots));

@@ -5,6 +5,7 @@
  */
 
 import { clientNumber, type ReplicaId, type TimeUs } from '../../kernel/ids.ts';
+import { lookUp } from '../../kernel/maps/int-map.ts';
 import { membersAt } from '../../kernel/members.ts';
 import { answerRead } from '../../kernel/reads.ts';
 import { plainSpec } from '../../kernel/spec.ts';
@@ -17,12 +18,10 @@ import type { Assumed } from './conduct.ts';
 import { hasMissed } from './connected.ts';
 import { isCorrect, isStateCorrect, wasFaulty } from './correct.ts';
 import { describeValue, requestsIn, stateWithRoot } from './describe.ts';
-import { lookUp } from './int-map.ts';
 import { isCut, isGood } from './links.ts';
 import { resultsOf } from './results.ts';
 import { followRoutes, hasRoutes, type Paths, routedPaths } from './routed.ts';
 import { isIdleRuleCommand, losesOnLink } from './rule-hits.ts';
-import { wasSent } from './sent-votes.ts';
 import { followSplits, noteSplit, repeatsSplit } from './splits.ts';
 import { executedSlot } from './timeline.ts';
 import { longestArmedTimer } from './timers.ts';
@@ -126,7 +125,9 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     lastOverflowAt: () => state.lastOverflowAt,
     lastValue: (replica) => state.timeline.values[replica],
     votes: (message) => config.votes(message),
-    wasSent: (vote) => wasSent(state.votes, vote),
+    wasSent: (vote) => state.votes.wasCast(vote),
+    signed: state.votes,
+    isSigned: config.isSigned,
     executedSlot: (replica) => executedSlot(state.timeline, replica),
     longestTimer: () => longestTimer(state, world),
     wasFaulty: (replica) => wasFaulty(standingOf(replica)),

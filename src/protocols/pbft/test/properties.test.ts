@@ -35,6 +35,28 @@ describe('bad traces', () => {
   });
 });
 
+describe('a long run', () => {
+  const later = Array.from({ length: 600 }, (_, index) => index + 2);
+
+  it('hides no contradiction in its first slot', () => {
+    const steps = (replica: number, slot: number, digest: string) =>
+      at(replica, [broadcast(commit(replica, proposal(0, slot, digest))), stable(slot, digest)]);
+    const verdicts = judgeEvents([...[1, ...later].map((slot) => steps(1, slot, A)), steps(2, 1, B)]);
+    expect(verdicts['pbft/prepared-unique'].verdict).toBe('violated');
+    expect(verdicts['pbft/checkpoint-agree'].verdict).toBe('violated');
+  });
+
+  it('still knows who prepared a slot in its first view', () => {
+    const prepared = later.map((view) => {
+      const proposed = proposal(view, 2, A);
+      const certificate = { proposal: proposed, prepares: [0, 1, 2].map((id) => prepare(id, proposed)) };
+      return at(1, [{ kind: 'persist', key: 'prepared/2', value: { certificate } }]);
+    });
+    const verdicts = judgeEvents([...backed, ...prepared, at(3, [commitEffect(1, 0, A)])]);
+    expect(verdicts['pbft/commit-backed'].verdict).toBe('holds');
+  });
+});
+
 describe('good traces', () => {
   it('trip nothing', () => {
     const verdicts = judgeEvents([

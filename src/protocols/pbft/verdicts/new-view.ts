@@ -11,6 +11,7 @@ import {
   type ReplicaEvent,
   type ReplicaId,
   type Slot,
+  type SlotMap,
   stated,
   type View,
   type Violation,
@@ -31,14 +32,14 @@ interface InstalledView {
 }
 
 interface ViewMemory {
-  /** The decision of the earliest view per slot, for the latest slots only. */
-  readonly commits: Map<Slot, Decided>;
+  /** The decision of the earliest view per slot. */
+  readonly commits: SlotMap<Decided>;
   /** Per view, the NEW-VIEW that a correct replica installed last. */
   readonly views: Map<View, InstalledView>;
 }
 
 /** Compares every decision with the NEW-VIEWs of later views. */
-export function newViewPreserves(slotsKept: number, quorum: number): AlwaysRule<ViewMemory> {
+export function newViewPreserves(quorum: number): AlwaysRule<ViewMemory> {
   return {
     id: 'pbft/newview-preserves',
     promise: 'Every NEW-VIEW proposed again what honest replicas had decided in earlier views.',
@@ -49,14 +50,14 @@ export function newViewPreserves(slotsKept: number, quorum: number): AlwaysRule<
       if (message !== null) {
         const installed = readNewView(message, (event as ReplicaEvent).replica, quorum);
         memory.views.set(message.view, installed);
-        for (const [slot, commit] of memory.commits) {
-          const lost = compare(slot, commit, message.view, installed);
+        for (let slot = installed.minSlot + 1; slot <= memory.commits.lastSlot; slot++) {
+          const commit = memory.commits.get(slot);
+          const lost = commit && compare(slot, commit, message.view, installed);
           if (lost) return lost;
         }
       }
       for (const effect of effects) {
-        const lost =
-          effect.kind === 'commit' ? decidedNow(memory, effect, event as ReplicaEvent, slotsKept) : null;
+        const lost = effect.kind === 'commit' ? decidedNow(memory, effect, event as ReplicaEvent) : null;
         if (lost) return lost;
       }
       return null;
@@ -92,13 +93,11 @@ function decidedNow(
   { commits, views }: ViewMemory,
   { slot, view, digest }: Commit,
   { replica }: ReplicaEvent,
-  slotsKept: number,
 ): Violation | null {
   const commit = { replica, view, digest: digest ?? nullDigest };
   const before = commits.get(slot);
   if (before !== undefined && before.view <= view) return null;
   commits.set(slot, commit);
-  commits.delete(slot - slotsKept);
   for (const [later, installed] of views) {
     const lost = compare(slot, commit, later, installed);
     if (lost) return lost;

@@ -1,9 +1,9 @@
 /** What two signed statements of Streamlet prove: two votes in one epoch, and a vote on a shorter chain. */
 import { describe, expect, it } from 'vitest';
-import { fourMembers } from '../../../../test/support/replicas/four-members.ts';
+import { worldOfFour } from '../../../../test/support/replicas/four-world.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import type { EvidenceRules } from '../../../core/kernel/verdicts/evidence.ts';
-import { limits } from '../../../core/sim/limits.ts';
 import {
   addStatement,
   copyPool,
@@ -16,9 +16,11 @@ import type { Propose } from '../messages.ts';
 import { authenticator, block, makeVote, vote } from './replica.ts';
 
 const evidence = streamlet.evidence as EvidenceRules;
-const reader = { rules: evidence, membersAt: fourMembers, verify: authenticator.verify.bind(authenticator) };
+const longChain = 5_000;
+const worldOf = remembered((_pool: EvidencePool) => worldOfFour());
 
 function hold(pool: EvidencePool, ...messages: readonly Message[]): readonly string[] {
+  const reader = { rules: evidence, world: worldOf(pool), verify: authenticator.verify };
   for (const message of messages) {
     for (const carried of evidence.blocks?.(message) ?? []) pool.blocks.add(carried);
     for (const statement of evidence.statements(message)) addStatement(pool, statement, 1, reader);
@@ -67,10 +69,10 @@ describe('votes of one replica', () => {
   it('on a long chain without a beginning prove nothing, and are not followed far', () => {
     const pool = emptyPool();
     const digest = (number: number) => number.toString(16).padStart(64, 'f');
-    for (let number = 1; number <= limits.blocksKept; number++)
+    for (let number = 1; number <= longChain; number++)
       pool.blocks.add({ digest: digest(number), parent: digest(number - 1) });
     const signer = { self: 2, sign: (text: string) => authenticator.sign(2, text) };
-    const top = limits.blocksKept;
+    const top = longChain;
     for (let epoch = 1; epoch <= 100; epoch++)
       expect(hold(pool, makeVote(signer, epoch, digest(top - epoch)))).toEqual([]);
   });
@@ -101,22 +103,12 @@ describe('the blocks of an evidence pool', () => {
     expect(blocks.heightOf('nobody knows it')).toBe(null);
   });
 
-  it('are followed down so far only; whatever was looked up stays known', () => {
+  it('are never forgotten, and get their heights even if a long chain comes backwards', () => {
     const blocks = new KnownBlocks();
-    const max = limits.blocksInTheAir;
-    for (let i = max + 9; i >= 0; i--) blocks.add({ digest: `b${i}`, parent: i === 0 ? null : `b${i - 1}` });
-    expect(blocks.heightOf(`b${max + 9}`)).toBe(null);
-    expect(blocks.heightOf(`b${max - 1}`)).toBe(max);
-    expect(blocks.heightOf(`b${max + 9}`)).toBe(max + 10);
-  });
-
-  it('are as many as the limit; what was built on a forgotten one keeps its height', () => {
-    const blocks = new KnownBlocks();
-    for (let i = 0; i < limits.blocksKept + 10; i++) {
-      blocks.add({ digest: `b${i}`, parent: i === 0 ? null : `b${i - 1}` });
-    }
-    expect(blocks.heightOf('b9')).toBe(null);
-    expect(blocks.heightOf(`b${limits.blocksKept}`)).toBe(limits.blocksKept + 1);
+    for (let i = longChain; i >= 1; i--)
+      blocks.add({ digest: `b${i}`, parent: i === 1 ? null : `b${i - 1}` });
+    expect(blocks.heightOf(`b${longChain}`)).toBe(longChain);
+    expect(blocks.heightOf('b1')).toBe(1);
   });
 
   it('stay what they were in a copy', () => {

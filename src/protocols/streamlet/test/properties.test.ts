@@ -1,6 +1,6 @@
 /** Streamlet's own verdicts trip on hand-made traces that break them, and on nothing else. */
 import { describe, expect, it } from 'vitest';
-import { fourMembers } from '../../../../test/support/replicas/four-members.ts';
+import { worldOfFour } from '../../../../test/support/replicas/four-world.ts';
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { Message } from '../../../core/kernel/message.ts';
 import type { TraceEvent } from '../../../core/kernel/trace.ts';
@@ -11,10 +11,6 @@ import { blockDigest, echoOf } from '../messages.ts';
 import { block, contextOf, signedRequest, vote } from './replica.ts';
 
 const liars = new Set<number>();
-const world = {
-  membersAt: fourMembers,
-  isCorrect: (replica: number) => !liars.has(replica),
-} as unknown as World;
 
 /** Shows every verdict one event at a time; returns those that are violated. */
 class Monitor {
@@ -24,12 +20,13 @@ class Monitor {
     options: contextOf().options,
   });
   index = 0;
+  world = worldOfFour(liars);
 
   private sees(event: object, from: number, messages: readonly Message[] = []): this {
     const index = this.index++;
     const sent = messages.map((message) => ({ from, to: (from + 1) % 4, message }));
     const whole = { index, at: index, cause: -1, sent, ...event } as unknown as TraceEvent;
-    for (const property of this.properties) property.observe(whole, world);
+    for (const property of this.properties) property.observe(whole, this.world as unknown as World);
     return this;
   }
 
@@ -116,6 +113,10 @@ describe('longest-rule', () => {
     monitor.grows(block(3, null), [0]);
     expect(monitor.violated).toEqual(['streamlet/longest-rule']);
   });
+  it('knows the length of a block that was shown before its parent', () => {
+    const monitor = new Monitor().grows(b, []).grows(a, [0, 1, 2]).says(0, vote(0, b));
+    expect(monitor.grows(block(3, null), [0]).violated).toEqual(['streamlet/longest-rule']);
+  });
   it('lets it vote on another chain of the same length', () => {
     expect(new Monitor().grows(a, [0]).grows(x, [0]).violated).toEqual([]);
   });
@@ -157,6 +158,7 @@ describe('a copy', () => {
     const monitor = new Monitor().grows(a, [0, 1, 2]);
     const copy = new Monitor();
     copy.properties = monitor.properties.map((property) => property.clone());
+    copy.world = worldOfFour(liars, monitor.world.signed.fork());
     copy.grows(rival, [0, 1, 2]);
     expect(copy.violated).toContain('streamlet/unique-per-epoch');
     expect(monitor.violated).toEqual([]);

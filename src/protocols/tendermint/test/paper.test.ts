@@ -5,6 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { fourMembers } from '../../../../test/support/replicas/four-members.ts';
+import { worldOfFour } from '../../../../test/support/replicas/four-world.ts';
 import {
   authenticator,
   broadcasts,
@@ -191,10 +192,10 @@ it('a second vote counts for its value too, and is evidence', () => {
 
 it('a proposer that names two valid rounds for one value is convicted, not one that repeats itself', () => {
   const { evidence } = tendermint as { readonly evidence: EvidenceRules };
-  const reader = { rules: evidence, membersAt: fourMembers, verify: authenticator.verify };
   const liarsAfter = (...messages: readonly Message[]): readonly (readonly number[])[] => {
     const replica = heard(v, ...[0, 2].map((voter) => prevote(voter, 1, null)), ...messages);
     const pool = emptyPool();
+    const reader = { rules: evidence, world: worldOfFour(), verify: authenticator.verify };
     for (const statement of messages.flatMap(evidence.statements)) addStatement(pool, statement, 1, reader);
     return [
       replica.state.evidence.map((proof) => proof.replica),

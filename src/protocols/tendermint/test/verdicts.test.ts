@@ -1,6 +1,6 @@
 /** Tendermint's own verdicts trip on hand-made traces that break them, and on nothing that almost does. */
 import { describe, expect, it } from 'vitest';
-import { fourMembers } from '../../../../test/support/replicas/four-members.ts';
+import { worldOfFour } from '../../../../test/support/replicas/four-world.ts';
 import { LoneReplica, requestOf, signerOf } from '../../../../test/support/replicas/lone-replica.ts';
 import { requestDigest } from '../../../core/kernel/crypto/signed.ts';
 import type { Request } from '../../../core/kernel/message.ts';
@@ -13,10 +13,6 @@ import { nil, precommit, prevote, proposal, type Signed } from '../messages.ts';
 
 const v = requestOf(0);
 const w = requestOf(1);
-const world = {
-  membersAt: fourMembers,
-  isCorrect: (replica: number) => replica !== 3,
-} as unknown as World;
 
 const vote =
   (type: typeof prevote | typeof precommit) => (replica: number, round: number, value: Request | null) =>
@@ -38,6 +34,7 @@ function violatedVerdicts(...messages: readonly Signed[]): readonly string[] {
 
 function judgeMessages(messages: readonly Signed[], alters: boolean): readonly string[] {
   const { options } = new LoneReplica(tendermint).context;
+  const world = worldOfFour(new Set([3])) as unknown as World;
   const properties = tendermint.properties({ replicas: 4, faults: 1, options });
   for (const [index, message] of messages.entries()) {
     const { replica } = message;
@@ -111,16 +108,15 @@ describe('a vote against a lock', () => {
   const [lock, against] = [precommits(2, 0, v), prevotes(2, 1, w)].map(
     (message) => statements(message)[0],
   ) as [SignedStatement, SignedStatement];
-  it('is not followed through a billion rounds', () => {
+  it('convicts across a billion rounds, with one question', () => {
     const far = { ...against, view: 1_000_000_000 };
-    expect(
-      together(
-        lock,
-        far,
-        () => null,
-        () => expect.unreachable(),
-      ),
-    ).toBeNull();
+    const asked: unknown[] = [];
+    const hasQuorum = ({ view }, since) => {
+      asked.push([since, view]);
+      return false;
+    };
+    expect(together(lock, far, () => null, hasQuorum)).not.toBeNull();
+    expect(asked).toEqual([[0, far.view - 1]]);
   });
   it('convicts if no polka explains it, in whatever order the two are found', () => {
     const convicts = /precommitted one value in round 0 of slot 1 and prevoted another in round 1/;

@@ -1,6 +1,7 @@
 /** Who is convicted, by which statements, and who is not. The violations are among the positive controls. */
 import { describe, expect, it } from 'vitest';
 import { collude } from '../../../../src/core/scenario/builders.ts';
+import { limits } from '../../../../src/core/sim/limits.ts';
 import { traceWithEvidence } from '../../../support/bad-traces/evidence.ts';
 import { a, b } from '../../../support/bad-traces/shared.ts';
 import { ballot, digestOf, type TraceBuilder } from '../../../support/bad-traces/trace-builder.ts';
@@ -116,19 +117,51 @@ describe('evidence', () => {
     expect(find('evidence').because).toContain('= 2');
   });
 
-  it('forgets what lies far back, in slots and in views', () => {
-    const late = (last: number, place: (at: number) => readonly [number, number]) => {
-      const trace = lying();
-      for (let at = 1; at <= last; at++) trace.hears(1, 0, ballot(0, 'PREPARE', ...place(at), one));
-      return accusedReplicas(trace.hears(2, 0, ballot(0, 'PREPARE', ...place(1), other)));
-    };
-    expect(late(512, (slot) => [0, slot])).toEqual([0]);
-    expect(late(513, (slot) => [0, slot])).toEqual([]);
-    expect(late(512, (view) => [view, view])).toEqual([0]);
-    expect(late(513, (view) => [view, view])).toEqual([]);
+  it('forgets no vote because of the slots and views that a liar names', () => {
+    const trace = lying().hears(1, 0, prepare);
+    for (let at = 2; at <= 600; at++)
+      trace.hears(1, 0, ballot(0, 'PREPARE', 0, at, one)).hears(1, 0, ballot(0, 'PREPARE', at, 1, one));
+    expect(trace.hears(2, 0, contrary).monitor.accusations()[0].statements).toEqual([prepare, contrary]);
   });
 
-  it('keeps a few convictions of one replica, however much it talks', () => {
+  it('past slotsWithMessages, still convicts, and has both messages if a replica lags there', () => {
+    const proofAfter = (slots: number, voters: readonly number[]) => {
+      const trace = traceWithEvidence();
+      for (let slot = 1; slot <= slots; slot++)
+        for (const voter of voters) trace.broadcast(voter, ballot(voter, 'PREPARE', 0, slot, one));
+      trace.command({ do: 'behave', replica: 0, as: 'liar' }).hears(2, 0, { ...prepare });
+      return trace
+        .hears(2, 0, contrary)
+        .monitor.accusations()
+        .flatMap(({ statements }) => statements);
+    };
+    expect(proofAfter(limits.slotsWithMessages, [0, 1, 2, 3])).toEqual([prepare, contrary]);
+    expect(proofAfter(limits.slotsWithMessages + 1, [0, 1, 2, 3])).toEqual([contrary]);
+    expect(proofAfter(limits.slotsWithMessages + 1, [0, 1, 2])).toEqual([prepare, contrary]);
+  });
+
+  it('past comparedStatements, a liar has not pushed out its first statement', () => {
+    const trace = lying();
+    for (let view = 1; view <= limits.comparedStatements + 1; view++)
+      trace.hears(1, 0, ballot(0, 'LOCK', view, 1, one));
+    trace.hears(1, 0, ballot(0, 'LOCK', 0, 1, other));
+    expect(trace.monitor.accusations()[0].statements[0]).toEqual(ballot(0, 'LOCK', 1, 1, one));
+  });
+
+  it('past comparedStatements of an honest replica, says that it cannot judge a fork', () => {
+    const forkAfter = (locks: number) => {
+      const trace = traceWithEvidence();
+      for (let view = 1; view <= locks; view++) trace.broadcast(1, ballot(1, 'LOCK', view, 1, one));
+      return trace.decide(2, 1, a).decide(3, 1, b, { view: 1 }).verdict('evidence');
+    };
+    expect(forkAfter(limits.comparedStatements).verdict).toBe('violated');
+    expect(forkAfter(limits.comparedStatements + 1)).toMatchObject({
+      verdict: 'holds',
+      because: expect.stringContaining('unknown'),
+    });
+  });
+
+  it('past accusationsEach, keeps no further convictions of one replica', () => {
     const trace = lying();
     for (let slot = 1; slot <= 100; slot++) {
       trace.hears(1, 0, ballot(0, 'PREPARE', 0, slot, one));

@@ -1,7 +1,12 @@
 /** Verdicts that remember facts: those of old slots are forgotten, so long runs stay fast and small. */
 import { expect, it } from 'vitest';
 import type { ReplicaEvent } from '../../../../src/core/kernel/trace.ts';
-import { commitsIn, type FactJudge, factProperties } from '../../../../src/core/kernel/verdicts/facts.ts';
+import {
+  commitsIn,
+  type FactJudge,
+  factProperties,
+  slotsKept,
+} from '../../../../src/core/kernel/verdicts/facts.ts';
 import type { World } from '../../../../src/core/kernel/verdicts/property.ts';
 
 it('forgets facts of old slots, and no others', () => {
@@ -49,4 +54,34 @@ it('computes a shared record once for all verdicts, and a copy goes on from its 
   }
   expect(seen.map(String)).toEqual(['0,1', '0,1', '1,2', '1,2', '0,1', '0,1']);
   expect(computed).toBe(3);
+});
+
+it('past slotsKept ahead of a lagging replica, says that it no longer knows', () => {
+  const sameDigest: FactJudge = (facts, event) => {
+    const [{ slot, digest }] = commitsIn(event);
+    if (!facts.has(`${slot}`)) facts.set(`${slot}`, digest);
+    return facts.get(`${slot}`) === digest ? null : 'They differ.';
+  };
+  const forkAt = (forked: number) => {
+    const [property] = factProperties('toy', { same: ['All agree.', sameDigest] });
+    const executed = [0, 0];
+    const world = {
+      replicas: 2,
+      isCorrect: () => true,
+      hasLied: () => false,
+      executedSlot: (id) => executed[id],
+    };
+    const commit = (replica: number, slot: number, digest: string) => {
+      executed[replica] = slot;
+      property.observe({ kind: 'replica', replica, effects: [{ kind: 'commit', slot, digest }] }, world);
+    };
+    for (let slot = 1; slot <= 3 * slotsKept; slot++) commit(0, slot, 'a');
+    commit(1, forked, 'b');
+    return property.verdict();
+  };
+  expect(forkAt(slotsKept).verdict).toBe('violated');
+  expect(forkAt(slotsKept + 1)).toMatchObject({
+    verdict: 'holds',
+    because: expect.stringContaining('unknown'),
+  });
 });

@@ -1,7 +1,7 @@
 /** The table behaves like a Map, and copies are independent of one another, whoever writes in what order. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type IntMap, lookUp, withEntry } from '../../../../src/core/sim/world/int-map.ts';
+import { type IntMap, lookUp, withEntry } from '../../../../src/core/kernel/maps/int-map.ts';
 
 const key = fc.oneof(
   fc.nat(40),

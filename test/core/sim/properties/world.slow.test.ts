@@ -184,7 +184,7 @@ describe('connected replicas', () => {
     }
   });
 
-  it('form a limited number of groups', () => {
+  it('past groups, form no further ones', () => {
     const all = Array.from({ length: 60 }, (_, replica) => replica);
     const cuts = all.slice(30).map((from): CommandBody => ({ do: 'cut', from, to: from - 30 }));
     expect(connectedGroups(worldAfter(cuts, { replicas: 60 }), all)).toHaveLength(limits.groups);
