@@ -109,11 +109,12 @@ export function askIfStillBehind(turn: Turn): Done {
 
 /**
  * A liar that shows each polka to only one replica can keep the locks apart for ever, in rounds that end
- * before a STATUS is due. So if values still compete after round n, a lock comes with its polka.
+ * before a STATUS is due. So if values still compete after round 2n, a lock comes with its polka. An
+ * earlier round would do, but it would change the runs behind released practice rounds.
  */
 export function passOnPolka(turn: Turn, value: Digest): Done {
   const { state, ctx } = turn;
-  if (state.round <= ctx.replicas) return;
+  if (state.round <= 2 * ctx.replicas) return;
   const proposed = Object.values(state.log).flatMap(({ PROPOSAL }) => PROPOSAL.groups);
   if (proposed.some(({ digest }) => digest !== value))
     broadcast(turn, createRelay(state, 'PREVOTE', state.round, value));

@@ -23,7 +23,7 @@ it('decides while a liar shows each polka to only one replica', async () => {
       ...range(6).flatMap((turn) => [prevote(1, 4 * turn + 1, 'c1/1'), prevote(2, 4 * turn + 2, 'c0/1')]),
       { atMs: 1500, do: 'lift' },
     ],
-    until: { ms: 3000 },
+    until: { ms: 4500 },
   });
   expect(report.clients.accepted).toBe(2);
 });

@@ -242,3 +242,18 @@ it('the replicas propose in turn', () => {
     0, 1, 2, 3, 1, 2, 3, 0,
   ]);
 });
+
+it('asks all replicas although one source keeps restarting its timer with single decisions', () => {
+  const replica = heard(sign(signerOf(1), prevoteType, { slot: 100, round: 0, digest: nil }));
+  const asked: Message[] = [];
+  for (let slot = 1; slot <= 8; slot++) {
+    const request = requestOf(0, slot);
+    const place = { slot, round: 0 };
+    const digest = requestDigest(request);
+    const proposals = [sign(signerOf((slot - 1) % 4), proposalType, { ...place, validRound: -1, request })];
+    const votes = [0, 1, 2].map((signer) => sign(signerOf(signer), precommitType, { ...place, digest }));
+    replica.now += 350_000;
+    asked.push(...broadcasts(replica.hear(0, { type: 'RELAY', ...place, proposals, votes })));
+  }
+  expect(asked).toEqual([{ type: 'STATUS', slot: 8, round: 0 }]);
+});
