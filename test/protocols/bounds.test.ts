@@ -33,7 +33,7 @@ const notBounds: Readonly<Record<string, readonly string[]>> = {
     'maxTimer',
   ],
   'the size of a run': ['maxMessages', 'slotsPerEpoch', 'fullStake', 'replicas'],
-  'the layout of a list': ['small', 'large', 'inSmall', 'viewsWithoutIndex'],
+  'the layout of a list': ['small', 'large', 'inSmall', 'viewsWithoutIndex', 'viewsPerBlock'],
   'a guard against an endless loop': ['maxRounds'],
   'a mistake in a user’s file': ['types', 'fields', 'broadcasts', 'inbox', 'stateSize', 'stateDepth'],
 };

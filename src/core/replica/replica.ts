@@ -110,8 +110,9 @@ export function createReplica(config: ReplicaConfig): Replica {
     const effects: Effect[] = [];
     let state = before.protocol;
     const inputs: Input[] = [input];
-    // A restart may execute a slot again for each record on the disk.
-    const limit = stepLimit + (input.kind === 'recover' ? Object.keys(input.stable).length : 0);
+    // A restart may execute a slot for each record on the disk, and catching up one for each block it
+    // connects.
+    const limit = stepLimit + (input.kind === 'recover' ? Object.keys(input.stable) : first.effects).length;
     for (let done = 0; done < inputs.length; done++) {
       if (done >= limit) broken(`expected at most ${limit} inputs in one step, found more`);
       const step = done === 0 ? first : protocol.step(state, inputs[done] as Input, ctx);

@@ -8,6 +8,7 @@ import {
   broadcast,
   type Done,
   persist,
+  quotaOf,
   type Request,
   runActions,
   sign,
@@ -60,7 +61,7 @@ function propose(turn: Turn): Done {
     const link = linkFor(casper, vote, slot);
     return link !== undefined && addsStake(link, vote);
   });
-  const payload = notInChain(state).slice(0, maxPayload);
+  const payload = notInChain(state).slice(0, quotaOf(ctx.options, maxPayload));
   const block = sign(ctx, BLOCK, { slot, parent: tip.digest, votes, payload });
   remember(turn, { slot });
   cite(turn, 'propose', { self: ctx.self, view: slot, parent: tip.view, requests: payload.length }, () =>

@@ -4,6 +4,7 @@ import {
   byzantineCluster,
   convictedBy,
   defineProtocol,
+  quotaOf,
   type TimeUs,
   twoThirds,
   type WaitConfig,
@@ -23,7 +24,9 @@ import { describeReplica, glyphOf, waitingFor } from './view.ts';
 function bound(config: WaitConfig): TimeUs {
   const { options, longestDelay, ahead, missed, liars } = config;
   if (3 * longestDelay > slotLength(config)) return Number.POSITIVE_INFINITY;
-  const epochs = (liars > 0 ? 80 : 20) + Math.ceil(ahead / maxPayload) + Math.ceil(missed / maxChain);
+  const blocks = Math.ceil(ahead / quotaOf(options, maxPayload));
+  const answers = Math.ceil(missed / quotaOf(options, maxChain));
+  const epochs = (liars > 0 ? 80 : 20) + blocks + answers;
   return 2 * options.clientRetry + epochs * slotsPerEpoch * slotLength(config);
 }
 

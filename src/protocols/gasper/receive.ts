@@ -2,17 +2,18 @@
 import {
   blockAt,
   blocksOf,
+  chainAbove,
   type Digest,
   type Done,
   keepWaiting,
-  parentOf,
   persist,
+  quotaOf,
   type ReplicaId,
   send,
   twoThirds,
 } from '../kit/index.ts';
 import { adoptStore } from './chain.ts';
-import { findInLineage } from './lineage.ts';
+import { findInLineage, findLastBlock } from './lineage.ts';
 import {
   type Attest,
   blockDigest,
@@ -34,7 +35,7 @@ export const maxRivals = 16;
 export function takeBlock(
   turn: Turn,
   block: SignedBlock,
-  limit: number = maxRivals,
+  limit: number = quotaOf(turn.ctx.options, maxRivals),
 ): BlockFault | 'too-many-blocks' | null {
   const { ctx } = turn;
   const { slot, replica: leader, votes, payload } = block;
@@ -83,20 +84,29 @@ export function fetchChain(turn: Turn, wanted: Digest, from: ReplicaId, after = 
 }
 
 /** Sends the oldest blocks that the other one lacks, so that it can add each at once. */
-export function onFetch(turn: Turn, { wanted, known, after }: Fetch, from: ReplicaId): Done {
-  const { tree, lineage } = turn.state;
-  const lacked: SignedBlock[] = [];
-  let block = findInLineage(lineage, wanted);
-  for (; block?.proposal && block.digest !== known && block.view > after; block = parentOf(tree, block))
-    lacked.push(block.proposal);
-  const blocks = lacked.slice(-maxChain).reverse();
+export function onFetch(turn: Turn, fetch: Fetch, from: ReplicaId): Done {
+  const { wanted } = fetch;
+  const blocks = findLacked(turn, fetch);
   cite(turn, 'send-chain', { from, blocks: blocks.length });
   if (blocks.length > 0) send<ChainMessage>(turn, from, { type: 'CHAIN', wanted, blocks });
 }
 
+function findLacked({ state, ctx }: Turn, { wanted, known, after }: Fetch): readonly SignedBlock[] {
+  const { tree, lineage } = state;
+  const top = findInLineage(lineage, wanted);
+  if (top === null) return [];
+  const theirs = findInLineage(lineage, known) ?? tree.genesis;
+  const ours = findLastBlock(lineage, top, ({ length }) => length <= theirs.length);
+  const knownSlot = ours.digest === known ? Math.max(after, ours.view) : after;
+  const start = findLastBlock(lineage, top, ({ view }) => view <= knownSlot).length;
+  const end = start + quotaOf(ctx.options, maxChain);
+  const last = findLastBlock(lineage, top, ({ length }) => length <= end);
+  return chainAbove(tree, last, start).flatMap(({ proposal }) => proposal ?? []);
+}
+
 export function onChain(turn: Turn, { wanted, blocks }: ChainMessage, from: ReplicaId): Done {
   const faults = blocks.map((block) => takeFetched(turn, block, from));
-  const last = blocks[maxChain - 1];
+  const last = blocks[quotaOf(turn.ctx.options, maxChain) - 1];
   if (last !== undefined && faults.at(-1) === null) fetchChain(turn, wanted, from, last.slot);
 }
 

@@ -185,7 +185,7 @@ export {
   findPassedOver,
   isOnChain,
 } from './chain/forks.ts';
-export { askAgain, connect, fetchBlock, keepOrphan, placedParent } from './chain/orphans.ts';
+export { askAgain, askForProofs, connect, fetchBlock, keepOrphan, placedParent } from './chain/orphans.ts';
 export { compareRow, nameBlock, showBlock, showBlocks, showChain, withLeftBehind } from './chain/reasons.ts';
 export { chainRules } from './chain/rules.ts';
 export {

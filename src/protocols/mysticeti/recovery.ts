@@ -4,6 +4,7 @@
 import {
   broadcast,
   type Done,
+  quotaOf,
   type ReplicaId,
   recheck,
   recordsFrom,
@@ -16,12 +17,13 @@ import { type Block, type Fetch, type History, maxBlocks, type Round, type Statu
 import { cite } from './rules.ts';
 import { chart, type Turn, timeoutOption } from './state.ts';
 
-function statusMessage({ state }: Turn): Status {
-  return { type: 'STATUS', newest: state.graph.newest };
+/** A laggard must gain on the others, so a lowered quota counts turns of all leaders, and not blocks. */
+function answerSize({ ctx: { options, replicas } }: Turn): number {
+  return Math.min(maxBlocks, replicas * replicas * quotaOf(options, maxBlocks));
 }
 
 export function sendStatus(turn: Turn): Done {
-  broadcast(turn, statusMessage(turn));
+  broadcast<Status>(turn, { type: 'STATUS', newest: turn.state.graph.newest });
 }
 
 /** The round has no quorum here. The others may lack this replica's block, or it may lack theirs. */
@@ -58,9 +60,13 @@ export function onAsked(turn: Turn, asked: Fetch | Status, from: ReplicaId): Don
     asked.type === 'FETCH' ? asked.wanted.flatMap((reference) => findVertex(graph, reference) ?? []) : [];
   const hidden = wanted.filter((vertex) => isHidden(vertex, asked.newest));
   const found = [
-    ...new Set([...wanted, ...withAncestors(graph, hidden, from), ...newerThan(graph, asked.newest)]),
+    ...new Set([
+      ...wanted,
+      ...withAncestors(graph, hidden, from, answerSize(turn)),
+      ...newerThan(graph, asked.newest),
+    ]),
   ];
-  const blocks = found.sort((a, b) => a.round - b.round).slice(0, maxBlocks);
+  const blocks = found.sort((a, b) => a.round - b.round).slice(0, answerSize(turn));
   cite(turn, 'asked', { from, blocks: blocks.length });
   if (blocks.length > 0)
     send<History>(turn, from, { type: 'HISTORY', blocks: blocks.map(({ block }) => block) }, true);
@@ -70,7 +76,12 @@ export function onAsked(turn: Turn, asked: Fetch | Status, from: ReplicaId): Don
  * These hidden blocks and their nearest ancestors that may be hidden too, up to a full answer. Only a liar's
  * blocks can hide, and the asker has those that it has referenced.
  */
-function withAncestors(graph: Graph, hidden: readonly Vertex[], asker: ReplicaId): ReadonlySet<Vertex> {
+function withAncestors(
+  graph: Graph,
+  hidden: readonly Vertex[],
+  asker: ReplicaId,
+  max: number,
+): ReadonlySet<Vertex> {
   const isKnown = ({ round, digest }: Vertex): boolean =>
     blocksBy(graph, asker, round + 1).some(({ block }) =>
       block.parents.some((parent) => parent.digest === digest),
@@ -78,7 +89,7 @@ function withAncestors(graph: Graph, hidden: readonly Vertex[], asker: ReplicaId
   const reached = new Set(hidden);
   for (const child of reached)
     for (const parent of child.block.parents.flatMap((reference) => findVertex(graph, reference) ?? [])) {
-      if (reached.size >= maxBlocks) return reached;
+      if (reached.size >= max) return reached;
       const isOfLiar = parent.replica === child.replica || isIrregular(graph, parent);
       if (isOfLiar && !isKnown(parent)) reached.add(parent);
     }
@@ -100,11 +111,13 @@ function newerThan(graph: Graph, theirs: readonly Round[]): readonly Vertex[] {
   return found;
 }
 
-/** A full HISTORY that has helped is not the last one. */
+/**
+ * A full HISTORY that has helped is not the last one. All are asked, because its sender may now fall silent.
+ */
 export function onHistory(turn: Turn, { blocks }: History, from: ReplicaId): Done {
   const { held } = turn.state.graph;
   for (const block of blocks) offer(turn, block, from);
-  if (blocks.length === maxBlocks && turn.state.graph.held > held) send(turn, from, statusMessage(turn));
+  if (blocks.length >= answerSize(turn) && turn.state.graph.held > held) sendStatus(turn);
 }
 
 /** The disk holds the graph in the order of arrival. Reading it again gives the same decisions. */

@@ -8,6 +8,7 @@ import {
   type Evidence,
   moreThanTwoThirds,
   type OwnOptions,
+  quotaOf,
   type ReplicaId,
   type Request,
   type Slot,
@@ -102,5 +103,5 @@ export function timeoutOption({ options }: Pick<StepContext, 'options'>): TimeUs
 }
 
 export function batchSize({ options }: Pick<StepContext, 'options'>): number {
-  return Number(options.own?.batch ?? 16);
+  return quotaOf(options, Number(options.own?.batch ?? 16));
 }

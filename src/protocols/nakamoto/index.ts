@@ -5,6 +5,7 @@ import {
   defineProtocol,
   firstReply,
   type ProtocolOptions,
+  quotaOf,
   type TimeUs,
   type WaitConfig,
 } from '../kit/index.ts';
@@ -34,7 +35,8 @@ function bound(config: WaitConfig): TimeUs {
   if (longestDelay > safeDelay(options)) return Number.POSITIVE_INFINITY;
   // The difficulty does not change, so a part of the miners needs longer for a block.
   const interval = (blockTime(config) * replicas) / connected;
-  const queue = Math.ceil(ahead / maxPayload) + Math.ceil(missed / maxAnswers);
+  const queue =
+    Math.ceil(ahead / quotaOf(options, maxPayload)) + Math.ceil(missed / quotaOf(options, maxAnswers));
   const blocks = confirmationsOf(config) + gapBlocks + queue;
   // After a fork, a miner may have to fetch the whole other chain, block by block.
   const fetch = 2 * longestDelay * (executed + confirmationsOf(config));

@@ -2,10 +2,10 @@
  * Mining (Nakamoto 2008, §4). A clock says when a miner finds its next block: the time is random, and the
  * past does not count. At that moment the miner searches for the number that proves its work.
  */
-import { type Done, driverOf, type StepContext } from '../kit/index.ts';
+import { type Done, driverOf, quotaOf, type StepContext } from '../kit/index.ts';
 import { minerChart } from './charts.ts';
 import { nextPayload } from './mempool.ts';
-import { type Block, createNonceHasher, hasWork, type Template } from './messages.ts';
+import { type Block, createNonceHasher, hasWork, maxPayload, type Template } from './messages.ts';
 import { blockTime, type Turn } from './state.ts';
 
 export const clock = driverOf(minerChart, ({ state, ctx }: Turn) => ({
@@ -53,7 +53,7 @@ function exponential(ctx: StepContext): number {
 /** The next block of the longest chain, with its proof of work. */
 export function nextBlock({ state, ctx }: Turn): Block {
   const { digest: parent, length } = state.tip;
-  const payload = nextPayload(state);
+  const payload = nextPayload(state).slice(0, quotaOf(ctx.options, maxPayload));
   return proveWork({ height: length + 1, parent, payload, replica: ctx.self });
 }
 

@@ -9,6 +9,7 @@ import {
   chainAbove,
   type Done,
   type Place,
+  quotaOf,
   type Refusal,
   type ReplicaId,
   type Report,
@@ -56,7 +57,8 @@ function start(turn: Turn): Done {
 }
 
 function onStatus(turn: Turn, status: Report, from: ReplicaId): Done {
-  answerStatus(chain, turn, status, from, { most: maxAnswers, isProved: ({ length }) => length > 0 });
+  const most = quotaOf(turn.ctx.options, maxAnswers);
+  answerStatus(chain, turn, status, from, { most, isProved: ({ length }) => length > 0 });
   const { tip } = turn.state;
   // Only another block decides a tie. If all miners rested, both chains would stay.
   if (status.length !== tip.length || status.tip === tip.digest) return;
@@ -85,7 +87,7 @@ function find(turn: Turn): Done {
 /** Any message can be lost, so a miner repeats what it has and what it lacks. */
 function tell(turn: Turn): Done {
   broadcast(turn, statusOf(turn.state));
-  askAgain(turn, Number.POSITIVE_INFINITY, maxAnswers);
+  askAgain(turn, Number.POSITIVE_INFINITY);
   passOn(turn);
 }
 

@@ -71,9 +71,12 @@ export function heightOf({ votes }: Certificate): Height {
 }
 
 /** The messages that carry these certificates, which are in the order of their heights. */
-export function certificateMessages(all: readonly Certificate[]): readonly Cert[] {
-  return Array.from({ length: Math.ceil(all.length / maxCertificates) }, (_, index) => {
-    const certificates = all.slice(index * maxCertificates, (index + 1) * maxCertificates);
+export function certificateMessages(
+  all: readonly Certificate[],
+  size: number = maxCertificates,
+): readonly Cert[] {
+  return Array.from({ length: Math.ceil(all.length / size) }, (_, index) => {
+    const certificates = all.slice(index * size, (index + 1) * size);
     return { type: 'CERT', height: Math.max(...certificates.map(heightOf)), certificates };
   });
 }

@@ -13,7 +13,7 @@ import { behaviours, edits } from './lies.ts';
 import { messages } from './messages.ts';
 import { narration } from './narration.ts';
 import { rules } from './rules.ts';
-import { batchSize, deltaOf, heightsAhead, ownOptions } from './state.ts';
+import { batchSize, deltaOf, ownOptions, windowOf } from './state.ts';
 import { steps } from './steps.ts';
 import { evidence, lostDisk, simplexProperties } from './verdicts.ts';
 import { describeReplica, glyphOf, waitingFor } from './view.ts';
@@ -28,7 +28,7 @@ function bound(config: WaitConfig): TimeUs {
   const delta = deltaOf(config);
   // The timer does not grow, so Simplex promises nothing while messages take longer than Δ.
   if (longestDelay > delta) return Number.POSITIVE_INFINITY;
-  const catchUp = 22 * delta * (2 + Math.ceil((2 * missed) / heightsAhead));
+  const catchUp = 22 * delta * (2 + Math.ceil((2 * missed) / windowOf(config)));
   const turns = 2 + Math.ceil(ahead / batchSize(config));
   return 2 * options.clientRetry + catchUp + turns * replicas * (3 * delta + longestDelay);
 }

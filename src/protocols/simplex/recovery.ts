@@ -19,13 +19,13 @@ import type { Certificate, Status } from './messages.ts';
 import { cite } from './rules.ts';
 import {
   batchSize,
+  certificatesPerAnswer,
   chart,
   hasSigned,
-  heightsAhead,
   isCertified,
-  type SimplexState,
   type Turn,
   votesAt,
+  windowOf,
 } from './state.ts';
 
 export function sendStatus(turn: Turn): Done {
@@ -47,7 +47,8 @@ export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
   const { state } = turn;
   const knowsMore =
     state.height > status.height || state.tip.view > status.tip || state.final.view > status.final;
-  const answers = knowsMore ? certificateMessages(certificatesFor(state, status)) : [];
+  const lacked = knowsMore ? certificatesFor(turn, status) : [];
+  const answers = certificateMessages(lacked, certificatesPerAnswer(turn.ctx));
   cite(turn, 'status', { from, height: status.height, answers: answers.length });
   for (const cert of answers) send(turn, from, cert, true);
 }
@@ -55,10 +56,10 @@ export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
 /**
  * All certificates above the other one's final block that it would store. Of the FINALIZEs, only the last.
  */
-function certificatesFor(state: SimplexState, { height: own, final }: Status): readonly Certificate[] {
+function certificatesFor({ state, ctx }: Turn, { height: own, final }: Status): readonly Certificate[] {
   const found: Certificate[] = [];
   let finalized = 0;
-  for (let height = final + 1; height < Math.min(state.height, own + heightsAhead); height++) {
+  for (let height = final + 1; height < Math.min(state.height, own + windowOf(ctx)); height++) {
     const notarised = blocksOf(state.tree, height).filter(({ isNotarised }) => isNotarised);
     const { isSkipped, isFinalized } = votesAt(state, height);
     found.push(...notarised.map((block) => notarisationOf(state, block)));

@@ -16,6 +16,7 @@ import {
   hasReplica,
   type OwnOptions,
   primaryOf,
+  quotaOf,
   type ReplicaId,
   type StepContext,
   type Tally,
@@ -28,7 +29,14 @@ import {
   withMember,
 } from '../kit/index.ts';
 import { heightChart } from './charts.ts';
-import { type Counted, genesisDigest, type Height, maxPayload, type Propose } from './messages.ts';
+import {
+  type Counted,
+  genesisDigest,
+  type Height,
+  maxCertificates,
+  maxPayload,
+  type Propose,
+} from './messages.ts';
 import { isPlanted } from './rules.ts';
 
 export const ownOptions = {
@@ -151,7 +159,20 @@ export function deltaOf({ options }: Pick<StepContext, 'options'>): TimeUs {
 }
 
 export function batchSize({ options }: Pick<StepContext, 'options'>): number {
-  return Number(options.own?.batch ?? 16);
+  return quotaOf(options, Number(options.own?.batch ?? 16));
+}
+
+/** A laggard must gain on the others, so a lowered quota counts turns of all leaders, and not heights. */
+export function certificatesPerAnswer({
+  options,
+  replicas,
+}: Pick<StepContext, 'options' | 'replicas'>): number {
+  return Math.min(maxCertificates, replicas * quotaOf(options, maxCertificates));
+}
+
+/** `heightsAhead` in this run. It has room for two full answers. */
+export function windowOf(ctx: Pick<StepContext, 'options' | 'replicas'>): number {
+  return Math.min(heightsAhead, 2 * certificatesPerAnswer(ctx));
 }
 
 /** True if the replica has a notarised chain as high as its own height. */

@@ -27,18 +27,19 @@ import {
   type SimplexMessage,
 } from './messages.ts';
 import { awaitsParent, awaitsSkipCertificate } from './reasons.ts';
-import { onRecover, onStatus } from './recovery.ts';
+import { onRecover, onStatus, sendStatus } from './recovery.ts';
 import { cite, rules } from './rules.ts';
 import {
   batchSize,
+  certificatesPerAnswer,
   chart,
-  heightsAhead,
   initialState,
   leaderOf,
   type Recheck,
   type SimplexState,
   type Turn,
   votesNeeded,
+  windowOf,
 } from './state.ts';
 
 export const steps: Steps<SimplexMessage, SimplexState, Recheck> = {
@@ -58,7 +59,12 @@ export const steps: Steps<SimplexMessage, SimplexState, Recheck> = {
     SKIP: onVote,
     FINALIZE: onVote,
     CERT(turn, { certificates }) {
+      const { height } = turn.state;
       for (const certificate of certificates) onCertificate(turn, certificate);
+      settle(turn, look);
+      // A full answer that has helped is not the last one, and the others may be faster than the timer.
+      if (certificates.length >= certificatesPerAnswer(turn.ctx) && turn.state.height > height)
+        sendStatus(turn);
     },
     STATUS: onStatus,
   },
@@ -73,10 +79,10 @@ export const steps: Steps<SimplexMessage, SimplexState, Recheck> = {
   },
   recover: onRecover,
   look,
-  screen({ state }, message) {
+  screen({ state, ctx }, message) {
     if (message.type === 'REQUEST' || message.type === 'STATUS') return null;
     const { height } = message;
-    return height > state.height + heightsAhead
+    return height > state.height + windowOf(ctx)
       ? refusal('too-far-ahead', { height, own: state.height })
       : null;
   },

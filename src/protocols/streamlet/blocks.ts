@@ -18,6 +18,7 @@ import {
   keepReply,
   keepWaiting,
   placedParent,
+  quotaOf,
   type Request,
   recheck,
   sendReply,
@@ -101,13 +102,15 @@ function isRefused(turn: Turn, proposal: Propose, way: Way): boolean {
   const rival = others[0];
   if (rival?.proposal != null) addEvidence(turn, rival.proposal, proposal);
   if (way === 'notarised') return false;
-  if (others.length >= limits.blocksPerEpoch) {
-    refuse(turn, 'too-many-blocks', { epoch, most: limits.blocksPerEpoch });
+  const maxBlocks = quotaOf(turn.ctx.options, limits.blocksPerEpoch);
+  if (others.length >= maxBlocks) {
+    refuse(turn, 'too-many-blocks', { epoch, most: maxBlocks });
     return true;
   }
+  const maxOrphans = quotaOf(turn.ctx.options, limits.orphansPerLeader);
   const waiting = state.orphans.filter((orphan) => orphan.leader === replica).length;
-  if (placedParent(state, parent) !== null || waiting < limits.orphansPerLeader) return false;
-  refuse(turn, 'too-many-orphans', { leader: replica, most: limits.orphansPerLeader });
+  if (placedParent(state, parent) !== null || waiting < maxOrphans) return false;
+  refuse(turn, 'too-many-orphans', { leader: replica, most: maxOrphans });
   return true;
 }
 

@@ -22,6 +22,7 @@ import { finalises, notarises } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
 import {
   type BlockState,
+  isNotarised,
   phaseOf,
   quorumOf,
   type StreamletState,
@@ -99,7 +100,7 @@ function tryFinalise(turn: Turn, third: BlockState): Done {
  * are too many liars for that, they have voted twice, and this replica has seen both votes.
  */
 function checkOneBlockPerEpoch({ tree, evidence }: StreamletState, epoch: Epoch): Done {
-  const notarised = blocksOf(tree, epoch).filter((block) => ['notarised', 'final'].includes(phaseOf(block)));
+  const notarised = blocksOf(tree, epoch).filter(isNotarised);
   invariant(notarised.length <= 1 || evidence.length > 0, 'expected evidence with two notarised blocks');
 }
 

@@ -5,6 +5,7 @@ import {
   byzantineCluster,
   convictedBy,
   defineProtocol,
+  quotaOf,
   type TimeUs,
   twoThirds,
   type WaitConfig,
@@ -40,7 +41,7 @@ function progressBound(config: WaitConfig): TimeUs {
   if (2 * longestDelay > epoch) return Number.POSITIVE_INFINITY;
   const turns = options.own?.leaders === 'hash' ? rounds.hash : rounds.rotation;
   // Each answer to a STATUS of a replica that is behind brings it some blocks.
-  const answers = Math.ceil(config.missed / limits.statusAnswers);
+  const answers = Math.ceil(config.missed / quotaOf(options, limits.statusAnswers));
   const epochs = catchUpEpochs + turns * replicas + queueEpochs(config) + statusEvery.idle * answers;
   return 2 * options.clientRetry + 4 * longestDelay + epoch * epochs;
 }

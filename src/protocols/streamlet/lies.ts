@@ -18,7 +18,6 @@ import {
   type LieOutcome,
   type LieTurn,
   type Message,
-  membersOf,
   type ReplicaId,
   type Request,
   replicasIn,
@@ -53,8 +52,13 @@ const maxBlocks = 64;
 
 /** Latest first. A second block of the same epoch is `e3.2`. */
 function namedBlocks({ tree }: StreamletState): readonly KnownDigest[] {
-  const all = membersOf(tree.views).flatMap((blocks) =>
-    blocks.map(({ view: epoch, digest }, i) => ({
+  const epochs = new Set(
+    blocksAfter(tree, 0)
+      .slice(-maxBlocks)
+      .map(({ view }) => view),
+  );
+  const all = [...epochs].flatMap((view) =>
+    blocksOf(tree, view).map(({ view: epoch, digest }, i) => ({
       value: i === 0 ? `e${epoch}` : `e${epoch}.${i + 1}`,
       text: `the block of epoch ${epoch}`,
       digest,

@@ -3,6 +3,7 @@ import {
   digestText,
   type OwnOptions,
   primaryOf,
+  quotaOf,
   type ReplicaId,
   type StepContext,
   type TimeUs,
@@ -49,7 +50,7 @@ export function epochLength({ options }: WithOptions): TimeUs {
 }
 
 export function batchSize({ options }: WithOptions): number {
-  return Number(options.own?.batch ?? 16);
+  return quotaOf(options, Number(options.own?.batch ?? 16));
 }
 
 /** The leader is public. The replicas take turns, with R0 in epoch 1, or a hash of the epoch chooses one. */

@@ -6,14 +6,15 @@
  */
 import {
   askAgain,
+  askForProofs,
   atPlace,
-  blockAt,
   broadcast,
   type Done,
   finalise,
   findBlock,
   type Place,
   placeOf,
+  quotaOf,
   type Stable,
 } from '../kit/index.ts';
 import { chain } from './blocks.ts';
@@ -26,8 +27,8 @@ import {
   type BlockState,
   genesis,
   initialState,
+  isNotarised,
   newBlock,
-  quorumOf,
   storeBlock,
   type Turn,
   withVote,
@@ -37,17 +38,14 @@ export function watchStatus(turn: Turn): Done {
   const { epoch, grewAt, waiting, orphans } = turn.state;
   const since = Math.max(grewAt, waiting[0]?.since ?? 0);
   const inVain = (waiting.length > 0 && epoch - since >= patienceEpochs) || orphans.length > 0;
-  if (epoch % (inVain ? statusEvery.busy : statusEvery.idle) === 0) sendStatus(turn);
+  if (epoch % (inVain ? statusEvery.busy : statusEvery.idle) !== 0) return;
+  sendStatus(turn);
+  askForProofs(turn, quotaOf(turn.ctx.options, limits.statusAnswers), isNotarised);
 }
 
 /** Notarised orphans have real parents. So a liar's orphans with invented ones must not crowd them out. */
 export function askForParents(turn: Turn): Done {
-  const { tree, orphans, epoch } = turn.state;
-  if (orphans.length <= limits.fetches) return askAgain(turn, epoch, limits.fetches);
-  const rank = ({ view, digest }: Pick<Place, 'view' | 'digest'>): number =>
-    Number((blockAt(tree, view, digest)?.count ?? 0) >= quorumOf(turn.ctx));
-  const sorted = orphans.toSorted((a, b) => rank(a) - rank(b));
-  askAgain({ ...turn, state: { ...turn.state, orphans: sorted } }, epoch, limits.fetches);
+  askAgain(turn, turn.state.epoch, quotaOf(turn.ctx.options, limits.fetches), isNotarised);
 }
 
 function sendStatus(turn: Turn): Done {

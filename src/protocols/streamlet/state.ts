@@ -107,6 +107,10 @@ export function phaseOf({ chart }: BlockState): BlockState['chart']['phase'] {
   return chart.phase;
 }
 
+export function isNotarised(block: BlockState): boolean {
+  return phaseOf(block) === 'notarised' || phaseOf(block) === 'final';
+}
+
 /** Signals the chart of a block. Stores and returns the block in its new phase. */
 export function signalBlock(turn: Turn, block: BlockState, type: SignalOf<typeof blockChart>): BlockState {
   const moved = { ...block, chart: blockChart.send(block.chart, { type, about: block.digest }).state };

@@ -14,6 +14,7 @@ import {
   judgeRequest,
   notInChain,
   onApplied,
+  quotaOf,
   type Refusal,
   type Request,
   receiveRequest,
@@ -61,7 +62,7 @@ export const steps: Steps<StreamletMessage, StreamletState, Recheck> = {
     BLOCK: onBlock,
     STATUS: (turn, status, from) =>
       answerStatus(chain, turn, status, from, {
-        most: limits.statusAnswers,
+        most: quotaOf(turn.ctx.options, limits.statusAnswers),
         isProved: ({ chained }) => chained,
       }),
   },

@@ -3,9 +3,11 @@ import { expect, it } from 'vitest';
 import { digestText } from '../../../src/core/kernel/crypto/hash.ts';
 import {
   type BlockTree,
+  blocksAfter,
   type ChainBlock,
   emptyTree,
   findBlock,
+  viewsPerBlock,
   withBlock,
 } from '../../../src/protocols/kit/chain/tree.ts';
 import { callsOf } from '../../support/runs/work.ts';
@@ -48,3 +50,15 @@ it('takes few steps to see that a block is missing', async () => {
   const [tree, { digest }] = [treeOf(2_000), block(-1)];
   expect(await callsOf(() => findBlock(tree, digest))).toBeLessThan(100);
 });
+
+it.each([viewsPerBlock, viewsPerBlock + 1, 900_000_000])(
+  'a block %i views ahead takes bounded room',
+  (ahead) => {
+    const far = block(3 + ahead);
+    const tree = withBlock(treeOf(3), far);
+    expect(tree.views.length).toBe(3 + viewsPerBlock);
+    expect(findBlock(tree, far.digest)).toBe(far);
+    const next = block(4 + ahead);
+    expect(blocksAfter(withBlock(withBlock(tree, next), far), 2)).toEqual([block(3), far, next]);
+  },
+);

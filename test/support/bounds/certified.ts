@@ -1,9 +1,9 @@
 /** The tests for the bounds of the kit's certified chain. */
 import { blocksPerView } from '../../../src/protocols/kit/certified/blocks.ts';
 import { blockDigest, genesisDigest, maxPayload } from '../../../src/protocols/kit/certified/messages.ts';
-import { fetches } from '../../../src/protocols/kit/certified/pacemaker.ts';
 import type { CertifiedState } from '../../../src/protocols/kit/certified/state.ts';
 import { viewsAhead } from '../../../src/protocols/kit/certified/steps.ts';
+import { oneSource } from '../../../src/protocols/kit/chain/orphans.ts';
 import { blocksOf } from '../../../src/protocols/kit/index.ts';
 import { type BoundTest, payload, range, say, silent, sixClients } from './bound.ts';
 import { fullBlock, laggard } from './shared.ts';
@@ -39,6 +39,6 @@ export const certifiedBounds: readonly BoundTest<CertifiedState>[] = [
       commands: [silent(3), say(0, 3, [0, 1, 2], { type: 'TIMEOUT', view: 1 + count, high: 0, justify: [] })],
     }),
   },
-  { ...laggard(['kit/fetches'], fetches), flood: 40 },
+  { ...laggard(['kit/oneSource'], oneSource.views, { unit: 'view' }), flood: 80 },
   fullBlock('kit/maxPayload', maxPayload),
 ];

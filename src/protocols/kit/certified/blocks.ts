@@ -3,19 +3,22 @@
  * known, so the order of arrival does not matter. The parent of every block is certified, and so somebody
  * honest has it: a liar cannot make a replica wait for an invented block.
  */
+
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
+import { quotaOf } from '../../../core/kernel/options.ts';
 import type { Chain } from '../chain/chain.ts';
 import { finalise } from '../chain/execution.ts';
 import { isOnChain } from '../chain/forks.ts';
-import { type FetchBlock, keepOrphan } from '../chain/orphans.ts';
-import { blockAt, blocksOf, type Place, parentOf, placeOf, withBlock } from '../chain/tree.ts';
+import { type FetchBlock, groupByParent, keepOrphan, takeDescendants } from '../chain/orphans.ts';
+import { blockAt, blocksOf, parentOf, placeOf, withBlock } from '../chain/tree.ts';
 import { keepReply, keepWaiting, sendReply } from '../clients/requests.ts';
 import { broadcast, type Done, persist, recheck } from '../steps/turn.ts';
 import { type Block, blockDigest, certifiedBy, type Propose, type QC } from './messages.ts';
 import { enterView } from './pacemaker.ts';
 import { certifies, commits, locks } from './reasons.ts';
 import {
+  type Attachable,
   type CertifiedBlock,
   type CertifiedParts,
   type CertifiedState,
@@ -35,7 +38,7 @@ export const chainOf = remembered(
   ({ rules }: CertifiedParts): Chain<CertifiedBlock, CertifiedState, Recheck> => ({
     viewWord: 'view',
     rules,
-    recheck: ({ view, digest }) => ({ view, digest }),
+    recheck: ({ view, digest }) => ({ view, digest, children: new Map() }),
     execute: 'execute',
     proofOf: ({ qc }) => qc ?? [],
     messageOf: blockMessage,
@@ -97,34 +100,31 @@ export function addProposal(
   const known = blockAt(tree, view, digest);
   if (known?.proposal != null) return null;
   if (view > now + 1) return parts.rules.refuse(turn, 'future-view', { view, found: now }) ?? null;
-  if (known === null && blocksOf(tree, view).length >= blocksPerView)
-    return parts.rules.refuse(turn, 'too-many-blocks', { view, most: blocksPerView }) ?? null;
+  const most = quotaOf(turn.ctx.options, blocksPerView);
+  if (known === null && blocksOf(tree, view).length >= most)
+    return parts.rules.refuse(turn, 'too-many-blocks', { view, most }) ?? null;
   const parentView = certifiedBy(justify).view;
   const block = storeBlock(turn, { ...genesis, view, digest, proposal, parentView, qc: known?.qc ?? null });
   parts.rules.cite(turn, 'proposal', { view, digest, leader, requests: payload.length, high: parentView });
   for (const request of payload) keepWaiting(turn, request, now);
-  if (isPlaced(parentOf(turn.state.tree, block))) attachBlock(parts, turn, block);
-  else keepOrphan(chainOf(parts), turn, { view, digest, parent, leader }, from);
+  if (isPlaced(parentOf(turn.state.tree, block))) {
+    const children = groupByParent(takeDescendants(turn, block));
+    attachBlock(parts, turn, { view, digest, children });
+  } else {
+    keepOrphan(chainOf(parts), turn, { view, digest, parent, leader }, from);
+  }
   recheck(turn, 'act');
   return blockAt(turn.state.tree, view, digest);
 }
 
 /** Gives a block its place after its parent. The children that waited for it follow. */
-export function attachBlock(
-  parts: CertifiedParts,
-  turn: CertifiedTurn,
-  at: Pick<Place, 'view' | 'digest'>,
-): Done {
-  const { tree, orphans } = turn.state;
+export function attachBlock(parts: CertifiedParts, turn: CertifiedTurn, at: Attachable): Done {
+  const { tree } = turn.state;
   const known = blockAt(tree, at.view, at.digest);
   const parent = known && parentOf(tree, known);
   if (known === null || parent === null || !isPlaced(parent)) return;
-  const others = orphans.filter(({ view, digest }) => view !== at.view || digest !== at.digest);
-  turn.state = { ...turn.state, orphans: others };
-  if (others.length < orphans.length)
-    parts.rules.cite(turn, 'connected', { view: at.view, digest: at.digest });
   keepBlock(parts, turn, storeBlock(turn, { ...known, length: parent.length + 1 }));
-  recheck(turn, ...others.filter((orphan) => orphan.parent === at.digest));
+  for (const { view, digest } of at.children.get(at.digest) ?? []) recheck(turn, { ...at, view, digest });
 }
 
 /** Writes a block that has its place to the disk, and applies the rules for its certificate. */
@@ -141,7 +141,7 @@ function keepBlock(parts: CertifiedParts, turn: CertifiedTurn, block: CertifiedB
   const blocks = finalise(chainOf(parts), turn, head);
   if (blocks === 0) return;
   promise(turn, { proof: placeOf(block) });
-  turn.state = { ...turn.state, inVain: 0 };
+  turn.state = { ...turn.state, inVain: 0, behindSince: null };
   const { view, digest, length: slot } = head;
   rules.cite(turn, 'commit', { view, digest, slot, blocks, last: block.view }, () =>
     commits(turn, { head, last: block, blocks, depth: safety.depth }),

@@ -3,10 +3,12 @@
  * its parent, votes go to the next leader, and a pacemaker ends views. A protocol adds when a replica votes,
  * locks and commits.
  */
+
 import { byzantineCluster } from '../../../core/kernel/cluster.ts';
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import type { Message } from '../../../core/kernel/message.ts';
+import { quotaOf } from '../../../core/kernel/options.ts';
 import type { PropertyConfig, WaitConfig } from '../../../core/kernel/protocol.ts';
 import type { NamedBlock } from '../../../core/kernel/verdicts/evidence.ts';
 import type { ProtocolDefinition, ProtocolVerdicts } from '../definition.ts';
@@ -129,5 +131,6 @@ function bound(config: WaitConfig): TimeUs {
   const round = leaderPeriod(config);
   const view = timeoutAfter(round, Math.max(longestTimer, options.requestTimeout, 4 * longestDelay));
   const fetching = 2 * longestDelay * (missed + executed);
-  return 2 * options.clientRetry + fetching + (3 + Math.floor(ahead / maxPayload)) * round * view;
+  const blocks = Math.floor(ahead / quotaOf(options, maxPayload));
+  return 2 * options.clientRetry + fetching + (3 + blocks) * round * view;
 }

@@ -6,7 +6,9 @@ import type { ReplicaId, TimerName, TimeUs, View } from '../../../core/kernel/id
 import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { weakQuorum } from '../../../core/kernel/quorum.ts';
 import type { Explain } from '../../../core/kernel/shown/reason.ts';
-import { askAgain } from '../chain/orphans.ts';
+import { isOnChain } from '../chain/forks.ts';
+import { askAgain, askAllFor } from '../chain/orphans.ts';
+import { atPlace } from '../chain/tree.ts';
 import { sign } from '../messages/signing.ts';
 import { driverOf, runActions } from '../steps/mode.ts';
 import { broadcast, type Done, recheck, send } from '../steps/turn.ts';
@@ -33,8 +35,11 @@ import {
   withNewest,
 } from './state.ts';
 
-/** Missing blocks that a replica asks for again at one time. */
-export const fetches = 2;
+/**
+ * The next commit usually brings all replicas level. A replica waits for it so many timeouts if it knows that
+ * it is behind, and so many views if others may be.
+ */
+const patience = { timeouts: 8, views: 24 } as const;
 
 /** The timeout doubles after every eight views without a commit, six times at most. */
 export function timeoutAfter(viewsInVain: number, first: TimeUs): TimeUs {
@@ -69,7 +74,7 @@ export function enterView(
   promise(turn, { view, tc });
   turn.state = { ...turn.state, inVain: turn.state.inVain + 1 };
   chartOf(parts).signal(turn, 'entered');
-  askAgain(turn, view - 2, fetches);
+  askAgain(turn, view - 2);
   recheck(turn, 'act');
 }
 
@@ -89,11 +94,22 @@ export function onTimer(parts: CertifiedParts, turn: CertifiedTurn, timer: Timer
 
 /** Tells the others how far the replica is, and asks again for the blocks that it lacks. */
 export function sendStatus(turn: CertifiedTurn): Done {
-  const { view, final } = turn.state;
   const high = highBlock(turn.state);
+  const { view, final } = turn.state;
+  if (turn.state.behindSince !== null) turn.state = { ...turn.state, behindSince: null };
   broadcast<CertifiedMessage>(turn, { type: 'STATUS', view, high: high.view, final: final.length });
-  askAgain(turn, view + 2, fetches);
-  if (high.view > 0 && high.proposal === null) repeat(turn, { type: 'FETCH-BLOCK', digest: high.digest });
+  askAgain(turn, view + 2);
+  if (high.view > 0 && high.proposal === null) askAllFor(turn, high.digest);
+}
+
+/**
+ * Another replica has committed more. Each new view puts off the timer of STATUS, so this does not need it.
+ */
+export function noteBehind(turn: CertifiedTurn): Done {
+  const { behindSince } = turn.state;
+  const { now, options } = turn.ctx;
+  if (behindSince === null) turn.state = { ...turn.state, behindSince: now };
+  else if (now - behindSince >= patience.timeouts * options.requestTimeout) sendStatus(turn);
 }
 
 function repeat({ effects }: CertifiedTurn, message: CertifiedMessage): Done {
@@ -163,6 +179,15 @@ export function takeTC(parts: CertifiedParts, turn: CertifiedTurn, tc: readonly 
   );
   enterView(parts, turn, view + 1, tc);
   broadcast(turn, timeoutCertificate(turn.state));
+  if (hasHiddenCommit(turn.state)) sendStatus(turn);
+}
+
+/**
+ * True if nothing else would tell the others of the last commit. Its proof is beside the chain that they
+ * extend, and the timer of STATUS does not run while requests wait and views go by.
+ */
+function hasHiddenCommit({ tree, proof, tip, inVain }: CertifiedState): boolean {
+  return inVain >= patience.views && !isOnChain(tree, proof, atPlace(tree, tip));
 }
 
 function timeoutCertificate({ view, tc, highQC }: CertifiedState): TimeoutCertificate {

@@ -1,11 +1,11 @@
 /** The state of a replica in a certified chain, and what its steps ask of the protocol. */
 import type { StepContext } from '../../../core/kernel/context.ts';
-import type { ClientId, ReplicaId, View } from '../../../core/kernel/ids.ts';
+import type { ClientId, Digest, ReplicaId, TimeUs, View } from '../../../core/kernel/ids.ts';
 import type { Reason } from '../../../core/kernel/shown/reason.ts';
 import type { EvidenceRules } from '../../../core/kernel/verdicts/evidence.ts';
 import type { Chart, ChartState } from '../../../core/replica/chart-runner.ts';
 import { type ChainState, emptyChain } from '../chain/chain.ts';
-import { type BlockTree, blockAt, type ChainBlock, type Place, placeOf } from '../chain/tree.ts';
+import { type BlockTree, blockAt, type ChainBlock, type Orphan, type Place, placeOf } from '../chain/tree.ts';
 import type { LastReply } from '../clients/requests.ts';
 import type { ProtocolVerdicts } from '../definition.ts';
 import type { Refusal } from '../messages/checks.ts';
@@ -59,6 +59,8 @@ export interface CertifiedState extends ChainState<CertifiedBlock>, Promised {
   readonly timeouts: readonly Timeout[];
   /** The number of views that it has entered since its last commit. */
   readonly inVain: number;
+  /** When it first heard of a longer final chain, since its last commit or STATUS. */
+  readonly behindSince: TimeUs | null;
   /** A reply names the view of its block. */
   readonly replies: Readonly<Record<ClientId, LastReply & { readonly view: View }>>;
 }
@@ -95,8 +97,14 @@ export interface CertifiedParts {
   readonly viewsPerLeader: number;
 }
 
+/** A block whose parent has its place. */
+export interface Attachable extends Pick<Place, 'view' | 'digest'> {
+  /** The orphans that follow, by their parents. */
+  readonly children: ReadonlyMap<Digest, readonly Orphan[]>;
+}
+
 /** A block that may take its place now, the execution of blocks, or all that a replica does in its view. */
-export type Recheck = Pick<Place, 'view' | 'digest'> | 'execute' | 'act';
+export type Recheck = Attachable | 'execute' | 'act';
 export type CertifiedTurn = TurnOf<CertifiedState, Recheck>;
 
 export const genesis: CertifiedBlock = {
@@ -121,6 +129,7 @@ export function initialState({ chart }: CertifiedParts): CertifiedState {
     votes: [],
     timeouts: [],
     inVain: 0,
+    behindSince: null,
     ...emptyChain(genesis),
     replies: {},
     waiting: [],

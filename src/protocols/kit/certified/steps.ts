@@ -7,6 +7,7 @@ import { atPlace, type Place, parentOf, placeOf } from '../chain/tree.ts';
 import { keepWaiting, receiveRequest } from '../clients/requests.ts';
 import { refusal } from '../messages/checks.ts';
 import type { MessageTable } from '../messages/define.ts';
+import { maxView } from '../messages/fields.ts';
 import type { Steps } from '../steps/steps.ts';
 import { type Done, recheck, send } from '../steps/turn.ts';
 import { addProposal, attachBlock, blockMessage, chainOf, storeBlock, takeQC } from './blocks.ts';
@@ -18,7 +19,7 @@ import {
   type Propose,
   type Status,
 } from './messages.ts';
-import { chartOf, onTimeout, onTimer, sendStatus, sendTC, takeTC } from './pacemaker.ts';
+import { chartOf, noteBehind, onTimeout, onTimer, sendStatus, sendTC, takeTC } from './pacemaker.ts';
 import {
   type CertifiedParts,
   type CertifiedState,
@@ -33,7 +34,7 @@ import {
 import { validateContent } from './validate.ts';
 import { advance, onVote, tryVote } from './voting.ts';
 
-/** Every view takes room in the tree, and more than f liars could certify any. */
+/** How far a message may be ahead of both the replica's view and the certificates that it shows. */
 export const viewsAhead = 100_000;
 
 type ChainSteps = Steps<CertifiedMessage, CertifiedState, Recheck>;
@@ -54,14 +55,27 @@ export function createSteps(parts: CertifiedParts, messages: MessageTable<Certif
     recover: (turn, stable) => recover(parts, turn, stable),
     look(turn, what) {
       if (what === 'execute') return executeFinal(chain, turn);
-      return what === 'act' ? advance(parts, turn) : attachBlock(parts, turn, what);
+      if (what === 'act') return advance(parts, turn);
+      parts.rules.cite(turn, 'connected', { view: what.view, digest: what.digest });
+      return attachBlock(parts, turn, what);
     },
     screen({ state }, message) {
       const view = newestView(message);
-      return view > state.view + viewsAhead ? refusal('future-view', { view, found: state.view }) : null;
+      if (view <= state.view + viewsAhead) return null;
+      // More than f liars could certify the last view that a message can name, and none could follow it.
+      const isTooFar = view > certifiedView(message) + viewsAhead || view > maxView - viewsAhead;
+      return isTooFar ? refusal('future-view', { view, found: state.view }) : null;
     },
     judge: (message, ctx) => messages.judgeSignatures(message, ctx) ?? validateContent(message, ctx),
   };
+}
+
+/** The last view for which the message shows a certificate. Whether that is valid is judged afterwards. */
+function certifiedView(message: CertifiedMessage): View {
+  if (message.type === 'BLOCK') return certifiedBy(message.votes).view;
+  if (message.type === 'TC')
+    return Math.max(message.timeouts[0]?.view ?? 0, certifiedBy(message.justify).view);
+  return 'justify' in message ? certifiedBy(message.justify).view : 0;
 }
 
 function newestView(message: CertifiedMessage): View {
@@ -112,6 +126,7 @@ function onPropose(parts: CertifiedParts, turn: CertifiedTurn, proposal: Propose
 /** Sends the newest certified blocks. The receiver asks for their ancestors, one by one. */
 function onStatus({ rules }: CertifiedParts, turn: CertifiedTurn, status: Status, from: ReplicaId): Done {
   const { tree, proof, tip, final, view, tc } = turn.state;
+  if (status.final > final.length) noteBehind(turn);
   const lacked = [status.final < final.length && proof, status.high < tip.view && tip];
   const blocks = new Set(
     lacked.flatMap((position) => (position && position.view > 0 ? atPlace(tree, position) : [])),

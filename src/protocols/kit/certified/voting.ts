@@ -2,7 +2,9 @@
  * One view (Yin et al. 2019, §5). Its leader proposes a block with the highest certificate that it holds.
  * The votes go to the next leader, who makes the next certificate of them.
  */
+
 import type { Because } from '../../../core/kernel/effect.ts';
+import { quotaOf } from '../../../core/kernel/options.ts';
 import { notInChain } from '../chain/chain.ts';
 import { aboutLeftBehind, findPassedOver, isOnChain } from '../chain/forks.ts';
 import { withLeftBehind } from '../chain/reasons.ts';
@@ -57,7 +59,7 @@ function tryPropose(parts: CertifiedParts, turn: CertifiedTurn): Done {
   if (leaderOf(view, ctx) !== ctx.self || Math.max(proposed, timedOut) >= view) return;
   const parent = highBlock(state);
   if (!isPlaced(parent) || (view === 1 && waiting.length === 0)) return;
-  const payload = notInChain(state, parent).slice(0, maxPayload);
+  const payload = notInChain(state, parent).slice(0, quotaOf(ctx.options, maxPayload));
   const timeouts = parts.safety.showsTimeouts && parent.view + 1 < view ? tc : [];
   const proposal = sign(ctx, propose, { view, parent: parent.digest, payload, justify: highQC, timeouts });
   promise(turn, { proposed: view });

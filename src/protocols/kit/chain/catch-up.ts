@@ -3,9 +3,11 @@
  * their proofs, lowest first. The receiver judges them by the protocol's rules, like any other message.
  */
 import type { Digest, ReplicaId } from '../../../core/kernel/ids.ts';
+import { at } from '../collections/chunked.ts';
 import { type Done, send, type TurnOf } from '../steps/turn.ts';
 import type { Chain, ChainState } from './chain.ts';
-import { atPlace, type ChainBlock, chainAbove, childrenOf, findBlock } from './tree.ts';
+import { isOnChain } from './forks.ts';
+import { atPlace, blocksOf, type ChainBlock, chainAbove, findBlock } from './tree.ts';
 
 /** What the sender of a STATUS has. */
 export interface Report {
@@ -30,35 +32,48 @@ export function answerStatus<B extends ChainBlock, S extends ChainState<B>, R>(
   { most, isProved }: { readonly most: number; isProved(block: B): boolean },
 ): Done {
   const { final, length } = report;
-  const lacked = lackedBy(turn.state, report, isProved);
-  // On another fork, the lowest blocks alone never make a longer chain, and the same ones would be sent for
-  // ever. So the first block that does is always among them. The receiver asks for those in between.
-  const longer = lacked.findIndex((block) => block.length > length);
-  const blocks = lacked.filter((_, i) => i < most || i === longer);
+  const blocks = chooseAnswer(turn.state, report, most, isProved);
   chain.rules.cite(turn, 'status', { from, final, length, answers: blocks.length });
   for (const block of blocks) {
     send(turn, from, chain.messageOf(block), true);
   }
 }
 
-function lackedBy<B extends ChainBlock>(
-  { tree, tip, final }: ChainState<B>,
+function chooseAnswer<B extends ChainBlock>(
+  state: ChainState<B>,
   report: Report,
+  most: number,
   isProved: (block: B) => boolean,
 ): readonly B[] {
-  const top = atPlace(tree, tip);
+  const { tree, tip, final } = state;
+  const atLength = indexChain(state);
   const theirs = findBlock(tree, report.tip);
-  const isOnChain =
-    theirs !== null &&
-    isProved(theirs) &&
-    chainAbove(tree, top, theirs.length - 1)[0]?.digest === theirs.digest;
-  const from = isOnChain ? theirs.length : Math.min(report.final, tip.length);
-  const lacked = chainAbove(tree, top, from);
-  if (report.final >= final.length) return lacked;
+  const isShared = theirs !== null && isProved(theirs) && atLength(theirs.length).digest === theirs.digest;
+  const known = isShared ? theirs.length : report.final;
+  const last = Math.min(known + most, tip.length);
+  const blocks: B[] = [];
+  for (let length = known + 1; length <= last; length++) blocks.push(atLength(length));
+  const hasLonger = report.length < tip.length;
+  // On another fork, the lowest blocks alone never make a longer chain, and the same ones would be sent for
+  // ever. So the first block that does is always among them. The receiver asks for those in between.
+  if (hasLonger && report.length >= last) blocks.push(atLength(report.length + 1));
+  if (report.final >= final.length || (hasLonger && blocks.length >= most)) return blocks;
   // The block that made the final one final may not be on the longest chain.
-  const head = atPlace(tree, final);
-  const proof = childrenOf(tree, head).filter((child) => isProved(child) && child.view === head.view + 1);
-  return [...lacked, ...proof.filter((child) => !lacked.includes(child))];
+  const proof = blocksOf(tree, final.view + 1).filter(
+    (child) => child.proposal?.parent === final.digest && isProved(child) && !blocks.includes(child),
+  );
+  return [...blocks, ...proof];
+}
+
+/** Finds the blocks of the tip's chain by their length, without a walk through the final ones. */
+function indexChain<B extends ChainBlock>({ tree, tip, final, chain }: ChainState<B>): (length: number) => B {
+  const top = atPlace(tree, tip);
+  const settled = isOnChain(tree, final, top) ? final.length : 0;
+  const open = chainAbove(tree, top, settled);
+  return (length) => {
+    const place = length > settled ? open[length - settled - 1] : at(chain, length - 1);
+    return place === undefined ? tree.genesis : atPlace(tree, place);
+  };
 }
 
 /** Answers a FETCH-BLOCK with the block and its proof. */

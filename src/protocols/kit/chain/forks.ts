@@ -37,7 +37,7 @@ export function findPassedOver<B extends ChainBlock>(
   parentView: View,
   view: View,
 ): B | undefined {
-  for (let between = view - 1; between > parentView; between--) {
+  for (let between = Math.min(view - 1, tree.views.length); between > parentView; between--) {
     const newest = blocksOf(tree, between).find(({ length }) => length > 0);
     if (newest === undefined) continue;
     const branch: B[] = [];

@@ -85,9 +85,9 @@ export function treeView<B extends ChainBlock>(state: ChainState<B>, words: Bloc
 
 const countIn = remembered((chunk: readonly (readonly ChainBlock[])[]) => chunk.flat().length);
 
-function newestBlocks<B extends ChainBlock>({ views }: BlockTree<B>) {
-  let newest: readonly B[] = [];
-  let count = 0;
+function newestBlocks<B extends ChainBlock>({ views, distant = [] }: BlockTree<B>) {
+  let newest = distant;
+  let count = distant.length;
   for (const chunk of views.chunks.toReversed()) {
     if (newest.length < maxShown) newest = [...chunk.flat(), ...newest];
     count += countIn(chunk);

@@ -5,7 +5,15 @@
 import { numberOfHex } from '../../../core/kernel/crypto/hex.ts';
 import type { Digest, ReplicaId, View } from '../../../core/kernel/ids.ts';
 import type { Request } from '../../../core/kernel/message.ts';
-import { at, type Chunked, emptyList, listOf, membersOf, withMember } from '../collections/chunked.ts';
+import {
+  at,
+  type Chunked,
+  emptyList,
+  listOf,
+  membersOf,
+  padList,
+  withMember,
+} from '../collections/chunked.ts';
 
 /** A block as one replica knows it. Protocols add what they count for it. */
 export interface ChainBlock {
@@ -30,9 +38,14 @@ export interface BlockTree<B extends ChainBlock> {
   readonly genesis: B;
   /** The blocks by view: index 0 is view 1. Nearly every view has at most one. */
   readonly views: Chunked<readonly B[]>;
+  /** The blocks of views that `views` has not reached, in the order of their views. */
+  readonly distant?: readonly B[];
   /** For `findBlock()`: the possible views of a digest, by its first digits. Short trees lack it. */
   readonly index?: Chunked<readonly View[]>;
 }
+
+/** Storing a block lengthens `views` by at most this much, whatever view it claims. */
+export const viewsPerBlock = 1_024;
 
 /** A tree gets an index when it has more views than this. */
 const viewsWithoutIndex = 64;
@@ -51,6 +64,8 @@ export interface Orphan {
   readonly digest: Digest;
   readonly parent: Digest;
   readonly leader: ReplicaId;
+  /** True once its parent had to be asked for again. */
+  readonly isOverdue?: true;
 }
 
 /** A tree that has only genesis. */
@@ -64,8 +79,8 @@ export function placeOf({ view, digest, length }: ChainBlock): Place {
 }
 
 /** The known blocks of one view. */
-export function blocksOf<B extends ChainBlock>({ views }: BlockTree<B>, view: View): readonly B[] {
-  return at(views, view - 1) ?? [];
+export function blocksOf<B extends ChainBlock>({ views, distant }: BlockTree<B>, view: View): readonly B[] {
+  return at(views, view - 1) ?? distant?.filter((block) => block.view === view) ?? [];
 }
 
 /** The block with this view and digest; null if it is unknown. */
@@ -95,17 +110,34 @@ export function atPlace<B extends ChainBlock>(tree: BlockTree<B>, { view, digest
   return blockAt(tree, view, digest) ?? tree.genesis;
 }
 
-/** The tree with one block replaced or added. Missing views before it get empty lists. */
+/** The tree with one block replaced or added. The cost is bounded, whatever view the block claims. */
 export function withBlock<B extends ChainBlock>(tree: BlockTree<B>, block: B): BlockTree<B> {
-  let { views } = tree;
-  for (let i = views.length; i < block.view - 1; i++) views = withMember(views, i, []);
   const known = blocksOf(tree, block.view);
   const place = known.findIndex((other) => other.digest === block.digest);
-  views = withMember(views, block.view - 1, place < 0 ? known.concat(block) : known.with(place, block));
-  if (views.length <= viewsWithoutIndex) return { ...tree, views };
-  if (tree.index === undefined)
-    return { ...tree, views, index: membersOf(views).flat().reduce(withIndexed, emptyIndex) };
-  return { ...tree, views, index: place < 0 ? withIndexed(tree.index, block) : tree.index };
+  const next = withView(tree, block.view, place < 0 ? known.concat(block) : known.with(place, block));
+  if (next.views.length <= viewsWithoutIndex) return next;
+  if (next.index === undefined)
+    return { ...next, index: blocksAfter(next, 0).reduce(withIndexed, emptyIndex) };
+  return place < 0 ? { ...next, index: withIndexed(next.index, block) } : next;
+}
+
+/**
+ * Replaces the blocks of one view. The list of views grows towards it, and takes in the blocks it reaches.
+ */
+function withView<B extends ChainBlock>(tree: BlockTree<B>, view: View, blocks: readonly B[]): BlockTree<B> {
+  const { length } = tree.views;
+  if (view <= length || (view === length + 1 && !tree.distant?.length))
+    return { ...tree, views: withMember(tree.views, view - 1, blocks) };
+  let views = padList(tree.views, Math.min(view, length + viewsPerBlock), []);
+  const others = tree.distant?.filter((block) => block.view !== view) ?? [];
+  const distant: B[] = [];
+  for (const block of [...others, ...blocks]) {
+    const rivals = at(views, block.view - 1);
+    if (rivals === undefined) distant.push(block);
+    else views = withMember(views, block.view - 1, rivals.concat(block));
+  }
+  if (distant.length === 0 && tree.distant === undefined) return { ...tree, views };
+  return { ...tree, views, distant: distant.sort((a, b) => a.view - b.view) };
 }
 
 function withIndexed(
@@ -148,9 +180,13 @@ export function chainAbove<B extends ChainBlock>(tree: BlockTree<B>, top: B, len
 }
 
 /** All known blocks of later views, in their order. */
-export function blocksAfter<B extends ChainBlock>({ views }: BlockTree<B>, view: View): readonly B[] {
-  if (view === 0) return membersOf(views).flat();
+export function blocksAfter<B extends ChainBlock>(
+  { views, distant = [] }: BlockTree<B>,
+  view: View,
+): readonly B[] {
+  if (view === 0) return membersOf(views).flat().concat(distant);
   const later: B[] = [];
   for (let next = view; next < views.length; next++) later.push(...(at(views, next) ?? []));
+  for (const block of distant) if (block.view > view) later.push(block);
   return later;
 }

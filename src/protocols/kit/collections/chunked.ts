@@ -43,6 +43,19 @@ export function withMember<T>(list: Chunked<T>, index: number, member: T): Chunk
   return { length: Math.max(list.length, index + 1), chunks };
 }
 
+/** Lengthens the list to `length` with copies of `filler`. */
+export function padList<T>(list: Chunked<T>, length: number, filler: T): Chunked<T> {
+  if (length <= list.length) return list;
+  const chunks = list.chunks.slice();
+  for (let index = list.length; index < length; ) {
+    const chunk = chunks[rowIndex(index)] ?? [];
+    const added = Math.min(sizeAt(index) - chunk.length, length - index);
+    chunks[rowIndex(index)] = chunk.concat(new Array<T>(added).fill(filler));
+    index += added;
+  }
+  return { length, chunks };
+}
+
 /** Makes a `Chunked` from an array. */
 export function listOf<T>(members: readonly T[]): Chunked<T> {
   const chunks: T[][] = [];

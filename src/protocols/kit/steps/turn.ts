@@ -19,6 +19,8 @@ export interface TurnOf<State, Recheck> {
   readonly effects: Effect[];
   /** What `recheck` has named. */
   readonly agenda: Recheck[];
+  /** Further calls of `look` that are no sign of an endless loop, because a long chain needs them. */
+  extraRounds?: number;
   /** The replica's number, the size of the cluster, the time and chance. */
   readonly ctx: StepContext;
 }
@@ -54,8 +56,10 @@ export function settle<T extends TurnOf<unknown, unknown>>(
   turn: T,
   look: (turn: T, what: T['agenda'][number]) => void,
 ): Done {
+  // After a restart, the agenda may hold every block of the disk.
+  const limit = maxRounds + turn.agenda.length;
   for (let round = 0; turn.agenda.length > 0; round++) {
-    if (round >= maxRounds)
+    if (round >= limit + (turn.extraRounds ?? 0))
       broken(`expected the rules to settle, found them still firing after ${round} rounds`);
     look(turn, turn.agenda.shift());
   }

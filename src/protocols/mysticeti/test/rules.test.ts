@@ -176,10 +176,10 @@ describe('a replica', () => {
     const replica = new LoneReplica(mysticeti);
     const first = replica.hear(0, { type: 'HISTORY', blocks: all.slice(0, maxBlocks) } as History);
     expect(first).toContainEqual(
-      expect.objectContaining({ to: 0, message: expect.objectContaining({ type: 'STATUS' }) }),
+      expect.objectContaining({ kind: 'broadcast', message: expect.objectContaining({ type: 'STATUS' }) }),
     );
     const rest = replica.hear(0, { type: 'HISTORY', blocks: all.slice(maxBlocks) } as History);
-    const rounds = broadcasts([...first, ...rest]).map((message) => (message as Block).round);
+    const rounds = broadcasts([...first, ...rest]).flatMap((message) => (message as Block).round ?? []);
     expect(rounds).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
     const restarted = new LoneReplica(mysticeti);
     const said = broadcasts(restarted.take({ kind: 'recover', stable: replica.disk }));

@@ -62,6 +62,11 @@ describe('STATUS is answered with what is lacking, lowest first', () => {
     expect(blocksSent(long.hear(status(0, genesisDigest, 0), 1))).toHaveLength(limits.statusAnswers);
   });
 
+  it('with the proof of finality, if the chain of the other one is as long', () => {
+    const length = limits.statusAnswers + 1;
+    expect(blocksSent(grown(length).lone.hear(status(0, 'e'.repeat(64), length), 1))).toContain(length);
+  });
+
   it('and whoever takes them in has the same final chain', () => {
     const late = new Lone({ self: 2 });
     late.start();
