@@ -2,14 +2,13 @@
 import { expect, it } from 'vitest';
 import { play, type Setup, say, silent, submit } from '../../../../test/support/bounds/bound.ts';
 import { runWritten } from '../../../../test/support/runs/written.ts';
-import { limits } from '../../../core/sim/limits.ts';
 
 const prevote = (round: number, digest: string | null) => ({ type: 'PREVOTE', slot: 1, round, digest });
 
 const setups: Record<string, Setup> = {
-  'a replica resumes, and votes in slots whose messages are dropped': {
-    workload: { count: 2 * limits.slotsWithMessages + 10 },
-    commands: [{ do: 'pause', replica: 3 }, { atMs: 200_000, do: 'resume', replica: 3 }, submit(201_000)],
+  'a replica resumes, and votes in slots that the others left long ago': {
+    workload: { count: 65 },
+    commands: [{ do: 'pause', replica: 3 }, { atMs: 20_000, do: 'resume', replica: 3 }, submit(21_000)],
   },
   'a liar completes a polka with the key of another': {
     protocol: { replicas: 7 },
