@@ -5,6 +5,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { known } from '../../src/assembly/known.ts';
 import { builtIn } from '../../src/assembly/protocols.ts';
+import type { Envelope } from '../../src/core/kernel/trace.ts';
 import { drive } from '../../src/core/run/drive.ts';
 import { validateScenario } from '../../src/core/scenario/validate.ts';
 import { beginSession, quickOptions } from '../support/runs/sessions.ts';
@@ -13,9 +14,12 @@ const LATE = 3;
 const OTHERS = [0, 1, 2];
 const QUOTA = 2;
 const MISSED_REQUESTS = 4 * QUOTA;
-/** The verdict's bound grows with the timeouts, so it would let a replica that hardly advances pass. */
-const ALLOWED_MS = 10_000;
-/** More requests than can be served in that time. */
+/**
+ * Even an idle replica asks this often, and each answer must advance it. The verdict's bound grows with the
+ * timeouts, so it would let a replica that hardly advances pass.
+ */
+const MS_PER_ANSWER = 2000;
+/** More requests than can be served while it catches up. */
 const STEADY_LOAD = 600;
 
 const withLogs = Object.values(builtIn).filter(({ spec }) => (spec?.solves ?? 'log') === 'log');
@@ -63,7 +67,8 @@ async function expectToCatchUp(
   const goal = Math.max(...OTHERS.map(run.slotOf));
   expect(goal, 'the slots that it has missed').toBeGreaterThan(2 * QUOTA);
 
-  await run.until(() => run.slotOf(LATE) >= goal || run.nowMs() > returnMs + ALLOWED_MS);
+  const deadlineMs = returnMs + MS_PER_ANSWER * Math.ceil(goal / QUOTA);
+  await run.until(() => run.slotOf(LATE) >= goal || run.nowMs() > deadlineMs);
   expect(run.state.monitor.firstViolation()).toBeNull();
   expect(run.slotOf(LATE), 'the slot that it has reached').toBeGreaterThanOrEqual(goal);
   expect(run.state.counts.accepted, 'the load must outlast the run').toBeLessThan(STEADY_LOAD);
@@ -110,7 +115,7 @@ describe.each(withLogs)('$id catches up', ({ id, cluster }) => {
   describe('although its first source', () => {
     /** R0 is nearest, so its answers come first wherever all may answer. */
     const settings = { links: linksOfLate([0], 1), options: { checkpointInterval: 64 } };
-    let firstAnswer;
+    let firstAnswer: Envelope;
     beforeAll(async () => {
       const received = await expectToCatchUp(id, idleMs, settings);
       const { type } = received.at(-1).message;
