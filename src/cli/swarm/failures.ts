@@ -3,9 +3,9 @@
 import { EDITION } from '../../core/scenario/edition.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import { printFile } from '../../core/scenario/validate.ts';
+import { runDeep } from '../../explore/deep/run.ts';
+import { shrink } from '../../explore/deep/shrink.ts';
 import { toScenario } from '../../explore/minimise/candidates/case.ts';
-import { runDeep } from '../../explore/swarm/deep/run.ts';
-import { shrink } from '../../explore/swarm/deep/shrink.ts';
 import { type SeedOutcome, type SwarmBatch, scenarioForSeed } from '../../explore/swarm/swarm.ts';
 import type { Cli } from '../cli.ts';
 import { type Plan, shapeFlags } from './plan.ts';

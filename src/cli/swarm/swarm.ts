@@ -3,6 +3,7 @@
  * so the report is the same on one core, on many, and on the workers of a queue.
  */
 
+import { runDeepBatch } from '../../explore/deep/batch.ts';
 import { runBatch, type SeedOutcome } from '../../explore/swarm/swarm.ts';
 import type { Arguments } from '../arguments.ts';
 import { badInput, type Cli, createProgress, exit } from '../cli.ts';
@@ -128,8 +129,10 @@ async function* runBatches(cli: Cli, { whole, cores, hasQueue }: Plan): AsyncIte
   const threads = Math.min(cores, batches.length);
   // A process that runs out of memory loses all that it has counted. So even one core gets a thread.
   if (!hasQueue && !cli.hasThreads) {
-    for (let seed = whole.first; seed <= whole.last; seed++)
-      yield* await runBatch({ ...whole, first: seed, last: seed }, cli);
+    for (let seed = whole.first; seed <= whole.last; seed++) {
+      const batch = { ...whole, first: seed, last: seed };
+      yield* await (whole.deep ? runDeepBatch(batch) : runBatch(batch, cli));
+    }
     return;
   }
   const pool = hasQueue

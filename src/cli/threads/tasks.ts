@@ -2,12 +2,14 @@
 
 import { runBatch as search } from '../../explore/attack/driver/batch.ts';
 import type { SearchTotals } from '../../explore/attack/text/progress.ts';
-import { runBatch, type SwarmBatch } from '../../explore/swarm/swarm.ts';
+import { runDeepBatch } from '../../explore/deep/batch.ts';
+import { runBatch, type SeedOutcome, type SwarmBatch } from '../../explore/swarm/swarm.ts';
 
-export const tasks = {
-  search,
-  swarm: (batch: SwarmBatch, onDeepRun?: (seed: number) => void) => runBatch(batch, undefined, onDeepRun),
-};
+function swarm(batch: SwarmBatch, onSeed?: (seed: number) => void): Promise<SeedOutcome[]> {
+  return batch.deep ? runDeepBatch(batch, onSeed) : runBatch(batch);
+}
+
+export const tasks = { search, swarm };
 
 export type TaskName = keyof typeof tasks;
 export type TaskInput<Name extends TaskName> = Parameters<(typeof tasks)[Name]>[0];

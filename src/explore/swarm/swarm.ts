@@ -7,7 +7,6 @@ import { known } from '../../assembly/known.ts';
 import { runScenario } from '../../assembly/run.ts';
 import { workloadRows } from '../../assembly/workload.ts';
 import { invariant } from '../../core/kernel/assert.ts';
-import { isSameData } from '../../core/kernel/crypto/canonical.ts';
 import {
   type ByGuarantee,
   type GuaranteeName,
@@ -18,9 +17,7 @@ import type { Verdict } from '../../core/kernel/verdicts/property.ts';
 import type { Beyond } from '../../core/kernel/verdicts/tolerance.ts';
 import type { RunReport } from '../../core/scenario/expect.ts';
 import type { Known, OperationRow, Scenario } from '../../core/scenario/types.ts';
-import { Reach } from '../covered/reach.ts';
 import type { SearchReach } from '../covered/text/reached.ts';
-import { runDeep } from './deep/run.ts';
 import { type DrawOptions, drawScenario } from './draw/draw.ts';
 import { drawMembersScenario } from './draw/draw-members.ts';
 import { brokeAssumption } from './draw/keep.ts';
@@ -63,18 +60,18 @@ interface Engine {
   ): Promise<RunReport>;
 }
 
-/** @param onDeepRun is told each seed before its run begins */
-export async function runBatch(
-  batch: SwarmBatch,
-  engine: Engine = { known, runScenario },
-  onDeepRun?: (seed: number) => void,
+export function runBatch(batch: SwarmBatch, engine: Engine = { known, runScenario }): Promise<SeedOutcome[]> {
+  return runSeeds(batch, (seed) => runSeed(batch, seed, engine));
+}
+
+export async function runSeeds(
+  { first, last, budget = Infinity }: SwarmBatch,
+  run: (seed: number) => Promise<SeedOutcome>,
 ): Promise<SeedOutcome[]> {
   const outcomes: SeedOutcome[] = [];
-  const reach = new Reach();
-  let eventsLeft = batch.budget ?? Infinity;
-  for (let seed = batch.first; seed <= batch.last && eventsLeft > 0; seed++) {
-    if (batch.deep) onDeepRun?.(seed);
-    const outcome = batch.deep ? await runDeepSeed(batch, seed, reach) : await runSeed(batch, seed, engine);
+  let eventsLeft = budget;
+  for (let seed = first; seed <= last && eventsLeft > 0; seed++) {
+    const outcome = await run(seed);
     outcomes.push(outcome);
     eventsLeft -= outcome.events;
   }
@@ -86,24 +83,6 @@ async function runSeed(batch: SwarmBatch, seed: number, engine: Engine): Promise
   const rows = workloadRows(scenario, null);
   if (!rows.ok) throw new Error(`a drawn scenario must be valid: ${rows.problem}`);
   return summariseRun(batch, seed, await engine.runScenario(scenario, rows.value, { hashes: false }));
-}
-
-async function runDeepSeed({ protocol }: SwarmBatch, seed: number, reach: Reach): Promise<SeedOutcome> {
-  const before = reach.reached;
-  const { report, failure, events, isFinished } = await runDeep(protocol, seed, { reach });
-  const { reached } = reach;
-  return {
-    seed,
-    violated: failure ? [{ property: failure.property, event: failure.event }] : [],
-    isStalled: failure === null && !isFinished,
-    isFork: report !== null && isFork(report),
-    broken: report?.verdicts.find(({ property }) => property === failure?.property)?.property ?? null,
-    changes: report ? effectiveChanges(report) : 0,
-    lapsed: listLapses(report?.guarantees),
-    events,
-    ...(failure && { beyond: failure.because }),
-    ...(!isSameData(reached, before) && { reached }),
-  };
 }
 
 export function scenarioForSeed(batch: SwarmBatch, seed: number, { protocols }: Known): Scenario {
@@ -132,13 +111,13 @@ function summariseRun(batch: SwarmBatch, seed: number, report: RunReport): SeedO
   };
 }
 
-function listLapses(guarantees: RunReport['guarantees']): SeedOutcome['lapsed'] {
+export function listLapses(guarantees: RunReport['guarantees']): SeedOutcome['lapsed'] {
   const kindsOf = (name: GuaranteeName): Beyond['kind'][] =>
     guarantees?.[name].broken.map(({ kind }) => kind) ?? [];
   return { safety: kindsOf('safety'), liveness: kindsOf('liveness') };
 }
 
-function isFork({ verdicts }: RunReport): boolean {
+export function isFork({ verdicts }: RunReport): boolean {
   return verdicts.some(({ property, verdict }) => property === 'agreement' && verdict === 'violated');
 }
 
@@ -161,7 +140,7 @@ function isPromised({ tolerance, guarantees }: RunReport, property: string): boo
   return !tolerance?.work && (guarantee?.applies !== false || guarantee.onlyByRepaired === true);
 }
 
-function effectiveChanges({ members = [], commits }: RunReport): number {
+export function effectiveChanges({ members = [], commits }: RunReport): number {
   const last = commits.at(-1)?.slot ?? 0;
   const inForce = members.filter(({ fromSlot }) => fromSlot <= last).map(({ weights }) => weights.join());
   return inForce.filter((weights, i) => i > 0 && weights !== inForce[i - 1]).length;

@@ -1,6 +1,6 @@
 /** The events at which a fault is aimed. A fault at a random time seldom hits the instant that matters. */
 
-import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
+import type { ReplicaEvent } from '../../core/kernel/trace.ts';
 import { type DeepSituation, listExecutedSlots, listTypes } from './situation.ts';
 
 export type Moment = (event: ReplicaEvent, situation: DeepSituation) => boolean;

@@ -3,17 +3,17 @@
  * themselves. The requests and the signed messages inside it stay the old ones.
  */
 
-import type { MessageContent } from '../../../core/kernel/grammar.ts';
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import type { Message } from '../../../core/kernel/message.ts';
-import { signedAs } from '../../../core/replica/say/sign.ts';
-import { findLiars } from '../../../core/run/liars.ts';
-import { listHeard } from '../../../core/sim/network/heard.ts';
-import { placeFields } from '../../attack/forge/knowledge.ts';
-import { toSayContent } from '../../attack/play.ts';
-import { type Acts, isUp } from '../../attack/situation.ts';
-import type { Rng } from '../draw/rng.ts';
+import type { MessageContent } from '../../core/kernel/grammar.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { groupBy } from '../../core/kernel/maps/group-by.ts';
+import type { Message } from '../../core/kernel/message.ts';
+import { signedAs } from '../../core/replica/say/sign.ts';
+import { findLiars } from '../../core/run/liars.ts';
+import { listHeard } from '../../core/sim/network/heard.ts';
+import { placeFields } from '../attack/forge/knowledge.ts';
+import { toSayContent } from '../attack/play.ts';
+import { type Acts, isUp } from '../attack/situation.ts';
+import type { Rng } from '../swarm/draw/rng.ts';
 import { limits } from './limits.ts';
 import {
   type DeepSituation,

@@ -2,9 +2,9 @@
  * What the adversary of a deep run sees. It extends what the guided search sees, whose moves it also makes.
  */
 
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import { type Acts, type AdversarySituation, allReplicas } from '../../attack/situation.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { type Acts, type AdversarySituation, allReplicas } from '../attack/situation.ts';
 import type { DeepSetting } from './setting.ts';
 
 export interface DeepSituation extends AdversarySituation {

@@ -1,15 +1,15 @@
 /** Judges a deep run by its verdicts and by the proof's model. A run also fails if the program throws. */
 
-import { loaded } from '../../../assembly/loaded.ts';
-import { checkRun } from '../../../assembly/proof.ts';
-import { reportSoFar } from '../../../assembly/run.ts';
-import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import { QUORUM_SIZE } from '../../../core/proof/model.ts';
-import { findBrokenPromises } from '../../../core/run/broken-promises.ts';
-import type { Scenario } from '../../../core/scenario/types.ts';
-import type { RunReport } from '../../../core/sim/report-types.ts';
-import { Harness } from '../../attack/harness.ts';
-import type { Reach } from '../../covered/reach.ts';
+import { loaded } from '../../assembly/loaded.ts';
+import { checkRun } from '../../assembly/proof.ts';
+import { reportSoFar } from '../../assembly/run.ts';
+import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { QUORUM_SIZE } from '../../core/proof/model.ts';
+import { findBrokenPromises } from '../../core/run/broken-promises.ts';
+import type { Scenario } from '../../core/scenario/types.ts';
+import type { RunReport } from '../../core/sim/report-types.ts';
+import { Harness } from '../attack/harness.ts';
+import type { Reach } from '../covered/reach.ts';
 import { limits } from './limits.ts';
 
 export interface Failure {

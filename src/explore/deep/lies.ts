@@ -3,14 +3,14 @@
  * message, which would count as a bad network. A puppet leaves a message out by not releasing it.
  */
 
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { memoize } from '../../../core/kernel/maps/remembered.ts';
-import { type Envelope, envelopeId, type ReplicaEvent } from '../../../core/kernel/trace.ts';
-import { alterMessage, forgeMessage } from '../../attack/liars.ts';
-import { toSayContent } from '../../attack/play.ts';
-import type { Acts } from '../../attack/situation.ts';
-import { editableFields, makeLiar } from '../../attack/versions.ts';
-import { drawLie } from '../draw/draw-lies.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { memoize } from '../../core/kernel/maps/remembered.ts';
+import { type Envelope, envelopeId, type ReplicaEvent } from '../../core/kernel/trace.ts';
+import { alterMessage, forgeMessage } from '../attack/liars.ts';
+import { toSayContent } from '../attack/play.ts';
+import type { Acts } from '../attack/situation.ts';
+import { editableFields, makeLiar } from '../attack/versions.ts';
+import { drawLie } from '../swarm/draw/draw-lies.ts';
 import { limits } from './limits.ts';
 import { drawDistant, drawReplay } from './replay.ts';
 import { type DeepSituation, listHonest, listTypes, type Strategy } from './situation.ts';
@@ -121,7 +121,7 @@ function nameDistantNumber({ harness: { parts }, rng, inFlight }: DeepSituation)
     const liar = Number(envelope.from);
     const fields = editableFields(parts, liar, parts.host.memory(liar), envelope.message);
     const versions = fields.flatMap(({ field, value, edit }) =>
-      edit?.kind === 'number' ? { [field]: drawDistant(rng, Number(value), edit.most) } : [],
+      edit?.kind === 'number' ? [{ [field]: drawDistant(rng, Number(value), edit.most) }] : [],
     );
     if (versions.length === 0) return [];
     return [{ do: 'alter', message: envelopeId(envelope), edits: rng.pick('distant-field', versions) }];

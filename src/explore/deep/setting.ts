@@ -3,21 +3,21 @@
  * Windows, batches, quotas and intervals are small, so that a short run crosses them.
  */
 
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { type Members, membersWith } from '../../../core/kernel/members.ts';
-import type { OwnOption, OwnValue } from '../../../core/kernel/options.ts';
-import { adversaryPowers, plainSpec } from '../../../core/kernel/spec.ts';
-import { resolveScenario } from '../../../core/scenario/resolve.ts';
-import type { WrittenScenario } from '../../../core/scenario/schema.ts';
-import type { KnownProtocol, Scenario } from '../../../core/scenario/types.ts';
-import { openingBalances } from '../draw/draw.ts';
-import { drawInputs } from '../draw/draw-assumed.ts';
-import { drawFirst, isAllowed, type MembersSetting } from '../draw/draw-members.ts';
-import type { Rng } from '../draw/rng.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { type Members, membersWith } from '../../core/kernel/members.ts';
+import type { OwnOption, OwnValue } from '../../core/kernel/options.ts';
+import { adversaryPowers, plainSpec } from '../../core/kernel/spec.ts';
+import { resolveScenario } from '../../core/scenario/resolve.ts';
+import type { WrittenScenario } from '../../core/scenario/schema.ts';
+import type { KnownProtocol, Scenario } from '../../core/scenario/types.ts';
+import { openingBalances } from '../swarm/draw/draw.ts';
+import { drawInputs } from '../swarm/draw/draw-assumed.ts';
+import { drawFirst, isAllowed, type MembersSetting } from '../swarm/draw/draw-members.ts';
+import type { Rng } from '../swarm/draw/rng.ts';
 import { limits } from './limits.ts';
 
 /** `tiny`: one or two requests. `short`: enough for a few checkpoints. `steady`: clients never pause. */
-export type Load = keyof typeof limits.hostileEvents;
+export type Load = 'tiny' | 'short' | 'steady';
 
 export interface DeepSetting {
   /** It has no commands, because the adversary chooses them during the run. */
@@ -74,7 +74,7 @@ type WrittenOptions = WrittenScenario['protocol']['options'];
 /** With weights, a further replica can begin outside the members. */
 function drawSize(rng: Rng, { cluster }: KnownProtocol, hasWeights: boolean): number {
   if (cluster.isFixed) return cluster.least;
-  if (rng.chance('larger', 0.1)) return cluster.least + rng.pick('more', [1, 2, 3, 3]);
+  if (rng.chance('larger', 0.07)) return cluster.least + rng.pick('more', [1, 2, 3, 3]);
   return cluster.least + Number(hasWeights && rng.chance('outsider', 0.6));
 }
 

@@ -2,8 +2,10 @@
  * The limits of a deep run. Numbers of events are for four replicas, and grow with the square of the size.
  */
 export const limits = {
-  /** The adversary disturbs the network for at most this many events, by the load of the run. */
-  hostileEvents: { tiny: 500, short: 1_000, steady: 1_000 },
+  /** The adversary disturbs the network for at most one of these numbers of events. */
+  hostileEvents: [150, 400, 800],
+  /** It goes on for at most this many events after the fault at which it means to stop. */
+  lastEvents: 60,
   /** A wait on the healed network is given up after this many events. The run then counts as stalled. */
   waitEvents: 30_000,
   /** The same for a wait to which no verdict sets a time limit. */

@@ -3,13 +3,13 @@
  * kind of event. It also makes the moves of the guided search.
  */
 
-import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
-import { applyMemberChange, membersAfter } from '../../../core/kernel/members.ts';
-import { drawStyle, expireTimer, retryRequest } from '../../attack/adversary.ts';
-import { dropAll, isolate } from '../../attack/leaders/network.ts';
-import { type Acts, aimedAt, allReplicas } from '../../attack/situation.ts';
-import { drawPattern, payment } from '../draw/draw-faults.ts';
-import { drawChange } from '../draw/draw-members.ts';
+import type { ReplicaId, TimeUs } from '../../core/kernel/ids.ts';
+import { applyMemberChange, membersAfter } from '../../core/kernel/members.ts';
+import { drawStyle, expireTimer, retryRequest } from '../attack/adversary.ts';
+import { dropAll, isolate } from '../attack/leaders/network.ts';
+import { type Acts, aimedAt, allReplicas } from '../attack/situation.ts';
+import { drawPattern, payment } from '../swarm/draw/draw-faults.ts';
+import { drawChange } from '../swarm/draw/draw-members.ts';
 import { decidesAlone, drawMoment, type Moment, sendsOneOf } from './moments.ts';
 import { type DeepSituation, listTypes, type Strategy } from './situation.ts';
 

@@ -1,13 +1,13 @@
 /** One seed of `swarm --deep`: it draws a setting, plays the adversary against it, and judges the run. */
 
-import { known } from '../../../assembly/known.ts';
-import { invariant } from '../../../core/kernel/assert.ts';
-import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import type { RunReport } from '../../../core/sim/report-types.ts';
-import type { Harness } from '../../attack/harness.ts';
-import type { Reach } from '../../covered/reach.ts';
-import type { FailingCase } from '../../minimise/candidates/case.ts';
-import { createRng } from '../draw/rng.ts';
+import { known } from '../../assembly/known.ts';
+import { invariant } from '../../core/kernel/assert.ts';
+import type { TraceEvent } from '../../core/kernel/trace.ts';
+import type { RunReport } from '../../core/sim/report-types.ts';
+import type { Harness } from '../attack/harness.ts';
+import type { Reach } from '../covered/reach.ts';
+import type { FailingCase } from '../minimise/candidates/case.ts';
+import { createRng } from '../swarm/draw/rng.ts';
 import { type Failure, judge } from './judge.ts';
 import { play } from './play.ts';
 import { drawSetting } from './setting.ts';

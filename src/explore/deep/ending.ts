@@ -3,13 +3,13 @@
  * liars. A replica that is stuck then stops the whole cluster, where a spare one would have hidden it.
  */
 
-import type { ReplicaId } from '../../../core/kernel/ids.ts';
-import { weightOf } from '../../../core/kernel/members.ts';
-import { faultLimits } from '../../../core/kernel/verdicts/assumptions.ts';
-import { isBusy } from '../../../core/sim/clients.ts';
-import { isCatchingUp } from '../../../core/sim/quiet.ts';
-import { membersNeededBy } from '../../../core/sim/world/membership.ts';
-import { type Acts, allReplicas, isUp } from '../../attack/situation.ts';
+import type { ReplicaId } from '../../core/kernel/ids.ts';
+import { weightOf } from '../../core/kernel/members.ts';
+import { faultLimits } from '../../core/kernel/verdicts/assumptions.ts';
+import { isBusy } from '../../core/sim/clients.ts';
+import { isCatchingUp } from '../../core/sim/quiet.ts';
+import { membersNeededBy } from '../../core/sim/world/membership.ts';
+import { type Acts, allReplicas, isUp } from '../attack/situation.ts';
 import { type DeepSituation, listExecutedSlots, listHonest } from './situation.ts';
 
 /** Mends all links, and brings back every replica but these, which crash. */

@@ -3,21 +3,21 @@
  * scenario with these commands repeats the run without the adversary.
  */
 
-import type { TraceEvent } from '../../../core/kernel/trace.ts';
-import { isBusy } from '../../../core/sim/clients.ts';
-import type { Harness } from '../../attack/harness.ts';
-import type { Acts } from '../../attack/situation.ts';
-import { makeLiar } from '../../attack/versions.ts';
-import type { Rng } from '../draw/rng.ts';
+import type { TraceEvent } from '../../core/kernel/trace.ts';
+import { isBusy } from '../../core/sim/clients.ts';
+import type { Harness } from '../attack/harness.ts';
+import type { Acts } from '../attack/situation.ts';
+import { makeLiar } from '../attack/versions.ts';
+import type { Rng } from '../swarm/draw/rng.ts';
 import { drawSpare, healExcept, watchRecovery } from './ending.ts';
 import { ask, drawFaults } from './faults.ts';
 import { drawLies } from './lies.ts';
 import { limits } from './limits.ts';
 import { drawFirstFaults, drawWarmUp } from './opening.ts';
 import type { DeepSetting } from './setting.ts';
-import { type DeepSituation, listExecutedSlots, type Strategy } from './situation.ts';
+import { type DeepSituation, findCurrentView, listExecutedSlots, type Strategy } from './situation.ts';
 
-/** Returns false if the events ran out while a verdict was still waiting for its time limit. */
+/** Returns false if the events ran out before the replicas had recovered. */
 export async function play(
   harness: Harness,
   trace: readonly TraceEvent[],
@@ -32,13 +32,13 @@ export async function play(
 
   const pending = await warmUp(situation);
   await disturb(situation, [...pending, ...begin, ...drawFirstFaults(situation)], lies);
-  if (rng.chance('second-disturbance', 0.15))
+  if (rng.chance('second-disturbance', 0.1))
     await disturb(situation, [...healExcept(situation, []), ...drawRequest(situation, 1)], lies);
   // The fewest replicas wait for each other, so only a full cluster can leave a slow one behind.
   if (rng.chance('heals-all', setting.load === 'steady' ? 0.8 : 0.15)) {
     if (!(await awaitRecovery(situation, healExcept(situation, []), lies))) return false;
   }
-  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.5)];
+  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.4)];
   return awaitRecovery(situation, ending, lies);
 }
 
@@ -52,7 +52,7 @@ async function warmUp(situation: DeepSituation): Promise<Acts> {
   const isOver = (): boolean =>
     state.events >= max || !state.clients.some(isBusy) || Math.max(...listExecutedSlots(situation)) >= slots;
   await advance(situation, [...setting.liars.map(makeLiar), ...begin], [], isOver);
-  return [...end, ...drawRequest(situation, 1)];
+  return [...end(), ...drawRequest(situation, 1)];
 }
 
 /** Without a further request, nothing wakes a replica that rests too early. */
@@ -61,14 +61,31 @@ function drawRequest(situation: DeepSituation, chance: number): Acts {
   return hasLog && situation.rng.chance('asks-again', chance) ? ask(situation).begin : [];
 }
 
-/** Lets faults happen for a random number of events, or until nothing is left to disturb. */
+/**
+ * Lets faults happen. Given time, the cluster would repair what they did before the end could test it. So the
+ * disturbance usually stops soon after a fault, or when the last view with losses is over.
+ */
 async function disturb(situation: DeepSituation, first: Acts, lies: readonly Strategy[]): Promise<void> {
-  const { harness, rng, setting } = situation;
+  const { harness, rng } = situation;
   const { state } = harness.engine;
-  const max = scale(situation, limits.hostileEvents[setting.load]);
-  const end = state.events + rng.whole('hostile-events', max >> 4, max >> rng.whole('hostile-shift', 0, 2));
-  const isOver = (): boolean => state.events >= end || (harness.engine.isQuiet && rng.chance('stops', 0.2));
-  await advance(situation, first, [...drawFaults(situation), ...lies], isOver);
+  const faults = drawFaults(situation);
+  const lossyViews = first.flatMap((act) => (act.do === 'drop-all' ? (act.view ?? []) : []));
+  const lastView =
+    lossyViews.length > 0 && rng.chance('stops-at-view', 0.7) ? Math.max(...lossyViews) : Infinity;
+  let faultsLeft = rng.pick('stops-at-fault', [1, 2, 3, 5, Infinity]);
+  let end = state.events + scale(situation, rng.pick('hostile-events', limits.hostileEvents));
+  let isEnding = false;
+  const makeFaults: Strategy = (now) => {
+    const acts = faults.flatMap((fault) => fault(now));
+    if (acts.length > 0) faultsLeft--;
+    if (!isEnding && (lastView === Infinity ? faultsLeft <= 0 : findCurrentView(now) > lastView)) {
+      isEnding = true;
+      end = state.events + scale(situation, rng.whole('last-events', 1, limits.lastEvents));
+    }
+    return acts;
+  };
+  const isOver = (): boolean => state.events >= end || (harness.engine.isQuiet && rng.chance('stops', 0.3));
+  await advance(situation, first, [makeFaults, ...lies], isOver);
 }
 
 async function awaitRecovery(

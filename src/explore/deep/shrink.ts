@@ -1,12 +1,12 @@
 /** Shrinks a failing deep run, while it fails in the same way and stays within the protocol's assumptions. */
 
-import { known } from '../../../assembly/known.ts';
-import { findCrossFieldError } from '../../../core/scenario/checks/cross-check.ts';
-import type { SessionFile } from '../../../core/scenario/types.ts';
-import { caseCandidates } from '../../minimise/candidates/candidates.ts';
-import { type FailingCase, toScenario, toSessionFile } from '../../minimise/candidates/case.ts';
-import { caseKey, STORY_LENGTH, usualOptions } from '../../minimise/minimise.ts';
-import { createShrinker } from '../../minimise/shrink/shrinker.ts';
+import { known } from '../../assembly/known.ts';
+import { findCrossFieldError } from '../../core/scenario/checks/cross-check.ts';
+import type { SessionFile } from '../../core/scenario/types.ts';
+import { caseCandidates } from '../minimise/candidates/candidates.ts';
+import { type FailingCase, toScenario, toSessionFile } from '../minimise/candidates/case.ts';
+import { caseKey, STORY_LENGTH, usualOptions } from '../minimise/minimise.ts';
+import { createShrinker } from '../minimise/shrink/shrinker.ts';
 import { type Failure, type Judgement, judge } from './judge.ts';
 import { limits } from './limits.ts';
 import type { DeepRun } from './run.ts';

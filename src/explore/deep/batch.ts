@@ -1,0 +1,40 @@
+/** Runs a batch of `swarm --deep`, and reports each run in the form that all swarms share. */
+
+import { isSameData } from '../../core/kernel/crypto/canonical.ts';
+import { Reach } from '../covered/reach.ts';
+import {
+  effectiveChanges,
+  isFork,
+  listLapses,
+  runSeeds,
+  type SeedOutcome,
+  type SwarmBatch,
+} from '../swarm/swarm.ts';
+import { runDeep } from './run.ts';
+
+/** @param onSeed is called before each run */
+export function runDeepBatch(batch: SwarmBatch, onSeed?: (seed: number) => void): Promise<SeedOutcome[]> {
+  const reach = new Reach();
+  return runSeeds(batch, (seed) => {
+    onSeed?.(seed);
+    return runSeed(batch, seed, reach);
+  });
+}
+
+async function runSeed({ protocol }: SwarmBatch, seed: number, reach: Reach): Promise<SeedOutcome> {
+  const before = reach.reached;
+  const { report, failure, events, isFinished } = await runDeep(protocol, seed, { reach });
+  const { reached } = reach;
+  return {
+    seed,
+    violated: failure ? [{ property: failure.property, event: failure.event }] : [],
+    isStalled: failure === null && !isFinished,
+    isFork: report !== null && isFork(report),
+    broken: report?.verdicts.find(({ property }) => property === failure?.property)?.property ?? null,
+    changes: report ? effectiveChanges(report) : 0,
+    lapsed: listLapses(report?.guarantees),
+    events,
+    ...(failure && { beyond: failure.because }),
+    ...(!isSameData(reached, before) && { reached }),
+  };
+}
