@@ -48,6 +48,8 @@ export interface SavedProcess {
   readonly state: ReplicaState | null;
   readonly disk: ReadonlyMap<string, unknown>;
   readonly behaviour: ChosenLie | null;
+  /** True if it was paused before it could read its disk. */
+  readonly isNew?: true;
 }
 
 /** An outcome with the resulting state, for the history. */
@@ -108,12 +110,13 @@ export class ReplicaProcess {
   /** The current state of the process, with a copy of the disk. */
   get saved(): SavedProcess {
     if (this.disk.size > PLAIN_DISK && this.disk instanceof Map) this.disk = SharedMap.of(this.disk);
-    return { state: this.state, disk: copyDisk(this.disk), behaviour: this.behaviour };
+    const { state, behaviour, isNew } = this;
+    return { state, disk: copyDisk(this.disk), behaviour, ...(isNew && { isNew }) };
   }
 
-  set saved({ state, disk, behaviour }: SavedProcess) {
+  set saved({ state, disk, behaviour, isNew }: SavedProcess) {
     this.state = state;
-    this.isNew = false;
+    this.isNew = isNew ?? false;
     this.disk = copyDisk(disk);
     this.behaviour = behaviour;
   }
@@ -234,12 +237,13 @@ export class ReplicaProcess {
   }
 
   private goDown(): void {
-    this.lost = this.state ?? this.lost;
+    if (!this.isNew) this.lost = this.state ?? this.lost;
     this.state = null;
   }
 
   private corrupt(damage: Damage): ControlResult {
     if (this.state === null) return { ...done, refused: `R${this.self} is down: it has no state in memory` };
+    if (this.isNew) return { ...done, refused: `R${this.self} has not read its state from its disk yet` };
     const corrupted = this.application.corrupt(this.state.application, damage);
     if (corrupted === null) {
       return { ...done, refused: `R${this.self} has no such account, or the balance would leave its range` };
