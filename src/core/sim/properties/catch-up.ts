@@ -1,5 +1,5 @@
 /**
- * CATCH_UP: every correct replica that is up and connected reaches the slot that the others have executed. It
+ * CATCH_UP: every honest replica that is up and connected reaches the slot that the others have executed. It
  * holds while no replica is behind. In each connected group, the property watches one slot at a time, and is
  * violated if a replica takes longer than the bound to reach it. When all have reached the slot, the highest
  * slot that any of them has executed is next. A wait goes on for as long as enough of its group stay
@@ -16,6 +16,7 @@ import {
   connectedGroups,
   everyone,
   findOutsiders,
+  isJoined,
   type Outsider,
   type ReplicaGroup,
 } from '../world/connected.ts';
@@ -36,6 +37,9 @@ import { replicaNames } from './words.ts';
 
 /** One connected group. */
 interface Watch {
+  /** The correct replicas. They alone decide what is promised, and which slot is watched. */
+  readonly group: ReplicaGroup;
+  /** The group, and the replicas that learn from it after the loss of a disk. */
   readonly members: ReplicaGroup;
   readonly isMember: ReadonlySet<ReplicaId>;
   /**
@@ -113,26 +117,38 @@ function tooLate(
  */
 function look(waitPolicy: WaitPolicy, memory: Memory, event: TraceEvent, world: TraceWorld): void {
   memory.version = world.version;
+  // The next time limit must allow for all the slots that were on a lost disk.
+  if (event.kind === 'command' && event.command.do === 'lose-disk')
+    memory.executed[event.command.replica] = 0;
   const watches = restartsWait(event, world)
     ? new Map<string, Watch>()
     : continueWaits(waitPolicy, memory, world);
   const groups = connectedGroups(world, everyone(world));
   const votes = (group: ReplicaGroup = []): number => weightOf(membersNow(world.membership), group);
-  for (const members of groups) {
-    if (votes(members) < votes(groups[0]) && whyProgressNotPromised(world, members) !== null) continue;
-    const waiting = watches.get(members.join());
-    const watch = { ...(waiting ?? createWatch(members, world)), isPart: false };
+  for (const group of groups) {
+    if (votes(group) < votes(groups[0]) && whyProgressNotPromised(world, group) !== null) continue;
+    const fresh = createWatch(group, everyone(world), world);
+    const waiting = watches.get(fresh.members.join());
+    const watch = { ...(waiting ?? fresh), isPart: false };
     if (waiting === undefined) aim(waitPolicy, memory, watch, event.at, world);
-    watches.set(members.join(), watch);
+    watches.set(watch.members.join(), watch);
   }
   memory.watches = [...watches.values()];
 }
 
-function createWatch(members: ReplicaGroup, world: TraceWorld): Watch {
+function createWatch(group: ReplicaGroup, candidates: ReplicaGroup, world: TraceWorld): Watch {
+  const members = candidates.filter((replica) => group.includes(replica) || isLearner(replica, group, world));
   const isLed = world.cluster.model === 'crash' && world.cluster.work === undefined;
-  const leaders = isLed ? findOutsiders(world, members) : [];
+  const leaders = isLed ? findOutsiders(world, group) : [];
   const idle = { target: 0, behind: 0, since: 0, until: never, measured: null };
-  return { members, isMember: new Set(members), leaders, isPart: true, ...idle };
+  return { group, members, isMember: new Set(members), leaders, isPart: true, ...idle };
+}
+
+/** A replica that lost its disk becomes correct only by catching up, so it is watched before that. */
+function isLearner(replica: ReplicaId, group: ReplicaGroup, world: TraceWorld): boolean {
+  if (!world.repairsLostDisks || world.isCorrect(replica) || world.hasLied(replica)) return false;
+  const isConnected = world.isUp(replica) && group.every((member) => isJoined(world, replica, member));
+  return isConnected && whyProgressNotPromised(world, group) === null;
 }
 
 /** By group: its oldest wait in which some members still lack the slot, and others still have it. */
@@ -141,16 +157,17 @@ function continueWaits(waitPolicy: WaitPolicy, memory: Memory, world: TraceWorld
   for (const { members, target, since, measured } of memory.watches.toSorted((a, b) => a.since - b.since)) {
     if (measured === null || watches.size >= limits.groups) continue;
     for (const group of findLastingGroups([members], world)) {
-      const watch = createWatch(group, world);
+      const watch = createWatch(group, members, world);
+      const key = watch.members.join();
       const behind = laggards(memory, watch, target).length;
-      if (behind === 0 || behind === group.length || watch.leaders.length > 0) continue;
-      if (watches.has(group.join())) continue;
+      if (behind === 0 || highest(memory, watch) < target || watch.leaders.length > 0) continue;
+      if (watches.has(key)) continue;
       // New liars and fewer miners need more time. Timers that have grown during the wait earn none.
       const liars = Math.max(measured.wait.liars, waitConditions(world, [group]).liars);
       const wait = { ...measured.wait, liars, connected: group.length };
       const until = measured.from + waitPolicy.bound(wait);
       if (until === never) continue;
-      watches.set(group.join(), { ...watch, target, behind, since, until, measured: { ...measured, wait } });
+      watches.set(key, { ...watch, target, behind, since, until, measured: { ...measured, wait } });
     }
   }
   return watches;
@@ -173,7 +190,8 @@ function move(
     if (before < watch.target && after >= watch.target) watch.behind--;
     if (before >= watch.target && after < watch.target) watch.behind++;
     // The last member that had the watched slot can lose it in a restart.
-    if (watch.behind > 0 && watch.behind < watch.members.length) continue;
+    const isLost = after < before && highest(memory, watch) < watch.target;
+    if (watch.behind > 0 && !isLost) continue;
     if (watch.isPart) memory.watches = memory.watches.filter((other) => other !== watch);
     else aim(waitPolicy, memory, watch, at, world);
   }
@@ -181,24 +199,24 @@ function move(
 
 /** Watches the highest slot that a member has executed, if another member has not reached it. */
 function aim(waitPolicy: WaitPolicy, memory: Memory, watch: Watch, at: TimeUs, world: TraceWorld): void {
-  const { members, leaders } = watch;
+  const { group, members, leaders } = watch;
   const target = highest(memory, watch);
   watch.behind = laggards(memory, watch, target).length;
   watch.target = watch.behind === 0 ? 0 : target;
   watch.since = at;
   watch.until = never;
   watch.measured = null;
-  if (watch.target === 0 || leaders.length > 0 || whyProgressNotPromised(world, members) !== null) return;
+  if (watch.target === 0 || leaders.length > 0 || whyProgressNotPromised(world, group) !== null) return;
   const missed = target - Math.min(...members.map((member) => memory.executed[member] as Slot));
-  const wait = { ahead: 0, missed, ...waitConditions(world, [members]) };
+  const wait = { ahead: 0, missed, ...waitConditions(world, [group]) };
   const from = Math.max(at, world.settledAt);
   watch.measured = { from, wait };
   watch.until = from + waitPolicy.bound(wait);
 }
 
-function highest({ executed }: Memory, { members }: Watch): Slot {
+function highest({ executed }: Memory, { group }: Watch): Slot {
   let slot = 0;
-  for (const replica of members) slot = Math.max(slot, executed[replica] as Slot); // one entry per replica
+  for (const replica of group) slot = Math.max(slot, executed[replica] as Slot); // one entry per replica
   return slot;
 }
 

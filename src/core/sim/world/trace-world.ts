@@ -107,6 +107,8 @@ export interface TraceWorld extends World {
   readonly wrongRead: Violation | null;
   readonly application: Application;
   readonly cluster: ClusterRules;
+  /** False if the protocol has no way back for a replica that lost its disk. */
+  readonly repairsLostDisks: boolean;
   readonly spec: Spec;
   /** Followed only if the protocol has a spec. */
   readonly conduct: Conduct;

@@ -10,6 +10,7 @@ import { membersAt } from '../../kernel/members.ts';
 import { answerRead } from '../../kernel/reads.ts';
 import { plainSpec } from '../../kernel/spec.ts';
 import type { CommandEvent } from '../../kernel/trace.ts';
+import { neverOver } from '../../kernel/verdicts/lost-disk.ts';
 import type { Faults } from '../../kernel/verdicts/tolerance.ts';
 import { sign } from '../event-flags.ts';
 import { latestArrival } from '../network/network-config.ts';
@@ -102,6 +103,7 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     replicas: config.replicas,
     faults: config.faults,
     cluster: config.cluster,
+    repairsLostDisks: config.lostDisk !== neverOver,
     spec: config.assumed?.spec ?? plainSpec,
     membersAt: (slot) => membersAt(state.membership.history, slot),
     isUp,

@@ -52,6 +52,14 @@ describe('catch-up', () => {
     expect(stateOf(idleFor(lagging().command(command), 3 * bound), 'catch-up')).toBe('holds');
   });
 
+  it('expects it of a replica with an empty disk, but does not count on its vote', () => {
+    const emptied = () => lagging().decide(3, 1, a).command({ do: 'lose-disk', replica: 3 }).recover(3);
+    expect(stateOf(idleFor(emptied(), 3 * bound), 'catch-up')).toBe('violated');
+    expect(stateOf(idleFor(emptied().restore(3, 1), 3 * bound), 'catch-up')).toBe('holds');
+    const tooFew = emptied().command({ do: 'crash', replica: 1 });
+    expect(stateOf(idleFor(tooFew, 3 * bound), 'catch-up')).toBe('holds');
+  });
+
   it('expects it once the replica is back, counted from then', () => {
     const trace = lagging()
       .command({ do: 'crash', replica: 3 })
