@@ -13,6 +13,7 @@ import { brokenWords } from '../../session/frames/text/verdicts.ts';
 import type { Obstacle } from '../../session/verdicts/obstacle.ts';
 import { saveSession } from '../parts/save-session.ts';
 import { Told } from '../parts/term.tsx';
+import { useEngine } from '../store/hooks/use-store.ts';
 import { Button } from '../widgets/button.tsx';
 import { FaultList } from './fault-list.tsx';
 import { IndicatorFace, type TopicProps } from './indicator.tsx';
@@ -39,8 +40,8 @@ export function TopicEvidence({
   const { moment } = list;
   const { faulty } = moment.frame;
   const verdicts = moment.verdicts.filter((verdict) => topic === guaranteeOf(verdict));
-  const [mistake] = verdicts.flatMap((verdict) => verdict.mistake ?? []);
-  const summary = mistake ? [mistake, 'Please report it with the saved run.'] : SUMMARIES[topic](moment);
+  const ours = verdicts.find(({ mistake }) => mistake);
+  const summary = ours ? [ours.mistake, 'Please report it with the saved run.'] : SUMMARIES[topic](moment);
   return (
     <div className="guarantee">
       <h3 className={`status-${STATUS_OF[topic](moment).state}`}>
@@ -49,11 +50,7 @@ export function TopicEvidence({
       <p>
         <Told text={summary.filter(Boolean).join(' ')} />
       </p>
-      {mistake && (
-        <div className="actions">
-          <Button onClick={() => saveSession(moment.info)}>Save the run as a file</Button>
-        </div>
-      )}
+      {ours && <SaveRun info={moment.info} property={ours.property} />}
       {topic === 'faults' && <FaultList onLeave={list.onLeave} />}
       <p className="guarantee-assumes">
         {topic === 'faults'
@@ -61,6 +58,19 @@ export function TopicEvidence({
           : describeAssumptions(faulty, topic)}
       </p>
       {moment.frame.viewer === undefined && <VerdictList verdicts={verdicts} {...list} />}
+    </div>
+  );
+}
+
+function SaveRun({ info, property }: Pick<JudgedMoment, 'info'> & { readonly property: string }): ReactNode {
+  const engine = useEngine();
+  async function save(): Promise<void> {
+    const file = await engine.reproduction(property);
+    if (file !== null) saveSession(info, file);
+  }
+  return (
+    <div className="actions">
+      <Button onClick={() => void save()}>Save the run as a file</Button>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** The calls that judge the open run. A single replica cannot judge the whole cluster. */
 
+import type { SessionFile } from '../../core/scenario/types.ts';
 import { defineCall } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
 import { verdictsAt } from './verdicts-at.ts';
@@ -15,6 +16,11 @@ export const verdictService = (session: OpenSession) => ({
       return judge?.markMistake(assembly, verdicts) ?? verdicts;
     },
     local: () => [],
+  }),
+  reproduction: defineCall({
+    full: async (property: string): Promise<SessionFile | null> =>
+      (await import('./reproduction.ts')).createReproduction(session.run, property),
+    local: () => null,
   }),
   substitutes: defineCall({
     full: async (cursor: number) =>

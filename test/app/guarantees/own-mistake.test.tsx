@@ -7,6 +7,7 @@ import { createEngine } from '../../../src/engine/engine.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
 import { markup } from '../../support/app/render.ts';
 import { plantOwnMistake, tooLate } from '../../support/runs/impatient.ts';
+import { runSource } from '../../support/runs/lie-runs.ts';
 
 it('says it in the caption, and once among the verdicts', async () => {
   plantOwnMistake();
@@ -25,4 +26,17 @@ it('says it in the caption, and once among the verdicts', async () => {
   };
   expect(await countAt(event + 1)).toEqual([1, 1, 1]);
   expect(await countAt(event)).toEqual([0, 0, 0]);
+});
+
+it('offers a file that reaches the violation, even if the scenario ends before it', async () => {
+  plantOwnMistake();
+  onTestFinished(() => register([]));
+  const engine = createEngine();
+  const { store, actions } = pageOnFake({ engine });
+  await actions.open({ kind: 'json', value: { ...tooLate, until: { ms: 0.5 } } });
+  await actions.move({ kind: 'time', target: 2_000_000 });
+  const { property, event } = store.getState().verdicts.find(({ mistake }) => mistake);
+  const { session } = await engine.reproduction(property);
+  const { report } = await runSource(session.scenario);
+  expect(report.verdicts.find(({ verdict }) => verdict === 'violated')).toMatchObject({ property, event });
 });
