@@ -58,8 +58,8 @@ export function transferFrom(transfer: Transfer | null, slot: Slot): Transfer | 
  */
 export function askForState(turn: Turn): Done {
   const { transfer } = turn.state;
-  if (transfer === null) return;
   const { self, replicas } = turn.ctx;
+  if (transfer === null || replicas === 1) return;
   const signers = transfer.proof.map((vote) => vote.replica).filter((replica) => replica !== self);
   const to =
     transfer.asked < signers.length
