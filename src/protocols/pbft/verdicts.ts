@@ -31,7 +31,7 @@ export function pbftProperties(config: PropertyConfig): readonly Property[] {
   const { options } = config;
   return [
     alwaysProperty(preparedUnique(), { said: new SlotMap() }),
-    alwaysProperty(commitBacked(config), { prepared: new SlotMap(), stable: new Map() }),
+    alwaysProperty(commitBacked(config), { prepared: new SlotMap() }),
     alwaysProperty(checkpointAgree(), { said: new SlotMap() }),
     alwaysProperty(watermark(options.windowSlots), { low: new Map() }),
     alwaysProperty(newViewPreserves(quorumOf(config)), {
@@ -55,13 +55,11 @@ interface Prepared {
 
 interface PreparedMemory {
   readonly prepared: SlotMap<Prepared>;
-  /** The last stable checkpoint of each replica. */
-  readonly stable: Map<ReplicaId, Slot>;
 }
 
 /**
- * A decided slot was prepared by f + 1 correct replicas, or their stable checkpoints cover it. A prepared
- * replica writes its certificate to disk; this rule reads it there and counts the votes again.
+ * A decided slot was prepared by f + 1 correct replicas. A prepared replica writes its certificate to disk;
+ * this rule reads it there and counts the votes again.
  */
 function commitBacked(config: PropertyConfig): AlwaysRule<PreparedMemory> {
   const { replicas, faults } = config;
@@ -71,20 +69,16 @@ function commitBacked(config: PropertyConfig): AlwaysRule<PreparedMemory> {
   return {
     id: 'pbft/commit-backed',
     promise: 'Every slot that an honest replica decided was prepared by f + 1 honest ones.',
-    reads: ['persist', 'stable', 'commit'],
-    judge({ prepared, stable }, event, world) {
+    reads: ['persist', 'commit'],
+    judge({ prepared }, event, world) {
       const effects = correctEffects(event, world);
       for (const effect of effects) {
         const { replica } = event as ReplicaEvent;
         const proposal = storedPrepared(effect, needed);
         if (proposal !== null) notePrepared(prepared, proposal, replica, honest);
-        if (effect.kind === 'stable') stable.set(replica, effect.slot);
         if (effect.kind !== 'commit') continue;
-        const said = findPrepared(prepared, effect)?.replicas ?? [];
-        if (said.length >= honest) continue;
-        const backers = findBackers(effect, said, stable);
-        if (backers.length >= honest) continue;
-        return unbackedViolation(effect, replica, backers, honest);
+        const backers = findPrepared(prepared, effect)?.replicas ?? [];
+        if (backers.length < honest) return unbackedViolation(effect, replica, backers, honest);
       }
       return null;
     },
@@ -115,23 +109,14 @@ function notePrepared(
   prepared.set(slot, { view, digest, replicas: known.concat(replica), earlier });
 }
 
-/** The correct replicas that prepared this value, or have a stable checkpoint that covers the slot. */
-function findBackers(
-  { slot }: Commit,
-  said: readonly ReplicaId[],
-  stable: PreparedMemory['stable'],
-): readonly ReplicaId[] {
-  const past = [...stable].filter(([, low]) => low >= slot).map(([replica]) => replica);
-  return [...new Set([...said, ...past])].sort((a, b) => a - b);
-}
-
 function unbackedViolation(
   { slot, view, digest }: Commit,
   replica: ReplicaId,
   backers: readonly ReplicaId[],
   needed: number,
 ): Violation {
-  const who = backers.length === 0 ? 'none' : backers.map((id) => `R${id}`).join(', ');
+  const names = backers.toSorted((a, b) => a - b).map((id) => `R${id}`);
+  const who = names.join(', ') || 'none';
   const facts = stated(
     'R{replica} decided {value} at slot {slot} in view {view}; ' +
       'of the honest replicas {who} had prepared it, {needed} must.',

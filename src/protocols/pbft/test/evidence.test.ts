@@ -43,7 +43,10 @@ describe('statements', () => {
   });
 });
 
-describe('a COMMIT against a later VIEW-CHANGE', () => {
+describe.each([
+  ['a request', digest],
+  ['the null request', nullDigest],
+])('a COMMIT for %s against a later VIEW-CHANGE', (_, digest) => {
   const said = commit(2, { view: 1, slot: 5, digest });
   const against = (change: Message) => {
     const [statement] = evidence.statements(said);

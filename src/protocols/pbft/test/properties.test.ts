@@ -73,10 +73,6 @@ describe('good traces', () => {
     ]);
     expect(Object.values(verdicts).map((verdict) => verdict.verdict)).toEqual(Array(5).fill('holds'));
   });
-  it('a stable checkpoint stands for COMMITs that nobody remembers', () => {
-    const decidedLate = [at(1, [stable(4, A)]), at(2, [stable(4, A)]), at(3, [commitEffect(1, 0, A)])];
-    expect(judgeEvents(decidedLate)['pbft/commit-backed']?.verdict).toBe('holds');
-  });
   it('a copy goes on by itself', () => {
     const [event, second] = [at(1, [stable(4, A)]), at(2, [stable(4, B)])];
     const all = pbft.properties({ replicas: 4, faults: 1, options: defaultOptions });

@@ -23,7 +23,7 @@ export const evidence: Omit<EvidenceRules, 'statements' | 'seal'> = {
 function hides(change: SignedStatement, commit: SignedStatement): string | null {
   const { view, stableSlot, prepared } = change.message as ViewChange;
   const { slot } = commit;
-  if (view <= commit.view || slot <= stableSlot || commit.digest === nullDigest) return null;
+  if (view <= commit.view || slot <= stableSlot) return null;
   const accounts = prepared.some(({ proposal }) => proposal.slot === slot && proposal.view >= commit.view);
   if (accounts) return null;
   const where = `in view ${commit.view} at slot ${slot}`;

@@ -7,6 +7,7 @@ import {
   type AlwaysRule,
   type Commit,
   type Digest,
+  type Hex,
   type Message,
   type ReplicaEvent,
   type ReplicaId,
@@ -27,6 +28,7 @@ interface Decided {
 
 interface InstalledView {
   readonly replica: ReplicaId;
+  readonly view: View;
   readonly minSlot: Slot;
   readonly proposed: ReadonlyMap<Slot, Digest>;
 }
@@ -34,8 +36,8 @@ interface InstalledView {
 interface ViewMemory {
   /** The decision of the earliest view per slot. */
   readonly commits: SlotMap<Decided>;
-  /** Per view, the NEW-VIEW that a correct replica installed last. */
-  readonly views: Map<View, InstalledView>;
+  /** The NEW-VIEWs that correct replicas installed, by signature. A liar may sign several for one view. */
+  readonly views: Map<Hex, InstalledView>;
 }
 
 /** Compares every decision with the NEW-VIEWs of later views. */
@@ -49,10 +51,10 @@ export function newViewPreserves(quorum: number): AlwaysRule<ViewMemory> {
       const message = effects.length === 0 ? null : findInstalled(event as ReplicaEvent);
       if (message !== null) {
         const installed = readNewView(message, (event as ReplicaEvent).replica, quorum);
-        memory.views.set(message.view, installed);
+        memory.views.set(message.signature, installed);
         for (let slot = installed.minSlot + 1; slot <= memory.commits.lastSlot; slot++) {
           const commit = memory.commits.get(slot);
-          const lost = commit && compare(slot, commit, message.view, installed);
+          const lost = commit && compare(slot, commit, installed);
           if (lost) return lost;
         }
       }
@@ -71,14 +73,20 @@ function findInstalled({ input, effects }: ReplicaEvent): NewView | null {
     if (effect.kind === 'broadcast' && effect.message.type === 'NEW-VIEW') return effect.message as NewView;
   }
   const taken: Message | null = input.kind === 'message' ? input.envelope.message : null;
-  if (taken?.type !== 'NEW-VIEW' || effects.some((effect) => effect.kind === 'refuse')) return null;
-  return taken as NewView;
+  if (taken?.type !== 'NEW-VIEW') return null;
+  // Installing a view releases the messages that were kept for it, and these may be refused.
+  const isRefused = effects.some((effect) => effect.kind === 'refuse' && effect.kept === undefined);
+  return isRefused ? null : (taken as NewView);
 }
 
-function readNewView({ changes, proposals }: NewView, replica: ReplicaId, quorum: number): InstalledView {
+function readNewView(
+  { view, changes, proposals }: NewView,
+  replica: ReplicaId,
+  quorum: number,
+): InstalledView {
   const proved = changes.filter((change) => provers(change) >= quorum);
   const minSlot = proved.reduce((max, change) => Math.max(max, change.stableSlot), 0);
-  return { replica, minSlot, proposed: new Map(proposals.map(({ slot, digest }) => [slot, digest])) };
+  return { replica, view, minSlot, proposed: new Map(proposals.map(({ slot, digest }) => [slot, digest])) };
 }
 
 /** The number of different replicas whose CHECKPOINTs in a VIEW-CHANGE prove its stable slot. */
@@ -98,15 +106,15 @@ function decidedNow(
   const before = commits.get(slot);
   if (before !== undefined && before.view <= view) return null;
   commits.set(slot, commit);
-  for (const [later, installed] of views) {
-    const lost = compare(slot, commit, later, installed);
+  for (const installed of views.values()) {
+    const lost = compare(slot, commit, installed);
     if (lost) return lost;
   }
   return null;
 }
 
-function compare(slot: Slot, commit: Decided, later: View, installed: InstalledView): Violation | null {
-  if (commit.view >= later || slot <= installed.minSlot) return null;
+function compare(slot: Slot, commit: Decided, installed: InstalledView): Violation | null {
+  if (commit.view >= installed.view || slot <= installed.minSlot) return null;
   const found = installed.proposed.get(slot);
   if (found === commit.digest) return null;
   const facts = stated(
@@ -118,7 +126,7 @@ function compare(slot: Slot, commit: Decided, later: View, installed: InstalledV
       slot,
       view: commit.view,
       second: installed.replica,
-      later,
+      later: installed.view,
       other: found === undefined ? 'nothing' : valueSaid(found),
     },
   );

@@ -170,6 +170,31 @@ export const bad: readonly (readonly [string, string, readonly TraceEvent[], rea
     'which proposes nothing there',
   ],
   [
+    'pbft/newview-preserves',
+    'installed together with the refusal of a vote that came early',
+    [
+      ...backed,
+      at(1, [commitEffect(1, 0, A)]),
+      at(2, [{ kind: 'refuse', why: 'duplicate', because: {}, kept: commit(1, proposal(1, 1, B)) }], nulling),
+    ],
+    [1, 2],
+    'which proposes null there',
+  ],
+  [
+    'pbft/newview-preserves',
+    'forgotten by the first of two NEW-VIEWs for one view',
+    [...backed, at(2, took, nulling), at(0, took, keeping), at(3, [commitEffect(1, 0, A)])],
+    [3, 2],
+    'which proposes null there',
+  ],
+  [
+    'pbft/commit-backed',
+    'the stable checkpoints of others do not back a different value',
+    [...backed, at(1, [stable(4, A)]), at(2, [stable(4, A)]), at(3, [commitEffect(1, 0, B)])],
+    [3],
+    'of the honest replicas none had prepared it',
+  ],
+  [
     'pbft/commit-backed',
     'decided where only one correct replica was prepared',
     [at(1, [wrote(certificate(0, 1, A))]), at(3, [commitEffect(1, 0, A)])],
