@@ -11,9 +11,9 @@ import {
 } from '../kit/index.ts';
 import { validatorChart } from './charts.ts';
 import { behaviours, edits } from './lies.ts';
-import { maxChain, maxPayload, messages } from './messages.ts';
+import { maxPayload, messages } from './messages.ts';
 import { narration } from './narration.ts';
-import { leaderOf, ownOptions, slotLength, slotsPerEpoch } from './options.ts';
+import { blocksPerAnswer, leaderOf, ownOptions, slotLength, slotsPerEpoch } from './options.ts';
 import { rules } from './rules.ts';
 import { nothingSigned } from './state.ts';
 import { steps } from './steps.ts';
@@ -25,7 +25,7 @@ function bound(config: WaitConfig): TimeUs {
   const { options, longestDelay, ahead, missed, liars } = config;
   if (3 * longestDelay > slotLength(config)) return Number.POSITIVE_INFINITY;
   const blocks = Math.ceil(ahead / quotaOf(options, maxPayload));
-  const answers = Math.ceil(missed / quotaOf(options, maxChain));
+  const answers = Math.ceil(missed / blocksPerAnswer(config));
   const epochs = (liars > 0 ? 80 : 20) + blocks + answers;
   return 2 * options.clientRetry + epochs * slotsPerEpoch * slotLength(config);
 }

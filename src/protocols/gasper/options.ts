@@ -3,11 +3,13 @@ import {
   digestText,
   type OwnOptions,
   primaryOf,
+  quotaOf,
   type ReplicaId,
   type StepContext,
   type TimeUs,
   waitingTime,
 } from '../kit/index.ts';
+import { maxChain } from './messages.ts';
 
 /** Ethereum has 32. */
 export const slotsPerEpoch = 4;
@@ -53,6 +55,11 @@ type WithOptions = Pick<StepContext, 'options'>;
 
 export function slotLength({ options }: WithOptions): TimeUs {
   return Number(options.own?.slot ?? 180_000);
+}
+
+/** A laggard must gain on the others, so a lowered quota counts epochs, and not blocks. */
+export function blocksPerAnswer({ options }: WithOptions): number {
+  return Math.min(maxChain, slotsPerEpoch * quotaOf(options, maxChain));
 }
 
 /** Slot 0 is that of genesis, so a run begins with slot 1. */

@@ -14,15 +14,8 @@ import {
 } from '../kit/index.ts';
 import { adoptStore } from './chain.ts';
 import { findInLineage, findLastBlock } from './lineage.ts';
-import {
-  type Attest,
-  blockDigest,
-  type ChainMessage,
-  type Fetch,
-  maxChain,
-  type SignedBlock,
-} from './messages.ts';
-import { leftOfThird } from './options.ts';
+import { type Attest, blockDigest, type ChainMessage, type Fetch, type SignedBlock } from './messages.ts';
+import { blocksPerAnswer, leftOfThird } from './options.ts';
 import { cite } from './rules.ts';
 import { keepVote, slashIfConflicting } from './slashing.ts';
 import { readSetup, type Turn, votersOf } from './state.ts';
@@ -99,14 +92,14 @@ function findLacked({ state, ctx }: Turn, { wanted, known, after }: Fetch): read
   const ours = findLastBlock(lineage, top, ({ length }) => length <= theirs.length);
   const knownSlot = ours.digest === known ? Math.max(after, ours.view) : after;
   const start = findLastBlock(lineage, top, ({ view }) => view <= knownSlot).length;
-  const end = start + quotaOf(ctx.options, maxChain);
+  const end = start + blocksPerAnswer(ctx);
   const last = findLastBlock(lineage, top, ({ length }) => length <= end);
   return chainAbove(tree, last, start).flatMap(({ proposal }) => proposal ?? []);
 }
 
 export function onChain(turn: Turn, { wanted, blocks }: ChainMessage, from: ReplicaId): Done {
   const faults = blocks.map((block) => takeFetched(turn, block, from));
-  const last = blocks[quotaOf(turn.ctx.options, maxChain) - 1];
+  const last = blocks[blocksPerAnswer(turn.ctx) - 1];
   if (last !== undefined && faults.at(-1) === null) fetchChain(turn, wanted, from, last.slot);
 }
 
