@@ -29,7 +29,7 @@ import { commits, commitsByAnchor, findsTwins, skips, skipsByAnchor } from './re
 import { cite } from './rules.ts';
 import { chart, committeeOf, type MysticetiState, type Turn } from './state.ts';
 
-/** Two blocks of one author and round are evidence. More are kept only if others hand them over. */
+/** Two blocks of one author and round are evidence. More are kept only if they are fetched. */
 export const maxRivals = 2;
 
 /** Accepts a block, or parks it. Returns why it does neither, unless it knows the block already. */
@@ -50,13 +50,17 @@ export function offer(turn: Turn, block: Block, from: ReplicaId): 'third-block' 
 }
 
 /**
- * Others may have referenced a block that is one too many here. So anybody but its author may hand it over.
- * Each sender's allowance grows by one full answer with every FETCH, so only this replica's timer raises it.
+ * Others may have referenced a block that is one too many here. So each sender may hand over one full answer
+ * for every FETCH, and only this replica's timer raises that allowance. The author may hand over just one
+ * block, which must be missing: after losing its disk twice, an honest author can build on a third block.
  */
-function allowExtra(turn: Turn, { replica: author }: Block, from: ReplicaId): boolean {
-  const { extraBlocks, fetches } = turn.state;
+function allowExtra(turn: Turn, block: Block, from: ReplicaId): boolean {
+  const { extraBlocks, fetches, parked } = turn.state;
   const used = extraBlocks[from] ?? 0;
-  if (from === author || used >= fetches * maxBlocks) return false;
+  const isAuthor = from === block.replica;
+  if (used >= fetches * (isAuthor ? 1 : maxBlocks)) return false;
+  const isThis = ({ digest }: Reference): boolean => digest === blockDigest(block);
+  if (isAuthor && !parked.some((entry) => entry.block.parents.some(isThis))) return false;
   turn.state = { ...turn.state, extraBlocks: extraBlocks.with(from, used + 1) };
   return true;
 }

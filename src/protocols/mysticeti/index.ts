@@ -61,7 +61,7 @@ export const mysticeti = defineProtocol({
     'The timer does not grow, so progress needs messages that are much faster than it.',
     'A client asks all replicas, and one of them carries its requests. If that one fails, the next steps in.',
     'Rounds run only while a request waits. Only a block with a new request takes a slot.',
-    'A replica accepts two blocks of one round from their author. It fetches further ones from others.',
+    'A replica accepts two blocks of one round from their author. It fetches further ones if needed.',
     'Old blocks are never deleted: a replica that lost its disk fetches the whole graph.',
   ],
   options: ownOptions,

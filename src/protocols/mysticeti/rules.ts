@@ -53,8 +53,8 @@ export const rules = defineRules(
           '  if b holds too much, or a client twice: drop it',
         ],
         'third-block': [
-          'R{author} has two blocks of round {round} here already, and a third must come from others',
-          '  if I hold two blocks of i and r, and b is not fetched from another: drop it',
+          'R{author} has two blocks of round {round} here already, and a third must be fetched',
+          '  if I hold two blocks of i and r, and b is not fetched: drop it',
         ],
         'too-many-parked': [
           'too many blocks from the same sender wait for their history',

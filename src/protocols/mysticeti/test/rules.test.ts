@@ -152,7 +152,7 @@ describe('a replica', () => {
     );
   });
 
-  it('takes a third block only from another than its author, and only after a FETCH', () => {
+  it('takes an unreferenced third block only from others, and only after a FETCH', () => {
     const replica = new LoneReplica(mysticeti);
     const [first, second, third] = [0, 1, 2].map((client) => by(2, 1, [], [requestOf(client)])) as [
       Block,
@@ -164,6 +164,18 @@ describe('a replica', () => {
     replica.fire('fetch');
     const later = [2, 0].map((from) => findRefusal(replica.hear(from, third)));
     expect([early, ...later]).toEqual(['third-block', 'third-block', null]);
+  });
+
+  it('takes one referenced block more from its author for each FETCH', () => {
+    const replica = new LoneReplica(mysticeti);
+    const [first, second, ...further] = [0, 1, 2, 3].map((client) => by(2, 1, [], [requestOf(client)]));
+    const others = [0, 3].map((author) => referenceTo(by(author, 1, [])));
+    const children = further.map((own) =>
+      sign(signerOf(2), BLOCK, { round: 2, parents: [referenceTo(own), ...others], payload: [] }),
+    );
+    replica.hear(2, first, second, ...children);
+    replica.fire('fetch');
+    expect(further.map((block) => findRefusal(replica.hear(2, block)))).toEqual([null, 'third-block']);
   });
 
   it('makes a block for every round that it has missed, and none again after a restart', () => {
