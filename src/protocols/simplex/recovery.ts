@@ -55,6 +55,7 @@ export function onStatus(turn: Turn, status: Status, from: ReplicaId): Done {
 
 /**
  * All certificates above the other one's final block that it would store. Of the FINALIZEs, only the last.
+ * A liar can claim any height, so after two windows the answer ends with the next final block.
  */
 function certificatesFor({ state, ctx }: Turn, { height: own, final }: Status): readonly Certificate[] {
   const found: Certificate[] = [];
@@ -65,6 +66,7 @@ function certificatesFor({ state, ctx }: Turn, { height: own, final }: Status): 
     found.push(...notarised.map((block) => notarisationOf(state, block)));
     if (isSkipped) found.push(certificateOf(state, height, 'SKIP'));
     if (isFinalized) finalized = height;
+    if (finalized >= final + 2 * windowOf(ctx)) break;
   }
   return finalized === 0 ? found : [...found, certificateOf(state, finalized, 'FINALIZE')];
 }
