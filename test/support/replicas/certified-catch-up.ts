@@ -51,6 +51,16 @@ export function itCatchesUp(manifest: Manifest<CertifiedState>, alone: number, c
     },
   );
 
+  it('a stalled replica asks all for a block whose certificate came in a refused proposal', () => {
+    const replica = startReplica(manifest);
+    const [first, hidden, early] = chainOf(1, 2, 1_001);
+    replica.hear(0, early);
+    for (let view = 4; view <= 40; view++) open(replica, view);
+    const effects = replica.hear(0, { type: 'TC', view: 40, timeouts: timeoutsOf(40, 0, 0, 0), justify: [] });
+    expect(askedOfAll(effects)).toEqual([blockDigest(hidden)]);
+    expect(askedOfAll(replica.hear(0, answer(hidden)))).toEqual([blockDigest(first)]);
+  });
+
   it('new gaps do not crowd out an old one', () => {
     const replica = startReplica(manifest);
     const chain = chainTo(12);

@@ -15,7 +15,7 @@ import { blockAt, blocksOf, parentOf, placeOf, withBlock } from '../chain/tree.t
 import { keepReply, keepWaiting, sendReply } from '../clients/requests.ts';
 import { broadcast, type Done, persist, recheck } from '../steps/turn.ts';
 import { type Block, blockDigest, certifiedBy, type Propose, type QC } from './messages.ts';
-import { enterView } from './pacemaker.ts';
+import { enterView, isStalled } from './pacemaker.ts';
 import { certifies, commits, locks } from './reasons.ts';
 import {
   type Attachable,
@@ -42,6 +42,7 @@ export const chainOf = remembered(
     execute: 'execute',
     proofOf: ({ qc }) => qc ?? [],
     messageOf: blockMessage,
+    isStalled,
     finalised: () => undefined,
     executed(turn, request, result, view, isReplay) {
       keepReply(turn, request, { timestamp: request.timestamp, result, view });

@@ -37,13 +37,21 @@ import {
 
 /**
  * The next commit usually brings all replicas level. A replica waits for it so many timeouts if it knows that
- * it is behind, and so many views if others may be.
+ * it is behind, and otherwise so many views.
  */
 const patience = { timeouts: 8, views: 24 } as const;
 
 /** The timeout doubles after every eight views without a commit, six times at most. */
 export function timeoutAfter(viewsInVain: number, first: TimeUs): TimeUs {
   return first * (1 << Math.min(6, Math.floor(viewsInVain / 8)));
+}
+
+/**
+ * A stalled replica asks all others for a missing block without delay. Otherwise liars could keep a
+ * block from the next leaders in every round, just until their views are over.
+ */
+export function isStalled({ inVain }: CertifiedState): boolean {
+  return inVain >= patience.views;
 }
 
 export const chartOf = remembered(({ chart }: CertifiedParts) =>
@@ -74,7 +82,8 @@ export function enterView(
   promise(turn, { view, tc });
   turn.state = { ...turn.state, inVain: turn.state.inVain + 1 };
   chartOf(parts).signal(turn, 'entered');
-  askAgain(turn, view - 2);
+  if (tc.length > 0 && isStalled(turn.state)) askForMissing(turn);
+  else askAgain(turn, view - 2);
   recheck(turn, 'act');
 }
 
@@ -98,7 +107,12 @@ export function sendStatus(turn: CertifiedTurn): Done {
   const { view, final } = turn.state;
   if (turn.state.behindSince !== null) turn.state = { ...turn.state, behindSince: null };
   broadcast<CertifiedMessage>(turn, { type: 'STATUS', view, high: high.view, final: final.length });
-  askAgain(turn, view + 2);
+  askForMissing(turn);
+}
+
+function askForMissing(turn: CertifiedTurn): Done {
+  const high = highBlock(turn.state);
+  askAgain(turn, turn.state.view + 2);
   if (high.view > 0 && high.proposal === null) askAllFor(turn, high.digest);
 }
 
@@ -179,15 +193,15 @@ export function takeTC(parts: CertifiedParts, turn: CertifiedTurn, tc: readonly 
   );
   enterView(parts, turn, view + 1, tc);
   broadcast(turn, timeoutCertificate(turn.state));
-  if (hasHiddenCommit(turn.state)) sendStatus(turn);
+  if (isStalled(turn.state) && hasHiddenCommit(turn.state)) sendStatus(turn);
 }
 
 /**
  * True if nothing else would tell the others of the last commit. Its proof is beside the chain that they
  * extend, and the timer of STATUS does not run while requests wait and views go by.
  */
-function hasHiddenCommit({ tree, proof, tip, inVain }: CertifiedState): boolean {
-  return inVain >= patience.views && !isOnChain(tree, proof, atPlace(tree, tip));
+function hasHiddenCommit({ tree, proof, tip }: CertifiedState): boolean {
+  return !isOnChain(tree, proof, atPlace(tree, tip));
 }
 
 function timeoutCertificate({ view, tc, highQC }: CertifiedState): TimeoutCertificate {

@@ -77,6 +77,8 @@ export interface Chain<B extends ChainBlock, S extends ChainState<B>, R> {
   proofOf(block: B): readonly Message[];
   /** The block with its proof, as a message. */
   messageOf(block: B): Message;
+  /** True if the replica cannot wait for one source, and asks all replicas for a missing parent. */
+  isStalled?(state: S): boolean;
   finalised(turn: TurnOf<S, R>, block: B): undefined;
   /** A request was executed: stores the reply and sends it, unless this is a replay. */
   executed(turn: TurnOf<S, R>, request: Request, result: string, view: View, isReplay: boolean): undefined;

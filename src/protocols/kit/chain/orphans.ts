@@ -114,7 +114,7 @@ export function keepOrphan<B extends ChainBlock, S extends ChainState<B>, R>(
   chain.rules.cite(turn, 'orphan', { [chain.viewWord]: view, digest: name, parent }, explain);
   if (isClient(from) || from === turn.ctx.self || isHere(turn.state, orphan)) return;
   const message: FetchBlock = { type: 'FETCH-BLOCK', digest: parent };
-  if (needsAllSources(turn.state)) broadcast(turn, message);
+  if (chain.isStalled?.(turn.state) || needsAllSources(turn.state)) broadcast(turn, message);
   else send(turn, from, message);
 }
 
