@@ -12,6 +12,7 @@ import {
   type RecordChange,
   type ReplicaEvent,
   type ReplicaId,
+  type Slot,
   stated,
   type View,
   type Violation,
@@ -133,7 +134,7 @@ function completeness(
   const isFirst = led > 0 && !facts.has(`leader of ${led}`);
   if (isFirst) facts.set(`leader of ${led}`, replica);
   const last = Number(facts.get('last') ?? 0);
-  for (let slot = 1; isFirst && slot <= last; slot++) {
+  for (const slot of isFirst ? committedSlots(facts) : []) {
     const isEarlier = Number(facts.get(`${slot} since`) ?? led) < led;
     if (!isEarlier || hasEntry(log, slot, facts.get(`${slot} committed`) ?? '')) continue;
     const because = { replica, term: led, slot, value: facts.get(`${slot} value`) ?? '' };
@@ -148,6 +149,13 @@ function completeness(
     facts.set('last', Math.max(last, slot));
   }
   return null;
+}
+
+/** In rising order. A liar's snapshot can leave a gap of any length between two of them. */
+function committedSlots(facts: Facts): readonly Slot[] {
+  const slots: Slot[] = [];
+  for (const name of facts.keys()) if (name.endsWith(' committed')) slots.push(Number.parseInt(name, 10));
+  return slots;
 }
 
 function committedKept(facts: Facts, event: ReplicaEvent, _: World, logs: RecordChange<Logs>): string | null {
