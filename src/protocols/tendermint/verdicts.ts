@@ -30,7 +30,9 @@ const nil: Digest = '0'.repeat(64);
 
 const place = ({ view, slot }: Pick<Vote, 'view' | 'slot'>): string => `in round ${view} of slot ${slot}`;
 
-export function tendermintProperties(_config: PropertyConfig, read: Read) {
+export function tendermintProperties({ options }: PropertyConfig, read: Read) {
+  // Under a lowered quota, a replica may have dropped early messages. Only its lock then shows what it saw.
+  const validValue = proposesAgain(options.quota === undefined ? findSeenPolka : () => undefined);
   return sentVoteProperties('tendermint', read, {
     'one-polka': ['At most one value had a polka in every round.', oneQuorum('PREVOTE', place)],
     'lock-rule': ['No honest replica precommitted without a polka, or prevoted against its lock.', lockRule],
@@ -59,26 +61,32 @@ const lockRule: SentVoteJudge = (vote, { heard }, isQuorum) => {
 };
 
 /** L15, L16, L42: a proposer repeats what it is locked on, or what the last round backed. */
-const validValue: SentVoteJudge = (proposal, { heard, facts }, isQuorum) => {
-  const { phase, signer, view, slot, digest, isCorrect, message } = proposal;
-  if (!isCorrect || phase !== 'PROPOSAL') return null;
+function proposesAgain(findPolka: typeof findSeenPolka): SentVoteJudge {
+  return (proposal, memory, isQuorum) => {
+    const { phase, signer, digest, isCorrect, message } = proposal;
+    if (!isCorrect || phase !== 'PROPOSAL') return null;
+    const backed = findPolka(proposal, memory, isQuorum) ?? findLock(memory.heard, proposal);
+    if (backed === undefined || backed.view <= (message as Proposal).validRound) return null;
+    const known = `though it had seen a polka for {backed} ${place(backed)}`;
+    const sentence = `R${signer} proposed {digest} ${place(proposal)}, ${known}.`;
+    return { replicas: [signer], ...stated(sentence, { digest, backed: backed.digest }) };
+  };
+}
+
+/** The proposal of the round before, if this proposer took part in that round and received its polka. */
+function findSeenPolka(
+  proposal: SentVote,
+  { heard, facts }: Parameters<SentVoteJudge>[1],
+  isQuorum: (replicas: readonly ReplicaId[]) => boolean,
+): SentVote | undefined {
+  const { signer, view, slot } = proposal;
   const last = heard.get(slot)?.filter((vote) => vote.view === view - 1) ?? [];
+  if (!last.some((vote) => vote.signer === signer)) return undefined;
   const seen = last.filter((vote) => wasKnown(vote, proposal, facts));
   const votes = (value: Digest) => seen.filter((vote) => vote.phase === 'PREVOTE' && vote.digest === value);
   const isBacked = (value: Digest) => isQuorum(votes(value).map((vote) => vote.signer));
-  const polka = seen.find((vote) => vote.phase === 'PROPOSAL' && isBacked(vote.digest));
-  const wasThere = last.some((vote) => vote.signer === signer);
-  const backed = wasThere && polka ? polka : findLock(heard, proposal);
-  if (backed === undefined || backed.view <= (message as Proposal).validRound) return null;
-  const known = `though it had seen a polka for {backed} ${place(backed)}`;
-  return {
-    replicas: [signer],
-    ...stated(`R${signer} proposed {digest} ${place(proposal)}, ${known}.`, {
-      digest,
-      backed: backed.digest,
-    }),
-  };
-};
+  return seen.find((vote) => vote.phase === 'PROPOSAL' && isBacked(vote.digest));
+}
 
 /** The last value before this round that the replica precommitted. */
 function findLock(heard: Heard, { slot, signer, view }: SentVote): SentVote | undefined {
