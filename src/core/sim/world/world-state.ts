@@ -259,6 +259,12 @@ export function longestLinkDelay({ links }: WorldState, gst?: Gst): TimeUs {
   return Math.min(links.longestDelay, gst?.delta ?? links.longestDelay) + longestHitDelay(links.hits);
 }
 
+/** The delay for which the replicas' timeouts must allow. A client's slow link only delays its requests. */
+export function delayAmongReplicas({ links, promises }: WorldState, gst?: Gst): TimeUs {
+  const onLinks = Math.min(links.replicaDelay, gst?.delta ?? links.replicaDelay);
+  return Math.max(onLinks + longestHitDelay(links.hits), promises?.measuredDelay ?? 0);
+}
+
 function noteLinkDelays(state: WorldState, before: Links, at: TimeUs, { network }: WorldConfig): void {
   const bound = latestArrival(network.gst, at) - at;
   for (const { longestDelay, hits } of [before, state.links])

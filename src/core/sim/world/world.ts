@@ -31,6 +31,7 @@ import { beginEvent, finishEvent, type Judged } from './world-fold.ts';
 import {
   applyRuleHits,
   copyWorldState,
+  delayAmongReplicas,
   longestLinkDelay,
   newWorldState,
   type WorldState,
@@ -224,7 +225,7 @@ function summariseFaults(
     ...(state.believedLiars.length > 0 && { believedLiars: state.believedLiars }),
     ...(state.lostRelays.length > 0 && { lostRelays: state.lostRelays }),
     ...(state.hasLeaked && { hasLeaked: true }),
-    ...(isTooSlow?.(world.measuredDelay()) && { isTooSlow: true }),
+    ...(isTooSlow?.(delayAmongReplicas(state, network.gst)) && { isTooSlow: true }),
     down: ids.filter((id) => !world.isUp(id)),
     lied: ids.filter(world.hasLied),
     damaged: ids.filter((id) => standings[id]?.damaged !== null || badDisks.includes(id)),

@@ -26,6 +26,8 @@ it('decides while a liar shows each polka to only one replica', async () => {
     until: { ms: 4500 },
   });
   expect(report.clients.accepted).toBe(2);
+  // The slow link is a client's, so the timeouts of the replicas need not allow for it.
+  expect(report.guarantees.liveness.broken).toEqual([]);
 });
 
 describe('only a light member is locked, and its vote is needed', () => {
