@@ -15,7 +15,13 @@ export type JudgedRun = Pick<RunReport, 'verdicts' | 'guarantees' | 'tolerance'>
  * handles partial connectivity, 2023, and
  * https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/.
  */
-const limitations: readonly Cause['kind'][] = ['heartbeats', 'candidate', 'rotation', 'equal-timeouts'];
+const limitations: readonly Cause['kind'][] = [
+  'heartbeats',
+  'candidate',
+  'rotation',
+  'equal-timeouts',
+  'fixed-timeouts',
+];
 
 /** Luck alone can delay the next block, or let another branch overtake a confirmed one. */
 const probableWithMiners = ['agreement', 'prefix', 'total-order', 'decide-stable', 'progress'];

@@ -76,6 +76,11 @@ function describeCause(cause: Exclude<Cause, BadLinks>, viewWord: string): reado
         `The timeouts of ${formatEndpoints(cause.replicas)} expire together, ` +
           `so the votes split in every ${viewWord}.`,
       ];
+    case 'fixed-timeouts':
+      return [
+        `The timeouts of ${formatEndpoints(cause.replicas)} are not random, ` +
+          'so elections can fail in the same way for ever.',
+      ];
     case 'locks':
       return lockWords(cause, viewWord);
     case 'unknown-lock': {

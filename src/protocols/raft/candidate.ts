@@ -16,7 +16,7 @@ import type { Turn } from './state.ts';
 
 /**
  * Candidates, rule 1: the next term, the own vote, and RequestVote to all. The chart reset the election timer
- * when it ran out. A pre-vote since then has used up a part of the new timeout.
+ * when it ran out. A quick pre-vote since then has used up a part of the new timeout.
  */
 export function startElection(turn: Turn, explain: Explain): Done {
   const { self } = turn.ctx;

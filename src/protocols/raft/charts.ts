@@ -73,7 +73,7 @@ const machine = setup({
     },
     electing: {
       meta: { label: 'election' },
-      description: 'Hears no leader. The pre-vote and the election share one timeout.',
+      description: 'Hears no leader. A quick pre-vote and the election share one timeout.',
       after: {
         candidacy: {
           target: 'electing',
@@ -161,6 +161,11 @@ function drawTimes({ ctx }: RoleTurn): Times {
 
 /** Both move the chart, which starts the timer of the state that it enters. */
 export const { signal: signalRole, fire: fireRole } = driverOf(roleChart, drawTimes);
+
+/** A pre-candidate enters its state again, which draws a new timeout. It does not ask again. */
+export function restartCandidacy(turn: RoleTurn): Done {
+  fireRole(turn, 'candidacy');
+}
 
 /** A pre-candidate becomes a candidate. Its timer runs on, so this move draws no timeout. */
 export function becomeCandidate(turn: RoleTurn): Done {

@@ -9,6 +9,7 @@ import type {
   ReplicaId,
   Request,
   Slot,
+  TimeUs,
   TurnOf,
   View,
 } from '../kit/index.ts';
@@ -62,6 +63,8 @@ export interface RaftState extends ClientRecords {
   readonly leaderId: ReplicaId | null;
   /** Who gave this candidate its vote, or this pre-candidate its pre-vote. */
   readonly votes: readonly ReplicaId[];
+  /** When its last pre-vote began. Absent before the first one. */
+  readonly preVoteAt?: TimeUs;
   /** The last entry of an old term that this leader has found on a majority. Only the caption needs it. */
   readonly oldOnMajority: Slot;
   /** The state machine has not answered yet. False between inputs. */

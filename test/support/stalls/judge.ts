@@ -228,6 +228,7 @@ function judgeCause(cause: Cause, { facts, assembly }: Run): Claims {
         'the order is too short': longestRun(facts, assembly, cause.replicas) <= cause.longest,
         'more are needed': cause.longest < cause.needs,
       };
+    case 'fixed-timeouts':
     case 'unknown-lock':
       return all((id) => facts.isUp(id) && !facts.had('behave', id));
     case 'dropped-rule':

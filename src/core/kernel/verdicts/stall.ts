@@ -26,6 +26,7 @@ export type Cause =
   | BadRotation
   | OutdatedClient
   | EqualTimeouts
+  | FixedTimeouts
   | BlockingLocks
   | UnknownLock
   | DroppedRule
@@ -108,6 +109,12 @@ export interface OutdatedClient {
 /** These candidates time out together again and again, because their timeouts differ too little. */
 export interface EqualTimeouts {
   readonly kind: 'equal-timeouts';
+  readonly replicas: readonly ReplicaId[];
+}
+
+/** These replicas do not draw their timeouts, so nothing ends a cycle of failed elections. */
+export interface FixedTimeouts {
+  readonly kind: 'fixed-timeouts';
   readonly replicas: readonly ReplicaId[];
 }
 

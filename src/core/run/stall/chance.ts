@@ -3,16 +3,16 @@
 import type { ReplicaId, TimeUs, View } from '../../kernel/ids.ts';
 import { weightOf } from '../../kernel/members.ts';
 import { nameInCode } from '../../kernel/options.ts';
-import type { Chance, EqualTimeouts } from '../../kernel/verdicts/stall.ts';
+import type { Chance, EqualTimeouts, FixedTimeouts } from '../../kernel/verdicts/stall.ts';
 import { everyone, findOutsiders } from '../../sim/world/connected.ts';
 import { membersNow } from '../../sim/world/membership.ts';
 import type { StallContext } from './context.ts';
 
 /**
  * The replicas must draw, and must not follow a leader already. A removed rule, a liar or a replica that is
- * only partly connected may spoil every draw.
+ * only partly connected may spoil every draw. Without draws, even unequal timeouts can fall into step.
  */
-export function explainByChance(moment: StallContext): Chance | null {
+export function explainByChance(moment: StallContext): Chance | FixedTimeouts | null {
   const { manifest, config, bugs, wait, world, stateOf, waitingOf } = moment;
   const luck = manifest.badLuck?.(config.options);
   if (!luck || !needsElection(moment) || bugs.length > 0 || everyone(world).some(world.hasLied)) return null;
@@ -22,7 +22,9 @@ export function explainByChance(moment: StallContext): Chance | null {
   const draws = (id: ReplicaId): boolean =>
     Object.keys(stateOf(id)?.draws ?? {}).length > 0 && exactTimeout(id, 0, moment) === null;
   const waits = wait.replicas.some((id) => (hasCoin || draws(id)) && waitingOf(id) !== null);
-  return waits ? { kind: 'chance', luck } : null;
+  if (waits) return { kind: 'chance', luck };
+  const areFixed = manifest.heartbeats !== undefined && !wait.replicas.some(draws);
+  return areFixed && wait.limit === 'passed' ? { kind: 'fixed-timeouts', replicas: wait.replicas } : null;
 }
 
 function couldElect({ manifest, config, wait, stateOf }: StallContext): boolean {

@@ -1,6 +1,7 @@
 /** Election timeouts for single replicas, and with any range. */
 import { expect, it } from 'vitest';
 import { runWritten } from '../../../../test/support/runs/written.ts';
+import { findBrokenPromises } from '../../../core/run/broken-promises.ts';
 
 const run = (own, more = {}) =>
   runWritten({ protocol: { id: 'raft', replicas: 5, options: { own } }, ...more });
@@ -44,6 +45,37 @@ it('longer timeouts let an election succeed on a slow network', async () => {
   expect((await run({}, slow)).report.clients.accepted).toBe(0);
   expect((await run({ electionMs: { min: 1500, max: 6000 } }, slow)).report.clients.accepted).toBe(1);
 });
+
+it.each([120, 145])('a pre-vote leaves time for the election at a delay of %i ms', async (delayMs) => {
+  const slow = { network: { delayMs }, until: { ms: 3000 } };
+  const { report } = await run({ preVote: true, electionMs: [400, 700, 700, 700, 700] }, slow);
+  expect(report.clients.accepted).toBe(1);
+});
+
+// R0 has the older log. It deposes R2, whose timer then runs out just before that of R0.
+it.each([{ random: false }, { electionMs: [400, 500, 700] }])(
+  'names the fixed timeouts of %j when they split every election',
+  async (own) => {
+    const { report } = await runWritten({
+      protocol: { id: 'raft', replicas: 3, options: { own, clientRetryMs: 2000 } },
+      network: { delayMs: 140 },
+      workload: { count: 0 },
+      commands: [
+        { atMs: 0, do: 'crash', replica: 0 },
+        { atMs: 0, do: 'drop-all', type: 'APPEND-ENTRIES', to: 0 },
+        { atMs: 1, do: 'expire', replica: 1, timer: 'election' },
+        { atMs: 1000, do: 'recover', replica: 0 },
+        { atMs: 1500, do: 'crash', replica: 1 },
+        { atMs: 1500, do: 'lift' },
+        { atMs: 1500, do: 'read', account: 1 },
+      ],
+      until: { ms: 90_000 },
+    });
+    const { verdict, stall } = report.verdicts.find(({ property }) => property === 'progress');
+    expect([verdict, findBrokenPromises(report)]).toEqual(['violated', []]);
+    expect(stall.causes).toContainEqual({ kind: 'fixed-timeouts', replicas: [0, 2] });
+  },
+);
 
 it.each([
   [{ electionMs: { min: 200, max: 100 } }, 'electionMs/max'],

@@ -14,7 +14,7 @@ import {
 } from '../../kit/index.ts';
 import { adoptHigherTerm, refusesStaleTerm } from '../all-servers.ts';
 import { startElection } from '../candidate.ts';
-import { roleOf } from '../charts.ts';
+import { restartCandidacy, roleOf } from '../charts.ts';
 import { lastLogIndex, lastLogTerm } from '../log.ts';
 import { isMajority } from '../majority.ts';
 import type { RequestVote, Vote } from '../messages.ts';
@@ -29,7 +29,7 @@ export function startPreVote(turn: Turn, explain: Explain): Done {
   const { self } = turn.ctx;
   const term = turn.state.currentTerm + 1;
   const last = { lastSlot: lastLogIndex(turn.state), lastTerm: lastLogTerm(turn.state) };
-  turn.state = { ...turn.state, votes: [self] };
+  turn.state = { ...turn.state, votes: [self], preVoteAt: turn.ctx.now };
   cite(turn, 'pre-campaign', { self, term, slot: last.lastSlot, lastTerm: last.lastTerm }, explain);
   broadcast<RequestVote>(turn, { type: 'REQUEST-VOTE', term, ...last, trial: true });
   recheck(turn, 'pre-votes');
@@ -68,8 +68,14 @@ export function onPreVote(turn: Turn, message: Vote, voter: ReplicaId): Done {
   recheck(turn, 'pre-votes');
 }
 
-/** The pre-votes of a majority start the election. */
+/**
+ * The pre-votes of a majority start the election. It will take about as long as they did, so it gets a new
+ * timeout if they have used up half of T.
+ */
 export function countPreVotes(turn: Turn): Done {
   const { state, ctx } = turn;
-  if (isMajority(turn, state.votes)) startElection(turn, () => explainPreVotes({ state, ctx }));
+  if (!isMajority(turn, state.votes)) return;
+  const elapsed = ctx.now - (state.preVoteAt ?? ctx.now);
+  if (2 * elapsed >= Number(ctx.options.own?.election)) restartCandidacy(turn);
+  startElection(turn, () => explainPreVotes({ state, ctx }));
 }
