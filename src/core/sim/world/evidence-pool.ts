@@ -100,7 +100,7 @@ function compare(
   const { rules, world } = reader;
   const { signer, phase } = statement;
   const comparedWith = rules.compared[phase];
-  if (comparedWith === undefined) return;
+  if (comparedWith === undefined || accusationsOf(pool, signer).length >= limits.accusationsEach) return;
   const own = lookUp(pool.compared, signer);
   const number = phaseNumber(pool, phase);
   const before = lookUp(own, number);
@@ -177,11 +177,15 @@ function accuse(
   statements: readonly SignedStatement[],
 ): void {
   const replica = statements[0]?.signer as ReplicaId;
-  const own = pool.accusations.filter((accusation) => accusation.replica === replica);
+  const own = accusationsOf(pool, replica);
   if (own.length >= limits.accusationsEach || own.some((accusation) => accusation.because === because))
     return;
   const messages = statements.map(({ message }) => message);
   pool.accusations = [...pool.accusations, { replica, because, statements: messages, event }];
+}
+
+function accusationsOf(pool: EvidencePool, signer: ReplicaId): readonly Accusation[] {
+  return pool.accusations.filter(({ replica }) => replica === signer);
 }
 
 function phaseNumber(pool: EvidencePool, phase: string): number {
