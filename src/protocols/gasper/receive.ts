@@ -98,9 +98,12 @@ function findLacked({ state, ctx }: Turn, { wanted, known, after }: Fetch): read
 }
 
 export function onChain(turn: Turn, { wanted, blocks }: ChainMessage, from: ReplicaId): Done {
+  const { tip } = turn.state;
   const faults = blocks.map((block) => takeFetched(turn, block, from));
   const last = blocks[blocksPerAnswer(turn.ctx) - 1];
-  if (last !== undefined && faults.at(-1) === null) fetchChain(turn, wanted, from, last.slot);
+  if (last === undefined || faults.at(-1) !== null) return;
+  // Each new block causes a FETCH too. Of several equal answers, only the first leads to the next one.
+  if (blockDigest(last) !== tip.digest) fetchChain(turn, wanted, from, last.slot);
 }
 
 /**
