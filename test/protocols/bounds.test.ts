@@ -26,6 +26,7 @@ const notBounds: Readonly<Record<string, readonly string[]>> = {
     'ticksBeforeResend',
     'maxDoublings',
     'patienceEpochs',
+    'patienceBlocks',
     'handOver',
     'patience',
     'gapBlocks',

@@ -6,6 +6,7 @@
 
 import {
   blockAt,
+  blocksAfter,
   blocksOf,
   broadcast,
   type Chain,
@@ -25,7 +26,7 @@ import {
   voteIn,
 } from '../kit/index.ts';
 import { watchWork } from './clock.ts';
-import { limits } from './limits.ts';
+import { limits, patienceBlocks } from './limits.ts';
 import { type Block, blockDigest, echoOf, type Propose, type Vote } from './messages.ts';
 import { cite, isPlanted, refuse, rules } from './rules.ts';
 import {
@@ -156,6 +157,26 @@ function addEvidence(turn: Turn, first: Propose | Vote, second: Propose | Vote):
 
 /** Sends a message that this replica sees for the first time to all others. */
 function echo(turn: Turn, message: Propose | Vote): Done {
-  const { ctx } = turn;
-  if (ctx.options.own?.echo !== false && !isPlanted(ctx, 'no-echo')) broadcast(turn, echoOf(message));
+  if (echoes(turn)) broadcast(turn, echoOf(message));
+}
+
+/**
+ * Passes on a notarised block with its votes, if the chain keeps forking without becoming final. A liar can
+ * hide a notarisation from the echo, because answers are not echoed and a full epoch takes no more proposals.
+ */
+export function echoNotarised(turn: Turn, block: BlockState): Done {
+  if (!echoes(turn) || block.length <= turn.state.final.length + patienceBlocks) return;
+  if (hasRecentFork(turn))
+    turn.effects.push({ kind: 'broadcast', message: chain.messageOf(block), resend: true });
+}
+
+/** True if two blocks of the last two rounds of leaders have the same length. */
+function hasRecentFork({ state, ctx }: Turn): boolean {
+  const recent = blocksAfter(state.tree, Math.max(0, state.epoch - 2 * ctx.replicas));
+  const lengths = recent.map(({ length }) => length).filter((length) => length > 0);
+  return new Set(lengths).size < lengths.length;
+}
+
+function echoes({ ctx }: Turn): boolean {
+  return ctx.options.own?.echo !== false && !isPlanted(ctx, 'no-echo');
 }

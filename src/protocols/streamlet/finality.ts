@@ -16,7 +16,7 @@ import {
   placeOf,
   recheck,
 } from '../kit/index.ts';
-import { chain } from './blocks.ts';
+import { chain, echoNotarised } from './blocks.ts';
 import type { Epoch } from './messages.ts';
 import { finalises, notarises } from './reasons.ts';
 import { cite, isPlanted } from './rules.ts';
@@ -59,6 +59,7 @@ function extendNotarisedChain(turn: Turn, block: BlockState): Done {
   );
   if (isBetterTip(turn.state.tip, block)) turn.state = { ...turn.state, tip: placeOf(block) };
   tryFinalise(turn, block);
+  echoNotarised(turn, block);
   checkNotarisedChain(turn.state, block);
   recheck(turn, ...childrenOf(turn.state.tree, block).map(chain.recheck), 'vote');
 }

@@ -16,5 +16,7 @@ export const limits = {
 
 /** Epochs without a new final block before a replica with waiting requests sends a STATUS. */
 export const patienceEpochs = 5;
+/** Notarised blocks above the final one before a replica answers forks by passing on further ones. */
+export const patienceBlocks = 6;
 /** Epochs between two STATUS messages of a replica that waits, and of one that does not. */
 export const statusEvery = { busy: 2, idle: 10 } as const;
