@@ -44,7 +44,11 @@ export function workersInOneBuild() {
 }
 
 /** Home would have to carry the list of each screen's imports. These screens find theirs when they load. */
-const RARE_SCREENS = /^(assign|custom|embed|grade|manual|proof|quiz|unknown|write)-screen-/;
+const RARE_SCREENS =
+  /^(assign|custom|embed|figure|grade|manual|proof|quiz|situation|teach|unknown|write)-screen-/;
+
+/** So do the pages of the labs. */
+const LAB_PAGES = /^[a-z]+-page-/;
 
 /** So do these parts, which join a screen that is already open. */
 const RARE_PARTS = /^(books|dispute-figure|fund|market-panel|message-menu|prices|proofs)-/;
@@ -60,7 +64,7 @@ const ALWAYS_LOADED = /^(common|react|rolldown-runtime)-/;
  * @param {{ hostType: 'html' | 'js' }} importer
  */
 export function selectPreloads(file, imports, { hostType }) {
-  if (RARE_SCREENS.test(basename(file)) || RARE_PARTS.test(basename(file))) return [];
+  if ([RARE_SCREENS, LAB_PAGES, RARE_PARTS].some((names) => names.test(basename(file)))) return [];
   if (!imports.some((path) => basename(path).startsWith('react-'))) return [];
   return imports.filter((path) => hostType === 'html' || !ALWAYS_LOADED.test(basename(path)));
 }

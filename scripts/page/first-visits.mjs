@@ -57,6 +57,7 @@ export const INTRODUCTION = {
   id: 'twenty-minutes',
   page: ['src/course/lessons/ui/accounts/accounts.tsx', 'src/course/lessons/ui/accounts/delivery-status.tsx'],
   workers: [
+    'src/session/branches/carried.ts',
     'src/course/lessons/service/accounts/accounts.ts',
     'src/course/lessons/service/accounts/deliveries.ts',
     'src/course/lessons/service/focus/figures.ts',

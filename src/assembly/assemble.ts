@@ -37,7 +37,7 @@ export interface Assembly extends VerdictParts {
 interface VerdictParts
   extends HostParts,
     LedgerAudit,
-    Pick<MonitorConfig, 'forSpec' | 'followGst'>,
+    Pick<MonitorConfig, 'forSpec' | 'followGst' | 'judgeRoutes'>,
     Pick<EngineSetup, 'RoutedNetwork'> {}
 
 /** What the ledger's modules add to the verdicts. */
@@ -67,11 +67,19 @@ export async function assemble(
   const followGst = host.plan.network.gst && (await import('../core/sim/world/gst.ts')).followGst;
   const audit = await createAudit(host);
   const judges = { manifest: waiveVerdicts(host.plan.bugs, manifest), forSpec, followGst, ...audit };
-  const routed = isRouted(host.plan.network) ? await import('../core/sim/network/routed-network.ts') : null;
-  const parts = { ...host, ...judges, hashes, RoutedNetwork: routed?.RoutedNetwork };
+  const routed = isRouted(host.plan.network) ? await loadRouting() : null;
+  const parts = { ...host, ...judges, ...routed, hashes };
   const inline = new InlineHost(parts, { keepsVersions });
   const rulesBesides = await loadRulesBesides(host.plan, createVerifier(authenticator));
   return { ...parts, planner, rulesBesides, host: inline, engine: createEngine(parts, inline, onEvent) };
+}
+
+async function loadRouting(): Promise<Pick<VerdictParts, 'RoutedNetwork' | 'judgeRoutes'>> {
+  const [{ RoutedNetwork }, { judgeRoutes }] = await Promise.all([
+    import('../core/sim/network/routed-network.ts'),
+    import('../core/sim/world/routed.ts'),
+  ]);
+  return { RoutedNetwork, judgeRoutes };
 }
 
 /** A violation is explained in the step in which it happens, which cannot wait for a file. */
@@ -140,6 +148,7 @@ function createEngine(parts: VerdictParts, host: InlineHost, onEvent?: (event: T
       manifest,
       forSpec: parts.forSpec,
       followGst: parts.followGst,
+      judgeRoutes: parts.judgeRoutes,
       verify: authenticator.verify,
       conservation: createConservationCheck(records),
       invariants,

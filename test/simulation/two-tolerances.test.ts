@@ -1,4 +1,5 @@
 /** Agreement may tolerate more liars than a client does. Only the limit that a verdict depends on excuses it. */
+
 import { describe, expect, it } from 'vitest';
 import { safetyStatus } from '../../src/app/guarantees/status.ts';
 import { known } from '../../src/assembly/known.ts';
@@ -6,7 +7,8 @@ import { getManifest } from '../../src/assembly/loaded.ts';
 import { reportAsJson, reportAsText } from '../../src/cli/run/format.ts';
 import { byzantineCluster, moreThanTwoThirds } from '../../src/core/kernel/cluster.ts';
 import { describeLimit } from '../../src/core/text/assumptions.ts';
-import { describeLapse, explainAgreement, tooManyFaulty } from '../../src/core/text/faults.ts';
+import { tooManyFaulty } from '../../src/core/text/faults.ts';
+import { describeLapse, explainAgreement } from '../../src/core/text/lapses.ts';
 import { judgeLiars } from '../../src/explore/attack/faults.ts';
 import { readQuestion } from '../../src/explore/attack/question.ts';
 import { attackWords } from '../../src/explore/attack/text/attack.ts';

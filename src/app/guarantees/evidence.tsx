@@ -6,7 +6,8 @@ import { guaranteeNames, guaranteeOf, isSafety } from '../../core/kernel/verdict
 import { type Faulty, listCounted } from '../../core/kernel/verdicts/tolerance.ts';
 import { describeAssumptions, describeLimit } from '../../core/text/assumptions.ts';
 import { explainCounted } from '../../core/text/fault-budget.ts';
-import { describeLapse, explainAgreement, tooManyFaulty, workWords } from '../../core/text/faults.ts';
+import { tooManyFaulty, workWords } from '../../core/text/faults.ts';
+import { describeLapse, explainAgreement } from '../../core/text/lapses.ts';
 import { shareOfVotes } from '../../core/text/member-changes.ts';
 import { endpointNames, formatCount, plural } from '../../core/text/names.ts';
 import { brokenWords } from '../../session/frames/text/verdicts.ts';

@@ -140,3 +140,7 @@ export function hasOnlyWithMembers(reply: Readonly<Record<string, unknown>>, fie
   const isList = Array.isArray(weights) && weights.length <= limits.maxReplicas && weights.every(isCount);
   return isList && isCount(from) && total === membersWith(weights).total && canVote(membersWith(weights));
 }
+
+export function isWeighted({ weights = [] }: Weighed): boolean {
+  return weights.some((weight) => weight > 1);
+}

@@ -1,4 +1,5 @@
 /** The part of a report that says which assumptions the run broke, and so which guarantee has lapsed. */
+
 import type { ReplicaId } from '../kernel/ids.ts';
 import type { Manifest } from '../kernel/protocol.ts';
 import type { ToleranceName } from '../kernel/verdicts/assumptions.ts';
@@ -10,7 +11,7 @@ import type { GuaranteeEntry, RunReport } from '../sim/report-types.ts';
 import { findLostRelays } from '../sim/world/splits.ts';
 import { describeAssumptions } from '../text/assumptions.ts';
 import { faultySummary } from '../text/fault-budget.ts';
-import { describeLapse, explainAgreement } from '../text/faults.ts';
+import { describeLapse, explainAgreement } from '../text/lapses.ts';
 import { causeWords } from '../text/stall.ts';
 
 export function reportGuarantees(

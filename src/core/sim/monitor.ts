@@ -34,6 +34,7 @@ import type { SharedProperty } from './properties/shared.ts';
 import { stateRoot } from './properties/state-root.ts';
 import { validity } from './properties/validity.ts';
 import { assignBlame, type FaultsAndMembers } from './world/blame.ts';
+import type { JudgeRoutes } from './world/routed.ts';
 import type { TraceWorld, WorldConfig } from './world/trace-world.ts';
 import { createWorld } from './world/world.ts';
 
@@ -59,6 +60,8 @@ export interface MonitorConfig {
   > &
     Solver;
   readonly followGst?: WorldConfig['followGst'];
+  /** A network with a topology or a bandwidth needs it. */
+  readonly judgeRoutes?: JudgeRoutes | undefined;
   /** A protocol with a spec needs these. They are handed in, so that the page loads them only then. */
   readonly forSpec?:
     | { readonly verdictsFor: typeof verdictsFor; readonly assumedBy: typeof assumedBy }
@@ -107,7 +110,7 @@ export function createMonitor(config: MonitorConfig): Monitor {
   const { plan, manifest, conservation, invariants = [] } = config;
   const own = manifest.properties(plan).filter(({ id }) => !Object.hasOwn(manifest.notPromised ?? {}, id));
   const judging = new Judging({
-    world: createWorld(worldConfig(config)),
+    world: createWorld(worldConfig(config), config.judgeRoutes),
     shared: sharedProperties(config, own),
     inferred: manifest.inferred ?? {},
     own,

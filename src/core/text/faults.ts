@@ -1,14 +1,7 @@
 /** The assumptions that a run has broken, and the guarantees that have lapsed with them. */
 
 import { weightOf } from '../kernel/members.ts';
-import {
-  type GuaranteeName,
-  guaranteeNames,
-  guaranteeOf,
-  type ToleranceName,
-  toleranceOf,
-} from '../kernel/verdicts/assumptions.ts';
-import type { Verdict } from '../kernel/verdicts/property.ts';
+import { type GuaranteeName, guaranteeNames, type ToleranceName } from '../kernel/verdicts/assumptions.ts';
 import {
   asCountedFor,
   type Beyond,
@@ -38,28 +31,6 @@ export function tooManyFaulty(faulty: Faulty): string | null {
       : 'Liveness is not guaranteed, but safety is unaffected.',
   }[first];
   return `${describeBroken(faulty, first)} ${outcome}`;
-}
-
-/** The same for one guarantee. */
-export function describeLapse(faulty: Faulty, name: ToleranceName): string | null {
-  const reasons = describeBroken(faulty, name);
-  if (name === 'safety' && endangersOnlyClients(faulty)) return `${reasons} So a client can be deceived.`;
-  return reasons && `${reasons} So ${name === 'agreement' ? 'safety' : name} is not guaranteed.`;
-}
-
-/** Why liars who can deceive a client cannot cause a fork. Null unless a run has just that many. */
-export function explainAgreement(faulty: Faulty, verdicts: readonly Verdict[]): string | null {
-  if (!hasTwoTolerances(faulty) || !endangersOnlyClients(faulty)) return null;
-  // The argument does not hold for a protocol from which a rule was removed.
-  const violated = verdicts.filter(({ verdict }) => verdict === 'violated');
-  if (violated.some((each) => toleranceOf(guaranteeOf(each), each.property) === 'agreement')) return null;
-  const counted = asCountedFor('agreement', faulty);
-  const { total, quorum, weights, liars } = counted;
-  const size = weights ? formatCount(quorum, 'vote') : quorum;
-  const reason = `Agreement is still guaranteed, because any two quorums of ${size} share an honest replica.`;
-  if (total - weightOf(counted, liars) >= quorum) return reason;
-  const stall = 'The honest replicas are too few for a quorum, so liars can stall the run but not fork it.';
-  return `${reason} ${stall}`;
 }
 
 /** Only the broken assumptions of one guarantee. Null if there are none. */

@@ -2,7 +2,6 @@
 
 import { EDITION } from '../../core/scenario/edition.ts';
 import type { Note, Scenario } from '../../core/scenario/types.ts';
-import { actsInSession } from '../branches/carried.ts';
 import { movedTo } from '../local-view/shown.ts';
 import { defineCall, type Moved, type Problem } from '../open/call.ts';
 import type { OpenSession } from '../open/open-session.ts';
@@ -18,6 +17,7 @@ import type { CatalogueEntry, RestartWith, SessionSource } from '../run/sources.
 const reading = () => import('../run/page-session.ts');
 const loading = () => import('./load-session.ts');
 const restoring = () => import('../branches/restore.ts');
+const carrying = () => import('../branches/carried.ts');
 
 export const loadingService = (session: OpenSession) => ({
   /** With an id, only the entries of that scenario or protocol. The whole catalogue loads all protocols. */
@@ -45,7 +45,8 @@ export const loadingService = (session: OpenSession) => ({
       session.host = host;
       const corrected = opened.edition === EDITION ? [] : (await reading()).correctionsFor(opened, cursor);
       const [run, at] = await begunAt(session, opened, cursor);
-      session.branches.startOver(run, await actsInSession(run));
+      const acts = opened.interventions.length > 0 ? await (await carrying()).actsInSession(run) : [];
+      session.branches.startOver(run, acts);
       if (branches) await (await restoring()).restoreBranches(session, branches);
       return { ...(await firstShown(session, at)), ...(corrected.length > 0 && { corrected }) };
     },

@@ -12,7 +12,6 @@ import { deliveryStart, factsBefore } from './deliveries.ts';
 import { rankFacts } from './rank.ts';
 import { mainReason } from './reasons/choose.ts';
 import { replicaFacts, type Tallies } from './replica-facts.ts';
-import { findReplicaNews, type ReplicaNews } from './replica-news.ts';
 import {
   earlyTimeoutWords,
   factCause,
@@ -47,11 +46,6 @@ export function narrate(run: PageRun, frame: Frame): Narration {
   const reason = violationReason(told.facts, telling) ?? mainReason(told.facts, telling);
   const lastEvent = lastEventWords(telling);
   return { ...told, ...alarm, ...(lastEvent && { lastEvent }), ...(reason && { reason }) };
-}
-
-/** Which of this replica's own steps the caption tells. */
-export function replicaNews(run: PageRun, frame: Frame, replica: ReplicaId): ReplicaNews {
-  return findReplicaNews(createTelling(run, frame), narrate(run, frame).facts, replica);
 }
 
 export function createTelling(run: PageRun, frame: Frame): Telling {

@@ -1,8 +1,10 @@
 /** Finds one replica's own part in the caption, which joins the facts of replicas that did the same. */
 import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { Frame } from '../frames/frame.ts';
 import type { Fact } from '../frames/narration.ts';
+import type { PageRun } from '../run/page-run.ts';
 import { deliveryEnd } from './deliveries.ts';
-import type { Telling } from './sentences/facts.ts';
+import { createTelling, narrate } from './narrate.ts';
 
 export interface ReplicaNews {
   /** Its own fact behind the first sentence that names it. */
@@ -13,12 +15,9 @@ export interface ReplicaNews {
   readonly isDelivered: boolean;
 }
 
-/** @param caption the facts that the caption tells */
-export function findReplicaNews(
-  { run, frame, start, earlier }: Telling,
-  caption: readonly Fact[],
-  replica: ReplicaId,
-): ReplicaNews {
+export function findReplicaNews(run: PageRun, frame: Frame, replica: ReplicaId): ReplicaNews {
+  const { start, earlier } = createTelling(run, frame);
+  const caption = narrate(run, frame).facts;
   const { cursor, viewer } = frame;
   const own = earlier.filter(
     ({ event, who }) => who.includes(replica) && run.recording.log.index.isAt(event, replica),

@@ -21,8 +21,10 @@ import { validateScenario } from '../../../src/core/scenario/validate.ts';
 import { Engine } from '../../../src/core/sim/engine.ts';
 import type { Host } from '../../../src/core/sim/host.ts';
 import { createMonitor } from '../../../src/core/sim/monitor.ts';
+import { isRouted } from '../../../src/core/sim/network/network-config.ts';
 import { RoutedNetwork } from '../../../src/core/sim/network/routed-network.ts';
 import type { RunPlan } from '../../../src/core/sim/plan.ts';
+import { judgeRoutes } from '../../../src/core/sim/world/routed.ts';
 import { drawScenario } from '../../../src/explore/swarm/draw/draw.ts';
 import { echoManifest } from './echo-manifest.ts';
 
@@ -98,7 +100,7 @@ export function toyRun(plan: RunPlan, manifest = toyManifest): ToyRun {
     idleTypes: new Set(manifest.idleTypes),
     idleTimers: new Set(manifest.idleTimers),
     bugs: new Set(),
-    monitor: createMonitor({ plan, manifest, application }),
+    monitor: createMonitor({ plan, manifest, application, ...(isRouted(plan.network) && { judgeRoutes }) }),
     readReceipt: (receipt) => application.readReceipt(receipt),
     knowsBehaviour: (as) => Object.hasOwn(manifest.behaviours, as),
     onEvent: (event) => events.push(event),

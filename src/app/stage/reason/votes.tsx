@@ -13,14 +13,13 @@ import {
   Snail,
   VenetianMask,
 } from 'lucide-react';
-import { weightOf } from '../../../core/kernel/members.ts';
+import { isWeighted, weightOf } from '../../../core/kernel/members.ts';
 import type { Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import type { MissingCause, Wait } from '../../../session/frames/reason.ts';
 import {
   causeWords,
   groupMissing,
   groupReports,
-  isWeighted,
   type ReportGroup,
   tallyWords,
   valueBesideLabel,

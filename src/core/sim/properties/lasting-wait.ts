@@ -1,9 +1,8 @@
 /** Decides whether a wait goes on after a change. Nothing unrelated may restart it, or it would never end. */
 import { hasTrait } from '../../kernel/commands/traits.ts';
 import type { ClientId, Endpoint } from '../../kernel/ids.ts';
-import type { TraceEvent } from '../../kernel/trace.ts';
+import { parseMessageEnds, type TraceEvent } from '../../kernel/trace.ts';
 import { limits } from '../limits.ts';
-import { parseMessageEnds } from '../world/conduct.ts';
 import { connectedGroups, type ReplicaGroup } from '../world/connected.ts';
 import { hasNewHit } from '../world/rule-hits.ts';
 import type { TraceWorld } from '../world/trace-world.ts';

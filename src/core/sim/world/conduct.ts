@@ -11,7 +11,7 @@ import type { SimCommand } from '../../kernel/commands/types.ts';
 import type { Endpoint, ReplicaId, TimeUs } from '../../kernel/ids.ts';
 import type { ProtocolOptions } from '../../kernel/options.ts';
 import { hasReliableLinks, isLockStep, roundTimer, type Spec } from '../../kernel/spec.ts';
-import { type LostEvent, parseEnvelopeId, type TraceEvent } from '../../kernel/trace.ts';
+import { type LostEvent, parseMessageEnds, type TraceEvent } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/verdicts/property.ts';
 import { type Beyond, networkLapse } from '../../kernel/verdicts/tolerance.ts';
 
@@ -152,10 +152,4 @@ function withLapse(
     lapse.kind === kind && lapse.replicas[0] === replicas[0] && lapse.replicas[1] === replicas[1];
   if (replicas.length < ends.length || conduct.lapses.some(isKnown)) return conduct;
   return { ...conduct, lapses: [...conduct.lapses, { ...networkLapse(kind, relays), replicas }] };
-}
-
-/** The sender and the receiver in the id of a message, such as `r0>2#12`. */
-export function parseMessageEnds(message: string): readonly [from: Endpoint, to: Endpoint] {
-  const { from, to } = parseEnvelopeId(message);
-  return [from, to];
 }

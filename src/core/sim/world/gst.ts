@@ -3,11 +3,11 @@
  * that is lost or late afterwards breaks the assumption, unless one of its ends is down then, or ever lies.
  */
 
-import type { Envelope, TraceEvent } from '../../kernel/trace.ts';
+import { type Envelope, parseMessageEnds, type TraceEvent } from '../../kernel/trace.ts';
 import { networkLapse } from '../../kernel/verdicts/tolerance.ts';
 import { sign } from '../event-flags.ts';
 import { type Gst, latestArrival } from '../network/network-config.ts';
-import { lostAtRelay, parseMessageEnds } from './conduct.ts';
+import { lostAtRelay } from './conduct.ts';
 import type { GstState, TraceWorld, WorldObserver } from './trace-world.ts';
 
 export function followGst(world: TraceWorld, state: GstState, gst: Gst): WorldObserver {

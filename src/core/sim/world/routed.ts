@@ -1,4 +1,4 @@
-/** Lets the world judge routes in place of links. Networks without a topology or a bandwidth skip this. */
+/** Lets the world judge routes in place of links. It loads only for a topology or a bandwidth. */
 
 import type { Endpoint } from '../../kernel/ids.ts';
 import type { TraceEvent } from '../../kernel/trace.ts';
@@ -6,6 +6,7 @@ import { sign } from '../event-flags.ts';
 import {
   findObstacles,
   findRoute,
+  firstPromises,
   isGoodRoute,
   type NetworkGuarantees,
   promisesAfter,
@@ -18,11 +19,21 @@ type RoutedState = WorldState & { promises: NetworkGuarantees };
 /** What the world says about the way of a message. */
 export type Paths = Pick<TraceWorld, 'isLossless' | 'isOpenLink' | 'isCutOff' | 'downRelays'>;
 
-export function hasRoutes(state: WorldState): state is RoutedState {
-  return state.promises !== null;
+interface JudgedRoutes {
+  readonly paths: Paths;
+  follow(world: TraceWorld): WorldObserver;
 }
 
-export function routedPaths(state: RoutedState, isUp: TraceWorld['isUp']): Paths {
+export type JudgeRoutes = typeof judgeRoutes;
+
+export function judgeRoutes(given: WorldState, isUp: TraceWorld['isUp'], config: WorldConfig): JudgedRoutes {
+  const state = Object.assign(given, {
+    promises: given.promises ?? firstPromises(config.network.neighbours),
+  });
+  return { paths: routedPaths(state, isUp), follow: (world) => followRoutes(world, state, config) };
+}
+
+function routedPaths(state: RoutedState, isUp: TraceWorld['isUp']): Paths {
   const obstacles = (from: Endpoint, to: Endpoint) =>
     findObstacles(state.promises, state.links, isUp, [from, to]);
   return {
@@ -33,7 +44,7 @@ export function routedPaths(state: RoutedState, isUp: TraceWorld['isUp']): Paths
   };
 }
 
-export function followRoutes(world: TraceWorld, state: RoutedState, { network }: WorldConfig): WorldObserver {
+function followRoutes(world: TraceWorld, state: RoutedState, { network }: WorldConfig): WorldObserver {
   const { gst } = network;
   return {
     begin(event) {

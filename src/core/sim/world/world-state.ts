@@ -7,11 +7,11 @@ import type { SimCommand } from '../../kernel/commands/types.ts';
 import type { Endpoint, ReplicaId, Slot, TimeUs } from '../../kernel/ids.ts';
 import { copyOwned, type IntMap } from '../../kernel/maps/int-map.ts';
 import type { Reply } from '../../kernel/message.ts';
-import type { ClientEvent, TraceEvent } from '../../kernel/trace.ts';
+import { type ClientEvent, parseMessageEnds, type TraceEvent } from '../../kernel/trace.ts';
 import type { Beyond } from '../../kernel/verdicts/tolerance.ts';
-import { firstPromises, type NetworkGuarantees } from '../network/guarantees.ts';
-import { type Gst, isRouted, latestArrival } from '../network/network-config.ts';
-import { type Conduct, parseMessageEnds } from './conduct.ts';
+import type { NetworkGuarantees } from '../network/guarantees.ts';
+import { type Gst, latestArrival } from '../network/network-config.ts';
+import type { Conduct } from './conduct.ts';
 import {
   afterDamage,
   afterLie,
@@ -95,7 +95,7 @@ export function newWorldState({ replicas, network, members }: WorldConfig): Worl
     hasLeaked: false,
     believedLiars: [],
     slowest: 0,
-    promises: isRouted(network) ? firstPromises(network.neighbours) : null,
+    promises: null,
     conduct: { starting: [...new Array(replicas).keys()], stopped: [], lapses: [], drew: false },
     membership: { history: [members], decided: 0, asked: [], trusted: {} },
     settledAt: network.gst?.at ?? 0,

@@ -21,7 +21,7 @@ import { isCorrect, isStateCorrect, wasFaulty } from './correct.ts';
 import { describeValue, requestsIn, stateWithRoot } from './describe.ts';
 import { isCut, isGood } from './links.ts';
 import { resultsOf } from './results.ts';
-import { followRoutes, hasRoutes, type Paths, routedPaths } from './routed.ts';
+import type { JudgeRoutes, Paths } from './routed.ts';
 import { isIdleRuleCommand, losesOnLink } from './rule-hits.ts';
 import { followSplits, noteSplit, repeatsSplit } from './splits.ts';
 import { executedSlot } from './timeline.ts';
@@ -84,9 +84,9 @@ class Readings implements Judged {
   }
 }
 
-export function createWorld(config: WorldConfig): FoldedWorld {
+export function createWorld(config: WorldConfig, judgeRoutes?: JudgeRoutes): FoldedWorld {
   const state = newWorldState(config);
-  const world = createWorldView(config, state);
+  const world = createWorldView(config, state, judgeRoutes);
   if (assumesSynchrony(config)) noteSplit(world, state);
   return world;
 }
@@ -95,11 +95,12 @@ function assumesSynchrony({ cluster }: WorldConfig): boolean {
   return cluster.work !== undefined || cluster.timely === true;
 }
 
-function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
+function createWorldView(config: WorldConfig, state: WorldState, judgeRoutes?: JudgeRoutes): FoldedWorld {
   const judged = new Readings(state);
   const standingOf = (replica: ReplicaId) => state.standings[replica];
   const isUp = (replica: ReplicaId) => state.running[replica] === true && state.paused[replica] === false;
   const { gst } = config.network;
+  const routes = judgeRoutes?.(state, isUp, config);
   const asked: Omit<FoldedWorld, keyof Readings> = {
     replicas: config.replicas,
     faults: config.faults,
@@ -111,7 +112,7 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
     isCorrect: (replica) => isCorrect(standingOf(replica)),
     isStateCorrect: (replica) => isStateCorrect(standingOf(replica)),
     isGoodLink: (from, to) => world.isLossless(from, to) && !losesOnLink(state.links.hits, from, to),
-    ...(hasRoutes(state) ? routedPaths(state, isUp) : directPaths(state)),
+    ...(routes?.paths ?? directPaths(state)),
     application: config.application,
     answerTo: (read, snapshot) => answerRead(config.application, read, snapshot),
     lastOperation: (client) => lookUp(state.lastRequests, clientNumber(client))?.operation ?? '',
@@ -149,14 +150,14 @@ function createWorldView(config: WorldConfig, state: WorldState): FoldedWorld {
       for (const observer of observers) observer.finish?.();
     },
     skipIfIdle: (event) => skipIfIdle(event, state, world),
-    clone: () => createWorldView(config, copyWorldState(state)),
+    clone: () => createWorldView(config, copyWorldState(state), judgeRoutes),
   };
   const world: FoldedWorld = Object.assign(judged, asked);
   const { followGst, assumed } = config;
   const observers: WorldObserver[] = [];
   if (gst && followGst) observers.push(followGst(world, state, gst));
   if (assumed) observers.push(followConduct(world, state, judged, assumed));
-  if (hasRoutes(state)) observers.push(followRoutes(world, state, config));
+  if (routes) observers.push(routes.follow(world));
   if (assumesSynchrony(config)) observers.push(followSplits(world, state));
   return world;
 }

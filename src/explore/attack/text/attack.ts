@@ -1,7 +1,7 @@
 /** What the page and the command line say about a search for an attack. They never say "proved". */
 
 import type { Faulty } from '../../../core/kernel/verdicts/tolerance.ts';
-import { explainAgreement } from '../../../core/text/faults.ts';
+import { explainAgreement } from '../../../core/text/lapses.ts';
 import { formatCount } from '../../../core/text/names.ts';
 import { type Covered, describePass } from '../../covered/text/covered.ts';
 import {

@@ -7,12 +7,12 @@ import { unreachable } from '../../../core/kernel/assert.ts';
 import { affects, hasTrait } from '../../../core/kernel/commands/traits.ts';
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import { type AdversaryPowers, adversaryPowers } from '../../../core/kernel/spec.ts';
+import { parseMessageEnds } from '../../../core/kernel/trace.ts';
 import type { GuaranteeName } from '../../../core/kernel/verdicts/assumptions.ts';
 import type { Beyond } from '../../../core/kernel/verdicts/tolerance.ts';
 import { expandLinkEnds } from '../../../core/scenario/network-links.ts';
 import type { KnownProtocol, ScenarioCommandBody } from '../../../core/scenario/types.ts';
 import type { RunReport } from '../../../core/sim/report-types.ts';
-import { parseMessageEnds } from '../../../core/sim/world/conduct.ts';
 
 type Act = ScenarioCommandBody;
 type Link = { readonly from: ReplicaId; readonly to: ReplicaId };

@@ -1,4 +1,5 @@
 /** The call behind the tab "Inside". That tab is open by default, so it loads without the other services. */
+
 import { invariant } from '../../../core/kernel/assert.ts';
 import type { ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import { shortDigest } from '../../../core/text/names.ts';
@@ -7,6 +8,7 @@ import { letterOf } from '../../board/key.ts';
 import { createBoardSource } from '../../board/source.ts';
 import { limits } from '../../limits.ts';
 import { visibleFrame } from '../../local-view/shown.ts';
+import { findReplicaNews } from '../../narration/replica-news.ts';
 import { type Call, defineCall, noSuchReplica, type Problem, refuseOtherReplica } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import type { ValueName } from '../text/inside.ts';
@@ -26,7 +28,7 @@ export const insideService = (session: OpenSession): { inside: Call<Question, In
 });
 
 function lookInside(
-  { run, view, narration, buildBoard = buildGrid }: OpenSession,
+  { run, view, buildBoard = buildGrid }: OpenSession,
   cursor: number,
   replica: ReplicaId,
   pinned: Slot | null,
@@ -47,7 +49,7 @@ function lookInside(
   const context = { run, frame, own, nameOf, places, transitions };
   // What a replica sends could reveal a hidden liar, so such a run has no narrator.
   const isNarrated = cursor > 0 && !view?.hidesLiar;
-  const news = isNarrated ? narration?.replicaNews(run, { ...frame, board }, replica) : undefined;
+  const news = isNarrated ? findReplicaNews(run, { ...frame, board }, replica) : undefined;
   const steps = lastSteps(context, view, news?.told);
   // An arrow that returns to its state is only marked for a step that is shown, and not for housekeeping.
   const marked = transitions.filter(

@@ -1,11 +1,10 @@
-/** Chooses the one reason that the stage draws: after a move, and after a click on a replica. */
+/** Chooses the one reason that the stage draws after a move. */
 import type { Endpoint, ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason, Wait } from '../../frames/reason.ts';
 import { limits } from '../../limits.ts';
-import { rankFacts, sameKey } from '../rank.ts';
 import type { Telling } from '../sentences/facts.ts';
-import { factReason, factSentence } from './fact-reason.ts';
+import { factReason } from './fact-reason.ts';
 import { findWait, isBlocked, showWait } from './wait.ts';
 
 /**
@@ -25,27 +24,6 @@ export function mainReason(told: readonly Fact[], telling: Telling): ShownReason
     blockedReason(told, telling) ??
     findFirst(news, (fact) => factReason(fact, telling)) ??
     findFirst(listeners, (replica) => waitReason(replica, telling))
-  );
-}
-
-/** What the replica has done in this delivery, or else what it waits for, or else what it did last. */
-export function replicaReason(replica: ReplicaId, telling: Telling): ShownReason | undefined {
-  const { run, frame, earlier, ranked, start } = telling;
-  const { manifest } = run.assembly;
-  if (frame.replicas[replica]?.status === 'crashed') return undefined;
-  const own = earlier.filter(({ who }) => who.includes(replica));
-  const current = own.filter(({ event }) => event >= start);
-  const withAlike = (fact: Fact): Fact => {
-    const joined = ranked.find((other) => sameKey(other, manifest) === sameKey(fact, manifest));
-    return { ...fact, who: joined?.who ?? fact.who };
-  };
-  const acts = rankFacts(current, manifest, []);
-  const past = own.filter(({ event, weight }) => event < start && weight !== 'minor').reverse();
-  return (
-    findFirst(acts, (fact) => factReason(withAlike(fact), telling)) ??
-    findFirst(acts, (fact) => factSentence(fact, telling)) ??
-    waitReason(replica, telling) ??
-    findFirst(past, (fact) => factReason(fact, telling) ?? factSentence(fact, telling))
   );
 }
 
@@ -73,7 +51,7 @@ export function waitReason(
 }
 
 /** Each try repeats a step or searches the trace, so their number is limited. */
-function findFirst<Item>(
+export function findFirst<Item>(
   items: readonly Item[],
   find: (item: Item) => ShownReason | undefined,
 ): ShownReason | undefined {

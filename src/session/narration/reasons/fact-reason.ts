@@ -4,8 +4,7 @@ import type { Operand, Reason } from '../../../core/kernel/shown/reason.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import type { Fact } from '../../frames/narration.ts';
 import type { ShownReason } from '../../frames/reason.ts';
-import { factCause } from '../sentences/causes.ts';
-import { factWords, fillFact, type Telling } from '../sentences/facts.ts';
+import type { Telling } from '../sentences/facts.ts';
 import { groupName } from '../text/replicas.ts';
 import { nameValues } from './name-values.ts';
 import { recordedReasons } from './recorded.ts';
@@ -22,26 +21,14 @@ export function factReason(fact: Fact, telling: Telling): ShownReason | undefine
   return withQuorums(nameValues(shown, telling), telling);
 }
 
-/** For a step without a recorded reason: the sentence of its rule or its refusal, if it has one. */
-export function factSentence(fact: Fact, telling: Telling): ShownReason | undefined {
-  const event = findStep(fact, telling);
-  if (event === undefined || fact.code === undefined) return undefined;
-  const rule = telling.run.assembly.manifest.rules[fact.code]?.sentence;
-  const outcome =
-    rule === undefined || fact.kind === 'lie'
-      ? `${factWords(fact, telling)} ${factCause(fact, telling)}`.trim()
-      : fillFact(rule, fact, telling);
-  return { ...describeStep(fact, event, telling), parts: [], outcome, names: {} };
-}
-
 /** The step in which a replica of the fact acted itself. A loss or a change of leader has none. */
-function findStep({ kind, event: index, who }: Fact, { run }: Telling): ReplicaEvent | undefined {
+export function findStep({ kind, event: index, who }: Fact, { run }: Telling): ReplicaEvent | undefined {
   const event = run.recording.glance(index);
   const isOwn = !['lost', 'leader', 'violation', 'late', 'spared', 'missed'].includes(kind);
   return isOwn && event?.kind === 'replica' && who.includes(event.replica) ? event : undefined;
 }
 
-function describeStep(
+export function describeStep(
   { who }: Fact,
   { replica, index }: ReplicaEvent,
   { start }: Telling,

@@ -4,7 +4,7 @@
  */
 import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
+import { isWeighted, type Weighed, weightOf } from '../../../core/kernel/members.ts';
 import type { ReplicaEvent } from '../../../core/kernel/trace.ts';
 import { pluralOf } from '../../../core/text/names.ts';
 import type { QuorumGroup } from '../../frames/reason.ts';
@@ -12,7 +12,6 @@ import { limits } from '../../limits.ts';
 import { membersAtCursor } from '../../run/members-at.ts';
 import type { PageRun } from '../../run/page-run.ts';
 import { citesOf, narrationOf } from '../replica-facts.ts';
-import { isWeighted } from '../text/reason.ts';
 import { recordedReasons } from './recorded.ts';
 
 export interface RecordedQuorum extends QuorumGroup {

@@ -1,11 +1,13 @@
 /** The call behind a click on a replica: why it last acted, or what it waits for. */
+
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ShownReason } from '../../frames/reason.ts';
 import { frameAt } from '../../local-view/shown.ts';
 import { type Call, defineCall } from '../../open/call.ts';
 import type { OpenSession } from '../../open/open-session.ts';
 import { createTelling } from '../narrate.ts';
-import { replicaReason, waitReason } from './choose.ts';
+import { waitReason } from './choose.ts';
+import { replicaReason } from './replica-reason.ts';
 
 /** With `prefersWait`, a wait is shown even if the replica has just acted. */
 type Question = [cursor: number, replica: ReplicaId, prefersWait?: boolean];

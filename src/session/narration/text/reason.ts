@@ -2,7 +2,7 @@
 
 import type { Digest, ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { type Weighed, weightOf } from '../../../core/kernel/members.ts';
+import { isWeighted, weightOf } from '../../../core/kernel/members.ts';
 import type { Comparison, Operand, Reports, VoteCount } from '../../../core/kernel/shown/reason.ts';
 import { inMs } from '../../../core/kernel/time-text.ts';
 import { formatCount, groupDigits, sentenceCase } from '../../../core/text/names.ts';
@@ -64,10 +64,6 @@ const RELATIONS: Readonly<Record<Comparison['relation'], string>> = {
 
 export function causeWords(cause: MissingCause | undefined): string {
   return cause === undefined ? 'not received' : CAUSES[cause];
-}
-
-export function isWeighted({ weights = [] }: Weighed): boolean {
-  return weights.some((weight) => weight > 1);
 }
 
 /** "2 of 3", "weight 9, needs 7" */
