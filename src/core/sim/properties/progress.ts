@@ -3,7 +3,7 @@
  * measured wait begins when enough correct replicas are up and connected, without loss, with each other and
  * with the client. It starts again when too few of them are left. PROGRESS is violated if it exceeds the
  * protocol's bound. That is fixed when the wait begins. Only waiting requests of other clients extend it, and
- * miners or heavy members that leave.
+ * so do new liars, and miners or heavy members that leave.
  */
 
 import type { ClientId, ReplicaId, TimeUs } from '../../kernel/ids.ts';
@@ -134,7 +134,8 @@ function reconsider(waitPolicy: WaitPolicy, memory: Memory, at: TimeUs, world: T
       : [];
     if (groups.length === 0) return begun(waitPolicy, memory, request, ahead, at, world);
     const leaderCycle = Math.max(request.conditions.leaderCycle ?? 0, leaderCycleOf(groups, world));
-    const conditions = { ...request.conditions, connected: sizeOfLargest(groups), leaderCycle };
+    const liars = Math.max(request.conditions.liars, waitConditions(world, groups).liars);
+    const conditions = { ...request.conditions, liars, connected: sizeOfLargest(groups), leaderCycle };
     return withAhead(waitPolicy, { ...request, groups, conditions }, request.ahead);
   });
 }
