@@ -32,8 +32,12 @@ export function drawFaults(situation: DeepSituation): readonly Strategy[] {
   moves.push((now) => ({ begin: expireTimer(now) }));
   if (!setting.known.spec?.values) moves.push(ask);
   const chosen = Array.from({ length: rng.whole('moves', 0, 3) }, () => rng.pick('move', moves));
-  if (setting.liars.length === 0 && !setting.known.spec && rng.chance('disks', 0.25))
-    chosen.push(setting.known.cluster.model === 'crash' ? damage : rng.pick('disk', [loseDisk, damage]));
+  if (setting.liars.length === 0 && !setting.known.spec && rng.chance('disks', 0.35))
+    chosen.push(
+      setting.known.cluster.model === 'crash'
+        ? damage
+        : rng.pick('disk', [loseDisk, forgetInIsolation, damage, damage]),
+    );
   if (setting.scenario.protocol.weights && rng.chance('changes-members', 0.7)) chosen.push(changeMembers);
   const random = chosen.map((move) => aim(situation, move, drawMoment(situation)));
   return rng.chance('classic', 0.6) ? [...random, drawClassic(situation)] : random;
@@ -122,6 +126,18 @@ function loseDisk(_situation: DeepSituation, replica: ReplicaId): Fault {
   return { begin: [{ do: 'lose-disk', replica }], end: [{ do: 'recover', replica }] };
 }
 
+/**
+ * The faulty replica starts afresh and hears only the clients, so it signs other values for its old views.
+ */
+function forgetInIsolation(situation: DeepSituation): Fault {
+  const [replica = 0] = situation.setting.faulty;
+  const others = allReplicas(situation).filter((other) => other !== replica);
+  const cuts: Acts = others.map((from) => ({ do: 'cut', from, to: replica }));
+  return {
+    begin: [...cuts, { do: 'lose-disk', replica }, { do: 'recover', replica }, ...ask(situation).begin],
+  };
+}
+
 /** A restart later repairs the memory, or reads the damaged disk. */
 function damage(situation: DeepSituation, replica: ReplicaId): Fault {
   const { rng } = situation;
@@ -136,7 +152,7 @@ function damage(situation: DeepSituation, replica: ReplicaId): Fault {
 }
 
 /** One client asks for all changes, because in another order they could give the liars more than f. */
-function changeMembers({ rng, harness, question, setting }: DeepSituation): Fault {
+export function changeMembers({ rng, harness, question, setting }: DeepSituation): Fault {
   const { membership, cluster } = harness.engine.state.monitor.world;
   const drawing = { rng, cluster, replicas: question.replicas, faulty: setting.faulty, colluders: false };
   const members = membersAfter(membership.history, membership.asked);

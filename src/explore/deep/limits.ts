@@ -20,8 +20,8 @@ export const limits = {
   lies: 60,
   /** The replays that the liars try before they send one. */
   replayTries: 12,
-  /** The undisturbed beginning may take this many events for each slot. */
-  warmUpEvents: 150,
+  /** Enough events for one slot of the warm-up, or for one view with losses. */
+  stepEvents: 150,
   /** The proof's model checks the first events of a run, because its cost grows with their square. */
   modelEvents: 2_000,
   /** The work of shrinking one failure, in events. Setting up a trial counts as `trialEvents`. */

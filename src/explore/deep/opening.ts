@@ -19,6 +19,7 @@ export interface WarmUp {
 }
 
 const warmUpSlots: Readonly<Record<Load, readonly number[]>> = {
+  single: [0],
   tiny: [0, 0, 0, 1],
   short: [0, 2, 4, 8],
   steady: [4, 20, 20, 70],
@@ -49,7 +50,7 @@ export function drawFirstFaults(situation: DeepSituation): Acts {
   const { rng, setting } = situation;
   if (!adversaryPowers(setting.known).delays) return [];
   const first = findCurrentView(situation);
-  const views = rng.pick('disturbed-views', [0, 0, 0, 1, 2, 4, 8]);
+  const views = rng.pick('disturbed-views', [0, 0, 0, 1, 2, 4, 8, 12]);
   const victim = rng.pick('victim', listHonest(situation));
   const patterns = Array.from({ length: views }, (_, index) =>
     drawLostPhase(situation, first + index, victim),

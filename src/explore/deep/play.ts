@@ -10,7 +10,8 @@ import type { Acts } from '../attack/situation.ts';
 import { makeLiar } from '../attack/versions.ts';
 import type { Rng } from '../swarm/draw/rng.ts';
 import { drawSpare, healExcept, watchRecovery } from './ending.ts';
-import { ask, drawFaults } from './faults.ts';
+import { ask, changeMembers, drawFaults } from './faults.ts';
+import { drawHandovers } from './handovers.ts';
 import { drawLies } from './lies.ts';
 import { limits } from './limits.ts';
 import { drawFirstFaults, drawWarmUp } from './opening.ts';
@@ -30,16 +31,36 @@ export async function play(
   const situation: DeepSituation = { question, harness, rng, setting, trace, events: [], inFlight: [] };
   const { begin, strategies: lies } = drawLies(situation);
 
-  const pending = await warmUp(situation);
-  await disturb(situation, [...pending, ...begin, ...drawFirstFaults(situation)], lies);
+  if (setting.load === 'single') await failInTurn(situation);
+  else {
+    const returns = await warmUp(situation);
+    await disturb(situation, [...returns, ...begin, ...drawFirstFaults(situation)], lies);
+  }
   if (rng.chance('second-disturbance', 0.1))
     await disturb(situation, [...healExcept(situation, []), ...drawRequest(situation, 1)], lies);
   // The fewest replicas wait for each other, so only a full cluster can leave a slow one behind.
   if (rng.chance('heals-all', setting.load === 'steady' ? 0.8 : 0.15)) {
     if (!(await awaitRecovery(situation, healExcept(situation, []), lies))) return false;
   }
-  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.4)];
+  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.3)];
   return awaitRecovery(situation, ending, lies);
+}
+
+/** Where members can change, the faults hit a change that follows the payment. */
+async function failInTurn(situation: DeepSituation): Promise<void> {
+  const { harness, setting } = situation;
+  const { state } = harness.engine;
+  const max = scale(situation, Math.max(...limits.hostileEvents));
+  const isDone = (): boolean => state.events >= max || harness.engine.isQuiet;
+  const hasChange = setting.scenario.protocol.weights !== undefined;
+  if (hasChange) await advance(situation, [], [], isDone);
+  const { strategy, isOver } = drawHandovers(situation);
+  await advance(
+    situation,
+    hasChange ? changeMembers(situation).begin : [],
+    [strategy],
+    () => isOver() || isDone(),
+  );
 }
 
 /** The liars only listen meanwhile. Returns the acts that end the warm-up. */
@@ -48,7 +69,7 @@ async function warmUp(situation: DeepSituation): Promise<Acts> {
   const { slots, begin, end } = drawWarmUp(situation);
   if (slots === 0) return [];
   const { state } = harness.engine;
-  const max = scale(situation, slots * limits.warmUpEvents);
+  const max = scale(situation, slots * limits.stepEvents);
   const isOver = (): boolean =>
     state.events >= max || !state.clients.some(isBusy) || Math.max(...listExecutedSlots(situation)) >= slots;
   await advance(situation, [...setting.liars.map(makeLiar), ...begin], [], isOver);
@@ -73,7 +94,11 @@ async function disturb(situation: DeepSituation, first: Acts, lies: readonly Str
   const lastView =
     lossyViews.length > 0 && rng.chance('stops-at-view', 0.7) ? Math.max(...lossyViews) : Infinity;
   let faultsLeft = rng.pick('stops-at-fault', [1, 2, 3, 5, Infinity]);
-  let end = state.events + scale(situation, rng.pick('hostile-events', limits.hostileEvents));
+  const events = Math.max(
+    rng.pick('hostile-events', limits.hostileEvents),
+    lossyViews.length * limits.stepEvents,
+  );
+  let end = state.events + scale(situation, events);
   let isEnding = false;
   const makeFaults: Strategy = (now) => {
     const acts = faults.flatMap((fault) => fault(now));

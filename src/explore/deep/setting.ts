@@ -16,8 +16,8 @@ import { drawFirst, isAllowed, type MembersSetting } from '../swarm/draw/draw-me
 import type { Rng } from '../swarm/draw/rng.ts';
 import { limits } from './limits.ts';
 
-/** `tiny`: one or two requests. `short`: enough for a few checkpoints. `steady`: clients never pause. */
-export type Load = 'tiny' | 'short' | 'steady';
+/** One payment, one for each client, enough for a few checkpoints, or clients that never pause. */
+export type Load = 'single' | 'tiny' | 'short' | 'steady';
 
 export interface DeepSetting {
   /** It has no commands, because the adversary chooses them during the run. */
@@ -34,7 +34,9 @@ export interface DeepSetting {
 
 export function drawSetting(rng: Rng, seed: number, protocol: string, known: KnownProtocol): DeepSetting {
   const { cluster } = known;
-  const load = rng.chance('steady', 0.04) ? 'steady' : rng.pick<Load>('load', ['tiny', 'tiny', 'short']);
+  const load = rng.chance('steady', 0.03)
+    ? 'steady'
+    : rng.pick<Load>('load', ['single', 'single', 'tiny', 'tiny', 'short']);
   const hasWeights = cluster.members !== undefined && rng.chance('weights', 0.4);
   const replicas = drawSize(rng, known, hasWeights);
   // The first replicas usually lead first.
@@ -43,7 +45,7 @@ export function drawSetting(rng: Rng, seed: number, protocol: string, known: Kno
     : rng.shuffled('faulty', replicas);
   const faulty = order.slice(0, cluster.faultsOf(replicas));
   const mayLie = cluster.model === 'byzantine' || cluster.work !== undefined;
-  const liars = mayLie && rng.chance('lies', 0.55) ? faulty : [];
+  const liars = mayLie && load !== 'single' && rng.chance('lies', 0.6) ? faulty : [];
   const hasDistant = adversaryPowers(known).delays && rng.chance('distant', load === 'steady' ? 0.6 : 0.1);
   const distant = hasDistant ? rng.whole('distant-replica', 0, replicas - 1) : null;
   const members = hasWeights ? drawMembers({ rng, cluster, replicas, faulty, colluders: false }) : null;
@@ -128,6 +130,7 @@ function drawNetwork(rng: Rng, replicas: number, distant: ReplicaId | null): Wri
 }
 
 function drawRequests(rng: Rng, load: Load): Record<'clients' | 'count' | 'everyMs', number> {
+  if (load === 'single') return { clients: 1, count: 1, everyMs: 0 };
   const clients = rng.whole('clients', 1, load === 'tiny' ? 2 : 3);
   if (load === 'steady') return { clients, count: limits.steadyRequests, everyMs: rng.pick('pace', [0, 40]) };
   const count = load === 'tiny' ? clients : rng.whole('requests', 3, 10);
