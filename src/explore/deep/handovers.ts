@@ -22,7 +22,7 @@ export function drawHandovers(start: DeepSituation): Handovers {
   const moments = Array.from({ length: failures }, () =>
     rng.pick<Moment>('handover', [proposes, decidesAlone]),
   );
-  let proposalsLeft = rng.pick('later-proposals', [0, 1, 2, 2, 3]);
+  let proposalsLeft = rng.pick('later-proposals', [0, 1, 1, 2, 3]);
   let failed = -1;
   const strategy: Strategy = (situation): Acts => {
     const isMoment = moments[0] ?? proposes;

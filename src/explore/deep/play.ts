@@ -3,6 +3,7 @@
  * scenario with these commands repeats the run without the adversary.
  */
 
+import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import type { Harness } from '../attack/harness.ts';
@@ -42,7 +43,9 @@ export async function play(
   if (rng.chance('heals-all', setting.load === 'steady' ? 0.8 : 0.15)) {
     if (!(await awaitRecovery(situation, healExcept(situation, []), lies))) return false;
   }
-  const ending = [...healExcept(situation, drawSpare(situation)), ...drawRequest(situation, 0.3)];
+  const spare = drawSpare(situation);
+  if (rng.chance('crashes-first', 0.5)) await crashEarly(situation, spare, lies);
+  const ending = [...healExcept(situation, spare), ...drawRequest(situation, 0.3)];
   return awaitRecovery(situation, ending, lies);
 }
 
@@ -111,6 +114,18 @@ async function disturb(situation: DeepSituation, first: Acts, lies: readonly Str
   };
   const isOver = (): boolean => state.events >= end || (harness.engine.isQuiet && rng.chance('stops', 0.3));
   await advance(situation, first, [makeFaults, ...lies], isOver);
+}
+
+/** Until the network heals, the rest often lacks a quorum, so its work stays half-finished. */
+async function crashEarly(
+  situation: DeepSituation,
+  spare: readonly ReplicaId[],
+  lies: readonly Strategy[],
+): Promise<void> {
+  const { state } = situation.harness.engine;
+  const end = state.events + scale(situation, situation.rng.whole('last-events', 1, limits.lastEvents));
+  const crashes: Acts = spare.map((replica) => ({ do: 'crash', replica }));
+  await advance(situation, crashes, lies, () => state.events >= end);
 }
 
 async function awaitRecovery(

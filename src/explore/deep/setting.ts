@@ -44,8 +44,7 @@ export function drawSetting(rng: Rng, seed: number, protocol: string, known: Kno
     ? [...Array(replicas).keys()]
     : rng.shuffled('faulty', replicas);
   const faulty = order.slice(0, cluster.faultsOf(replicas));
-  const mayLie = cluster.model === 'byzantine' || cluster.work !== undefined;
-  const liars = mayLie && load !== 'single' && rng.chance('lies', 0.6) ? faulty : [];
+  const liars = load === 'single' ? [] : drawLiars(rng, known, faulty);
   const hasDistant = adversaryPowers(known).delays && rng.chance('distant', load === 'steady' ? 0.6 : 0.1);
   const distant = hasDistant ? rng.whole('distant-replica', 0, replicas - 1) : null;
   const members = hasWeights ? drawMembers({ rng, cluster, replicas, faulty, colluders: false }) : null;
@@ -72,6 +71,14 @@ export function drawSetting(rng: Rng, seed: number, protocol: string, known: Kno
 }
 
 type WrittenOptions = WrittenScenario['protocol']['options'];
+
+/**
+ * A protocol for crashes promises nothing against liars, but their messages must not make it hang or throw.
+ */
+function drawLiars(rng: Rng, { cluster }: KnownProtocol, faulty: readonly ReplicaId[]): readonly ReplicaId[] {
+  const chance = cluster.model === 'byzantine' ? 0.6 : cluster.work ? 0.3 : 0.05;
+  return rng.chance('lies', chance) ? faulty : [];
+}
 
 /** With weights, a further replica can begin outside the members. */
 function drawSize(rng: Rng, { cluster }: KnownProtocol, hasWeights: boolean): number {
@@ -111,7 +118,8 @@ function drawOptions(rng: Rng, known: KnownProtocol, replicas: number): WrittenO
 function listOtherValues(name: string, option: OwnOption): readonly OwnValue[] {
   if (option.kind === 'flag') return option.essential ? [] : [!option.default];
   if (option.kind === 'choice') return option.choices.filter((choice) => choice !== option.default);
-  if (option.kind === 'count' && name === 'batch') return [option.least];
+  if (option.kind === 'count' && ['batch', 'viewsPerLeader'].includes(name))
+    return [option.least, Math.min(option.most, option.least + 1)];
   return option.kind === 'ms' && option.least === 0 ? [0] : [];
 }
 
