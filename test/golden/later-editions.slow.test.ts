@@ -62,7 +62,8 @@ it.each([
   [1, [{ do: 'partition', groups: [[0], [1, 2, 3]] }, { do: 'heal' }]],
   [0, [{ do: 'behave', replica: 1, as: 'delay', types: ['PREPARE'] }]],
   [1, [{ do: 'behave', replica: 1, as: 'delay', types: ['COMMIT'] }]],
-])('a link of edition 4 names %i corrections for %j', (count, actions) => {
+])('a link of edition 4 names %i corrections up to edition 6 for %j', (count, actions) => {
   const commands = actions.map((action) => ({ atMs: 30, ...action }));
-  expect(correctedSince(4, { ...findScenario('first-light', known), commands })).toHaveLength(count);
+  const run = { ...findScenario('first-light', known), commands };
+  expect(correctedSince(4, run)).toHaveLength(count + correctedSince(6, run).length);
 });

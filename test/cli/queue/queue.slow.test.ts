@@ -110,6 +110,14 @@ describe('a swarm', { timeout: 180_000 }, () => {
     expect(await reportOf(start(`${swarm} --queue ${address}`))).toEqual(alone);
   });
 
+  it('has the same report with --deep and a budget', async () => {
+    const deep = 'swarm --protocol small.ts --seeds 1..40 --deep --budget 50 --json';
+    const local = await reportOf(start(`${deep} --cores 1`));
+    expect(local.runs).toBeLessThan(40);
+    await startWorker(' --with small.ts');
+    expect(await reportOf(start(`${deep} --queue ${address}`))).toEqual(local);
+  });
+
   it('has the same report if the server restarts and has forgotten everything', async () => {
     const worker = await startWorker(' --with small.ts');
     worker.kill('SIGSTOP');
