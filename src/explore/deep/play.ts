@@ -3,6 +3,7 @@
  * scenario with these commands repeats the run without the adversary.
  */
 
+import { affects, hasTrait } from '../../core/kernel/commands/traits.ts';
 import type { ReplicaId } from '../../core/kernel/ids.ts';
 import type { TraceEvent } from '../../core/kernel/trace.ts';
 import { isBusy } from '../../core/sim/clients.ts';
@@ -154,13 +155,18 @@ async function advance(
   const { harness } = situation;
   // New commands can revive a run that has nothing left to do.
   if (harness.engine.ended !== null && harness.engine.ended !== 'quiet') return;
-  let events = await harness.instant(first);
+  let events = await step(situation, first);
   while (harness.engine.ended === null && !isOver()) {
     const sent = events.flatMap((event) => (event.kind === 'command' ? [] : event.sent));
     const now = { ...situation, events, inFlight: sent.filter(({ lost }) => lost === null) };
     const mayAct = harness.commands.length < limits.commands;
-    events = await harness.instant(mayAct ? strategies.flatMap((strategy) => strategy(now)) : []);
+    events = await step(situation, mayAct ? strategies.flatMap((strategy) => strategy(now)) : []);
   }
+}
+
+function step({ harness, setting }: DeepSituation, acts: Acts): Promise<readonly TraceEvent[]> {
+  if (!setting.isTimely) return harness.instant(acts);
+  return harness.instant(acts.filter((act) => !affects(act, 'links') && !hasTrait(act, 'restartsWait')));
 }
 
 function scale({ question: { replicas } }: DeepSituation, events: number): number {

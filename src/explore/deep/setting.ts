@@ -30,6 +30,10 @@ export interface DeepSetting {
   readonly liars: readonly ReplicaId[];
   /** The replica that is far from all others, if there is one. */
   readonly distant: ReplicaId | null;
+  /**
+   * No message is lost or delayed. Otherwise a protocol that needs a timely network would promise nothing.
+   */
+  readonly isTimely: boolean;
 }
 
 export function drawSetting(rng: Rng, seed: number, protocol: string, known: KnownProtocol): DeepSetting {
@@ -67,7 +71,8 @@ export function drawSetting(rng: Rng, seed: number, protocol: string, known: Kno
     until: { quiet: false, ms: limits.untilMs },
     expect: { verdicts: {} },
   });
-  return { scenario, known, load, faulty, liars, distant };
+  const isTimely = cluster.timely === true && rng.chance('timely', 0.8);
+  return { scenario, known, load, faulty, liars, distant, isTimely };
 }
 
 type WrittenOptions = WrittenScenario['protocol']['options'];
