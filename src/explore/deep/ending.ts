@@ -3,13 +3,14 @@
  * liars. A replica that is stuck then stops the whole cluster, where a spare one would have hidden it.
  */
 
-import type { ReplicaId } from '../../core/kernel/ids.ts';
+import type { ReplicaId, Slot } from '../../core/kernel/ids.ts';
 import { weightOf } from '../../core/kernel/members.ts';
 import { faultLimits } from '../../core/kernel/verdicts/assumptions.ts';
 import { isBusy } from '../../core/sim/clients.ts';
 import { isCatchingUp } from '../../core/sim/quiet.ts';
 import { membersNeededBy } from '../../core/sim/world/membership.ts';
 import { type Acts, allReplicas, isUp } from '../attack/situation.ts';
+import { limits } from './limits.ts';
 import { type DeepSituation, listExecutedSlots, listHonest } from './situation.ts';
 
 /** Mends all links, and brings back every replica but these, which crash. */
@@ -54,13 +55,17 @@ export function watchRecovery(situation: DeepSituation): () => boolean {
   const { clients, monitor } = state;
   const timestamps = clients.map(({ timestamp }) => timestamp);
   const lastSlot = Math.max(...listExecutedSlots(situation));
-  const isPast = (replica: ReplicaId): boolean =>
-    !isUp(situation, replica) || monitor.world.executedSlot(replica) > lastSlot;
+  const arePast = (slot: Slot): boolean =>
+    listHonest(situation).every((id) => !isUp(situation, id) || monitor.world.executedSlot(id) > slot);
   return () => {
     if (monitor.world.spec.solves !== 'log') return situation.harness.engine.isQuiet;
-    if (!clients.some(isBusy)) return !monitor.isWaiting() && !isCatchingUp(state);
+    if (!clients.some(isBusy)) {
+      const areLevel = !monitor.isWaiting() && !isCatchingUp(state);
+      // Where the chain grows without requests, a liar can keep one replica a step ahead for ever.
+      return areLevel || arePast(lastSlot + limits.idleSlots);
+    }
     if (situation.setting.load !== 'steady') return false;
     const areAnswered = clients.every(({ timestamp }, index) => timestamp > (timestamps[index] ?? 0) + 2);
-    return areAnswered && listHonest(situation).every(isPast);
+    return areAnswered && arePast(lastSlot);
   };
 }

@@ -10,6 +10,8 @@ export const limits = {
   waitEvents: 30_000,
   /** The same for a wait to which no verdict sets a time limit. */
   unpromisedEvents: 400,
+  /** Replicas that all execute this many further slots have recovered, even if they are never level. */
+  idleSlots: 100,
   /** Enough requests for clients that never pause. */
   steadyRequests: 2_000,
   /** The adversary gives about this many commands in a run, so that the run fits into a file. */
