@@ -19,5 +19,6 @@ it('a restart may execute as many slots as the disk has records, and another inp
   const replica = createReplica({ ...parts, ...parts.plan, manifest, self: 0, bugs: new Set() });
   const stable = Object.fromEntries(Array.from({ length: slots }, (_, index) => [`block/${index}`, true]));
   expect(replica.step(replica.init(null), { kind: 'recover', stable }, 0).applied).toHaveLength(slots);
-  expect(() => replica.step(replica.init(null), { kind: 'start' }, 0)).toThrow(/65536/);
+  // Its one effect allows one input beyond the 65,536.
+  expect(() => replica.step(replica.init(null), { kind: 'start' }, 0)).toThrow(/65537/);
 });
