@@ -28,10 +28,12 @@ export async function reportFailure(
   const run = whole.deep && (await runDeep(whole.protocol, seed));
   const scenario = run ? toScenario(run) : scenarioForSeed(whole, seed, cli.known);
   const complete: SessionFile = { version: 1, session: { scenario, seed, commands: [], edition: EDITION } };
-  const session = shrinks && run?.failure ? await shrink(run, run.failure) : complete;
   const file = `${save}/${scenario.id}.session.json`;
-  const written = cli.writeText(file, printFile(session));
-  const canShrink = broken !== null && session === complete;
+  // The complete run is written first, so that it survives if the user interrupts the shrinking.
+  let written = cli.writeText(file, printFile(complete));
+  const failure = shrinks && written.ok ? run?.failure : null;
+  if (run && failure) written = cli.writeText(file, printFile(await shrink(run, failure)));
+  const canShrink = broken !== null && !failure;
   const smaller = canShrink ? `; smaller: ${cli.program} minimise ${file} --verdict ${broken}` : '';
   if (written.ok) cli.err(`${what}; ${cli.program} run ${file}${smaller}\n`);
   else cli.err(`${what}; not saved: ${written.problem}, at ${file}\n`);

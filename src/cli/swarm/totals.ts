@@ -10,6 +10,7 @@ import type { SeedOutcome, SwarmBatch } from '../../explore/swarm/swarm.ts';
 export class SwarmTotals {
   runs = 0;
   events = 0;
+  private excused = 0;
   private reached = mergeReached([]);
   readonly violated: ({ readonly seed: number } & SeedOutcome['violated'][number])[] = [];
   readonly stalled: number[] = [];
@@ -23,7 +24,7 @@ export class SwarmTotals {
     liveness: { runs: 0, broken: {} },
   };
 
-  add({ seed, violated, isStalled, isFork, changes, lapsed, events, reached }: SeedOutcome): void {
+  add({ seed, violated, isStalled, isExcused, isFork, changes, lapsed, events, reached }: SeedOutcome): void {
     for (const name of guaranteeNames) {
       const total = this.lapsed[name];
       if (lapsed[name].length > 0) total.runs++;
@@ -34,6 +35,7 @@ export class SwarmTotals {
     if (reached) this.reached = mergeReached([this.reached, reached]);
     this.violated.push(...violated.map((violation) => ({ seed, ...violation })));
     if (isStalled) this.stalled.push(seed);
+    if (isExcused) this.excused++;
     if (isFork) this.forks.push(seed);
     this.changes.effective += changes;
     if (changes > 0) this.changes.runs++;
@@ -43,6 +45,7 @@ export class SwarmTotals {
     const { runs, violated, stalled, forks, changes } = this;
     const found = { violated, stalled, ...(colluders && { forks }), ...(members && { changes }) };
     const covered = deep && {
+      excused: this.excused,
       events: this.events,
       neverReached: neverReached(getManifest(protocol), this.reached),
     };
@@ -58,6 +61,7 @@ export function asText(report: ReturnType<SwarmTotals['report']>): string {
     ...violated.map(({ seed, property, event }) => `  seed ${seed}: ${property} at event ${event ?? 'none'}`),
     `stalled: ${stalled.length}`,
     ...stalled.map((seed) => `  seed ${seed}`),
+    ...(report.excused === undefined ? [] : [`excused: ${report.excused}`]),
     ...guaranteeNames.map((name) => {
       const { runs: count, broken } = report.lapsed[name];
       if (count === 0) return `assumptions of ${name}: met in every run`;

@@ -142,7 +142,7 @@ export interface Manifest<S = unknown> {
   readonly checkpoint?: { readonly phase: string };
   /** What each disk holds before the run. Only a lost disk is then empty. Absent: nothing. */
   readonly firstDisk?: Stable;
-  /** When a replica that lost its disk counts as correct again. */
+  /** When a replica that lost its disk counts as correct again for liveness. */
   readonly lostDisk: LostDiskRule;
   /** Computes the `digest` that a commit of these requests must have; absent: verdicts do not check it. */
   valueDigest?(commands: readonly Request[]): Digest;

@@ -120,7 +120,9 @@ export interface Tolerance {
   readonly beyond: readonly Beyond[];
   /** The percentage of the work that liars and miners without their chain do. Absent: replicas vote. */
   readonly work?: number;
-  /** The replicas that have got over a damaged state or a lost disk. Safety still counts them as faulty. */
+  /**
+   * The replicas that have recovered from a damaged state or a lost disk. Safety still counts them as faulty.
+   */
   readonly repaired?: readonly ReplicaId[];
   /** The same in words. */
   readonly because: string;

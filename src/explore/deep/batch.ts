@@ -23,12 +23,13 @@ export function runDeepBatch(batch: SwarmBatch, onSeed?: (seed: number) => void)
 
 async function runSeed({ protocol }: SwarmBatch, seed: number, reach: Reach): Promise<SeedOutcome> {
   const before = reach.reached;
-  const { report, failure, events, isFinished } = await runDeep(protocol, seed, { reach });
+  const { report, failure, events, ending } = await runDeep(protocol, seed, { reach });
   const { reached } = reach;
   return {
     seed,
     violated: failure ? [{ property: failure.property, event: failure.event }] : [],
-    isStalled: failure === null && !isFinished,
+    isStalled: failure === null && ending === 'stalled',
+    isExcused: failure === null && ending === 'cut-short',
     isFork: report !== null && isFork(report),
     broken: report?.verdicts.find(({ property }) => property === failure?.property)?.property ?? null,
     changes: report ? effectiveChanges(report) : 0,

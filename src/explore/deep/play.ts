@@ -20,13 +20,17 @@ import { drawFirstFaults, drawWarmUp } from './opening.ts';
 import type { DeepSetting } from './setting.ts';
 import { type DeepSituation, findCurrentView, listExecutedSlots, type Strategy } from './situation.ts';
 
-/** Returns false if the events ran out before the replicas had recovered. */
+/**
+ * `stalled`: the events for the wait ran out. `cut-short`: a verdict was violated, or none set a time limit.
+ */
+export type Ending = 'recovered' | 'stalled' | 'cut-short';
+
 export async function play(
   harness: Harness,
   trace: readonly TraceEvent[],
   setting: DeepSetting,
   rng: Rng,
-): Promise<boolean> {
+): Promise<Ending> {
   const { protocol, workload } = setting.scenario;
   const { id, replicas } = protocol;
   const question = { protocol: id, replicas, requests: workload.clients, liars: setting.liars.length };
@@ -42,12 +46,13 @@ export async function play(
     await disturb(situation, [...healExcept(situation, []), ...drawRequest(situation, 1)], lies);
   // The fewest replicas wait for each other, so only a full cluster can leave a slow one behind.
   if (rng.chance('heals-all', setting.load === 'steady' ? 0.8 : 0.15)) {
-    if (!(await awaitRecovery(situation, healExcept(situation, []), lies))) return false;
+    const first = await awaitRecovery(situation, healExcept(situation, []), lies);
+    if (first === 'stalled') return first;
   }
   const spare = drawSpare(situation);
   if (rng.chance('crashes-first', 0.5)) await crashEarly(situation, spare, lies);
-  const ending = [...healExcept(situation, spare), ...drawRequest(situation, 0.3)];
-  return awaitRecovery(situation, ending, lies);
+  const repairs = [...healExcept(situation, spare), ...drawRequest(situation, 0.3)];
+  return awaitRecovery(situation, repairs, lies);
 }
 
 /** Where members can change, the faults hit a change that follows the payment. */
@@ -133,7 +138,7 @@ async function awaitRecovery(
   situation: DeepSituation,
   first: Acts,
   lies: readonly Strategy[],
-): Promise<boolean> {
+): Promise<Ending> {
   const { state } = situation.harness.engine;
   const hasRecovered = watchRecovery(situation);
   const end = state.events + scale(situation, limits.waitEvents);
@@ -143,7 +148,8 @@ async function awaitRecovery(
     if (state.monitor.isWaiting()) lastPromise = state.events;
     return hasRecovered() || state.events >= Math.min(end, lastPromise + patience);
   });
-  return state.events < end;
+  if (state.events >= end) return 'stalled';
+  return state.monitor.firstViolation() === null && hasRecovered() ? 'recovered' : 'cut-short';
 }
 
 async function advance(

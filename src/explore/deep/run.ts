@@ -9,7 +9,7 @@ import type { Reach } from '../covered/reach.ts';
 import type { FailingCase } from '../minimise/candidates/case.ts';
 import { createRng } from '../swarm/draw/rng.ts';
 import { type Failure, judge } from './judge.ts';
-import { play } from './play.ts';
+import { type Ending, play } from './play.ts';
 import { drawSetting } from './setting.ts';
 
 /** Its scenario and its commands repeat the run. */
@@ -17,8 +17,7 @@ export interface DeepRun extends FailingCase {
   readonly report: RunReport | null;
   readonly failure: Failure | null;
   readonly events: number;
-  /** False if the replicas had not recovered when the events for the wait ran out. */
-  readonly isFinished: boolean;
+  readonly ending: Ending;
 }
 
 interface DeepOptions {
@@ -37,9 +36,9 @@ export async function runDeep(
   const rng = createRng(seed);
   const setting = drawSetting(rng, seed, protocol, rules);
   const scenario = { ...setting.scenario, protocol: { ...setting.scenario.protocol, bugs } };
-  let isFinished = true;
+  let ending: Ending = 'cut-short';
   const attack = async (harness: Harness, trace: readonly TraceEvent[]): Promise<void> => {
-    isFinished = await play(harness, trace, setting, rng);
+    ending = await play(harness, trace, setting, rng);
   };
   const { harness, report, failure } = await judge(scenario, attack, reach);
   const { events, now } = harness.engine.state;
@@ -49,6 +48,6 @@ export async function runDeep(
     report,
     failure,
     events,
-    isFinished,
+    ending,
   };
 }

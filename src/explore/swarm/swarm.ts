@@ -37,6 +37,8 @@ export interface SeedOutcome {
   readonly seed: number;
   readonly violated: readonly { readonly property: string; readonly event: number | null }[];
   readonly isStalled: boolean;
+  /** A deep run ended without a recovery or a failure, because the protocol promised nothing more. */
+  readonly isExcused?: boolean;
   readonly isFork: boolean;
   /** The verdict to minimise for. A run that stalled before the time limit for progress has none. */
   readonly broken: string | null;

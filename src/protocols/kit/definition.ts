@@ -141,6 +141,6 @@ export interface ProtocolVerdicts
   properties?(config: PropertyConfig, read: Read): readonly Property[];
   /** Which signed statements contradict each other. Default: two different votes for one view and slot. */
   readonly evidence?: Omit<EvidenceRules, 'statements' | 'seal'>;
-  /** When a replica that lost its disk counts as correct again. Default: never. */
+  /** When a replica that lost its disk counts as correct again for liveness. Default: never. */
   readonly lostDisk?: LostDiskRule;
 }

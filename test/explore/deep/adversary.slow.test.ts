@@ -54,6 +54,13 @@ describe('the runs of PBFT', () => {
     }
   });
 
+  it('do not count as recovered while a request waits', () => {
+    const unanswered = runs
+      .filter(({ scenario }) => scenario.workload.count < 1_000)
+      .filter(({ report }) => report.clients.accepted < report.clients.submitted);
+    expect(new Set(unanswered.map(({ ending }) => ending))).toEqual(new Set(['cut-short']));
+  });
+
   it('are valid scenarios that repeat themselves without the adversary', async () => {
     const withPayments = runs.filter((played) => named(played, 'submit').length > 1);
     expect(withPayments).not.toEqual([]);

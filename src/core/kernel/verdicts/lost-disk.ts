@@ -6,7 +6,7 @@
 import type { ReplicaId, Slot, View } from '../ids.ts';
 import type { Message } from '../message.ts';
 
-/** When a replica that lost its disk counts as correct again. */
+/** When a replica that lost its disk counts as correct again for liveness. */
 export interface LostDiskRule {
   /** The view that the sender commits itself to with this message; 0 if none. */
   viewOf(message: Message, sender: ReplicaId): View;

@@ -103,7 +103,7 @@ export function wasKnown({ signer, sentAt, dueAt }: SentVote, later: SentVote, f
   return signer === later.signer || (isAsPlanned && (dueAt[later.signer] ?? later.sentAt) < later.sentAt);
 }
 
-/** Judges a new statement. `heard` has all votes of its event already. Other facts are remembered by name. */
+/** Judges a new statement. In `heard`, it is the last of its slot. Other facts are remembered by name. */
 export type SentVoteJudge = (
   vote: SentVote,
   memory: { readonly heard: Heard; readonly facts: Facts },
@@ -130,7 +130,9 @@ export function sentVoteProperties(
             const members = world.membersAt(vote.slot);
             const isQuorum = (replicas: readonly ReplicaId[]) =>
               weightOf(members, replicas) >= members.quorum;
-            const violation = judge(vote, { heard, facts: memory.facts }, isQuorum);
+            const violation = hideLaterVotes(heard, vote, () =>
+              judge(vote, { heard, facts: memory.facts }, isQuorum),
+            );
             if (violation !== null) return violation;
           }
           return null;
@@ -141,6 +143,17 @@ export function sentVoteProperties(
   );
 }
 
+/** The shared record has all votes of an event at once, but a judge must see them one after the other. */
+function hideLaterVotes<T>(heard: Heard, vote: SentVote, judge: () => T): T {
+  const all = heard.get(vote.slot) ?? [];
+  const count = all.lastIndexOf(vote) + 1;
+  if (count === 0 || count === all.length) return judge();
+  heard.set(vote.slot, all.slice(0, count));
+  const result = judge();
+  heard.set(vote.slot, all);
+  return result;
+}
+
 /** The judge that at most one value gets a quorum of this phase in one view and slot. */
 export function oneQuorum(phase: string, place: EvidenceRules['place']): SentVoteJudge {
   return (vote, { heard }, isQuorum) => {
@@ -148,15 +161,11 @@ export function oneQuorum(phase: string, place: EvidenceRules['place']): SentVot
       candidate.phase === phase && candidate.view === vote.view && candidate.digest !== vote.digest;
     const rivals = vote.phase === phase ? (heard.get(vote.slot)?.filter(isRival) ?? []) : [];
     if (rivals.length === 0) return null;
-    // An event can send both votes, and the later one completes the contradiction.
-    const all = heard.get(vote.slot) ?? [];
-    const last = all.findIndex((other) => other.signer === vote.signer && isSame(other, vote));
-    const soFar: Heard = new Map([[vote.slot, all.slice(0, last + 1)]]);
-    const voters = votersFor(soFar, vote);
+    const voters = votersFor(heard, vote);
     if (!isQuorum(voters)) return null;
-    const other = rivals.find((rival) => isQuorum(votersFor(soFar, rival)));
+    const other = rivals.find((rival) => isQuorum(votersFor(heard, rival)));
     if (other === undefined) return null;
-    const replicas = votersFor(soFar, other).filter((replica) => voters.includes(replica));
+    const replicas = votersFor(heard, other).filter((replica) => voters.includes(replica));
     const both = replicas.map((id) => `R${id}`).join(', ');
     const formatDigest = (digest: Digest): string => (/^0+$/.test(digest) ? 'nothing' : digest);
     const [first, second] = [formatDigest(other.digest), formatDigest(vote.digest)];

@@ -113,7 +113,9 @@ export interface Faulty extends Weighed, ByTolerance<JudgedAssumptions> {
   /** As in `Faults`. */
   readonly restarted?: readonly ReplicaId[];
   readonly formerLiars?: readonly ReplicaId[];
-  /** They have got over a damaged state or a lost disk, which now counts only for safety. Absent: none. */
+  /**
+   * They have recovered from a damaged state or a lost disk, which now counts only for safety. Absent: none.
+   */
   readonly repaired?: readonly ReplicaId[];
   /** f, by weight. */
   readonly limit: number;

@@ -36,8 +36,8 @@ import {
 } from './state.ts';
 
 /**
- * The next commit usually brings all replicas level. A replica waits for it so many timeouts if it knows that
- * it is behind, and otherwise so many views.
+ * The next commit usually brings all replicas level. A replica waits for it this many timeouts if it knows
+ * that it is behind, and otherwise this many views.
  */
 const patience = { timeouts: 8, views: 24 } as const;
 

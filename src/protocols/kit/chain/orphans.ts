@@ -118,7 +118,7 @@ export function keepOrphan<B extends ChainBlock, S extends ChainState<B>, R>(
   else send(turn, from, message);
 }
 
-/** A replica relies on one source for a gap of so many views, and until so many answers have not come. */
+/** A replica relies on one source for a gap of this many views, and until this many answers have not come. */
 export const oneSource = { views: 24, overdue: 4 } as const;
 
 /** Otherwise a liar could be the first to answer each question to all, and ignore the next one to itself. */
@@ -156,7 +156,7 @@ export function askAgain<B extends ChainBlock, S extends ChainState<B>, R>(
 
 /**
  * Asks all replicas for the ancestors of proved blocks that are here without their own proof.
- * @param most the blocks in an answer to a STATUS. So many above the final one come without a question.
+ * @param most the blocks in an answer to a STATUS. That many above the final one come without a question.
  */
 export function askForProofs<B extends ChainBlock, S extends ChainState<B>, R>(
   turn: TurnOf<S, R>,
