@@ -25,11 +25,12 @@ async function runSeed({ protocol }: SwarmBatch, seed: number, reach: Reach): Pr
   const before = reach.reached;
   const { report, failure, events, ending } = await runDeep(protocol, seed, { reach });
   const { reached } = reach;
+  const isStalled = failure === null && ending === 'stalled' && report?.guarantees?.liveness.applies === true;
   return {
     seed,
     violated: failure ? [{ property: failure.property, event: failure.event }] : [],
-    isStalled: failure === null && ending === 'stalled',
-    isExcused: failure === null && ending === 'cut-short',
+    isStalled,
+    isExcused: failure === null && ending !== 'recovered' && !isStalled,
     isFork: report !== null && isFork(report),
     broken: report?.verdicts.find(({ property }) => property === failure?.property)?.property ?? null,
     changes: report ? effectiveChanges(report) : 0,

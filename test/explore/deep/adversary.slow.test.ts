@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { known } from '../../../src/assembly/known.ts';
 import { parseFile } from '../../../src/core/scenario/parse.ts';
 import { printFile, validateScenario } from '../../../src/core/scenario/validate.ts';
+import { runDeepBatch } from '../../../src/explore/deep/batch.ts';
 import { runDeep } from '../../../src/explore/deep/run.ts';
 import { shrink } from '../../../src/explore/deep/shrink.ts';
 import { toScenario } from '../../../src/explore/minimise/candidates/case.ts';
@@ -85,6 +86,12 @@ it.each([
 ])('finds the bug %s by %s, and is silent without it', async (bug, property) => {
   const { seed } = await findRun('pbft', ({ failure }) => property.test(failure?.property), [bug]);
   expect((await runDeep('pbft', seed)).failure).toBeNull();
+});
+
+it('excuses a stall while two of four states are damaged', async () => {
+  const [outcome] = await runDeepBatch({ protocol: 'pbft', first: 501_246, last: 501_246 });
+  expect(outcome).toMatchObject({ isStalled: false, isExcused: true, lapsed: { liveness: ['count'] } });
+  expect(outcome.events).toBeGreaterThan(30_000);
 });
 
 it('shrinks a failure to a session that violates the same verdict within the assumptions', async () => {
