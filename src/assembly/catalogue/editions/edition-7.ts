@@ -18,7 +18,7 @@ export const edition7: Edition = {
   corrected: [
     { what: 'how a replica that is behind gets what it lacks', concerns: canCatchUpDifferently },
     {
-      what: 'when PBFT replaces a leader, and what a replica takes into the new view',
+      what: 'when a leader is replaced, and what a replica takes into the new view',
       concerns: (run) => run.protocol.id === 'pbft' && canLag(run) && canFillSlots(run),
     },
     {
