@@ -45,6 +45,7 @@ const parts = {
 const options = {
   checkpointInterval: 4,
   windowSlots: 8,
+  quota: 2,
   requestTimeoutMs: 9,
   clientRetryMs: 9,
   authenticator: 'simulated',

@@ -89,7 +89,7 @@ function describeFaults(moment: JudgedMoment): readonly string[] {
   const who = now.length === 0 ? 'No replica is' : `${endpointNames(now)} ${plural(now.length, 'is', 'are')}`;
   const isNamed = listCounted(faulty).length > 0 && faulty.beyond?.every(({ kind }) => kind === 'count');
   return [
-    isNamed ? [] : `${who} faulty${faulty.repaired ? ' at the moment' : ''}.`,
+    isNamed || (faulty.repaired && now.length === 0) ? [] : `${who} faulty.`,
     describeTolerance(faulty) + explainCounted(faulty),
     listWarnings(moment),
     hasFaultyLinks(moment) ? 'Some links lose or delay messages, which makes no replica faulty.' : [],
