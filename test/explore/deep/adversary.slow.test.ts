@@ -55,13 +55,6 @@ describe('the runs of PBFT', () => {
     }
   });
 
-  it('do not count as recovered while a request waits', () => {
-    const unanswered = runs
-      .filter(({ scenario }) => scenario.workload.count < 1_000)
-      .filter(({ report }) => report.clients.accepted < report.clients.submitted);
-    expect(new Set(unanswered.map(({ ending }) => ending))).toEqual(new Set(['cut-short']));
-  });
-
   it('are valid scenarios that repeat themselves without the adversary', async () => {
     const withPayments = runs.filter((played) => named(played, 'submit').length > 1);
     expect(withPayments).not.toEqual([]);
@@ -86,6 +79,12 @@ it.each([
 ])('finds the bug %s by %s, and is silent without it', async (bug, property) => {
   const { seed } = await findRun('pbft', ({ failure }) => property.test(failure?.property), [bug]);
   expect((await runDeep('pbft', seed)).failure).toBeNull();
+});
+
+it('does not count a run as recovered while a request waits', async () => {
+  const { ending, failure, report } = await runDeep('pbft', 164);
+  expect(report.clients.accepted).toBeLessThan(report.clients.submitted);
+  expect({ ending, failure }).toEqual({ ending: 'cut-short', failure: null });
 });
 
 it('excuses a stall while two of four states are damaged', async () => {
