@@ -3,7 +3,7 @@ export const limits = {
   /** A swarm has at most this many runs, in at most this many jobs. */
   runs: 1_000_000,
   batches: 2_000,
-  /** A run of a deep swarm takes a few seconds at most. After this time, one of its steps must hang. */
+  /** A run of a deep swarm takes a few seconds at most. One that takes this long counts as hanging. */
   hangMs: 300_000,
   /** The threads of one machine, and those of all workers in one search. */
   threads: 256,

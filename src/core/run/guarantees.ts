@@ -27,8 +27,9 @@ export function reportGuarantees(
   const { beyond = [], work, repaired } = faulty;
   const because = faultySummary(faulty);
   const agreement = judge('agreement');
-  const liveness = createEntry(withOpenWaits(judge('liveness'), monitor, verdicts), 'liveness');
-  const canBeStalled = manifest.cluster.liarsCanStall && judge('liveness').liars.length > 0;
+  const forLiveness = judge('liveness');
+  const liveness = createEntry(withOpenWaits(forLiveness, monitor, verdicts), 'liveness');
+  const canBeStalled = manifest.cluster.liarsCanStall && forLiveness.liars.length > 0;
   return {
     tolerance: {
       tolerated: beyond.length === 0,

@@ -10,7 +10,8 @@ export function tooFewReplicas({
 }): string | null {
   if (tooSmall == null || typeof tooSmall === 'string') return tooSmall ?? null;
   const { model, votes, isWeighted, tolerated, wanted, needed } = tooSmall;
-  const [unit, fault] = [model === 'work' ? 'miner' : 'replica', model === 'crash' ? 'crash' : 'liar'];
+  const unit = model === 'work' ? 'miner' : 'replica';
+  const fault = model === 'crash' ? 'crash' : 'liar';
   const lower = (count: number): string => numberWord(count).toLowerCase();
   const who = `${numberWord(votes)} ${plural(votes, isWeighted ? 'vote' : unit)}`;
   const few = `${lower(tolerated)} ${tolerated < 2 ? fault : fault === 'crash' ? 'crashes' : 'liars'}`;

@@ -10,7 +10,7 @@ import { dropAll, isolate } from '../attack/leaders/network.ts';
 import { type Acts, aimedAt, allReplicas } from '../attack/situation.ts';
 import { drawPattern, payment } from '../swarm/draw/draw-faults.ts';
 import { drawChange } from '../swarm/draw/draw-members.ts';
-import { decidesAlone, drawMoment, type Moment, sendsOneOf } from './moments.ts';
+import { decidesAlone, drawTrigger, type FaultTrigger, sendsOneOf } from './moments.ts';
 import { type DeepSituation, listTypes, type Strategy } from './situation.ts';
 
 interface Fault {
@@ -39,7 +39,7 @@ export function drawFaults(situation: DeepSituation): readonly Strategy[] {
         : rng.pick('disk', [loseDisk, forgetInIsolation, damage, damage]),
     );
   if (setting.scenario.protocol.weights && rng.chance('changes-members', 0.7)) chosen.push(changeMembers);
-  const random = chosen.map((move) => aim(situation, move, drawMoment(situation)));
+  const random = chosen.map((move) => aim(situation, move, drawTrigger(situation)));
   return rng.chance('classic', 0.6) ? [...random, drawClassic(situation)] : random;
 }
 
@@ -49,7 +49,7 @@ function drawClassic(situation: DeepSituation): Strategy {
   const proposes = sendsOneOf(listTypes(situation, /proposal/));
   const signs = sendsOneOf(listTypes(situation, /proposal|vote/));
   const changesLeader = sendsOneOf(listTypes(situation, /change/).slice(-1));
-  const [move, moment] = situation.rng.pick<[Move, Moment]>('classic-pair', [
+  const [move, moment] = situation.rng.pick<[Move, FaultTrigger]>('classic-pair', [
     [fail, proposes],
     [fail, decidesAlone],
     [restart, signs],
@@ -59,7 +59,7 @@ function drawClassic(situation: DeepSituation): Strategy {
 }
 
 /** Makes the move at some events of one kind, and ends its faults when their time is over. */
-function aim(start: DeepSituation, move: Move, isMoment: Moment): Strategy {
+function aim(start: DeepSituation, move: Move, isTrigger: FaultTrigger): Strategy {
   const { rng, setting } = start;
   const chance = rng.pick('move-chance', [0.2, 0.5, 1]);
   const only = rng.chance('aims-far', 0.5) ? setting.distant : null;
@@ -72,7 +72,7 @@ function aim(start: DeepSituation, move: Move, isMoment: Moment): Strategy {
     if (left === 0) return due;
     const steps = situation.events.filter((event) => event.kind === 'replica');
     const moments = steps.filter(
-      (step) => step.replica === (only ?? step.replica) && isMoment(step, situation),
+      (step) => step.replica === (only ?? step.replica) && isTrigger(step, situation),
     );
     if (moments.length === 0 || !rng.chance('moves-now', chance)) return due;
     left--;

@@ -6,7 +6,7 @@
 
 import { dropAll, isolate } from '../attack/leaders/network.ts';
 import { type Acts, aimedAt } from '../attack/situation.ts';
-import { decidesAlone, type Moment, sendsOneOf } from './moments.ts';
+import { decidesAlone, type FaultTrigger, sendsOneOf } from './moments.ts';
 import { type DeepSituation, listTypes, type Strategy } from './situation.ts';
 
 interface Handovers {
@@ -20,14 +20,14 @@ export function drawHandovers(start: DeepSituation): Handovers {
   const proposes = sendsOneOf(listTypes(start, /proposal/));
   const failures = rng.pick('handovers', [1, 1, 2, 2, 3]);
   const moments = Array.from({ length: failures }, () =>
-    rng.pick<Moment>('handover', [proposes, decidesAlone]),
+    rng.pick<FaultTrigger>('handover', [proposes, decidesAlone]),
   );
   let proposalsLeft = rng.pick('later-proposals', [0, 1, 1, 2, 3]);
   let failed = -1;
   const strategy: Strategy = (situation): Acts => {
-    const isMoment = moments[0] ?? proposes;
+    const isTrigger = moments[0] ?? proposes;
     const steps = situation.events.filter((event) => event.kind === 'replica');
-    const step = steps.find((event) => event.replica !== failed && isMoment(event, situation));
+    const step = steps.find((event) => event.replica !== failed && isTrigger(event, situation));
     if (step === undefined) return [];
     if (moments.shift() === undefined) {
       proposalsLeft--;

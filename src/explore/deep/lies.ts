@@ -1,6 +1,6 @@
 /**
- * How the liars of a deep run behave. They go on after the network has healed. So they never drop or delay a
- * message, which would count as a bad network. A puppet leaves a message out by not releasing it.
+ * How the liars of a deep run behave. They go on after the network has healed.
+ * A puppet leaves a message out by not releasing it.
  */
 
 import type { ReplicaId } from '../../core/kernel/ids.ts';

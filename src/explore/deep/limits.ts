@@ -8,7 +8,7 @@ export const limits = {
   lastEvents: 60,
   /** A wait on the healed network is given up after this many events. The run then counts as stalled. */
   waitEvents: 30_000,
-  /** The same for a wait to which no verdict sets a time limit. */
+  /** A wait to which no verdict sets a time limit is cut short after this many. */
   unpromisedEvents: 400,
   /** Replicas that all execute this many further slots have recovered, even if they are never level. */
   idleSlots: 100,

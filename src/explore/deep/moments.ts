@@ -3,11 +3,11 @@
 import type { ReplicaEvent } from '../../core/kernel/trace.ts';
 import { type DeepSituation, listExecutedSlots, listTypes } from './situation.ts';
 
-export type Moment = (event: ReplicaEvent, situation: DeepSituation) => boolean;
+export type FaultTrigger = (event: ReplicaEvent, situation: DeepSituation) => boolean;
 
-export function drawMoment(situation: DeepSituation): Moment {
+export function drawTrigger(situation: DeepSituation): FaultTrigger {
   const { rng } = situation;
-  return rng.pick<Moment>('moment', [
+  return rng.pick<FaultTrigger>('moment', [
     sendsOneOf(listTypes(situation, /proposal/)),
     sendsOneOf(listTypes(situation, /vote/)),
     sendsOneOf(rng.some('moment-types', listTypes(situation, /./))),
@@ -19,12 +19,12 @@ export function drawMoment(situation: DeepSituation): Moment {
   ]);
 }
 
-export function sendsOneOf(types: readonly string[]): Moment {
+export function sendsOneOf(types: readonly string[]): FaultTrigger {
   return ({ sent }) => sent.some(({ message, resend }) => !resend && types.includes(message.type));
 }
 
 /** A rare rule gets as many faults as one that fires all the time. */
-function usesNewRule(): Moment {
+function usesNewRule(): FaultTrigger {
   const used = new Set<string>();
   return ({ replica, effects }) => {
     const before = used.size;

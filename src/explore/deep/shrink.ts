@@ -2,10 +2,11 @@
 
 import { known } from '../../assembly/known.ts';
 import { findCrossFieldError } from '../../core/scenario/checks/cross-check.ts';
+import { limits as fileLimits } from '../../core/scenario/limits.ts';
 import type { SessionFile } from '../../core/scenario/types.ts';
 import { caseCandidates } from '../minimise/candidates/candidates.ts';
 import { type FailingCase, toScenario, toSessionFile } from '../minimise/candidates/case.ts';
-import { caseKey, STORY_LENGTH, usualOptions } from '../minimise/minimise.ts';
+import { caseKey, usualOptions } from '../minimise/minimise.ts';
 import { createShrinker } from '../minimise/shrink/shrinker.ts';
 import { type Failure, type Judgement, judge } from './judge.ts';
 import { limits } from './limits.ts';
@@ -30,10 +31,10 @@ export async function shrink(
     left -= limits.trialEvents + (trial?.harness.engine.state.events ?? 0);
     shrinker.answer({ breaks: again !== null, final: true });
   }
-  return toSessionFile(shrinker.best, [because.slice(0, STORY_LENGTH)], () => null);
+  return toSessionFile(shrinker.best, [because.slice(0, fileLimits.sentenceCharacters)], () => null);
 }
 
-/** Null if the case is no valid scenario. */
+/** Null if the case is not a valid scenario. */
 async function repeat(candidate: FailingCase, maxEvents: number): Promise<Judgement | null> {
   const scenario = toScenario(candidate);
   if (findCrossFieldError(scenario, known) !== null) return null;

@@ -225,7 +225,7 @@ export async function describeSmallestCase(best: FailingCase, property: string) 
   };
 }
 
-export const STORY_LENGTH = 600;
+const STORY_LENGTH = 600;
 
 /** A digest, because thousands of trials with thousands of commands would fill the memory. */
 export function caseKey(of: FailingCase): string {

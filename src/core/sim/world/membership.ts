@@ -97,8 +97,8 @@ export function membersNeededBy(group: readonly ReplicaId[], world: Progress): r
 }
 
 /**
- * Where members lead as often as their weights say: in about so many turns, each member of a group's heaviest
- * quorum leads once. It is 0 for other protocols.
+ * Where members lead as often as their weights say: in about this many turns, each member of a group's
+ * heaviest quorum leads once. It is 0 for other protocols.
  */
 export function leaderCycleOf(groups: readonly (readonly ReplicaId[])[], world: Progress): number {
   if (world.cluster.members?.weighted !== true) return 0;
