@@ -77,6 +77,8 @@ export function beginEvent(
     case 'command':
       if (event.refused !== null) return 0;
       applyCommand(state, event.command, config);
+      // A delay adds to the time that the message still needed.
+      if (event.delayed) state.settledAt = Math.max(state.settledAt, event.delayed.dueAt);
       if (config.cluster.work !== undefined) state.wasAbsent ||= isChainAbsent(state);
       return sign.command;
     case 'client': {
