@@ -1,17 +1,17 @@
 /**
  * Writes the service worker for the built page: the code of src/sw with a list of all files of this build and
- * their digests. It is a plugin, so every build of the page works offline. Vite's existing plugins for this
- * bring a library of strategies; this one needs a single file, which also states what the worker must never
- * do.
+ * their digests. It is a plugin, so every build of the page works offline. Workbox would replace little of
+ * it, because its precache fetches each file alone and deletes the files that an open page still needs.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
+import { writeArchives } from './page/archives.mjs';
 import { fromRoot } from './run.mjs';
 
 /** Files that are not needed to open the page. */
-const EXCLUDED = /(\.map|^sw\.js|^schema\/.*|^licenses\.md|^files\.json|\/classic-\w{8}\.js)$/;
+const EXCLUDED = /(\.map|^sw\.js|^(schema|offline)\/.*|^licenses\.md|^files\.json|\/classic-\w{8}\.js)$/;
 /** These are kept only after a visit to the workshop. */
 const WORKSHOP = /assets\/workshop\./;
 
@@ -49,14 +49,21 @@ export async function writeServiceWorker(folder) {
  * @returns {import('../src/sw/versions.ts').CacheManifest}
  */
 function buildManifest(folder) {
-  const files = hashFiles(folder)
+  const all = hashFiles(folder)
     .filter(([path]) => !EXCLUDED.test(path))
-    .map(([path, digest]) => /** @type {const} */ ([path === 'index.html' ? './' : `./${path}`, digest]));
-  const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);
+    .map(([path, digest]) => /** @type {const} */ ([`./${path}`, digest]));
+  const files = new Map(all.filter(([path]) => !WORKSHOP.test(path)));
+  const pageDigest = files.get('./index.html') ?? '';
+  files.delete('./index.html');
+  const archives = writeArchives(folder, [...files.keys()]);
+  for (const [path] of archives.flatMap(({ parts }) => parts)) files.delete(path);
+  const version = createHash('sha256').update(JSON.stringify(all)).digest('hex').slice(0, 16);
   return {
     version,
-    files: files.filter(([path]) => !WORKSHOP.test(path)),
-    workshop: files.filter(([path]) => WORKSHOP.test(path)),
+    page: ['./', pageDigest],
+    archives,
+    files: [...files],
+    workshop: all.filter(([path]) => WORKSHOP.test(path)),
   };
 }
 

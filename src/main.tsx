@@ -11,7 +11,7 @@ import { screenForHash } from './app/routes/screens.ts';
 import { App } from './app/shell/app.tsx';
 import { prepareEmbed } from './app/shell/embed/prepare.ts';
 import { startEmbed } from './app/shell/embed/start.ts';
-import { keepOffline } from './app/shell/offline.ts';
+import { keepOffline, waitUntilIdle } from './app/shell/offline/start.ts';
 import { watchForTranslator } from './app/shell/translation/watch.ts';
 import type { PageServices } from './app/store/hooks/use-store.ts';
 import { notifyOfSingleThread, notifyOnce, SENTENCES } from './app/store/state/browser-notices.ts';
@@ -77,10 +77,11 @@ function startPage(): void {
     void import('./app/shell/custom-protocol.ts').then(({ followCustomProtocol }) =>
       followCustomProtocol(store, own),
     );
-  else if (scorm === undefined)
-    keepOffline(waitForFirstAnswer(store, player.store).then(preloadFirstLesson), () =>
-      notifyOnce(store, SENTENCES.newVersion),
-    );
+  else if (scorm === undefined) {
+    // Some screens never ask an engine.
+    const loaded = Promise.race([waitForFirstAnswer(store, player.store), waitUntilIdle()]);
+    keepOffline(loaded.then(preloadFirstLesson), () => notifyOnce(store, SENTENCES.newVersion));
+  }
 }
 
 function startScorm(course: string, mount: (start: ReactNode) => void): void {

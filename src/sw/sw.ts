@@ -1,25 +1,20 @@
 /**
- * The service worker: it lets the page open offline after one visit. It installs a version completely or not
- * at all, and checks every file against its digest from the build. An open page keeps using the files of its
- * own version, whose names contain their digests. The next visit gets the newest version.
+ * The service worker: it lets the page open offline after one visit. It uses a version only when it is
+ * complete, and checks every file against its digest from the build. An open page keeps using the files of
+ * its own version, whose names contain their digests. The next visit gets the newest version.
  */
+import { downloadVersion, keepFile } from './download.ts';
 import { type CacheManifest, cachesToKeep } from './versions.ts';
 
 /** The build fills this in (scripts/offline.mjs). */
 declare const OFFLINE_MANIFEST: CacheManifest;
 declare const self: ServiceWorkerGlobalScope;
 
-const { version, files, workshop } = OFFLINE_MANIFEST;
+const manifest = OFFLINE_MANIFEST;
 const home = new URL('./', self.location.href);
 /** The prefix contains the folder, because one origin can host several copies of the page. */
 const prefix = `quorumscope ${home.pathname} `;
-const name = `${prefix}${version}`;
-
-/** The sandbox holds the lock of this name while a run plays. */
-const PLAYING = 'quorumscope playing';
-/** Browsers give an installation five minutes. */
-const FETCH_TIMEOUT_MS = 120_000;
-const FILES_AT_ONCE = 12;
+const name = `${prefix}${manifest.version}`;
 
 self.addEventListener('install', (event) => {
   event.waitUntil(
@@ -48,45 +43,36 @@ self.addEventListener('fetch', (event) => {
   } else event.respondWith(cachedOrFetched(request));
 });
 
-/** Caches all files. If one is missing or has another digest, the whole version is discarded. */
+/** If it fails, the next installation resumes it. */
 async function keepAll(): Promise<void> {
-  const cache = await caches.open(name);
-  const requests = files.map(
-    ([path, integrity]) =>
-      new Request(new URL(path, home), {
-        integrity,
-        cache: isImmutable(path) ? 'default' : 'no-cache',
-      }),
-  );
-  const signal = AbortSignal.timeout(FETCH_TIMEOUT_MS);
   try {
-    for (let from = 0; from < requests.length; from += FILES_AT_ONCE) {
-      // Fetching would cost a playing run some of its frames.
-      await navigator.locks.request(PLAYING, { signal }, () => {}).catch(() => undefined);
-      await cache.addAll(requests.slice(from, from + FILES_AT_ONCE));
-    }
+    await removeIncompleteVersions();
+    await downloadVersion(await caches.open(name), manifest);
   } catch (error) {
-    await caches.delete(name);
+    // A full disk needs the space for the visitor's own work.
+    if (error instanceof DOMException && error.name === 'QuotaExceededError') await caches.delete(name);
     throw error;
   }
 }
 
-/** Files under assets have their digest in their name. Only the old guide's names now hold another page. */
-function isImmutable(path: string): boolean {
-  return path.startsWith('./assets/') && !path.startsWith('./assets/guide-');
+async function removeIncompleteVersions(): Promise<void> {
+  for (const other of await listVersions())
+    if (other !== name && !(await caches.match(home, { cacheName: other }))) await caches.delete(other);
 }
 
-/** The page has just loaded these files, so most come from an earlier version or the browser's own cache. */
 async function keepWorkshop(): Promise<void> {
   const cache = await caches.open(name);
-  for (const [path, integrity] of workshop) {
-    const request = new Request(new URL(path, home), { integrity });
-    if (!(await cache.match(request))) await cache.put(request, await cachedOrFetched(request));
-  }
+  for (const file of manifest.workshop) await keepFile(cache, file);
+}
+
+/** The names of this page's caches, the oldest first. */
+async function listVersions(): Promise<readonly string[]> {
+  const names = await caches.keys().catch(() => []);
+  return names.filter((key) => key.startsWith(prefix));
 }
 
 /**
- * Notes the links with which older versions of the page were opened, for src/app/shell/offline.ts. A client's
+ * Notes the links with which older versions of the page were opened, for src/app/shell/offline. A client's
  * `url` is its creation URL (Service Workers, section 4.2), so it has a link that the page has since
  * replaced.
  */
@@ -106,20 +92,20 @@ function isPage({ pathname }: URL): boolean {
 
 /** Keeps a few earlier versions for pages that are still open. */
 async function removeOldVersions(): Promise<void> {
-  const ours = (await caches.keys()).filter((key) => key.startsWith(prefix));
+  const ours = await listVersions();
   const keptVersions = cachesToKeep(ours, name);
   await Promise.all(ours.filter((key) => !keptVersions.includes(key)).map((key) => caches.delete(key)));
 }
 
 /** A file from any cached version, or else from the network. */
 async function cachedOrFetched(request: Request): Promise<Response> {
-  const ours = (await caches.keys()).filter((key) => key.startsWith(prefix));
+  const ours = await listVersions();
   return (await kept(request.url, [name, ...ours])) ?? fetch(request);
 }
 
 async function kept(address: string, names: readonly string[]): Promise<Response | null> {
   for (const cacheName of names) {
-    const found = await caches.match(address, { cacheName });
+    const found = await caches.match(address, { cacheName }).catch(() => undefined);
     if (found !== undefined) return found;
   }
   return null;
@@ -135,6 +121,6 @@ async function unregisterIfGone(): Promise<void> {
   const answer = await fetch(self.location.href, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
   if (answer === null || (answer.status !== 404 && answer.status !== 410)) return;
   await self.registration.unregister();
-  const ours = (await caches.keys()).filter((key) => key.startsWith(prefix));
+  const ours = await listVersions();
   await Promise.all(ours.map((key) => caches.delete(key)));
 }

@@ -1,12 +1,24 @@
 /** The manifest of a version, and the choice of versions to keep when a new one is installed. */
 
+/** A path below the page's folder, and the `sha256-…` of its content. */
+export type BuiltFile = readonly [path: string, integrity: string];
+
+/** Small files of one content type in one download (scripts/page/archives.mjs). */
+export interface Archive {
+  readonly file: BuiltFile;
+  readonly type: string;
+  readonly parts: readonly (readonly [path: string, bytes: number])[];
+}
+
 export interface CacheManifest {
   /** The digest of all files. */
   readonly version: string;
-  /** Each file's path below the page's folder ('./' is the page), and the `sha256-…` of its content. */
-  readonly files: readonly (readonly [path: string, integrity: string])[];
+  readonly page: BuiltFile;
+  readonly archives: readonly Archive[];
+  /** The files that are in no archive. */
+  readonly files: readonly BuiltFile[];
   /** The compiler and the judge. They are large, and are kept only for a visitor of the workshop. */
-  readonly workshop: CacheManifest['files'];
+  readonly workshop: readonly BuiltFile[];
 }
 
 /** The number of versions to keep, including the current one. */

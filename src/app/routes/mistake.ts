@@ -1,8 +1,8 @@
 /**
  * An address that the page cannot read. It stays as it is, because it may be right and the page too old: an
- * offline copy opens first, and fetches the newer version meanwhile (../shell/offline.ts).
+ * offline copy opens first, and fetches the newer version meanwhile (../shell/offline/start.ts).
  */
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
 interface Mistakes {
@@ -22,7 +22,7 @@ export function markUnread(hash: string, sentence: string | null = null): void {
 
 /** For a screen that says itself why it cannot open its address. */
 export function useUnread(hash: string, isUnread: boolean): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isUnread) markUnread(hash);
   }, [hash, isUnread]);
 }

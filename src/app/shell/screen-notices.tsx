@@ -12,6 +12,7 @@ import { BLOCKED, fullText, useLocalTrouble } from '../storage/local.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { type LocalFailure, useSettingTrouble } from '../store/state/web-storage.ts';
 import { Button } from '../widgets/button.tsx';
+import { useOffline } from './offline/state.ts';
 
 interface SavedNotice {
   readonly what: string;
@@ -42,6 +43,16 @@ export function ScreenNotices({ screen }: { readonly screen: Screen }) {
   const hash = useHash();
   const mistake = useMistakes(({ unread, sentence }) => (unread === hash ? sentence : null));
   const saved = isKeptInBrowser() ? SAVED[screen] : undefined;
+  const waiting = useOffline((state) => state.waiting);
+  // A screen that has only ignored a part of its address stays in use.
+  if (waiting?.hash === hash && mistake === null)
+    return (
+      <p className="awaits-version empty-state muted" role="status">
+        {waiting.isDownloading
+          ? 'A newer version of Quorumscope is loading. Your link will open as soon as it is here.'
+          : 'Checking whether this link needs a newer version of Quorumscope …'}
+      </p>
+    );
   return (
     <>
       {mistake !== null && <Line key={hash} about="Address" text={mistake} />}

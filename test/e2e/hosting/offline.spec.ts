@@ -52,9 +52,22 @@ test('the page is kept, renewed, and works without a network', async ({ page, si
 test('a link that the copy cannot read opens in the new version', async ({ page, site }) => {
   cpSync(fromRoot('dist'), site.folder, { recursive: true });
   await visit(page, site.address);
+  await test.step('without a newer version, the mistake is shown', async () => {
+    await page.goto(`${site.address}#/lesson/no-such-lesson`);
+    await expect(page.getByRole('alert')).toBeVisible();
+  });
   await page.goto('about:blank');
   await publishSmall(site, 'Second edition');
+  // Another tab holds the download back.
+  const other = await page.context().newPage();
+  await other.goto(`${site.address}start.js`);
+  await other.evaluate(
+    () => void navigator.locks.request('quorumscope playing', () => new Promise(() => {})),
+  );
   await page.goto(`${site.address}#/new-protocol/its-scenario?at=4`);
+  await expect(page.locator('.awaits-version')).toContainText('is loading');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await other.close();
   await afterUpdate(page, () => expect(page).toHaveTitle('Second edition', { timeout: 5_000 }));
   expect(new URL(page.url()).hash).toBe('#/new-protocol/its-scenario?at=4');
 });
@@ -89,7 +102,64 @@ test('the copy waits while a run plays', async ({ page, site }) => {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { polling: 100 });
 });
 
-test('half a version is never kept', async ({ page, site }) => {
+test('a screen without an engine starts the copy, which resumes on a host that fails', async ({ page }) => {
+  const requested = [];
+  const served = [];
+  let isDown = true;
+  const rewrite = (path) => {
+    if (path !== 'sw.js' && requested.length === 0) return null;
+    const isFirstTry = !requested.includes(path);
+    requested.push(path);
+    if (isFirstTry && requested.length % 10 === 0) throw new Error('every tenth request fails once');
+    if (isDown && path === 'start.js') throw new Error('one file fails until the installation ends');
+    served.push(path);
+    return null;
+  };
+  const host = await serve({ root: fromRoot('dist'), base: '/a/b/', port: 0, rewrite });
+  // The Menu's own files must not meet the failures.
+  await page.addInitScript(() => {
+    const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
+    const opened = new Promise((menuIsOpen) => Object.assign(globalThis, { menuIsOpen }));
+    navigator.serviceWorker.register = (...all) => opened.then(() => register(...all));
+  });
+  try {
+    await page.goto(`${host.address}#/learn`);
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await expectCopy(page, 'saving');
+    await page.evaluate('menuIsOpen()');
+    await expectCopy(page, 'failed');
+    isDown = false;
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await expectCopy(page, 'ready');
+  } finally {
+    await host.close();
+  }
+  expect(requested.length).toBeLessThanOrEqual(200);
+  const archives = served.filter((path) => path.startsWith('offline/'));
+  expect(archives.toSorted()).toEqual(readdirSync(fromRoot('dist/offline')).map((name) => `offline/${name}`));
+  await page.goto(`${host.address}#/lesson/election`);
+  await page.reload();
+  await waitUntilIdle(page);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('with a full disk, the copy gives its space back and the page works online', async ({ page, site }) => {
+  cpSync(fromRoot('dist'), site.folder, { recursive: true });
+  const debug = await page.context().newCDPSession(page);
+  await debug.send('Storage.overrideQuotaForOrigin', {
+    origin: new URL(site.address).origin,
+    quotaSize: 1e6,
+  });
+  await page.goto(`${site.address}#/pbft/primary-crash`);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await expectCopy(page, 'failed');
+  await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([]);
+  await page.goto(`${site.address}#/lesson/election`);
+  await waitUntilIdle(page);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('half a version is never used', async ({ page, site }) => {
   await publishSmall(site, 'First edition');
   await visit(page, site.address);
   await publishSmall(site, 'Second edition');
@@ -142,6 +212,10 @@ test('a page that was taken away does not live on', async ({ page, site }) => {
   const response = await page.reload();
   expect(response?.status()).toBe(404);
 });
+
+function expectCopy(page: Page, status: string) {
+  return expect(page.locator('[data-copy]')).toHaveAttribute('data-copy', status, { timeout: 60_000 });
+}
 
 async function firstVisit(page: Page, { address }: Site): Promise<void> {
   const problems: string[] = [];
@@ -237,7 +311,7 @@ async function withoutNetwork(page: Page): Promise<void> {
   await debug.send('Network.enable');
   await debug.send('Network.setBypassServiceWorker', { bypass: true });
   await page.getByRole('combobox').fill('lapsed');
-  await expect(page.getByRole('option').first()).toHaveAttribute('href', /^#\/manual\//);
+  await expect(page.locator('[role=option][href^="#/manual/"]').first()).toBeVisible();
   await debug.detach();
 }
 

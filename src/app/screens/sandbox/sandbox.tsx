@@ -18,7 +18,7 @@ import { listenForKeys } from './keys.ts';
 import { syncWithUrl } from './url-sync.ts';
 import './sandbox.css';
 
-/** The service worker waits for the lock of this name (src/sw/sw.ts). */
+/** The service worker waits for the lock of this name (src/sw/download.ts). */
 const PLAYING = 'quorumscope playing';
 
 const HeaderBar = lazyPart(() => import('./cards/controls.ts'), 'HeaderBar');

@@ -3,7 +3,7 @@
  * replaces the list.
  */
 import { BookOpen, CircleQuestionMark, Download, FolderOpen, History, Link, NotebookPen } from 'lucide-react';
-import { type RefObject, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useRef, useState } from 'react';
 import { manualHash } from '../../manual/address.ts';
 import { hasManual } from '../../manual/files.ts';
 import { findHelpPage } from '../../manual/help.ts';
@@ -16,6 +16,7 @@ import { PageContext, type PageServices, useActions, useEngine, useUi } from '..
 import { Button } from '../../widgets/button.tsx';
 import { Checkbox } from '../../widgets/fields/checkbox.tsx';
 import { AnchoredPopover } from '../../widgets/popover.tsx';
+import { type CopyStatus, useOffline } from '../offline/state.ts';
 import { toSandbox } from './open-files.ts';
 import { Share } from './share.tsx';
 import '../../widgets/controls.css';
@@ -152,6 +153,7 @@ function List({ show, onOpenFile, onClose }: ListProps) {
       ))}
       {hasManual() && <HelpLink onOpened={onClose} />}
       <Themes />
+      <OfflineStatus />
       <a className="hint" href="licenses.md" target="_blank" rel="noopener">
         Open-source licences
       </a>
@@ -166,6 +168,22 @@ function HelpLink({ onOpened }: { readonly onOpened: () => void }) {
     <a className="button quiet" href={hash} target="_blank" rel="noopener" onClick={onOpened}>
       <BookOpen size={16} /> Help <span className="hint">opens the manual in a new tab</span>
     </a>
+  );
+}
+
+const COPY_SENTENCES: Readonly<Record<CopyStatus, string>> = {
+  none: 'This page needs a connection.',
+  saving: 'Saving a copy for offline use …',
+  ready: 'This page is ready for offline use.',
+  failed: 'The offline copy could not be saved yet.',
+};
+
+function OfflineStatus(): ReactNode {
+  const copy = useOffline((state) => state.copy);
+  return (
+    <p className="hint" aria-live="polite" data-copy={copy}>
+      {COPY_SENTENCES[copy]}
+    </p>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The page for every address that leads nowhere. It offers the nearest one that exists. */
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { hasManual, useManualFile } from '../../manual/files.ts';
 import { useMistakes } from '../../routes/mistake.ts';
 import { screenForHash } from '../../routes/screens.ts';
@@ -18,7 +18,7 @@ const MAX_SHOWN = 80;
 
 export function UnknownScreen(): ReactNode {
   const hash = useHash();
-  useEffect(() => markWhileShown(hash), [hash]);
+  useLayoutEffect(() => markWhileShown(hash), [hash]);
   // The catalogue loads every protocol, and a word that resembles a screen does not need it.
   const isNearScreen = useMemo(() => /^#\/\w+$/.test(hash) && findNearestPlace(hash, []) !== null, [hash]);
   const { value: catalogue, loading } = useAsk(isNearScreen ? null : 'catalogue', (engine) =>

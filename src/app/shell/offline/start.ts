@@ -1,0 +1,100 @@
+/**
+ * Registers the service worker, so that the page opens without a network after the first visit. Browsers
+ * without service workers only lose that.
+ */
+import { useMistakes } from '../../routes/mistake.ts';
+import { recoverLink } from './recover-link.ts';
+import { useOffline } from './state.ts';
+
+/** The page is idle when no file has arrived for this long. */
+const IDLE_MS = 2000;
+/** The pauses before a failed download is resumed. After the last one, the next visit resumes it. */
+const RESUME_DELAYS_MS = [10_000, 60_000, 300_000];
+/** How long an unreadable address waits for a host that does not answer. */
+const MAX_CHECK_MS = 5000;
+
+/**
+ * @param loaded resolves when the page has the files of its first picture
+ * @param onNewVersion called when another version takes over while the page is open
+ */
+export function keepOffline(loaded: Promise<void>, onNewVersion: () => void): void {
+  // A sandboxed frame has no origin, and throws at the first touch.
+  if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return;
+  const { serviceWorker } = navigator;
+  let wasKept = serviceWorker.controller !== null;
+  let isOutdated = false;
+  useOffline.setState({ copy: wasKept ? 'ready' : 'saving' });
+  serviceWorker.addEventListener('controllerchange', () => {
+    isOutdated = wasKept;
+    wasKept = true;
+    if (isOutdated && isUnread()) location.reload();
+    else if (isOutdated) onNewVersion();
+  });
+  useMistakes.subscribe(() => {
+    if (isOutdated && isUnread()) location.reload();
+    else if (wasKept && isUnread()) void waitForNewVersion(location.hash);
+  });
+  if (wasKept) recoverLink(location.hash).catch(() => undefined);
+  void loaded.then(() => {
+    addEventListener('online', () => register([]));
+    return register(RESUME_DELAYS_MS);
+  });
+}
+
+export function waitUntilIdle(): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      observer.disconnect();
+      resolve();
+    };
+    let timer = setTimeout(finish, IDLE_MS);
+    const observer = new PerformanceObserver(() => {
+      clearTimeout(timer);
+      timer = setTimeout(finish, IDLE_MS);
+    });
+    observer.observe({ type: 'resource' });
+  });
+}
+
+async function register([delay, ...laterDelays]: readonly number[]): Promise<void> {
+  const registration = await navigator.serviceWorker
+    .register('./sw.js', { updateViaCache: 'none' })
+    .catch(() => undefined);
+  const hasCopy = (): boolean => Boolean(registration?.active ?? navigator.serviceWorker.controller);
+  if (!hasCopy()) {
+    useOffline.setState({ copy: 'saving' });
+    await waitForWorker(registration);
+  }
+  useOffline.setState({ copy: hasCopy() ? 'ready' : 'failed' });
+  if (!hasCopy() && delay !== undefined) setTimeout(register, delay, laterDelays);
+}
+
+function isUnread(): boolean {
+  const { unread, unknown } = useMistakes.getState();
+  return [unread, unknown].includes(location.hash);
+}
+
+/** A newer version may read an address that this one cannot. If one takes over, the page reloads. */
+async function waitForNewVersion(hash: string): Promise<void> {
+  const stopWaiting = (): void => useOffline.setState({ waiting: null });
+  useOffline.setState({ waiting: { hash, isDownloading: false } });
+  const timer = setTimeout(stopWaiting, MAX_CHECK_MS);
+  const registration = await navigator.serviceWorker.getRegistration().catch(() => undefined);
+  const findNewer = (): ServiceWorker | null | undefined => registration?.installing ?? registration?.waiting;
+  if (!findNewer()) await registration?.update().catch(() => undefined);
+  clearTimeout(timer);
+  if (findNewer()) useOffline.setState({ waiting: { hash, isDownloading: true } });
+  if (!(await waitForWorker(registration))) stopWaiting();
+}
+
+/** True when the worker that is being installed has taken over, and false if it fails or there is none. */
+function waitForWorker(registration: ServiceWorkerRegistration | undefined): Promise<boolean> {
+  const worker = registration?.installing ?? registration?.waiting;
+  return new Promise((resolve) => {
+    if (!worker) resolve(false);
+    worker?.addEventListener('statechange', () => {
+      if (worker.state === 'activated') resolve(true);
+      if (worker.state === 'redundant') resolve(false);
+    });
+  });
+}

@@ -1,0 +1,70 @@
+/** Downloads a version into its cache. It skips what is already there, so it resumes after a failure. */
+import type { Archive, BuiltFile, CacheManifest } from './versions.ts';
+
+/** The sandbox holds the lock of this name while a run plays. */
+const PLAYING = 'quorumscope playing';
+/** Browsers give an installation five minutes. */
+const MAX_WAIT_MS = 120_000;
+const REQUESTS_AT_ONCE = 6;
+const RETRY_DELAYS_MS = [200, 1000, 3000];
+
+/** The page itself comes last, so a cache that has it is complete. */
+export async function downloadVersion(cache: Cache, { page, files, archives }: CacheManifest): Promise<void> {
+  const queue = [
+    ...archives.map((archive) => () => keepArchive(cache, archive)),
+    ...files.map((file) => () => keepFile(cache, file)),
+  ];
+  const signal = AbortSignal.timeout(MAX_WAIT_MS);
+  const work = async (): Promise<void> => {
+    for (let keep = queue.shift(); keep !== undefined; keep = queue.shift()) {
+      // Fetching would cost a playing run some of its frames.
+      await navigator.locks.request(PLAYING, { signal }, () => {}).catch(() => undefined);
+      await keep();
+    }
+  };
+  await Promise.all(Array.from({ length: REQUESTS_AT_ONCE }, work));
+  await keepFile(cache, page);
+}
+
+export async function keepFile(cache: Cache, file: BuiltFile): Promise<void> {
+  const [path] = file;
+  if (await cache.match(path)) return;
+  const ofEarlierVersion = isImmutable(path) ? await caches.match(path) : undefined;
+  await cache.put(path, ofEarlierVersion ?? (await fetchWithRetries(file)));
+}
+
+async function keepArchive(cache: Cache, { file, type, parts }: Archive): Promise<void> {
+  const kept = await Promise.all(parts.map(([path]) => cache.match(path)));
+  if (!kept.includes(undefined)) return;
+  const response = await fetchWithRetries(file);
+  const unpacked = response.body?.pipeThrough(new DecompressionStream('gzip'));
+  const content = await new Response(unpacked).arrayBuffer();
+  // The parts inherit the host's other headers, because a worker takes its security policy from them.
+  const headers = new Headers(response.headers);
+  headers.set('Content-Type', type);
+  headers.delete('Content-Length');
+  headers.delete('Content-Encoding');
+  let offset = 0;
+  for (const [path, bytes] of parts) {
+    await cache.put(path, new Response(content.slice(offset, offset + bytes), { headers }));
+    offset += bytes;
+  }
+}
+
+/** A host's error page has another digest, so it fails like a lost connection. */
+async function fetchWithRetries([path, integrity]: BuiltFile): Promise<Response> {
+  let cache: RequestCache = isImmutable(path) ? 'default' : 'no-cache';
+  for (const delay of RETRY_DELAYS_MS) {
+    const response = await fetch(path, { integrity, cache }).catch(() => null);
+    if (response !== null) return response;
+    // The browser's own cache may hold the wrong answer.
+    cache = 'reload';
+    await new Promise((resolve) => setTimeout(resolve, delay));
+  }
+  return fetch(path, { integrity, cache });
+}
+
+/** Files under assets have their digest in their name. Only the old guide's names now hold another page. */
+function isImmutable(path: string): boolean {
+  return path.startsWith('./assets/') && !path.startsWith('./assets/guide-');
+}
