@@ -21,6 +21,7 @@ export interface Variation {
 const changes: readonly (readonly [RegExp, (text: string, before: unknown) => object])[] = [
   [/^(\d+) replicas$/, (text) => ({ protocol: { replicas: parseNumber(text) } })],
   [/^f = (\d+)$/, (text) => ({ protocol: { faults: parseNumber(text) } })],
+  [/^quorum (\d+)$/, (text) => ({ protocol: { options: { own: { quorum: parseNumber(text) } } } })],
   [/^seed (\d+)$/, (text) => ({ seed: parseNumber(text) })],
   [/^bugs? (.*)$/, (text) => ({ protocol: { bugs: text.split(',').map((bug) => bug.trim()) } })],
   [/^no bugs?()$/, () => ({ protocol: { bugs: [] } })],
@@ -36,19 +37,30 @@ const changes: readonly (readonly [RegExp, (text: string, before: unknown) => ob
 /** What a scenario says of its own run is not true of a changed one, and a lesson gives its own names. */
 export const UNTOLD = { story: null, names: null, captions: null, conclusion: null, expect: null };
 
+/** `scenario: bank` is a run of PBFT in which only account 1 has money, and nothing happens yet. */
+const BANK = {
+  base: 'fork-two-colluders',
+  patch: {
+    title: 'Alice’s bank',
+    protocol: { replicas: 4 },
+    commands: [],
+    workload: { count: 0, opening: [{ account: 1, asset: 'USD', amount: '100' }] },
+  },
+};
+
 export async function loadScenarioSession(
   scenario: ScriptLine,
   withs: readonly ScriptLine[],
   { replicas, seed }: Variation,
 ): Promise<PageSession> {
   const isOwn = scenario.text.startsWith('{');
-  if (!isOwn) await loadCatalogued(scenario.text);
+  const { base, patch } = scenario.text === 'bank' ? BANK : { base: scenario.text, patch: {} };
+  if (!isOwn) await loadCatalogued(base);
   const source = await atLine(scenario, () =>
-    isOwn
-      ? parseObject(scenario.text)
-      : findSource(requireOneOf('a scenario', loadedIds(), scenario.text), known),
+    isOwn ? parseObject(scenario.text) : findSource(requireOneOf('a scenario', loadedIds(), base), known),
   );
   let value = applyMergePatch(source, { ...(!isOwn && UNTOLD), seed, protocol: { replicas } });
+  value = applyMergePatch(value, patch);
   for (const line of withs) {
     await loadPackFor(value);
     value = applyMergePatch(value, await atLine(line, () => parseChange(line.text, value)));
