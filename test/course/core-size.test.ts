@@ -1,0 +1,38 @@
+/** The core stays short, and lets the learner act early and often. `COUNTS=1` prints each lesson's counts. */
+import { expect, it } from 'vitest';
+import { type LessonStep, readLesson } from '../../src/course/lessons/model/lesson.ts';
+import { arrangeLessons } from '../../src/course/path/model/curriculum.ts';
+import { singleLine } from '../../src/course/script/model/lines.ts';
+import { lessons } from '../support/course.ts';
+
+/** A screen is a beat, the result of its question, or a line of a proof. */
+function listScreens({ section, before, question, proof, after }: LessonStep): string[] {
+  const hasTools = singleLine(section.lines, 'tools') !== undefined;
+  return [
+    ...before.map(() => 'beat'),
+    ...(question ? [hasTools ? 'task' : 'question', 'result'] : ['beat']),
+    ...(proof?.lines ?? []).map(() => 'proof'),
+    ...after.map(() => 'beat'),
+  ];
+}
+
+const counts = arrangeLessons(lessons)
+  .filter(({ kind }) => kind === 'core')
+  .flatMap((part) =>
+    part.lessons.map(({ id, text }) => {
+      const path = readLesson(text).steps.filter(({ section }) => !singleLine(section.lines, 'optional'));
+      const screens = path.flatMap(listScreens);
+      const tasks = screens.filter((screen) => screen === 'task').length;
+      return { part: part.id, id, screens: screens.length, tasks, firstTask: screens.indexOf('task') + 1 };
+    }),
+  );
+
+function total(column: 'screens' | 'tasks'): number {
+  return counts.reduce((sum, lesson) => sum + lesson[column], 0);
+}
+
+it('the core has few screens, and many tasks on the picture', () => {
+  if (process.env.COUNTS) console.table([...counts, { screens: total('screens'), tasks: total('tasks') }]);
+  expect(total('screens')).toBeLessThanOrEqual(395);
+  expect(total('tasks')).toBeGreaterThanOrEqual(17);
+});
