@@ -2,6 +2,14 @@
 import type { DisplayNames } from '../../../core/kernel/ids.ts';
 import { applyNames } from '../../../core/text/display-names.ts';
 
+const USUAL_OWNERS = 'accounts Alice, Tom, Susan';
+
+/** The owners of `ring and accounts`, or the earlier ones if it names none. Null for other pictures. */
+export function ownersOnRing(show: string, earlier = USUAL_OWNERS): string | null {
+  const [, owners] = /^ring and (accounts(?: .*)?)$/.exec(show) ?? [];
+  return owners === 'accounts' ? earlier : (owners ?? null);
+}
+
 export function showsAccounts(show: string): boolean {
   return /^accounts( |$)/.test(show);
 }

@@ -7,7 +7,7 @@ import { receivedMessage } from '../../../session/history/taken-in.ts';
 import { limits as sessionLimits } from '../../../session/limits.ts';
 import { openingCursor } from '../../../session/playback/moves.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
-import { showsAccounts } from '../model/accounts.ts';
+import { ownersOnRing, showsAccounts } from '../model/accounts.ts';
 import { figureNameOf } from '../model/figures/names.ts';
 import { limits } from '../model/limits.ts';
 import type { ScriptLine } from '../model/lines.ts';
@@ -37,6 +37,8 @@ export interface ScriptState extends RunPosition, ExpressionContext {
   readonly show: string;
   /** The latest `show: accounts`. Later pictures keep its names for the accounts. */
   readonly owners?: string | undefined;
+  /** True if every ring shows the balances. It lasts from `show: ring and accounts` to `show: ring`. */
+  readonly hasAccounts?: boolean | undefined;
   /** The time at which a diagram begins. */
   readonly shownSince: TimeUs;
   /** It lasts until the end of its step, or of its run. */
@@ -91,12 +93,15 @@ const effects: Readonly<Record<string, Effect>> = {
     throw new Mistake(`expected that '${text}', found that it does not hold at this moment of the run`);
   },
   view: async (text, { run }) => ({ viewer: text === 'all' ? null : parseReplica(text, run) }),
-  async show(text, { run, cursor }) {
+  async show(text, { run, cursor, owners }) {
     if (figureNameOf(text) !== null) {
       (await import('../model/figures/settings.ts')).parseSetting(text);
       return { show: text };
     }
     if (showsAccounts(text)) return { show: text, owners: text };
+    const onRing = ownersOnRing(text, owners);
+    if (onRing !== null) return { show: 'ring', shownSince: 0, owners: onRing, hasAccounts: true };
+    if (text === 'ring') return { show: text, shownSince: 0, hasAccounts: false };
     if (text !== 'diagram from here')
       return { show: requireOneOf('a picture', shownNames, text), shownSince: 0 };
     return { show: 'diagram', shownSince: run.recording.log.index.timeOf(Math.max(0, cursor - 1)) };
@@ -174,7 +179,7 @@ async function openScene(
   const run = await PageRun.begin(session, null, null, KEEPING);
   await loadLabs(run);
   const cursor = await openingCursor(run);
-  const { names = new Map(), show = 'both', owners } = before ?? {};
+  const { names = new Map(), show = 'both', owners, hasAccounts } = before ?? {};
   return {
     run,
     cursor,
@@ -184,6 +189,7 @@ async function openScene(
     viewer: null,
     show: figure ? line.text : show,
     owners,
+    hasAccounts,
     shownSince: 0,
     language: variation.language,
     replaced: before && { ...before, replaced: null, beside: null },
