@@ -279,12 +279,24 @@ export const IMPORT_TABLE = [
     imports: [...APP_IMPORTS, 'app', 'course/*/ui', 'course/path/model', 'explore/situation/client.ts'],
     packages: [...PAGE_PACKAGES, 'zustand'],
   },
-  { files: 'app/shell', imports: [...APP_IMPORTS, 'app', 'course/*/ui'], packages: PAGE_PACKAGES },
+  {
+    files: 'app/shell',
+    imports: [...APP_IMPORTS, 'app', 'course/*/ui'],
+    packages: [...PAGE_PACKAGES, 'minisearch', 'stemmer'],
+  },
   { files: 'app/theme', imports: ['core/kernel (types)'], packages: ['react'] },
   {
     files: 'app',
     imports: APP_IMPORTS,
-    packages: [...PAGE_PACKAGES, 'react-dom', 'zustand', '@tanstack/react-virtual', 'idb', 'mediabunny'],
+    packages: [
+      ...PAGE_PACKAGES,
+      'react-dom',
+      'zustand',
+      '@tanstack/react-virtual',
+      'idb',
+      'mediabunny',
+      'minisearch',
+    ],
   },
   {
     files: 'cli',

@@ -52,6 +52,7 @@ function buildManifest(folder) {
   const all = hashFiles(folder)
     .filter(([path]) => !EXCLUDED.test(path))
     .map(([path, digest]) => /** @type {const} */ ([`./${path}`, digest]));
+  /** @type {Map<string, string>} */
   const files = new Map(all.filter(([path]) => !WORKSHOP.test(path)));
   const pageDigest = files.get('./index.html') ?? '';
   files.delete('./index.html');

@@ -10,9 +10,9 @@ import type { Screen } from '../routes/screens.ts';
 import { useHash } from '../routes/use-route.ts';
 import { BLOCKED, fullText, useLocalTrouble } from '../storage/local.ts';
 import { useActions, useUi } from '../store/hooks/use-store.ts';
+import { useOffline } from '../store/state/offline.ts';
 import { type LocalFailure, useSettingTrouble } from '../store/state/web-storage.ts';
 import { Button } from '../widgets/button.tsx';
-import { useOffline } from './offline/state.ts';
 
 interface SavedNotice {
   readonly what: string;

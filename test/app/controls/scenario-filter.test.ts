@@ -1,7 +1,7 @@
 /** The list of scenarios: its shelves, and its search. */
 
 import { expect, it } from 'vitest';
-import { entriesAbout } from '../../../src/app/controls/header/scenario-list.tsx';
+import { createScenarioFilter } from '../../../src/app/controls/header/scenario-filter.ts';
 import { groupCatalogue } from '../../../src/app/controls/header/sections.ts';
 import { packs } from '../../../src/assembly/protocols.ts';
 import { createEngine } from '../../../src/engine/engine.ts';
@@ -9,12 +9,12 @@ import { labs } from '../../../src/labs/labs.ts';
 
 it('finds words by their beginnings, in any order and however they are written', async () => {
   const catalogue = await createEngine().catalogue();
-  const found = (typed: string) => entriesAbout(catalogue, typed).map(({ id }) => id);
-  expect(found(' ')).toHaveLength(catalogue.length);
+  const filter = createScenarioFilter(catalogue);
+  const found = (typed: string) => filter(typed).map(({ id }) => id);
   expect(found('CRASH two row')).toEqual(['two-primaries-crash']);
   expect(found('pbft n=7')).toContain('lie-spam');
   expect(found('n=7')).toEqual(found('n = 7'));
-  const inTitle = entriesAbout(catalogue, 'crash').map(({ title }) => /\bcrash/i.test(title));
+  const inTitle = filter('crash').map(({ title }) => /\bcrash/i.test(title));
   expect([inTitle, new Set(inTitle).size]).toEqual([inTitle.toSorted().reverse(), 2]);
   const { id, title } = catalogue.at(-1);
   expect(found(title)).toEqual([id]);

@@ -7,9 +7,10 @@ import { MOVED_SECTIONS, oldGuideFiles } from '../../../scripts/page/guide.mjs';
 import { buildManual } from '../../../scripts/page/manual/site.mjs';
 import { parseManualHash } from '../../../src/app/manual/address.ts';
 import { findHelpPage, HELP_PAGES } from '../../../src/app/manual/help.ts';
-import { searchManual } from '../../../src/app/manual/search.ts';
 import { labPages } from '../../../src/app/routes/labs.ts';
 import { abouts } from '../../../src/app/routes/protocols.ts';
+import { listManualPlaces } from '../../../src/app/shell/search/manual-places.ts';
+import { createSearch } from '../../../src/app/shell/search/ranking.ts';
 import { isInScorm } from '../../../src/course/sites/model/packages.ts';
 import { isInDeletedPack } from '../../architecture/docs/markdown.ts';
 import { filesBelow } from '../../architecture/source.ts';
@@ -66,27 +67,6 @@ describe('the real manual', () => {
     expect(findHelpPage('#/teach/grade?example')).toBe('teach/grading');
   });
 
-  it.each([
-    ['lapsed', /^(learn\/glossary|reference\/verdicts)$/],
-    ['What does "lapsed" mean?', /^(learn\/glossary|reference\/verdicts)$/],
-    ['help', /^index$/],
-    ['save progress', /^learn\/course$/],
-    ['max replicas', /^reference\/limits$/],
-    ['raft paper differences', /^protocols\/raft$/],
-    ['getting started', /^learn\/course$/],
-    ['make a node Byzantine', /^experiment\/sandbox$/],
-    ['put run into slides', /^teach\/embeds$/],
-    ['maximum number of nodes', /^reference\/limits$/],
-    ['without internet', /^learn\/course$/],
-    ['language', /^teach\/writing$/],
-    ['blind', /^teach\/accessibility$/],
-    ['embedding', /^teach\/embeds$/],
-    ['assign homework', /^teach\/homework$/],
-  ])('answers the search for %s', (typed, page) => {
-    const [first] = searchManual(read(manual, 'search'), typed);
-    expect(parseManualHash(first.hash).id).toMatch(page);
-  });
-
   it('has every page of the released guide', () => {
     const files = oldGuideFiles();
     const forward = (hash: string) => {
@@ -130,7 +110,7 @@ describe('a small manual', () => {
   };
   const manual = buildManual((path) => texts[path] ?? null);
   const search = (typed: string) =>
-    searchManual(read(manual, 'search'), typed).map(({ hash }) => parseManualHash(hash));
+    createSearch(listManualPlaces(read(manual, 'search')))(typed).map(({ hash }) => parseManualHash(hash));
 
   it('is built in spite of dead links and raw HTML, which it reports', () => {
     expect(manual.problems).toEqual([
@@ -146,20 +126,13 @@ describe('a small manual', () => {
     expect(read(manual, 'pages/files/src/b.ts')).toEqual({ path: 'src/b.ts', text: 'a < b' });
   });
 
-  it('finds a heading first, then a definition, and then a mention', () => {
-    expect(search('plums')).toEqual([
-      { id: 'a', part: 'plum-trees' },
-      { id: 'a', part: 'again-1', passage: 'plum · purple' },
-      { id: 'a', part: 'fruit', passage: expect.stringMatching(/^Plums/) },
-    ]);
-    expect(search('blossom')).toEqual([{ id: 'a', part: 'plum-trees', passage: 'They blossom.' }]);
-    expect(search('lum')).toEqual([]);
+  it('finds a heading first, and otherwise leads to the passage', () => {
+    expect(search('plums')).toHaveLength(2);
+    expect(search('plums')[0]).toEqual({ id: 'a', part: 'plum-trees' });
+    expect(search('ripe purple plum')[0]).toEqual({ id: 'a', part: 'again-1', passage: 'plum · purple' });
   });
 
-  it('falls back on the sections with half of the words, and prefers headings', () => {
-    expect(search('plum blossom')[0]).toMatchObject({ part: 'plum-trees' });
-    expect(search('ripe purple plum')).toEqual([{ id: 'a', part: 'again-1' }]);
-    expect(search('again blossom').map(({ part }) => part)).toEqual(['again', 'again-1', 'plum-trees']);
-    expect(search('ripe sweet plum')).toEqual([]);
+  it.each(['blossom', 'Why is it blossoming?', 'bloss', 'blosom'])('understands "%s"', (typed) => {
+    expect(search(typed)).toMatchObject([{ id: 'a', part: 'plum-trees' }]);
   });
 });

@@ -1,24 +1,33 @@
 /** The bar's search finds every place of the product by its title. */
+
+import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { buildManual } from '../../../scripts/page/manual/site.mjs';
 import { GLOSSARY } from '../../../src/app/format/glossary.ts';
+import { parseManualHash } from '../../../src/app/manual/address.ts';
 import { proofEntries } from '../../../src/app/parts/proof-entries.tsx';
 import { situationEntries } from '../../../src/app/parts/situation-entries.tsx';
 import { labEntries } from '../../../src/app/routes/lab-entries.ts';
 import { abouts } from '../../../src/app/routes/protocols.ts';
 import { screenForHash } from '../../../src/app/routes/screens.ts';
 import { markUnknown } from '../../../src/app/routes/unknown-address.ts';
+import { listManualPlaces } from '../../../src/app/shell/search/manual-places.ts';
 import { findNearestPlace } from '../../../src/app/shell/search/nearest-place.ts';
-import { placesAbout } from '../../../src/app/shell/search/places.ts';
+import { listAllPlaces, listScreens } from '../../../src/app/shell/search/places.ts';
+import { createSearch } from '../../../src/app/shell/search/ranking.ts';
 import { labSubjects, protocolSubjects } from '../../../src/app/shell/search/subjects.ts';
 import { markWhileShown } from '../../../src/app/shell/search/unknown-screen.tsx';
 import { figureEntries } from '../../../src/course/figures/ui/entries.tsx';
 import { lessonEntries } from '../../../src/course/pages/ui/course.ts';
 import { challengeEntries } from '../../../src/course/pages/ui/entries.ts';
 import { learningPathEntries } from '../../../src/course/pages/ui/learning-paths.ts';
+import { listSteps } from '../../../src/course/pages/ui/lesson-text.ts';
 import { practiceEntries } from '../../../src/course/practice/ui/entries.tsx';
 import { createEngine } from '../../../src/engine/engine.ts';
 
 const catalogue = await createEngine().catalogue();
+const manual = JSON.parse(gunzipSync(buildManual().files.get('manual/search.bin')));
+const search = createSearch([...listAllPlaces(catalogue), ...listManualPlaces(manual)]);
 
 it.each([
   ['lesson', 'lesson', lessonEntries()],
@@ -34,16 +43,14 @@ it.each([
   ['scenario', 'sandbox', catalogue],
 ])('finds each %s, and leads to its screen', (kind, screen, all) => {
   const screens = all.map(({ title }) => {
-    const found = placesAbout(title, catalogue).find(
-      (result) => result.kind === kind && result.title === title,
-    );
+    const found = search(title).find((result) => result.kind === kind && result.title === title);
     return found && screenForHash(found.hash);
   });
   expect(screens).toEqual(all.map(() => screen));
 });
 
 it.each(['worker', 'xstate'])('"%s" leads to the tab Inside', (typed) => {
-  const [{ hash }] = placesAbout(typed, catalogue);
+  const [{ hash }] = search(typed);
   expect(screenForHash(hash)).toBe('sandbox');
   expect(hash).toContain('tab=inside');
 });
@@ -53,11 +60,11 @@ it.each([
   ['mailbox', 'tool=mailbox'],
   ['log and ledger', 'tab=replica'],
 ])('"%s" leads to its view of the sandbox', (typed, place) => {
-  expect(placesAbout(typed, catalogue)[0].hash).toContain(place);
+  expect(search(typed)[0].hash).toContain(place);
 });
 
 it('puts the thing that has the typed name first, and knows other names', () => {
-  const first = (typed) => placesAbout(typed, catalogue)[0]?.hash;
+  const first = (typed) => search(typed)[0]?.hash;
   expect(['pbft', 'VIEW', 'split brain', 'backup', 'zzz'].map(first)).toEqual([
     '#/pbft',
     '#/terms/view',
@@ -68,12 +75,12 @@ it('puts the thing that has the typed name first, and knows other names', () => 
 });
 
 it('puts a scenario first if its id is typed', () => {
-  expect(placesAbout('primary-crash', catalogue)[0].hash).toMatch(/^#\/pbft\/primary-crash(\?|$)/);
+  expect(search('primary-crash')[0].hash).toMatch(/^#\/pbft\/primary-crash(\?|$)/);
 });
 
-it('gives no two places one address', () => {
-  const hashes = placesAbout('?', catalogue).map(({ hash }) => hash);
-  expect(hashes.length).toBeGreaterThan(catalogue.length);
+it('lists each address once', () => {
+  const hashes = search('pbft ibft besu').map(({ hash }) => hash);
+  expect(hashes.length).toBeGreaterThan(10);
   expect(new Set(hashes).size).toBe(hashes.length);
 });
 
@@ -93,29 +100,71 @@ it.each([
   ['GST', '#/terms/gst'],
   ['threshold signatures', '#/terms/threshold-signature'],
 ])('"%s" leads to %s', (typed, hash) => {
-  expect(placesAbout(typed, [])[0]?.hash).toBe(hash);
+  expect(search(typed)[0]?.hash).toBe(hash);
+});
+
+it.each([
+  ['why do we need 3f+1 replicas', '#/terms/quorum-intersection'],
+  ['what is equivocation?', '#/terms/equivocation'],
+  ['how does the view change work', '#/terms/view-change'],
+  ['what are checkpoints for', '#/terms/checkpoint'],
+])('"%s" finds its term and a lesson first', (typed, term) => {
+  const first = search(typed)
+    .slice(0, 3)
+    .map(({ hash }) => hash);
+  expect(first).toEqual(expect.arrayContaining([term, expect.stringMatching(/^#\/lesson\//)]));
+});
+
+it('finds a rule by its words', () => {
+  const [rule] = search('pbft regularly send STATUS');
+  expect([rule.kind, parseManualHash(rule.hash).id]).toEqual(['rule', 'protocols/pbft']);
+});
+
+it.each([
+  ['lapsed', /^(learn\/glossary|reference\/verdicts)$/],
+  ['What does "lapsed" mean?', /^(learn\/glossary|reference\/verdicts)$/],
+  ['help', /^index$/],
+  ['save progress', /^learn\/course$/],
+  ['max replicas', /^reference\/limits$/],
+  ['raft paper differences', /^protocols\/raft$/],
+  ['getting started', /^learn\/course$/],
+  ['make a node Byzantine', /^experiment\/sandbox$/],
+  ['put run into slides', /^teach\/embeds$/],
+  ['maximum number of nodes', /^reference\/limits$/],
+  ['without internet', /^learn\/course$/],
+  ['language', /^teach\/writing$/],
+  ['blind', /^teach\/accessibility$/],
+  ['embedding', /^teach\/embeds$/],
+  ['assign homework', /^teach\/homework$/],
+  ['slow down the animation', /^experiment\/sandbox$/],
+  ['export figure', /^experiment\/sandbox$/],
+  ['privacy', /^learn\/course$/],
+  ['reset progress', /^learn\/course$/],
+])('the manual answers "%s" within three results', (typed, page) => {
+  const first = search(typed).slice(0, 3);
+  expect(first.map(({ hash }) => parseManualHash(hash).id)).toContainEqual(expect.stringMatching(page));
 });
 
 it('finds the step whose text has the words, and no wrong answer', () => {
-  const steps = (typed) => placesAbout(typed, []).flatMap(({ kind, hash }) => (kind === 'step' ? hash : []));
-  expect(steps('distinguished proposer')).toEqual(['#/lesson/duelling-proposers/6']);
+  const steps = (typed) => search(typed).flatMap(({ kind, hash }) => (kind === 'step' ? hash : []));
+  expect(steps('distinguished proposer')[0]).toBe('#/lesson/duelling-proposers/6');
   expect(steps('bivalence')).toEqual(['#/lesson/undecided/10']);
-  expect(steps('FLP says that consensus is impossible')).toEqual([]);
+  expect(JSON.stringify(listSteps())).not.toContain('FLP says that consensus is impossible');
 });
 
 it.each([...protocolSubjects, ...labSubjects])(
   'the subject "$title" is found, and its place exists',
   (subject) => {
-    expect(placesAbout(subject.title, [])[0]).toMatchObject(subject);
+    expect(search(subject.title)[0]).toMatchObject(subject);
     for (const name of subject.also ?? [])
       expect(
-        placesAbout(name, [])
+        search(name)
           .slice(0, 5)
           .map(({ hash }) => hash),
         name,
       ).toContain(subject.hash);
     const [path, run] = subject.hash.split('?run=');
-    if (screenForHash(path) !== 'lab') expect(placesAbout('', []).map(({ hash }) => hash)).toContain(path);
+    if (screenForHash(path) !== 'lab') expect(listScreens().map(({ hash }) => hash)).toContain(path);
     if (run) expect(catalogue.map(({ id }) => id)).toContain(run);
   },
 );

@@ -2,7 +2,6 @@
 import { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState } from '@codemirror/state';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { placesAbout } from '../../../src/app/shell/search/places.ts';
 import { detectFileKind } from '../../../src/course/pages/model/file-kind.ts';
 import { openCourseFile, progressText, saveProgress } from '../../../src/course/pages/ui/open-file.ts';
 import { allDrafts, readBackup, saveEdit } from '../../../src/course/path/ui/drafts.ts';
@@ -24,6 +23,7 @@ import { completeApi } from '../../../src/course/workshop/ui/editor/completion.t
 import { layOutReplay, MARGIN } from '../../../src/course/workshop/ui/replay/layout.ts';
 import { builtInStages, openBuiltIn, openLink } from '../../../src/course/workshop/ui/stages.ts';
 import { pageOnFake } from '../../support/app/page-on-fake.ts';
+import { search } from '../../support/app/search.ts';
 import { newStorage } from '../../support/app/storage.ts';
 
 const draft = () => useDrafts.getState()[1];
@@ -165,7 +165,7 @@ it('a stage’s file is known under any name', () => {
 });
 
 it.each(['workshop', 'build pbft', 'implement'])('the search finds the workshop by "%s"', (words) => {
-  expect(placesAbout(words, []).map(({ hash }) => hash)).toContain('#/workshop');
+  expect(search(words).map(({ hash }) => hash)).toContain('#/workshop');
 });
 
 it.each([

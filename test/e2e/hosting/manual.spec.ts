@@ -50,7 +50,7 @@ test(
       const second = await page.getByRole('option').nth(1).getAttribute('href');
       await page.keyboard.press('ArrowDown');
       releaseIndex();
-      await expect(page.getByRole('option').first()).toHaveAttribute('href', /^#\/manual/);
+      await expect(page.locator('[role=option][href^="#/manual"]').first()).toBeAttached();
       const chosen = page.getByRole('option', { selected: true });
       await expect(chosen).toHaveAttribute('href', second);
       await expect(page.getByRole('combobox')).toHaveAttribute(

@@ -3,12 +3,12 @@
  * pattern of the ARIA Authoring Practices.
  */
 
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
-import { findByWords } from '../../format/find.ts';
 import { formatCount } from '../../format/names.ts';
 import { onArrows } from '../../widgets/arrows.ts';
 import { Button } from '../../widgets/button.tsx';
+import { createScenarioFilter } from './scenario-filter.ts';
 import { byOwner, groupCatalogue, type ScenarioGroup, shortTitle } from './sections.ts';
 import './scenario-list.css';
 
@@ -27,8 +27,9 @@ export function ScenarioList({ catalogue, current, onChoose, children }: Scenari
   const [marked, setMarked] = useState(current);
   const id = useId();
   const sections = groupCatalogue(catalogue);
+  const filter = useMemo(() => createScenarioFilter(catalogue), [catalogue]);
   const isSearch = words.trim() !== '';
-  const groups = isSearch ? byOwner(entriesAbout(catalogue, words)) : (sections[section]?.groups ?? []);
+  const groups = isSearch ? byOwner(filter(words)) : (sections[section]?.groups ?? []);
   const entries = groups.flatMap((group) => group.entries);
   const active = entries.find((entry) => entry.id === marked) ?? entries[0];
   const onKeyDown = (press: KeyboardEvent) => {
@@ -124,12 +125,5 @@ function Entries({ id, groups, current, active, onChoose }: EntriesProps) {
         </div>
       ))}
     </div>
-  );
-}
-
-/** Finds scenarios by the words of their id, title, protocol and story. */
-export function entriesAbout(catalogue: readonly CatalogueEntry[], typed: string): readonly CatalogueEntry[] {
-  return findByWords(catalogue, typed, ({ id, protocol, protocolTitle = '', replicas, story }) =>
-    [id, protocol, protocolTitle, `n = ${replicas}`, ...story].join(' '),
   );
 }

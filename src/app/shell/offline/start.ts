@@ -3,8 +3,8 @@
  * without service workers only lose that.
  */
 import { useMistakes } from '../../routes/mistake.ts';
+import { useOffline } from '../../store/state/offline.ts';
 import { recoverLink } from './recover-link.ts';
-import { useOffline } from './state.ts';
 
 /** The page is idle when no file has arrived for this long. */
 const IDLE_MS = 2000;

@@ -2,19 +2,20 @@
 import { closestName } from '../../../core/text/closest-name.ts';
 import { practiceOverview } from '../../../course/practice/ui/entries.tsx';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
-import { splitWords } from '../../format/find.ts';
+import { isSameName } from '../../format/words.ts';
 import { manualHash } from '../../manual/address.ts';
 import { proofOverview } from '../../parts/proof-entries.tsx';
 import { situationOverview } from '../../parts/situation-entries.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';
 import { parseLabId } from '../../routes/labs.ts';
 import { NAV_PAGES } from '../../routes/screens.ts';
-import { listAllPlaces, placesAbout } from './places.ts';
+import { listAllPlaces } from './places.ts';
 
 export interface Place {
   readonly hash: string;
   readonly title: string;
   readonly says?: string;
+  readonly also?: readonly string[];
   /** The address that leads here, if it differs from `hash`. */
   readonly from?: string;
 }
@@ -44,7 +45,9 @@ export function findNearestPlace(
 ): Place | null {
   const manual = Object.entries(manualTitles).map(([id, title]) => ({ hash: manualHash({ id }), title }));
   // A view of the sandbox has the path of a scenario, and must not be offered in its place.
-  const searched = listAllPlaces(catalogue).filter((place) => !place.hash.includes('&'));
+  const searched = listAllPlaces(catalogue).filter(
+    ({ hash, kind }) => !hash.includes('&') && kind !== 'step',
+  );
   const places = [...OVERVIEWS, ...searched, ...manual];
   const parts = splitPath(hash.slice(0, MAX_LETTERS)).slice(0, MAX_PARTS);
   for (let length = parts.length; length > 0; length -= 1) {
@@ -69,16 +72,16 @@ function matchPath(parts: readonly string[], places: readonly Place[]): Place | 
   if (parts.length > 1) return findClosest(parts.join('/'), paths, typos) ?? findClosest(name, names, 0);
   return (
     findClosest(name, paths, 0) ??
-    findByName(name) ??
+    findByName(name, places) ??
     findClosest(name, paths, typos) ??
     findClosest(name, names, typos)
   );
 }
 
 /** The search knows other names, so that `#/ibft` finds the nearest protocol. */
-function findByName(name: string): Place | undefined {
-  const isSame = (other: string): boolean => splitWords(other).join() === splitWords(name).join();
-  return placesAbout(name, []).find(({ title, also = [] }) => [title, ...also].some(isSame));
+function findByName(name: string, places: readonly Place[]): Place | undefined {
+  const isSame = (other: string): boolean => isSameName(other, name);
+  return places.find(({ title }) => isSame(title)) ?? places.find(({ also }) => also?.some(isSame));
 }
 
 function splitPath(hash: string): readonly string[] {

@@ -4,44 +4,24 @@ import { figureEntries } from '../../../course/figures/ui/entries.tsx';
 import { lessonEntries } from '../../../course/pages/ui/course.ts';
 import { challengeEntries } from '../../../course/pages/ui/entries.ts';
 import { learningPathEntries } from '../../../course/pages/ui/learning-paths.ts';
-import { findPassages } from '../../../course/pages/ui/lesson-text.ts';
+import { listSteps } from '../../../course/pages/ui/lesson-text.ts';
 import { teachEntries } from '../../../course/pages/ui/teach-entries.ts';
 import { practiceEntries } from '../../../course/practice/ui/entries.tsx';
 import { workshopEntry } from '../../../course/workshop/ui/entry.tsx';
 import type { CatalogueEntry } from '../../../session/run/sources.ts';
-import { findByWords, splitWords } from '../../format/find.ts';
 import { SENSES, termHash } from '../../format/glossary.ts';
 import { proofEntries } from '../../parts/proof-entries.tsx';
 import { protocolEntries } from '../../parts/protocol-entries.tsx';
 import { situationEntries } from '../../parts/situation-entries.tsx';
-import type { NavEntry } from '../../routes/entry.ts';
 import { labEntries } from '../../routes/lab-entries.ts';
 import { scenarioHash } from '../../routes/scenario-hash.ts';
+import type { Searchable } from './searchable.ts';
 import { labSubjects, protocolSubjects } from './subjects.ts';
-
-export interface SearchResult extends NavEntry {
-  readonly kind:
-    | 'lesson'
-    | 'step'
-    | 'course'
-    | 'figure'
-    | 'practice'
-    | 'workshop'
-    | 'challenge'
-    | 'lab'
-    | 'protocol'
-    | 'related'
-    | 'tool'
-    | 'term'
-    | 'scenario';
-  /** Further words by which it is found. */
-  readonly also?: readonly string[];
-}
 
 const SITUATION_WORDS = ['what if', 'exercise', 'homework', 'solver', 'safe or doomed'];
 const PROOF_WORDS = ['Why is it safe?', 'formal verification', 'inductive invariant', 'lemma', 'Z3'];
 
-interface ViewEntry extends Pick<SearchResult, 'title' | 'says' | 'also'> {
+interface ViewEntry extends Pick<Searchable, 'title' | 'says' | 'also'> {
   /** The words of an address that open the view. */
   readonly place: string;
 }
@@ -76,20 +56,20 @@ const VIEW_ENTRIES: readonly ViewEntry[] = [
 ];
 
 /** Each opens a view of the sandbox's panel in the first scenario of the catalogue. */
-function viewEntries([first]: readonly CatalogueEntry[]): readonly SearchResult[] {
+function viewEntries([first]: readonly CatalogueEntry[]): readonly Searchable[] {
   if (first === undefined) return [];
   const hash = scenarioHash(first.protocol, first.id);
   return VIEW_ENTRIES.map(({ place, ...entry }) => ({ ...entry, kind: 'tool', hash: `${hash}&${place}` }));
 }
 
-/** The many scenarios come last, unless an id is typed. With nothing typed, only screens are listed. */
-export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[]): readonly SearchResult[] {
-  const screens = [
+export function listScreens(): readonly Searchable[] {
+  return [
     ...as(
       'lesson',
       lessonEntries().map((lesson) => ({
         ...lesson,
-        also: [lesson.outline.chapter, lesson.outline.summary, lesson.outline.paper],
+        terms: lesson.outline.steps.flatMap(({ terms }) => terms),
+        about: `${lesson.outline.summary} ${lesson.outline.paper}`,
       })),
     ),
     ...as('course', learningPathEntries()),
@@ -114,7 +94,9 @@ export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[])
     ),
     ...as('tool', teachEntries),
   ];
-  if (typed.trim() === '') return screens;
+}
+
+export function listAllPlaces(catalogue: readonly CatalogueEntry[]): readonly Searchable[] {
   const terms = as(
     'term',
     [...SENSES].map(([title, senses]) => ({
@@ -122,33 +104,24 @@ export function placesAbout(typed: string, catalogue: readonly CatalogueEntry[])
       title,
       says: senses[0]?.says ?? '',
       also: senses.flatMap(({ also }) => also),
+      about: senses
+        .slice(1)
+        .map(({ says }) => says)
+        .join(' '),
     })),
   );
-  const textOf = ({ kind, hash, says, protocol = '', also = [] }: SearchResult) =>
-    [kind, hash.split('?')[0], says, protocol, ...also].join(' ');
-  const isTyped = (name: string) => splitWords(name).join() === splitWords(typed).join();
-  const rank = ({ title, also }: SearchResult) => (isTyped(title) ? 0 : also?.some(isTyped) ? 1 : 2);
-  const subjects = [...as('related', protocolSubjects), ...as('lab', labSubjects)];
-  const places = [...screens, ...terms, ...subjects, ...viewEntries(catalogue)];
-  const ranked = findByWords(places, typed, textOf).toSorted((a, b) => rank(a) - rank(b));
-  // Several subjects may lead to one address, which is listed under the one that fits best.
-  const found = ranked.filter((place) => place === ranked.find(({ hash }) => hash === place.hash));
-  const steps = findPassages(typed).filter(({ hash }) => !found.some((place) => place.hash === hash));
-  const scenarios = findByWords(as('scenario', catalogue.map(toSearchEntry)), typed, textOf);
-  // An id of one word may be meant as an ordinary word.
-  const byId = scenarios.filter(({ hash }) => typed.includes('-') && hash.split(/[/?]/)[2] === typed.trim());
-  return [...new Set([...byId, ...found, ...as('step', steps), ...scenarios])];
+  return [
+    ...listScreens(),
+    ...terms,
+    ...as('related', protocolSubjects),
+    ...as('lab', labSubjects),
+    ...viewEntries(catalogue),
+    ...as('step', listSteps()),
+    ...as('scenario', catalogue.map(toSearchEntry)),
+  ];
 }
 
-export function listAllPlaces(catalogue: readonly CatalogueEntry[]): readonly SearchResult[] {
-  // A text without words fits everything.
-  return placesAbout('*', catalogue);
-}
-
-function as(
-  kind: SearchResult['kind'],
-  entries: readonly Omit<SearchResult, 'kind'>[],
-): readonly SearchResult[] {
+function as(kind: Searchable['kind'], entries: readonly Omit<Searchable, 'kind'>[]): readonly Searchable[] {
   return entries.map((entry) => ({ ...entry, kind }));
 }
 
@@ -158,11 +131,13 @@ function toSearchEntry({
   story,
   protocol,
   protocolTitle = protocol,
-}: CatalogueEntry): Omit<SearchResult, 'kind'> {
+}: CatalogueEntry): Omit<Searchable, 'kind'> {
   return {
     hash: scenarioHash(protocol, id),
     title,
     says: `${protocolTitle}. ${story[0] ?? ''}`,
-    also: story,
+    // An id of one word may be meant as an ordinary word.
+    also: id.includes('-') ? [id] : [],
+    about: story.slice(1).join(' '),
   };
 }

@@ -1,10 +1,9 @@
 /** What fits the words in the search's field. The arrows choose, and Enter opens. */
 import { type ReactNode, useLayoutEffect, useState } from 'react';
-import { useAsk } from '../../store/hooks/use-ask.ts';
 import { EmptyState } from '../../widgets/empty-state.tsx';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
-import { placesAbout } from './places.ts';
-import { useWithManual } from './with-manual.ts';
+import type { Searchable } from './searchable.ts';
+import { useResults } from './use-results.ts';
 import './results.css';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
@@ -20,8 +19,7 @@ export function Results({ id, typed, onChoose }: ResultsProps): ReactNode {
   // Results may arrive late, so the choice is an address and not a position.
   const [choice, setChoice] = useState<{ typed: string; hash?: string | undefined }>({ typed });
   if (choice.typed !== typed) setChoice({ typed });
-  const catalogue = useAsk('catalogue', (engine) => engine.catalogue()).value;
-  const { found, remark } = useWithManual(typed, placesAbout(typed, catalogue ?? []));
+  const { found, remark } = useResults(typed);
   const position = found.findIndex(({ hash }) => hash === choice.hash);
   const chosen = Math.max(0, position);
   const optionId = found.length > 0 ? `${id}${chosen}` : undefined;
@@ -48,7 +46,7 @@ export function Results({ id, typed, onChoose }: ResultsProps): ReactNode {
             href={place.hash}
             tabIndex={-1}
           >
-            <strong>{place.title}</strong>
+            <strong>{fullTitle(place)}</strong>
             <small className="pill">{place.kind}</small>
             <p className="muted">{place.says}</p>
           </a>
@@ -58,13 +56,17 @@ export function Results({ id, typed, onChoose }: ResultsProps): ReactNode {
         {remark !== null ? (
           <p className="hint">{remark}</p>
         ) : found.length === 0 ? (
-          <EmptyState>{`Nothing matches “${typed}”. Try fewer words, or different ones.`}</EmptyState>
+          <EmptyState>{`Nothing matches “${typed}”. Try other words.`}</EmptyState>
         ) : (
           <p className="visually-hidden">{`${found.length} found.`}</p>
         )}
       </div>
     </>
   );
+}
+
+function fullTitle({ parent, title }: Searchable): string {
+  return parent === undefined || parent === title ? title : `${parent} › ${title}`;
 }
 
 function bringIntoView(option: HTMLElement | null): void {

@@ -1,6 +1,5 @@
-/** Searches the text of lessons. Answers are left out, because most of them are false statements. */
+/** The text of lessons, for the search. Answers are left out, because most of them are false. */
 
-import { createMatcher } from '../../../app/format/find.ts';
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import type { LessonOutline } from '../../path/model/path.ts';
@@ -9,24 +8,24 @@ import { readScript } from '../../script/model/lines.ts';
 
 const PROSE = ['say', 'note', 'explain', 'proof'];
 
-const passagesByLesson = path.map(listPassages);
-
-/** For each lesson, the first passage that has all the words. */
-export function findPassages(typed: string): readonly NavEntry[] {
-  const fits = createMatcher(typed);
-  return passagesByLesson.flatMap((passages) => passages.find(({ says }) => fits(says)) ?? []);
+interface StepText extends NavEntry {
+  /** The title of the lesson. */
+  readonly parent: string;
+  readonly passages: readonly Pick<NavEntry, 'hash' | 'says'>[];
 }
 
-function listPassages({ id, number, title, text, steps }: LessonOutline): readonly NavEntry[] {
-  return readScript(text).sections.flatMap((section, at) => {
+export function listSteps(): readonly StepText[] {
+  return path.flatMap(readSteps);
+}
+
+function readSteps({ id, title, protocol, text, steps }: LessonOutline): readonly StepText[] {
+  return readScript(text).sections.map((section, at) => {
+    const hash = routes.lesson.hash({ lesson: id, step: steps[at]?.id });
     const keys = section.lines.some(({ key }) => key === 'proof') ? [...PROSE, '-'] : PROSE;
-    return [...section.lines, ...section.lines.flatMap(({ lines }) => lines)]
+    const passages = [...section.lines, ...section.lines.flatMap(({ lines }) => lines)]
       .filter(({ key }) => keys.includes(key))
-      .map((line) => ({
-        hash: routes.lesson.hash({ lesson: id, step: steps[at]?.id }),
-        title: `${number} ${title} › ${section.text}`,
-        // Only a run can fill a blank.
-        says: line.text.replace(/\{(?:[^{}]|\{[^{}]*\})*\}/g, '…'),
-      }));
+      // Only a run can fill a blank.
+      .map((line) => ({ hash, says: line.text.replace(/\{(?:[^{}]|\{[^{}]*\})*\}/g, '…') }));
+    return { hash, parent: title, title: section.text, says: '', protocol, passages };
   });
 }

@@ -35,7 +35,7 @@ export const teachEntries: readonly (NavEntry & { readonly also?: readonly strin
     says: 'The answers come from real runs. Print the exam, or export it for Moodle or Canvas.',
     hash: '#/teach/quiz',
     figure: toolFigures.exam,
-    also: ['make an exam'],
+    also: ['make an exam', 'quiz'],
   },
   {
     title: 'Embed a run',

@@ -1,9 +1,9 @@
 /** The bar's search knows the field's names for this lab's subject. */
 import { expect, it } from 'vitest';
-import { placesAbout } from '../../../app/shell/search/places.ts';
+import { search } from '../../../../test/support/app/search.ts';
 
 it.each([
-  ['contract', '#/terms/smart-contract'],
+  ['contract', '#/contracts'],
   ['smart contract', '#/terms/smart-contract'],
   ['derivatives', '#/terms/derivative'],
   ['options clearing', '#/terms/clearing'],
@@ -19,5 +19,5 @@ it.each([
   ['Black-Scholes', '#/contracts/call'],
   ['SPAN', '#/terms/margin'],
 ])('"%s" leads to %s', (typed, hash) => {
-  expect(placesAbout(typed, [])[0]?.hash).toBe(hash);
+  expect(search(typed)[0]?.hash).toBe(hash);
 });

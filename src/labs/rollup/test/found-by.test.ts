@@ -1,10 +1,10 @@
 /** The bar's search knows the field's names for this lab's subject. */
 import { expect, it } from 'vitest';
-import { placesAbout } from '../../../app/shell/search/places.ts';
+import { search } from '../../../../test/support/app/search.ts';
 
 it.each([
   ['layer 2', '#/terms/layer-2'],
   ['L2', '#/terms/layer-2'],
 ])('"%s" leads to %s', (typed, hash) => {
-  expect(placesAbout(typed, [])[0]?.hash).toBe(hash);
+  expect(search(typed)[0]?.hash).toBe(hash);
 });

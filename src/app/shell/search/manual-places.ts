@@ -1,0 +1,48 @@
+/** The manual as places of the search: each section, and each rule of a protocol's listing. */
+import { INDEX_PAGE, manualHash } from '../../manual/address.ts';
+import type { SearchIndex, Section } from '../../manual/files.ts';
+import type { Searchable } from './searchable.ts';
+
+const CONTENTS: Searchable = {
+  kind: 'manual',
+  hash: manualHash({ id: INDEX_PAGE }),
+  title: 'The manual',
+  says: 'Read the guides for students and teachers, and the reference.',
+  also: ['help', 'manual', 'guide', 'docs', 'documentation'],
+};
+
+/** This many characters tell a passage from the others in its section. */
+const PASSAGE_START = 40;
+const LISTING = 'the-algorithm';
+
+const FOR_PROGRAMMERS = [
+  /^(adr|internals)\//,
+  /^(architecture|changelog|contributing|explore)$/,
+  /^reference\/(commands|kit|protocol-files|queue|simulate|small-api)$/,
+];
+const GUIDES = /^(learn\/|teach\/|experiment\/|(install|readme)$)/;
+
+export function listManualPlaces(index: SearchIndex): readonly Searchable[] {
+  const sections = index.flatMap(({ id, title, sections }) =>
+    sections.flatMap((section) => listSection(id, title, section)),
+  );
+  return [CONTENTS, ...sections];
+}
+
+function listSection(id: string, parent: string, section: Section): readonly Searchable[] {
+  const { part, heading: title } = section;
+  const passages = section.passages.map((says) => ({
+    hash: manualHash({ id, part, passage: says.slice(0, PASSAGE_START) }),
+    says,
+  }));
+  const kind = kindOfPage(id);
+  // A reference defines keys and flags, which are not the names of a subject.
+  const terms = kind === 'manual' ? section.terms : [];
+  if (part === LISTING) return passages.map((passage) => ({ ...passage, kind: 'rule', parent, title }));
+  return [{ kind, hash: manualHash({ id, part }), parent, title, says: '', terms, passages }];
+}
+
+function kindOfPage(id: string): Searchable['kind'] {
+  if (FOR_PROGRAMMERS.some((pattern) => pattern.test(id))) return 'technical';
+  return GUIDES.test(id) ? 'manual' : 'reference';
+}

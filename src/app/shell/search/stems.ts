@@ -1,0 +1,55 @@
+/** Reduces a text to the stems by which the search compares it. */
+import { stemmer } from 'stemmer';
+import { splitWords } from '../../format/words.ts';
+
+/** The words of a question that say nothing about its subject. */
+const STOP_WORDS = new Set(
+  splitWords(
+    `a about actually an and any are as at be between but by can can't could did do does doesn't don't even
+    exactly explain for from get gets happen happens has have how I if in instead into is isn't it it's its just
+    many me mean means much my need needs of on or our really should so than that the their them then there
+    they this to vs was way we what when where which who why will with would you your`,
+  ),
+);
+
+/** The words of a line count as one: other books' names, and forms that a stemmer cannot join. */
+const SYNONYMS = [
+  'replica node server peer',
+  'leader primary',
+  'liar lie lies lying malicious traitor',
+  'crash die dies',
+  'maximum max',
+  'erase reset wipe',
+  'safety safe',
+  'choose chose chosen',
+  'lose lost',
+  'proof prove',
+  'decide decision',
+  'fail failure',
+  'embed embedding',
+  'submit submission',
+  'licence license',
+];
+
+const SHARED_STEMS: ReadonlyMap<string, string> = new Map(
+  SYNONYMS.flatMap((line) => {
+    const [first = '', ...others] = splitWords(line).map(stemmer);
+    return others.map((other) => [other, first]);
+  }),
+);
+
+/** The manual repeats its few thousand words, so most of the index's time would go into stemming. */
+const cache = new Map<string, string>();
+const MAX_CACHED = 50_000;
+
+export function toStems(text: string): string[] {
+  return splitWords(text)
+    .filter((word) => !STOP_WORDS.has(word))
+    .map(toStem);
+}
+
+function toStem(word: string): string {
+  const stem = cache.get(word) ?? stemmer(word);
+  if (cache.size < MAX_CACHED) cache.set(word, stem);
+  return SHARED_STEMS.get(stem) ?? stem;
+}
