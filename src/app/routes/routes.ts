@@ -23,7 +23,7 @@ export const routes = {
     v.strictObject(
       {
         lesson: name,
-        step: v.optional(wholeNumber(3), '1'),
+        step: v.optional(wholeNumber(3)),
         n: v.optional(wholeNumber(3)),
         seed: v.optional(seed),
         present: v.optional(v.string()),

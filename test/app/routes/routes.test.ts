@@ -6,7 +6,7 @@ import { defineRoute, numberAmong, wordAmong } from '../../../src/app/routes/rou
 import { routes } from '../../../src/app/routes/routes.ts';
 
 it.each([
-  ['lesson', '#/lesson/one-decision', { lesson: 'one-decision', step: 1 }],
+  ['lesson', '#/lesson/one-decision', { lesson: 'one-decision' }],
   ['lesson', '#/lesson/one-decision/3/', { lesson: 'one-decision', step: 3 }],
   ['lesson', '#/lesson/a/12?n=7&seed=9999999999', { lesson: 'a', step: 12, n: 7, seed: 9_999_999_999 }],
   ['challenge', '#/challenge/fork-with-two', { id: 'fork-with-two' }],

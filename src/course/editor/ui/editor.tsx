@@ -253,7 +253,7 @@ export function previewHash(text: string, caret: number): string {
   const step = item.text === null ? undefined : readLesson(item.text).steps[position - 1];
   const linesBelowTitle = text.slice(splitSections(text, part)[position]?.from, caret).split('\n').length - 1;
   const beat = step ? beatAtLine(step, step.section.line + linesBelowTitle) : 1;
-  return routes.lesson.hash({ lesson: id, step: step?.id ?? 1, ...(beat > 1 && { beat }), file });
+  return routes.lesson.hash({ lesson: id, step: step?.id, ...(beat > 1 && { beat }), file });
 }
 
 interface FindingsProps {

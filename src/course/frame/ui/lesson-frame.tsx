@@ -6,6 +6,7 @@ import { FocusStatus } from '../../../app/picture/focus/named.tsx';
 import { useActions } from '../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../app/widgets/button.tsx';
 import { Select } from '../../../app/widgets/fields/select.tsx';
+import { describePosition, pathPositions } from '../../path/model/step-path.ts';
 import { Frame, type FrameProps, type Press, Progress } from './frame.tsx';
 import { type LessonPlace, replacePlace } from './lesson-place.ts';
 import { useKeys } from './use-keys.ts';
@@ -26,20 +27,26 @@ export function LessonFrame({ place, share, back, tool, ...rest }: LessonFramePr
   const keys = presenting ? { Escape: toggle } : { PageDown: rest.main?.act ?? null, PageUp: back };
   useKeys({ ...keys, l: toggle });
   usePresenting(presenting);
+  const path = pathPositions(outline.steps);
+  const optional = outline.steps.flatMap(({ isOptional }, at) => (isOptional ? at + 1 : []));
+  const options = [...path, ...optional].map((position, at) => {
+    const prefix = at < path.length ? `${at + 1}.` : 'Optional:';
+    return [position, `${prefix} ${outline.steps[position - 1]?.title}`, outline.language] as const;
+  });
   return (
     <Frame
       navPage="learn"
       here={`${place.course ? '' : outline.number} ${outline.title}`.trim()}
       language={outline.language}
       up={place.course?.up}
-      aside={<span className="course-aside">{`${step} of ${outline.steps.length}`}</span>}
+      aside={<span className="course-aside">{describePosition(outline.steps, step)}</span>}
       progress={
-        <Progress shares={outline.steps.map((_, at) => (at + 1 === step ? share : Number(at < step)))}>
+        <Progress shares={path.map((position) => (position === step ? share : Number(position < step)))}>
           <Select
             className=""
             aria-label="Step"
             value={step}
-            options={outline.steps.map(({ title }, at) => [at + 1, `${at + 1}. ${title}`, outline.language])}
+            options={options}
             onChange={(chosen) => replacePlace(place, { step: chosen })}
           />
           <FocusStatus />

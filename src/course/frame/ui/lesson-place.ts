@@ -6,6 +6,7 @@ import type { Problem } from '../../../session/open/call.ts';
 import { arrangeLessons } from '../../path/model/curriculum.ts';
 import { OWN } from '../../path/model/custom-file.ts';
 import { type Cue, type LessonOutline, type LessonRef, parseOutline } from '../../path/model/path.ts';
+import { firstPosition } from '../../path/model/step-path.ts';
 import { type LessonHeading, lessonHeadings, summaryHash } from '../../path/ui/headings.ts';
 import { findLinkedItem, type InCourse } from '../../path/ui/linked.ts';
 import type { Press } from './frame.tsx';
@@ -34,7 +35,10 @@ export function parseLessonPlace(hash: string): LessonPlace | Problem {
   if ('problem' in found) return found;
   const { read: outline, course } = found;
   const { length } = outline.steps;
-  const step = outline.steps.findIndex((candidate) => candidate.id === id) + 1;
+  const step =
+    id === undefined
+      ? firstPosition(outline.steps)
+      : outline.steps.findIndex((candidate) => candidate.id === id) + 1;
   if (step === 0) return { problem: `expected a step from 1 to ${length}, found ${id}` };
   const ref = {
     lesson: outline.id,
@@ -86,7 +90,10 @@ export function lastButton(place: LessonPlace): Press {
   const isOpen = ({ id }: LessonHeading): boolean => id === outline.id;
   const unit = arrangeLessons(lessonHeadings).find(({ lessons }) => lessons.some(isOpen));
   if (unit === undefined || isEmbedded())
-    return { label: 'Start again', act: () => replacePlace({ ...place, step: 1 }) };
+    return {
+      label: 'Start again',
+      act: () => replacePlace({ ...place, step: firstPosition(outline.steps) }),
+    };
   // A lecture follows the teacher's syllabus, and skips the summaries, which show one learner's progress.
   const lessons = presenting ? lessonHeadings : unit.lessons;
   const next = lessons[lessons.findIndex(isOpen) + 1];

@@ -19,6 +19,7 @@ import { shownAnswers } from '../../lessons/model/cues.ts';
 import type { PlayedStep, Shot } from '../../lessons/model/played.ts';
 import { playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { StepPicture } from '../../lessons/ui/step-picture.tsx';
+import { firstPosition, pathPositions } from '../../path/model/step-path.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
 import { type Row, rowsOf, type StepRows } from '../model/rows.ts';
 import './handout.css';
@@ -37,7 +38,12 @@ export function Handout({ place }: { readonly place: LessonPlace }) {
     (_page, _from, left) => printedSteps(page, place, left),
     'handout',
   );
-  const lesson = hashOfPlace({ ...place, step: 1, isHandout: false, presenting: false });
+  const lesson = hashOfPlace({
+    ...place,
+    step: firstPosition(place.outline.steps),
+    isHandout: false,
+    presenting: false,
+  });
   useTitle(title, language);
   if (problem !== null) return <NotOpen navPage="teach" what="handout" problem={problem} />;
   return (
@@ -194,7 +200,7 @@ interface PrintedStep extends PlayedStep {
   readonly figures: ReadonlyMap<Shot, HTMLElement>;
 }
 
-/** Plays all steps of a lesson, and draws the figure of each row. */
+/** Plays the steps on a lesson's path, and draws the figure of each row. */
 async function printedSteps(
   page: PageServices,
   place: LessonPlace,
@@ -203,8 +209,9 @@ async function printedSteps(
   const studio = openStudio(page, FIGURE);
   const steps: PrintedStep[] = [];
   try {
-    for (let number = 1; number <= place.outline.steps.length && !left.aborted; number += 1) {
-      const step = await playedStep(page, place, number);
+    for (const position of pathPositions(place.outline.steps)) {
+      if (left.aborted) break;
+      const step = await playedStep(page, place, position);
       if ('problem' in step) return step;
       const rows = rowsOf(step);
       const figures = new Map<Shot, HTMLElement>();
@@ -224,7 +231,8 @@ async function printedSteps(
         });
         figures.set(shot, createPrint(studio));
       }
-      steps.push({ ...step, number, title: place.outline.steps[number - 1]?.title ?? '', rows, figures });
+      const title = place.outline.steps[position - 1]?.title ?? '';
+      steps.push({ ...step, number: steps.length + 1, title, rows, figures });
     }
     return steps;
   } finally {

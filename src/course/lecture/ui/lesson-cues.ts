@@ -11,7 +11,7 @@ import {
   parseLessonPlace,
   replacePlace,
 } from '../../frame/ui/lesson-place.ts';
-import { answeredAt, cueAfter, isSameShot, markedAt } from '../../lessons/model/cues.ts';
+import { answeredAt, cueOnPathAfter, isSameShot, markedAt } from '../../lessons/model/cues.ts';
 import { backCue } from '../../lessons/ui/given-answers.ts';
 import { playedSteps } from '../../lessons/ui/lesson-actions.ts';
 import { readOnIfMore } from '../../lessons/ui/use-reading.ts';
@@ -47,7 +47,7 @@ function pressMainButton(page: PageServices, isBack: boolean, showResult: () => 
       return;
     }
     if (!isBack && readOnIfMore()) return;
-    const cue = isBack ? backCue(place, steps) : cueAfter(step, place.cue, place.outline.steps.length);
+    const cue = isBack ? backCue(place, steps) : cueOnPathAfter(step, place.cue, place.outline);
     if (cue !== null) replacePlace(place, cue);
   };
   walking = walking.then(press, press);

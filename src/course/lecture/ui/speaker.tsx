@@ -15,11 +15,12 @@ import { Button } from '../../../app/widgets/button.tsx';
 import { NotOpen } from '../../frame/ui/frame.tsx';
 import type { LessonPlace } from '../../frame/ui/lesson-place.ts';
 import { remoteKeys, useKeys } from '../../frame/ui/use-keys.ts';
-import { cueAfter, mainBeat, shotAt, shownAnswers } from '../../lessons/model/cues.ts';
+import { cueOnPathAfter, mainBeat, shotAt, shownAnswers } from '../../lessons/model/cues.ts';
 import { currentShot, type OpenStep, playedStep } from '../../lessons/ui/lesson-actions.ts';
 import { Question, Result, Running } from '../../lessons/ui/question.tsx';
 import { StepPicture } from '../../lessons/ui/step-picture.tsx';
 import { useStep } from '../../lessons/ui/use-step.ts';
+import { describePosition } from '../../path/model/step-path.ts';
 import { inBothWindows, type NoteCue, sendToPlayer, useChannel } from './channel.ts';
 import './speaker.css';
 
@@ -74,7 +75,7 @@ export function LessonSpeaker({ place, hall: name }: { readonly place: LessonPla
       hall={hall}
       title={
         <>
-          {step} of {outline.steps.length}: <span lang={outline.language}>{title}</span>
+          {describePosition(outline.steps, step)}: <span lang={outline.language}>{title}</span>
         </>
       }
       language={outline.language}
@@ -100,7 +101,7 @@ export function LessonSpeaker({ place, hall: name }: { readonly place: LessonPla
 
 function useNextCaption(open: OpenStep | null): SpeakerProps['next'] {
   const page = usePage();
-  const cue = open && cueAfter(open.step, open.place.cue, open.place.outline.steps.length);
+  const cue = open && cueOnPathAfter(open.step, open.place.cue, open.place.outline);
   const { value, problem } = useAsk(
     cue && `${cue.step}`,
     async () => open && playedStep(page, open.place, cue?.step),

@@ -2,8 +2,10 @@
  * The cues of a lesson. Each beat is one cue. The result of a question is one more, and so is each line of a
  * proof. Two keys lead through all of them, also if nobody chooses an answer.
  */
+
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
-import type { Cue } from '../../path/model/path.ts';
+import type { Cue, LessonOutline } from '../../path/model/path.ts';
+import { nextPosition } from '../../path/model/step-path.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from './played.ts';
 
 export interface AnswerState {
@@ -116,13 +118,19 @@ export function cueAfter(played: PlayedStep, cue: Cue, steps: number): Cue | nul
   return step < steps ? { step: step + 1 } : null;
 }
 
+/** The same, but it skips optional steps. */
+export function cueOnPathAfter(played: PlayedStep, cue: Cue, { steps }: LessonOutline): Cue | null {
+  const step = nextPosition(steps, cue.step);
+  return cueAfter(played, cue, cue.step) ?? (step === undefined ? null : { step });
+}
+
 /**
  * Null at the start.
  * @param steps those of the lesson, at least up to the cue
  */
 export function cueBefore(steps: readonly PlayedStep[], cue: Cue): Cue | null {
   const { step } = cue;
-  const [previous, played] = [steps[step - 2], steps[step - 1]];
+  const played = steps[step - 1];
   if (played === undefined) return null;
   const [beat, line] = [beatAt(played, cue), proofLineAt(played, cue)];
   if (line > 1) return { step, line: line - 1 };
@@ -132,7 +140,9 @@ export function cueBefore(steps: readonly PlayedStep[], cue: Cue): Cue | null {
   }
   if (line === 1 || answeredAt(played, cue).ran !== null) return startOfBeat(step, beat);
   if (beat > 1) return endOfBeat(played, step, beat - 1);
-  return previous ? endOfBeat(previous, step - 1, beatsOf(previous).length) : null;
+  const index = steps.slice(0, step - 1).findLastIndex(({ isOptional }) => !isOptional);
+  const previous = steps[index];
+  return previous ? endOfBeat(previous, index + 1, beatsOf(previous).length) : null;
 }
 
 export function startOfBeat(step: number, beat: number): Cue {

@@ -1,7 +1,7 @@
 /**
  * Reads a lesson file into steps, and checks its form. What its lines say is checked when they are played.
  */
-import { readStepIds } from '../../path/model/path.ts';
+import { readOptionalSteps, readStepIds } from '../../path/model/path.ts';
 import { limits } from '../../script/model/limits.ts';
 import { checkKeys, readScript, requireLine, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError, Mistake } from '../../script/model/mistake.ts';
@@ -29,6 +29,7 @@ export interface Beat {
 /** A step's main beat is the one that has its question or proof, or else its last one. */
 export interface LessonStep extends Beat {
   readonly id: number;
+  readonly isOptional: boolean;
   /** The line `##`, with all lines of the step. */
   readonly section: ScriptLine;
   /** The beats before the main one. */
@@ -74,7 +75,7 @@ const HEAD = [
   'language',
 ];
 const RUN = ['scenario', 'with', 'do', 'until', 'let', 'check', 'view', 'show', 'card'];
-const ONCE_IN_STEP = ['id', 'terms', 'source'];
+const ONCE_IN_STEP = ['id', 'optional', 'terms', 'source'];
 const ASIDE = [...ONCE_IN_STEP, 'slot', 'beside', 'note', 'notes'];
 /** Above a question they belong to its caption, and below it to the explanation. */
 const DRAWN = ['focus', 'point'];
@@ -88,7 +89,9 @@ export function readLesson(text: string): Lesson {
     throw expectedError(`1 to ${limits.steps} steps that begin with "##"`, sections.length, head.line);
   for (const title of [head, ...sections]) checkLength(title.text, title);
   const ids = readStepIds(sections);
-  return { head, steps: sections.map((section, at) => parseStep(section, ids[at] ?? 0)) };
+  const optional = readOptionalSteps(sections);
+  const steps = sections.map((section, at) => parseStep(section, ids[at] ?? 0, optional[at] === true));
+  return { head, steps };
 }
 
 export function checkLength(text: string, { line }: ScriptLine): string {
@@ -96,7 +99,7 @@ export function checkLength(text: string, { line }: ScriptLine): string {
   throw expectedError(`at most ${limits.labelCharacters} characters`, text.length, line);
 }
 
-function parseStep(section: ScriptLine, id: number): LessonStep {
+function parseStep(section: ScriptLine, id: number, isOptional: boolean): LessonStep {
   for (const key of ONCE_IN_STEP) singleLine(section.lines, key);
   const notes = section.lines.filter(({ key }) => key === 'notes');
   const { length } = notes.map(({ text }) => text).join('');
@@ -110,7 +113,7 @@ function parseStep(section: ScriptLine, id: number): LessonStep {
   if (stray) throw expectedError('one question or proof in a step, below one "say:"', stray.key, stray.line);
   const question = parseQuestion(main, beat.say);
   const after = parts.slice(before.length + 1).map((part) => parseBeat(part, section));
-  return { id, section, notes, before, ...beat, ...question, after };
+  return { id, isOptional, section, notes, before, ...beat, ...question, after };
 }
 
 /** A beat ends with its `say:`, or with the last line of its question. The last beat takes the rest. */

@@ -11,6 +11,8 @@ import type { Comparison } from './pair.ts';
 import type { OfferedRace } from './race.ts';
 
 export interface PlayedStep {
+  /** Continue and Back skip such a step. */
+  readonly isOptional?: true;
   /** The beats before the main one. */
   readonly before: readonly Shot[];
   /** The main beat: the one that has the question or the proof, or else the last one. */

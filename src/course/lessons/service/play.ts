@@ -31,6 +31,7 @@ export type PictureTask = ToolTask | DeliveryTask | RaceTask;
 /** How a step has ended: with its last beat, its first right answer, or the last line of its proof. */
 interface StepEnd {
   readonly title: string;
+  readonly isOptional: boolean;
   readonly scene: ScriptState;
   readonly shot: Shot;
 }
@@ -60,7 +61,8 @@ export async function* playLesson(
     const line = singleLine(lines, 'beside');
     const run = lines.filter((other) => other !== line);
     const end = await playLines(run, from, variation, budget);
-    if (end === null) throw expectedError('"scenario:" in the first step', undefined, steps[0]?.section.line);
+    if (end === null)
+      throw expectedError('"scenario:" in the first step', undefined, steps[earlier.length]?.section.line);
     if (line === undefined) return { ...end, keepsLetters, beside: from?.beside ?? null };
     const { readBeside } = await import('./pair/beside.ts');
     return {
@@ -80,7 +82,8 @@ export async function* playLesson(
 /** Adds the end of the step to `lesson.earlier`. */
 async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): Promise<PlayedStep> {
   const { playOn, earlier } = lesson;
-  const last = earlier.at(-1)?.scene;
+  // A step on the path must not inherit a run that the learner has skipped.
+  const last = earlier.findLast(({ isOptional }) => step.isOptional || !isOptional)?.scene;
   const before = await playBeats(step.before, last ? { ...last, card: null } : null, lesson);
   const { scene, asides, from } = await playScene(step, before.end, lesson);
   // Before a question, the claims only set the scene, and the learner should not wait for them.
@@ -97,13 +100,21 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   const after = await playBeats(step.after, right?.end ?? end, lesson);
   earlier.push({
     title: step.section.text,
+    isOptional: step.isOptional,
     scene: after.end ?? end,
     shot: after.shots.at(-1) ?? right?.answer.shot ?? proof?.lines.at(-1) ?? shot,
   });
   const order = drawOrder(step, ends, key);
   const line = singleLine(step.section.lines, 'tools');
   const beats = { before: before.shots, shot, after: after.shots };
-  const played = { ...beats, ...texts, answers, order, proof };
+  const played = {
+    ...beats,
+    ...texts,
+    answers,
+    order,
+    proof,
+    ...(step.isOptional && { isOptional: step.isOptional }),
+  };
   if (line === undefined) return played;
   if (line.text.toLowerCase() === 'deliver') {
     const { readDeliveryTask } = await import('./accounts/deliveries.ts');

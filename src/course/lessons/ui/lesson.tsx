@@ -8,7 +8,7 @@ import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesson-place.ts';
 import type { Cue } from '../../path/model/path.ts';
-import { answeredAt, beatsOf, cueAfter, keepsRoomForPoint, startOfBeat } from '../model/cues.ts';
+import { answeredAt, beatsOf, cueOnPathAfter, keepsRoomForPoint, startOfBeat } from '../model/cues.ts';
 import type { PlayedAnswer } from '../model/played.ts';
 import { formatNextMoment, type OfferedRace, PUBLISH } from '../model/race.ts';
 import { backCue } from './given-answers.ts';
@@ -87,7 +87,7 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
     const again = keepsOptions ? { ...place.cue, ran: false } : startOfBeat(place.step, beat);
     return { label: 'Try again', act: () => go(again) };
   }
-  const next = cueAfter(step, place.cue, place.outline.steps.length);
+  const next = cueOnPathAfter(step, place.cue, place.outline);
   if (next === null) return lastButton(place);
   const act = (): void => go(next);
   if (!isAsking(open)) return { label: 'Continue', act };

@@ -1,7 +1,9 @@
 /**
  * The column of a lesson: the earlier steps to look back at, and the beats of this step up to the current.
  */
+
 import { Fragment, type ReactNode } from 'react';
+import { nextPosition } from '../../path/model/step-path.ts';
 import { beatsOf, mainBeat } from '../model/cues.ts';
 import type { PlayedStep } from '../model/played.ts';
 import { toldShots } from './given-answers.ts';
@@ -29,9 +31,14 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
   const current = isBeatCurrent || isMarked ? shots.at(-1) : undefined;
   return (
     <div lang={outline.language}>
-      {steps.slice(0, -1).map((earlier, at) => (
-        <EarlierStep key={outline.steps[at]?.id} open={open} step={earlier} position={at + 1} />
-      ))}
+      {steps
+        .slice(0, -1)
+        .map(
+          (earlier, at) =>
+            !earlier.isOptional && (
+              <EarlierStep key={outline.steps[at]?.id} open={open} step={earlier} position={at + 1} />
+            ),
+        )}
       <div
         ref={reading.ref}
         className="step-text course-caption"
@@ -124,7 +131,7 @@ function Sources({ open: { place, step } }: Pick<StepTextProps, 'open'>): ReactN
           </a>
         </p>
       )}
-      {place.step === steps.length && (paper || licence) && (
+      {nextPosition(steps, place.step) === undefined && (paper || licence) && (
         <p className="step-note" data-source>
           {paper && <span lang="en">Paper: </span>}
           {paper}

@@ -1,4 +1,5 @@
 /** The first page of a teacher's course: its words, its lessons and challenges, and what is done. */
+
 import { routes } from '../../../app/routes/routes.ts';
 import { useHash } from '../../../app/routes/use-route.ts';
 import { KeptWhere } from '../../../app/storage/kept-where.tsx';
@@ -13,6 +14,7 @@ import { NotOpen } from '../../frame/ui/frame.tsx';
 import { type Course, type CourseItem, readCourse } from '../../path/model/course.ts';
 import { textInLink } from '../../path/model/file-link.ts';
 import { parseOutline } from '../../path/model/path.ts';
+import { stepsOnPath } from '../../path/model/step-path.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import '../../path/ui/built-in.ts';
 import { readItem } from '../../path/ui/linked.ts';
@@ -102,8 +104,9 @@ export function coursePage(file: string): CoursePage | Problem {
 function lessonStop(item: CourseItem, file: string): Stop {
   const { id, title, language, minutes, steps } = readItem(item, parseOutline);
   const step = openStep(lessonProgress()[id], steps);
-  const position = steps.findIndex((other) => other.id === step) + 1;
-  const open = step === 1 ? formatCount(minutes, 'minute') : `step ${position} of ${steps.length}`;
+  const path = stepsOnPath(steps);
+  const position = path.findIndex((other) => other.id === step) + 1;
+  const open = position === 1 ? formatCount(minutes, 'minute') : `step ${position} of ${path.length}`;
   return {
     hash: routes.lesson.hash({ lesson: id, step: step ?? undefined, file }),
     title,

@@ -1,4 +1,5 @@
 /** The lessons, units and chapters, with what this browser has done: for Learn, cards and the search. */
+
 import type { ReactNode } from 'react';
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
@@ -8,6 +9,7 @@ import { arrangeLessons, type Unit } from '../../path/model/curriculum.ts';
 import { FIRST_LESSON } from '../../path/model/first-lesson.ts';
 import { chapterNumber, type LessonOutline } from '../../path/model/path.ts';
 import type { StepOutcomes } from '../../path/model/progress.ts';
+import { stepsOnPath } from '../../path/model/step-path.ts';
 import { path } from '../../path/ui/built-in.ts';
 import { summaryHash } from '../../path/ui/headings.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
@@ -48,14 +50,15 @@ export function lessonEntries(): readonly LessonEntry[] {
 
 /** A lesson that was begun opens at its first open step. */
 function lessonEntry(outline: LessonOutline, outcomes: StepOutcomes | undefined): LessonEntry {
-  const { id, number, title, says, protocol, steps } = outline;
+  const { id, number, title, says, protocol } = outline;
+  const steps = stepsOnPath(outline.steps);
   const step = openStep(outcomes, steps);
   const position = steps.findIndex((other) => other.id === step) + 1;
   const isBegun = outcomes !== undefined;
   const openState = isBegun ? `step ${position} of ${steps.length}` : '';
   return {
     outline,
-    hash: routes.lesson.hash({ lesson: id, step: step !== null && step > 1 ? step : undefined }),
+    hash: routes.lesson.hash({ lesson: id, step: step !== null && position > 1 ? step : undefined }),
     name: id === FIRST_LESSON.id ? 'the introduction' : `lesson ${number}`,
     title,
     says,

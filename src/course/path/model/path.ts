@@ -29,6 +29,7 @@ export interface LessonOutline extends CourseFile {
     readonly id: number;
     readonly title: string;
     readonly terms: readonly string[];
+    readonly isOptional: boolean;
   }[];
 }
 
@@ -60,7 +61,9 @@ export interface Cue {
 export function parseOutline(file: CourseFile): LessonOutline {
   const { head, sections } = readScript(file.text);
   const said = (key: string): string => singleLine(head.lines, key)?.text ?? '';
-  const minutes = readNumber(said('minutes') || sections.length, { min: 0, max: 999, decimals: 0 });
+  const optional = readOptionalSteps(sections);
+  const pathLength = optional.filter((isOptional) => !isOptional).length;
+  const minutes = readNumber(said('minutes') || pathLength, { min: 0, max: 999, decimals: 0 });
   if (!minutes.ok)
     throw expectedError('whole minutes', said('minutes'), singleLine(head.lines, 'minutes')?.line);
   const ids = readStepIds(sections);
@@ -80,6 +83,7 @@ export function parseOutline(file: CourseFile): LessonOutline {
       id: ids[at] ?? 0,
       title: text,
       terms: singleLine(lines, 'terms')?.text.split(/\s*,\s*/) ?? [],
+      isOptional: optional[at] === true,
     })),
   };
 }
@@ -87,17 +91,27 @@ export function parseOutline(file: CourseFile): LessonOutline {
 /** Steps without `id:` take the lowest free ids, so a step that is added with one changes no other id. */
 export function readStepIds(sections: readonly ScriptLine[]): readonly number[] {
   const free = sections.map((_, at) => at + 1);
-  const written = sections.map(({ lines }, at) => {
-    // A link without a step opens the id 1.
-    const { text = at === 0 ? '1' : undefined, line } = singleLine(lines, 'id') ?? {};
+  const written = sections.map(({ lines }) => {
+    const { text, line } = singleLine(lines, 'id') ?? {};
     if (text === undefined) return undefined;
     const index = free.findIndex((id) => String(id) === text);
-    if (at === 0 && index !== 0) throw expectedError('the id 1 in the first step', text, line);
     if (index < 0)
-      throw expectedError(`an id from 2 to ${sections.length} that no other step has`, text, line);
+      throw expectedError(`an id from 1 to ${sections.length} that no other step has`, text, line);
     return free.splice(index, 1)[0];
   });
   return written.map((id) => id ?? free.shift() ?? 0);
+}
+
+/** For each step, whether it has left the lesson's path. */
+export function readOptionalSteps(sections: readonly ScriptLine[]): readonly boolean[] {
+  const optional = sections.map(({ lines }) => {
+    const { text = 'no', line } = singleLine(lines, 'optional') ?? {};
+    if (!/^(yes|no)$/i.test(text)) throw expectedError('"yes" or "no"', text, line);
+    return text.toLowerCase() === 'yes';
+  });
+  if (sections.length > 0 && !optional.includes(false))
+    throw expectedError('a step that is not optional', undefined, sections[0]?.line);
+  return optional;
 }
 
 /** "3" for lesson 3.2. */

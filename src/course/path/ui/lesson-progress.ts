@@ -2,9 +2,11 @@
  * Remembers the visitor's progress in the lessons in this browser. If storage is absent, full or forbidden,
  * it lasts only for this visit.
  */
+
 import type { LessonOutline, LessonRef } from '../model/path.ts';
 import { type LessonProgress, mergeProgress, readProgress, type StepOutcomes } from '../model/progress.ts';
 import { RELEASED_STEPS } from '../model/released-steps.ts';
+import { stepsOnPath } from '../model/step-path.ts';
 import { lessonHeadings } from './headings.ts';
 import { load, save } from './stored.ts';
 
@@ -32,7 +34,7 @@ export function progressOf(ref: LessonRef): StepOutcomes {
 /** The questions of a lesson that were answered wrong, and not right since. */
 export function missedSteps({ id, steps }: LessonOutline): LessonOutline['steps'] {
   const outcomes = progressOf({ lesson: id });
-  return steps.filter((step) => outcomes[step.id] === 'wrong');
+  return stepsOnPath(steps).filter((step) => outcomes[step.id] === 'wrong');
 }
 
 /** @param step its id */
@@ -48,9 +50,9 @@ export function mergeLessonProgress(more: LessonProgress): void {
   unsaved = save(KEY, all, hasAnswer) ? null : all;
 }
 
-/** The id of the first step that has no outcome; null if all have one. */
+/** The id of the first step of the path that has no outcome; null if all have one. */
 export function openStep(outcomes: StepOutcomes | undefined, steps: LessonOutline['steps']): number | null {
-  return steps.find(({ id }) => outcomes?.[id] === undefined)?.id ?? null;
+  return stepsOnPath(steps).find(({ id }) => outcomes?.[id] === undefined)?.id ?? null;
 }
 
 function migrateReleasedProgress(): LessonProgress {

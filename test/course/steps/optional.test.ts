@@ -1,0 +1,56 @@
+/** A step with `optional: yes` has left the path of its lesson, but its link still opens it. */
+import { expect, it } from 'vitest';
+import { encodeLink } from '../../../src/core/scenario/links/encoding.ts';
+import { parseLessonPlace } from '../../../src/course/frame/ui/lesson-place.ts';
+import { cueBefore, cueOnPathAfter } from '../../../src/course/lessons/model/cues.ts';
+import { parseOutline } from '../../../src/course/path/model/path.ts';
+import { openStep } from '../../../src/course/path/ui/lesson-progress.ts';
+import { loadLinkReader } from '../../../src/course/path/ui/texts.ts';
+import { playLessonText } from '../../support/course.ts';
+
+const text = `# Shortened
+## Old start
+optional: yes
+scenario: first-light
+say: R0 leads.
+## Start
+scenario: first-light
+say: R0 leads.
+## Aside
+optional: yes
+do: crash R3
+say: R3 is down.
+## End
+check: R3 is up
+say: R3 is up.
+## Old end
+optional: yes
+say: R0 leads.
+`;
+const outline = parseOutline({ id: 'shortened', text });
+
+it('skips optional steps and their runs in both directions', async () => {
+  const steps = await playLessonText(text);
+  const after = steps.map((step, at) => cueOnPathAfter(step, { step: at + 1 }, outline)?.step);
+  const before = steps.map((_, at) => cueBefore(steps, { step: at + 1 })?.step);
+  expect(after).toEqual([2, 4, 4, undefined, undefined]);
+  expect(before).toEqual([undefined, undefined, 2, 2, 4]);
+});
+
+it('starts on the path, unless the link names a step', async () => {
+  await loadLinkReader();
+  const open = (step: string) => parseLessonPlace(`#/lesson/own${step}?file=${encodeLink(text)}`).step;
+  expect(['', '/1', '/3'].map(open)).toEqual([2, 1, 3]);
+});
+
+it('is finished without the optional steps', () => {
+  expect(openStep({ 2: 'seen' }, outline.steps)).toBe(4);
+  expect(openStep({ 2: 'seen', 4: 'seen' }, outline.steps)).toBeNull();
+});
+
+it.each([
+  ['maybe', '"yes" or "no"'],
+  ['yes', 'a step that is not optional'],
+])('refuses "optional: %s" in the only step', (word, expected) => {
+  expect(() => parseOutline({ id: '', text: `# T\n## S\noptional: ${word}\nsay: Hello.` })).toThrow(expected);
+});
