@@ -58,6 +58,8 @@ export interface Answer extends Passage {
   readonly label: ScriptLine;
   readonly for: ScriptLine | undefined;
   readonly at: ScriptLine | undefined;
+  /** It explains every move of the learner that meets this claim. Its `run` ends by checking the claim. */
+  readonly when?: ScriptLine | undefined;
   /** A number has none. */
   readonly rightIf: ScriptLine | undefined;
 }
@@ -235,7 +237,12 @@ function parseAnswers(question: ScriptLine, step: readonly ScriptLine[]): readon
 
 function parseAnswer(label: ScriptLine, step: readonly ScriptLine[], shared: readonly ScriptLine[]): Answer {
   const { lines } = label;
-  checkKeys(lines, ['for', 'at', 'right if', 'explain', ...DRAWN, 'beside', ...RUN], 'in an answer');
+  const ofTask = singleLine(step, 'task') ? ['when'] : [];
+  checkKeys(
+    lines,
+    ['for', 'at', ...ofTask, 'right if', 'explain', ...DRAWN, 'beside', ...RUN],
+    'in an answer',
+  );
   const either = (key: string): ScriptLine => {
     const found = singleLine(lines, key) ?? singleLine(step, key);
     if (found !== undefined) return found;
@@ -243,6 +250,7 @@ function parseAnswer(label: ScriptLine, step: readonly ScriptLine[], shared: rea
   };
   const own = runLines(lines);
   const run = withBeside(own.length > 0 ? own : shared, label);
+  const when = singleLine(lines, 'when');
   const focus = singleLine(lines, 'focus') ?? singleLine(step, 'focus');
   // The point of the step is a claim about the step's run, so it says nothing about another one.
   const point = pointLines(own.length > 0 || pointLines(lines).length > 0 ? lines : step);
@@ -250,7 +258,8 @@ function parseAnswer(label: ScriptLine, step: readonly ScriptLine[], shared: rea
     label,
     for: singleLine(lines, 'for'),
     at: singleLine(lines, 'at'),
-    run,
+    when,
+    run: when ? [...run, { ...when, key: 'check' }] : run,
     focus,
     point,
     rightIf: either('right if'),

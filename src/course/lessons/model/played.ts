@@ -95,6 +95,15 @@ export interface PlayedAnswer {
   readonly selection?: Selection;
   /** The picture before its run. Only the answers that fit the learner's attempt have one. */
   readonly preview?: Shot;
+  /** What the learner did in the picture, and any fault that the lesson added: "You crashed R2." */
+  readonly move?: string;
+  /** True if no answer of the file explains the learner's move, so that its caption is computed. */
+  readonly isNarrated?: true;
+  /**
+   * The step's later beats, played on from this right answer of a task. Null if they are true only of the
+   * first right answer.
+   */
+  readonly after?: readonly Shot[] | null;
   readonly isRight: boolean;
   /** The cursor of its shot from which one can see whether it is right. */
   readonly decidedAt: number;

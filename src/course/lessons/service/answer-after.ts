@@ -1,53 +1,84 @@
 /** Lets a written answer explain a run that the learner has made. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
-import { Mistake } from '../../script/model/mistake.ts';
-import { playLines, type ScriptState } from '../../script/service/script-state.ts';
-import type { LessonStep } from '../model/lesson.ts';
+import { unlessMistake } from '../../script/model/mistake.ts';
+import type { RunPosition } from '../../script/service/moves.ts';
+import type { ScriptState } from '../../script/service/script-state.ts';
+import type { Answer, LessonStep } from '../model/lesson.ts';
 import type { PlayedAnswer, PlayedStep } from '../model/played.ts';
-import { playAnswers } from './answers.ts';
-import type { PlayOn } from './shot.ts';
+import { type AnswerEnd, playAnswers } from './answers.ts';
+import type { PlayOn, Replay } from './shot.ts';
 
-interface Acted {
+/** What all tasks in the picture have. */
+export interface Task {
   readonly step: LessonStep;
-  /** The run after the learner's actions. */
-  readonly acted: ScriptState;
-  /** True for the lines of an answer whose place these actions take. */
-  readonly isReplaced: (line: ScriptLine) => boolean;
+  /** The moment of the question. */
+  readonly scene: ScriptState;
+  readonly replay: Replay;
 }
 
-/** The first answer that stays right or stays wrong after the learner's actions. Null if there is none. */
+/** An answer of the file, without the lines whose place the learner's move takes. */
+export interface Candidate {
+  /** Its place among the played answers. */
+  readonly index: number;
+  readonly item: Answer;
+}
+
+export interface Explained extends Candidate {
+  readonly answer: PlayedAnswer;
+}
+
+export function withoutLines(item: Answer, isReplaced: (line: ScriptLine) => boolean): Answer {
+  return { ...item, run: item.run.filter((line) => !isReplaced(line)) };
+}
+
+/**
+ * The first candidate whose lines hold after the learner's move. One without `when:` must also stay right or
+ * stay wrong. Null if there is none.
+ */
 export async function findAnswerAfter(
   played: PlayedStep,
-  own: Acted,
-): Promise<{ readonly index: number; readonly answer: PlayedAnswer } | null> {
-  for (const [index, written] of played.answers.entries()) {
-    const answer = await playAnswer(own, index, played);
-    if (answer?.isRight === written.isRight) return { index, answer };
+  task: Task,
+  acted: RunPosition,
+  candidates: readonly Candidate[],
+): Promise<Explained | null> {
+  for (const { index, item } of candidates) {
+    const written = played.answers[index];
+    if (written === undefined || item.run.some(({ key }) => key === 'scenario')) continue;
+    const found = await playAnswer(played, task, acted, forReplica(item, written.replica));
+    if (found === null || (item.when === undefined && found.answer.isRight !== written.isRight)) continue;
+    return { index, item, answer: await task.replay.withLaterBeats(found.answer, found.end) };
   }
   return null;
 }
 
-/** Null if a line of the answer, such as a check, fails in this run. */
-async function playAnswer(
-  { step, acted, isReplaced }: Acted,
-  index: number,
-  { shot: { slot, note } }: PlayedStep,
-): Promise<PlayedAnswer | null> {
-  const answers = step.answers.slice(index, index + 1).map((answer) => ({
-    ...answer,
-    run: answer.run.filter((line) => !isReplaced(line)),
-  }));
-  try {
-    const [end] = await playAnswers({ ...step, answers }, acted, playOn, { slot, note });
-    return end?.answer ?? null;
-  } catch (error) {
-    if (error instanceof Mistake) return null;
-    throw error;
-  }
+/** The answer plays on from a cursor, so that the move before it is not shown twice. */
+export function startingAt(answer: PlayedAnswer, cursor: number): PlayedAnswer {
+  const { shot, decidedAt } = answer;
+  const from = shot.startsRun ? shot.from : cursor;
+  const highlights = shot.highlights.filter((highlight) => highlight > from);
+  return { ...answer, decidedAt: Math.max(from, decidedAt), shot: { ...shot, from, highlights } };
 }
 
-export const playOn: PlayOn = async (lines, from) => {
-  const end = await playLines(lines, from, {});
-  if (end === null) throw new Mistake('expected a run, found none');
-  return end;
-};
+function forReplica(item: Answer, replica: ReplicaId | null): Answer {
+  return { ...item, for: item.for && { ...item.for, text: `R${replica}` } };
+}
+
+/** Null if a line of the answer, such as a check, fails in this run. */
+async function playAnswer(
+  { shot: { slot, note } }: PlayedStep,
+  { step, scene, replay }: Task,
+  { run, cursor }: RunPosition,
+  item: Answer,
+): Promise<AnswerEnd | null> {
+  let rest: Promise<ScriptState> | undefined;
+  const playOn: PlayOn = (lines, from) => {
+    rest ??= replay.playOn(lines, from && { ...from, run, cursor });
+    return rest;
+  };
+  const play = (answer: Answer): Promise<AnswerEnd[] | null> =>
+    unlessMistake(playAnswers({ ...step, answers: [answer] }, scene, playOn, { slot, note }));
+  // A highlight that this picture lacks does not make the explanation false.
+  const ends = (await play(item)) ?? (item.focus && (await play({ ...item, focus: undefined })));
+  return ends?.[0] ?? null;
+}

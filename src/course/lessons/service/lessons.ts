@@ -54,7 +54,11 @@ async function playAttempt(lesson: ActiveLesson, step: number, did: string): Pro
   return lesson.attempt.played;
 }
 
-async function runAttempt(played: PlayedStep, task: PictureTask, did: string): Promise<PlayedStep | Problem> {
+export async function runAttempt(
+  played: PlayedStep,
+  task: PictureTask,
+  did: string,
+): Promise<PlayedStep | Problem> {
   if ('deliveryLine' in task)
     return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
   if ('firstMoment' in task) return (await import('./race/attempt.ts')).withDecisions(played, task, did);

@@ -5,10 +5,10 @@
 import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { type StreamKey, streamKey } from '../../../core/kernel/random.ts';
 import { readLanguage, type ScriptLine, singleLine } from '../../script/model/lines.ts';
-import { expectedError, Mistake } from '../../script/model/mistake.ts';
+import { expectedError, Mistake, unlessMistake } from '../../script/model/mistake.ts';
 import { atLine } from '../../script/service/at-line.ts';
-import { fillForParsing } from '../../script/service/blanks.ts';
-import { createBudget } from '../../script/service/budget.ts';
+import { BLANK, fillForParsing } from '../../script/service/blanks.ts';
+import { type Budget, createBudget, createLineBudget } from '../../script/service/budget.ts';
 import { parseNumber } from '../../script/service/phrase.ts';
 import type { Variation } from '../../script/service/scenario.ts';
 import { fillBlanks, playLines, type ScriptState, stretchOf } from '../../script/service/script-state.ts';
@@ -18,12 +18,20 @@ import type { DeliveryTask } from './accounts/deliveries.ts';
 import { drawOrder, playAnswers } from './answers.ts';
 import { beatFocus, passageFocus, stepFocus } from './focus/source.ts';
 import type { RaceTask } from './race/task.ts';
-import { createShot, type PlayOn } from './shot.ts';
+import { createShot, type PlayOn, type Replay } from './shot.ts';
 import type { ToolTask } from './tools/task.ts';
 
 /** A file that names a lowercase letter, as in `focus: R3; c`, was written for a replica's own letters. */
 const NAMES_LOCAL_LETTER =
   /^[ \t]*(?:focus|at) ?[:：](?:.*[ ;,“"])?[a-z](?: *$|[;,”"]| (?:at|in|of|from|to|and) )/m;
+
+const NAMES_REPLICA_OR_VALUE = /\bR\d|\b[B-E]\b|[a-z,] A\b/;
+
+/**
+ * On a learner's run, a line may take this many times the events of the step's longest shot, and some more.
+ */
+const REPLAY_FACTOR = 3;
+const REPLAY_EVENTS = 300;
 
 /** What the line `tools:` of a step asks the learner to do in the picture. */
 export type PictureTask = ToolTask | DeliveryTask | RaceTask;
@@ -37,7 +45,9 @@ interface StepEnd {
 }
 
 interface LessonState {
-  readonly playOn: PlayOn;
+  readonly budget: Budget;
+  /** For the step that is being played. */
+  readonly playWithin: (budget: Budget) => PlayOn;
   readonly tasks: Map<PlayedStep, PictureTask>;
   readonly earlier: StepEnd[];
 }
@@ -57,35 +67,30 @@ export async function* playLesson(
   const earlier: StepEnd[] = [];
   const budget = createBudget('lesson', steps.flatMap(linesOf));
   const keepsLetters = !NAMES_LOCAL_LETTER.test(text);
-  const playOn: PlayOn = async (lines, from) => {
-    const line = singleLine(lines, 'beside');
-    const run = lines.filter((other) => other !== line);
-    const end = await playLines(run, from, variation, budget);
-    if (end === null)
-      throw expectedError('"scenario:" in the first step', undefined, steps[earlier.length]?.section.line);
-    if (line === undefined) return { ...end, keepsLetters, beside: from?.beside ?? null };
-    const { readBeside } = await import('./pair/beside.ts');
-    return {
-      ...end,
-      keepsLetters,
-      beside: await readBeside(line, end, earlier, steps[earlier.length]?.section.text ?? ''),
+  for (const [index, step] of steps.entries()) {
+    const playWithin: LessonState['playWithin'] = (limit) => async (lines, from) => {
+      const line = singleLine(lines, 'beside');
+      const run = lines.filter((other) => other !== line);
+      const end = await playLines(run, from, variation, limit);
+      if (end === null) throw expectedError('"scenario:" in the first step', undefined, step.section.line);
+      if (line === undefined) return { ...end, keepsLetters, beside: from?.beside ?? null };
+      const { readBeside } = await import('./pair/beside.ts');
+      const beside = await readBeside(line, end, earlier.slice(0, index), step.section.text);
+      return { ...end, keepsLetters, beside };
     };
-  };
-  for (const step of steps)
-    yield await playStep(
-      step,
-      { playOn, tasks, earlier },
-      streamKey(asked.seed ?? 0, `${head.text}/${step.id}`),
-    );
+    const key = streamKey(asked.seed ?? 0, `${head.text}/${step.id}`);
+    yield await playStep(step, { budget, playWithin, tasks, earlier }, key);
+  }
 }
 
 /** Adds the end of the step to `lesson.earlier`. */
 async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): Promise<PlayedStep> {
-  const { playOn, earlier } = lesson;
+  const { earlier } = lesson;
+  const playOn = lesson.playWithin(lesson.budget);
   // A step on the path must not inherit a run that the learner has skipped.
   const last = earlier.findLast(({ isOptional }) => step.isOptional || !isOptional)?.scene;
-  const before = await playBeats(step.before, last ? { ...last, card: null } : null, lesson);
-  const { scene, asides, from } = await playScene(step, before.end, lesson);
+  const before = await playBeats(step.before, last ? { ...last, card: null } : null, playOn);
+  const { scene, asides, from } = await playScene(step, before.end, playOn);
   // Before a question, the claims only set the scene, and the learner should not wait for them.
   const claims = step.question ? [] : step.scene;
   const told = await createShot(scene, from, { caption: step.say, point: step.point }, claims, asides);
@@ -97,7 +102,11 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   const focus = await stepFocus(step, scene, told, texts.question, answers, right?.end);
   const shot = { ...told, focus, beside: besideWhileAsking(step, told.beside) };
   const { proof, end } = await playProof(step, scene, playOn, asides);
-  const after = await playBeats(step.after, right?.end ?? end, lesson);
+  const after = await playBeats(step.after, right?.end ?? end, playOn);
+  const replay = createReplay(step, [...answers.map((answer) => answer.shot), ...after.shots], lesson);
+  for (const [index, other] of ends.entries())
+    if (texts.question?.isTask && other !== right)
+      answers[index] = await replay.withLaterBeats(other.answer, other.end);
   earlier.push({
     title: step.section.text,
     isOptional: step.isOptional,
@@ -119,20 +128,43 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   if (line.text.toLowerCase() === 'deliver') {
     const { readDeliveryTask } = await import('./accounts/deliveries.ts');
     const delivering: PlayedStep = { ...played, hasDeliveries: true };
-    lesson.tasks.set(delivering, readDeliveryTask(line, step, scene));
+    lesson.tasks.set(delivering, readDeliveryTask(line, step, scene, replay));
     return delivering;
   }
   if (line.text.toLowerCase() === 'publish') {
     const { offerRace, readRaceTask } = await import('./race/task.ts');
-    const task = await readRaceTask(line, step, scene, ends);
+    const task = await readRaceTask(line, step, scene, ends, replay);
     const racing = offerRace(played, task);
     lesson.tasks.set(racing, task);
     return racing;
   }
   const { offerTask, readToolTask } = await import('./tools/offer.ts');
-  const offer = await offerTask(played, readToolTask(line, step, scene, ends));
+  const offer = await offerTask(played, readToolTask(line, step, scene, ends, replay));
   lesson.tasks.set(offer.played, offer.task);
   return offer.played;
+}
+
+function createReplay(step: LessonStep, written: readonly Shot[], { playWithin }: LessonState): Replay {
+  const longest = Math.max(0, ...written.map(({ from, to }) => to - from));
+  const playOn: PlayOn = (lines, from) =>
+    playWithin(createLineBudget(REPLAY_FACTOR * longest + REPLAY_EVENTS))(lines, from);
+  return {
+    playOn,
+    async withLaterBeats(answer, end) {
+      if (!answer.isRight || step.after.length === 0) return answer;
+      const later = assumesSolution(step) ? null : await unlessMistake(playBeats(step.after, end, playOn));
+      return { ...answer, after: later?.shots ?? null };
+    },
+  };
+}
+
+/** A task without `when:` was not written for other moves, so the names in its later beats may be wrong. */
+function assumesSolution({ answers, after }: LessonStep): boolean {
+  if (answers.some(({ when }) => when)) return false;
+  const newRun = after.findIndex(({ scene }) => scene.some(({ key }) => key === 'scenario'));
+  return after
+    .slice(0, newRun < 0 ? undefined : newRun)
+    .some(({ say }) => NAMES_REPLICA_OR_VALUE.test(say.text.replace(BLANK, '')));
 }
 
 /**
@@ -147,12 +179,12 @@ function besideWhileAsking({ question, beside: line }: LessonStep, beside: Shot[
 async function playBeats(
   beats: readonly Beat[],
   start: ScriptState | null,
-  lesson: LessonState,
+  playOn: PlayOn,
 ): Promise<{ readonly shots: readonly Shot[]; readonly end: ScriptState | null }> {
   const shots: Shot[] = [];
   let end = start;
   for (const beat of beats) {
-    const { scene, asides, from } = await playScene(beat, end, lesson);
+    const { scene, asides, from } = await playScene(beat, end, playOn);
     const told = await createShot(scene, from, { caption: beat.say, point: beat.point }, beat.scene, asides);
     shots.push({ ...told, focus: await beatFocus(beat, scene, told) });
     end = scene;
@@ -163,7 +195,7 @@ async function playBeats(
 async function playScene(
   { scene: lines, slot, note, beside }: Beat,
   start: ScriptState | null,
-  { playOn }: LessonState,
+  playOn: PlayOn,
 ): Promise<{ readonly scene: ScriptState; readonly asides: Asides; readonly from: number }> {
   const scene = await playOn(
     beside ? [...lines, beside] : lines,

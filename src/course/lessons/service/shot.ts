@@ -5,11 +5,19 @@ import { limits } from '../../script/model/limits.ts';
 import type { ScriptLine } from '../../script/model/lines.ts';
 import { expectedError, Mistake } from '../../script/model/mistake.ts';
 import { fillBlanks, type ScriptState } from '../../script/service/script-state.ts';
-import type { Asides, Shot } from '../model/played.ts';
+import type { Asides, PlayedAnswer, Shot } from '../model/played.ts';
 import { findHighlights } from './highlights.ts';
 
 /** Plays lines from a scene, or from null at the start of a file, within the budget of their lesson. */
 export type PlayOn = (lines: readonly ScriptLine[], from: ScriptState | null) => Promise<ScriptState>;
+
+/** Plays the lines of a task again, on a run that its author has not seen. */
+export interface Replay {
+  /** A wait that takes far longer than those of the file is a `Mistake`. */
+  readonly playOn: PlayOn;
+  /** Gives a right answer the step's later beats, from the end of its own run. */
+  readonly withLaterBeats: (answer: PlayedAnswer, end: ScriptState) => Promise<PlayedAnswer>;
+}
 
 /** The lines that tell a shot. */
 interface Told {

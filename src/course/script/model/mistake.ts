@@ -49,3 +49,8 @@ export function toProblem(error: unknown): { readonly problem: string } {
   if (!(error instanceof Mistake)) throw error;
   return { problem: `${error.message}, at line ${error.line ?? 1}` };
 }
+
+/** Null in place of a `Mistake`. */
+export function unlessMistake<T>(asked: Promise<T>): Promise<T | null> {
+  return asked.catch((error) => (error instanceof Mistake ? null : Promise.reject(error)));
+}

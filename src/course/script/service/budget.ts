@@ -73,3 +73,17 @@ function countWaitsAfter(
 export function costOfStart({ assembly }: PageRun): number {
   return limits.eventsPerReplica * assembly.plan.replicas;
 }
+
+/** Allows this many events for each line. */
+export function createLineBudget(max: number): Budget {
+  let spent = 0;
+  return {
+    spend(events) {
+      spent += events;
+      if (spent > max) throw new Mistake(`expected at most ${max} events for this line, found more`);
+    },
+    checkRate() {
+      spent = 0;
+    },
+  };
+}

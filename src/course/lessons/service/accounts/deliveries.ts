@@ -14,17 +14,21 @@ import type { LessonStep } from '../../model/lesson.ts';
 import type { PlayedStep } from '../../model/played.ts';
 import { REFUSALS } from '../../text/attempt.ts';
 import { describeDeliveries, describePaid } from '../../text/deliveries.ts';
-import { findAnswerAfter, playOn } from '../answer-after.ts';
+import { findAnswerAfter, startingAt, type Task, withoutLines } from '../answer-after.ts';
+import type { Replay } from '../shot.ts';
 import { letterPayments, readAccounts } from './accounts.ts';
 
-export interface DeliveryTask {
+export interface DeliveryTask extends Task {
   /** The line `tools:`. */
   readonly deliveryLine: ScriptLine;
-  readonly step: LessonStep;
-  readonly scene: ScriptState;
 }
 
-export function readDeliveryTask(line: ScriptLine, step: LessonStep, scene: ScriptState): DeliveryTask {
+export function readDeliveryTask(
+  line: ScriptLine,
+  step: LessonStep,
+  scene: ScriptState,
+  replay: Replay,
+): DeliveryTask {
   if (!showsAccounts(scene.show))
     throw expectedError('the picture "accounts" for "tools: deliver"', scene.show, line.line);
   if (readAccounts(stretchOf(scene)).replicas.every(({ deliverable }) => deliverable.length === 0))
@@ -32,7 +36,7 @@ export function readDeliveryTask(line: ScriptLine, step: LessonStep, scene: Scri
   const repeated = step.answers.find((answer) => answer.for !== undefined)?.for;
   if (repeated)
     throw expectedError('an answer without "for:" with "tools: deliver"', repeated.text, repeated.line);
-  return { deliveryLine: line, step, scene };
+  return { deliveryLine: line, step, scene, replay };
 }
 
 /** The step, in which the learner's run has replaced that of the answer with the same result. */
@@ -54,12 +58,16 @@ export async function withDeliveries(
     highlights: [],
   };
   const isReplaced = ({ text }: ScriptLine): boolean => text.startsWith('deliver the payment ');
-  const found = await findAnswerAfter(played, { step: task.step, acted, isReplaced });
+  const candidates = task.step.answers.map((item, index) => ({
+    index,
+    item: withoutLines(item, isReplaced),
+  }));
+  const found = await findAnswerAfter(played, task, acted, candidates);
   if (found === null) return { problem: REFUSALS.impossible };
   const { index, answer } = found;
   const goal = task.step.answers[index]?.rightIf;
   const isSolved = answer.isRight && goal !== undefined && (await claimHolds(acted, goal));
-  const own = { ...answer, text: describeDeliveries(made), preview };
+  const own = { ...startingAt(answer, cursor), text: describeDeliveries(made), preview };
   const text = describePaid(readAccounts(stretchOf(acted)), acted.show, isSolved);
   return { ...played, answers: played.answers.with(index, own), attempt: { text, shot: preview } };
 }
@@ -67,7 +75,7 @@ export async function withDeliveries(
 /** A delivery that is not possible, such as a repeated one, is skipped. */
 async function deliver(
   asked: readonly Delivery[],
-  { scene, deliveryLine }: DeliveryTask,
+  { scene, deliveryLine, replay }: DeliveryTask,
 ): Promise<{ readonly acted: ScriptState; readonly made: readonly Delivery[] }> {
   const payments = letterPayments(stretchOf(scene));
   const made: Delivery[] = [];
@@ -76,7 +84,7 @@ async function deliver(
     if (!readAccounts(stretchOf(acted)).replicas[replica]?.deliverable.includes(letter)) continue;
     const client = payments.find((payment) => payment.letter === letter)?.client;
     const text = `deliver the payment of ${client} to R${replica}`;
-    acted = await playOn([{ ...deliveryLine, key: 'do', text }], acted);
+    acted = await replay.playOn([{ ...deliveryLine, key: 'do', text }], acted);
     made.push({ letter, replica });
   }
   return { acted, made };

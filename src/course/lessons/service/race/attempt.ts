@@ -10,7 +10,7 @@ import type { RunPosition } from '../../../script/service/moves.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../../model/played.ts';
 import { type Decision, KEEP_SECRET, PUBLISH, parseDecisions, selectionIn } from '../../model/race.ts';
 import { REFUSALS } from '../../text/attempt.ts';
-import { findAnswerAfter } from '../answer-after.ts';
+import { findAnswerAfter, startingAt, withoutLines } from '../answer-after.ts';
 import { stepFocus } from '../focus/source.ts';
 import { decide, findMoment, isRaceOver, type Moment } from './moments.ts';
 import type { RaceTask } from './task.ts';
@@ -79,17 +79,21 @@ async function showMoment(played: PlayedStep, task: RaceTask, moment: Moment, fr
  */
 async function withResult(
   played: PlayedStep,
-  { step, scene }: RaceTask,
+  task: RaceTask,
   decided: RunPosition,
   unasked: Moment | null,
   preview: Shot,
 ): Promise<readonly PlayedAnswer[] | null> {
   // The run must end before that moment, or the lie would decide it in the learner's place.
   const cursor = unasked ? unasked.run.recording.log.index.instantStart(unasked.event.index) : decided.cursor;
-  const acted = { ...scene, run: decided.run, cursor };
+  const acted = { run: decided.run, cursor };
   const isReplaced = ({ key }: ScriptLine): boolean => key === 'do' || (key === 'until' && unasked !== null);
-  const found = await findAnswerAfter(played, { step, acted, isReplaced });
+  const candidates = task.step.answers.map((item, index) => ({
+    index,
+    item: withoutLines(item, isReplaced),
+  }));
+  const found = await findAnswerAfter(played, task, acted, candidates);
   if (found === null) return null;
   const { index, answer } = found;
-  return played.answers.with(index, { ...answer, shot: { ...answer.shot, from: decided.cursor }, preview });
+  return played.answers.with(index, { ...startingAt(answer, decided.cursor), preview });
 }

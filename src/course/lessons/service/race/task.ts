@@ -7,14 +7,14 @@ import type { ScriptState } from '../../../script/service/script-state.ts';
 import type { LessonStep } from '../../model/lesson.ts';
 import type { PlayedStep } from '../../model/played.ts';
 import { selectionIn } from '../../model/race.ts';
+import type { Task } from '../answer-after.ts';
 import type { AnswerEnd } from '../answers.ts';
 import { hasRing } from '../focus/marks.ts';
 import { asDrawn } from '../focus/source.ts';
+import type { Replay } from '../shot.ts';
 import { findMoment, type Moment } from './moments.ts';
 
-export interface RaceTask {
-  readonly step: LessonStep;
-  readonly scene: ScriptState;
+export interface RaceTask extends Task {
   /** The moment of the question. */
   readonly firstMoment: Moment;
   /** The end of the longest answer. The learner is not asked after it. */
@@ -26,6 +26,7 @@ export async function readRaceTask(
   step: LessonStep,
   scene: ScriptState,
   ends: readonly AnswerEnd[],
+  replay: Replay,
 ): Promise<RaceTask> {
   const { show } = asDrawn(scene);
   if (!hasRing(show)) throw expectedError('a picture with the ring for "tools:"', show, line);
@@ -37,7 +38,7 @@ export async function readRaceTask(
   const firstMoment = await findMoment({ run, cursor }, timeAt(scene));
   if (firstMoment === null)
     throw new Mistake('expected a liar that has just added a block to its secret chain, found none', line);
-  return { step, scene, firstMoment, deadline: Math.max(...ends.map(({ end }) => timeAt(end))) };
+  return { step, scene, replay, firstMoment, deadline: Math.max(...ends.map(({ end }) => timeAt(end))) };
 }
 
 /** The liar's options take the place of the fault tools. */

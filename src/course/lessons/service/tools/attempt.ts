@@ -15,6 +15,8 @@ import {
 } from '../../model/gestures.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../../model/played.ts';
 import { describeGestures, REFUSALS } from '../../text/attempt.ts';
+import { findAnswerAfter, startingAt } from '../answer-after.ts';
+import { listCandidates } from './candidates.ts';
 import { faultCommands, lieCommands, targetOf } from './commands.ts';
 import { type LieTask, withSelection } from './lie/selection.ts';
 import { linksCutBy, makesAnswer, meets } from './requirements.ts';
@@ -79,9 +81,13 @@ async function playAttempt(
   const acted = commands.length > 0 ? await afterCommands(scene, commands) : scene;
   const answers = [...played.answers];
   for (const one of fitting)
-    answers[one.index] = withPreview(one.answer, played, await afterOpening(one, task));
-  if (fitting.length === 0)
-    answers.push(withPreview(await playUnexpected(task, gestures, acted, played.shot), played, acted));
+    answers[one.index] = withPreview(answers[one.index] ?? one.answer, played, await afterOpening(one, task));
+  if (fitting.length === 0) {
+    const chosen = task.tools.flatMap((tool) => chosenReplicas(gestures, tool));
+    const found = await findAnswerAfter(played, task, acted, listCandidates(task.answers, chosen));
+    const answer = found?.answer ?? (await playUnexpected(task, gestures, acted, played.shot));
+    answers.push(withPreview({ ...answer, text: describeGestures(gestures, frame) }, played, acted));
+  }
   return {
     ...played,
     answers,
@@ -104,12 +110,8 @@ async function afterOpening(
   );
 }
 
-/** The answer then plays on from its preview, so that the action is not shown twice. */
 function withPreview(answer: PlayedAnswer, played: PlayedStep, acted: RunPosition): PlayedAnswer {
-  const { shot } = answer;
-  const from = shot.startsRun ? shot.from : acted.cursor;
-  const highlights = shot.highlights.filter((cursor) => cursor > from);
-  return { ...answer, shot: { ...shot, from, highlights }, preview: stillAt(acted, played) };
+  return { ...startingAt(answer, acted.cursor), preview: stillAt(acted, played) };
 }
 
 function stillAt({ run, cursor }: RunPosition, { shot }: PlayedStep): Shot {

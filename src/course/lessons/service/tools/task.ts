@@ -15,14 +15,14 @@ import { fillForParsing } from '../../../script/service/blanks.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import type { LessonStep } from '../../model/lesson.ts';
 import type { OfferedTool } from '../../model/played.ts';
+import type { Task } from '../answer-after.ts';
 import type { AnswerEnd } from '../answers.ts';
 import { hasRing } from '../focus/marks.ts';
 import { asDrawn } from '../focus/source.ts';
+import type { Replay } from '../shot.ts';
 import { meets, type Requirement, requirementsOf } from './requirements.ts';
 
-export interface ToolTask {
-  readonly step: LessonStep;
-  readonly scene: ScriptState;
+export interface ToolTask extends Task {
   readonly frame: Frame;
   readonly tools: readonly FaultTool[];
   readonly offered: readonly OfferedTool[];
@@ -47,6 +47,7 @@ export function readToolTask(
   step: LessonStep,
   scene: ScriptState,
   ends: readonly AnswerEnd[],
+  replay: Replay,
 ): ToolTask {
   const frame = scene.run.frame(scene.cursor);
   const tools = [...new Set(line.text.toLowerCase().split(/\s*,\s*|\s+/))].map((name) =>
@@ -59,7 +60,7 @@ export function readToolTask(
     .filter(({ requirements: all }) => all.length > 0 && all.every(({ targets }) => targets.length > 0));
   const solution = answers.find(({ answer }) => answer.isRight);
   const offered = tools.map((tool) => offerOf(tool, answers, frame));
-  if (solution !== undefined) return { step, scene, frame, tools, offered, ends, answers, solution };
+  if (solution !== undefined) return { step, scene, replay, frame, tools, offered, ends, answers, solution };
   const wanted = `a right answer that begins with a "do:" that ${tools.join(' or ')} can make`;
   throw new Mistake(`expected ${wanted}, found none`, line.line);
 }

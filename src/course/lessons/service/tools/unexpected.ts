@@ -6,7 +6,7 @@ import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { sessionFile } from '../../../../session/run/session-data.ts';
 import { limits } from '../../../script/model/limits.ts';
 import { type ScriptLine, singleLine } from '../../../script/model/lines.ts';
-import { Mistake } from '../../../script/model/mistake.ts';
+import { unlessMistake } from '../../../script/model/mistake.ts';
 import { parseClaim } from '../../../script/service/expressions.ts';
 import type { RunPosition } from '../../../script/service/moves.ts';
 import { msAt, replicaIds } from '../../../script/service/reading.ts';
@@ -66,7 +66,11 @@ export async function playUnexpected(
     deciders: listDeciders(end),
   });
   const shot = await createActionShot(task, end, { from: acted.cursor, caption }, asked);
-  return { text: describeGestures(gestures, frame), replica: null, isRight, decidedAt: to, shot };
+  const text = describeGestures(gestures, frame);
+  return task.replay.withLaterBeats(
+    { text, replica: null, isNarrated: true, isRight, decidedAt: to, shot },
+    end,
+  );
 }
 
 /** The honest replicas that have decided something since the question. */
@@ -141,8 +145,4 @@ async function playIfPossible(line: ScriptLine, scene: ScriptState, waitMs: numb
   const timeout = `${waitMs} ms pass`;
   const bounded = /deliver(y|ies)$/.test(line.text) ? line.text : `${line.text} or ${timeout}`;
   return (await unlessMistake(play(bounded))) ?? (await play(timeout)) ?? scene;
-}
-
-export function unlessMistake<T>(asked: Promise<T>): Promise<T | null> {
-  return asked.catch((error) => (error instanceof Mistake ? null : Promise.reject(error)));
 }

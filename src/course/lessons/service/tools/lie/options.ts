@@ -2,13 +2,14 @@
 import { type Heard, hearNext } from '../../../../../session/choices/hearing.ts';
 import { restrictOptions } from '../../../../../session/choices/restricted.ts';
 import type { LiarChoice, OptionId } from '../../../../../session/frames/liar-choice.ts';
+import { unlessMistake } from '../../../../script/model/mistake.ts';
 import { formatGestures, gestureOfSelection } from '../../../model/gestures.ts';
 import type { OfferedLie } from '../../../model/played.ts';
 import { namePayments } from '../../accounts/accounts.ts';
 import type { ToolTask } from '../task.ts';
-import { reachesGoal, unlessMistake } from '../unexpected.ts';
+import { reachesGoal } from '../unexpected.ts';
 import { findWritten, type LiePlan, selectForAll } from './plan.ts';
-import { runLie, runSelection } from './run.ts';
+import { runAfterLie, tellLie, tellSelection } from './run.ts';
 
 type Trial = Heard & { readonly id: OptionId };
 
@@ -49,7 +50,9 @@ export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLi
 async function tryOnAll(task: ToolTask, plan: LiePlan, liar: number, id: OptionId): Promise<Heard | null> {
   const selection = selectForAll(plan, id);
   const written = task.ends[findWritten(plan, selection) ?? -1];
-  const end = written?.end ?? (await unlessMistake(runLie(task, plan, selection)));
+  const end =
+    written?.end ??
+    (await unlessMistake(tellLie(task, plan, selection).then((told) => runAfterLie(task, plan, told))));
   const isLie = ({ to, value, about }: Heard): boolean =>
     plan.receivers.includes(to) && value !== null && about.type === (plan.lie.type ?? about.type);
   return end && hearNext({ run: end.run, cursor: task.scene.cursor }, liar, isLie, end.cursor);
@@ -65,7 +68,8 @@ async function findFailingOption(
     const selection = selectForAll(plan, id);
     const written = task.ends[findWritten(plan, selection) ?? -1];
     if (written?.answer.isRight === false) return id;
-    const end = written ? null : await unlessMistake(runSelection(task, plan, choice, selection));
+    const told = written ? null : await unlessMistake(tellSelection(task, plan, choice, selection));
+    const end = told && (await unlessMistake(runAfterLie(task, plan, told)));
     if (end !== null && !(await reachesGoal(task, end))) return id;
   }
   return null;

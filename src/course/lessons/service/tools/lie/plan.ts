@@ -22,6 +22,8 @@ export interface LiePlan {
   readonly rounds: ReadonlyMap<number, readonly ScriptLine[]>;
   /** The task's solution. A selection takes the place of its `lines`. */
   readonly solution: ToolAnswer;
+  /** The answers that tell their whole lie at one moment. */
+  readonly answers: readonly ToolAnswer[];
   /** The selections that the file has an answer for, by the index of that answer. */
   readonly written: ReadonlyMap<number, Selection>;
 }
@@ -78,7 +80,7 @@ export async function planLie(task: ToolTask): Promise<LiePlan | null> {
       .sort(([one], [other]) => one - other),
   );
   return receivers.length > 0 && written.has(solution.index)
-    ? { liars, receivers, lie, options, rounds, solution, written }
+    ? { liars, receivers, lie, options, rounds, solution, answers: timed, written }
     : null;
 }
 

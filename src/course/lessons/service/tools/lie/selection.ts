@@ -6,11 +6,13 @@ import type { Selection } from '../../../model/gestures.ts';
 import type { OfferedLie, PlayedAnswer, PlayedStep } from '../../../model/played.ts';
 import { describeLieOutcome, REFUSALS } from '../../../text/attempt.ts';
 import { describeProgress, describeRelays, describeSelection } from '../../../text/selection.ts';
+import { findAnswerAfter } from '../../answer-after.ts';
+import { listCandidates } from '../candidates.ts';
 import type { ToolTask } from '../task.ts';
 import { createActionShot, listDeciders, reachesGoal } from '../unexpected.ts';
 import { findWritten, type LiePlan } from './plan.ts';
 import { findRelays } from './relays.ts';
-import { runSelection } from './run.ts';
+import { runAfterLie, tellSelection } from './run.ts';
 
 export interface LieTask extends ToolTask {
   readonly plan: LiePlan;
@@ -41,7 +43,11 @@ function isOffered({ hears, round }: Selection, { choice, rounds }: OfferedLie):
 
 async function playSelection(played: PlayedStep, task: LieTask, selection: Selection): Promise<PlayedAnswer> {
   const { scene, frame, plan, lie } = task;
-  const end = await runSelection(task, plan, lie.choice, selection);
+  const text = describeSelection(lie, selection);
+  const acted = await tellSelection(task, plan, lie.choice, selection);
+  const found = await findAnswerAfter(played, task, acted, listCandidates(plan.answers, []));
+  if (found) return { ...found.answer, text, selection };
+  const end = await runAfterLie(task, plan, acted);
   const isRight = await reachesGoal(task, end);
   const { run, cursor } = end;
   const after = run.frame(cursor);
@@ -55,6 +61,8 @@ async function playSelection(played: PlayedStep, task: LieTask, selection: Selec
   );
   const caption = [...describeRelays(relays, isLastRound), outcome].join(' ');
   const shot = await createActionShot(task, end, { from: scene.cursor, caption }, played.shot);
-  const text = describeSelection(lie, selection);
-  return { text, replica: null, selection, isRight, decidedAt: cursor, shot };
+  return task.replay.withLaterBeats(
+    { text, replica: null, selection, isNarrated: true, isRight, decidedAt: cursor, shot },
+    end,
+  );
 }
