@@ -2,6 +2,7 @@
 import { loadPack } from '../../../assembly/on-demand/load.ts';
 import { invariant } from '../../../core/kernel/assert.ts';
 import { showsAccounts } from '../../script/model/accounts.ts';
+import { showsAlgorithm } from '../../script/model/algorithm.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';
 import { requireLine, type ScriptLine, singleLine } from '../../script/model/lines.ts';
 import { expectedError, nullIfImpossible } from '../../script/model/mistake.ts';
@@ -23,7 +24,8 @@ export async function beginGame(challenge: Challenge, seed?: number): Promise<Ga
   const budget = createBudget('scene', challenge.scene);
   const played = await playLines(challenge.scene, null, variation, budget);
   invariant(played !== null, 'expected the scenario that a challenge must have');
-  const isForLessons = (show: string): boolean => figureNameOf(show) !== null || showsAccounts(show);
+  const isForLessons = (show: string): boolean =>
+    figureNameOf(show) !== null || showsAccounts(show) || showsAlgorithm(show);
   if (isForLessons(played.show)) {
     const line = challenge.scene.findLast(({ text }) => isForLessons(text))?.line;
     throw expectedError(

@@ -5,6 +5,7 @@ import { StillRun } from '../../../app/picture/still-run.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
 import { showsAccounts } from '../../script/model/accounts.ts';
+import { showsAlgorithm } from '../../script/model/algorithm.ts';
 import { figureNameOf } from '../../script/model/figures/names.ts';
 import type { Delivery } from '../model/accounts.ts';
 import type { Shot } from '../model/played.ts';
@@ -19,6 +20,7 @@ export interface RunPictureProps extends Omit<ComponentProps<typeof Shown>, 'nam
 const LOADING = <div className="picture" aria-busy />;
 const LessonFigure = lazyPart(() => import('../../figures/ui/figure.tsx'), 'LessonFigure', LOADING);
 const AccountsPicture = lazyPart(() => import('./accounts/accounts.tsx'), 'AccountsPicture', LOADING);
+const AlgorithmPicture = lazyPart(() => import('./algorithm-picture.tsx'), 'AlgorithmPicture', LOADING);
 const InboxPair = lazyPart(() => import('./pair/inbox-pair.tsx'), 'InboxPair', LOADING);
 const TimePair = lazyPart(() => import('./pair/time-pair.tsx'), 'TimePair', LOADING);
 
@@ -26,6 +28,7 @@ export function RunPicture({ shot, onDeliver, ...gestures }: RunPictureProps) {
   const { beside } = shot;
   const isNarrow = useMedia('(max-width: 760px)');
   if (figureNameOf(shot.show) !== null) return <LessonFigure show={shot.show} caption={shot.caption} />;
+  if (showsAlgorithm(shot.show)) return <AlgorithmPicture show={shot.show} />;
   if (showsAccounts(shot.show)) return <AccountsPicture show={shot.show} onDeliver={onDeliver} />;
   if (beside === null) return <Shown name={shot.show} since={shot.shownSince} {...gestures} />;
   const { compared, title, ownTitle, language } = beside;

@@ -8,6 +8,7 @@ import { limits as sessionLimits } from '../../../session/limits.ts';
 import { openingCursor } from '../../../session/playback/moves.ts';
 import { PageRun } from '../../../session/run/page-run.ts';
 import { ownersOnRing, showsAccounts } from '../model/accounts.ts';
+import { readSectionTitle, showsAlgorithm } from '../model/algorithm.ts';
 import { figureNameOf } from '../model/figures/names.ts';
 import { limits } from '../model/limits.ts';
 import type { ScriptLine } from '../model/lines.ts';
@@ -96,6 +97,10 @@ const effects: Readonly<Record<string, Effect>> = {
   async show(text, { run, cursor, owners }) {
     if (figureNameOf(text) !== null) {
       (await import('../model/figures/settings.ts')).parseSetting(text);
+      return { show: text };
+    }
+    if (showsAlgorithm(text)) {
+      await checkSection(readSectionTitle(text), run);
       return { show: text };
     }
     if (showsAccounts(text)) return { show: text, owners: text };
@@ -194,6 +199,13 @@ async function openScene(
     language: variation.language,
     replaced: before && { ...before, replaced: null, beside: null },
   };
+}
+
+async function checkSection(title: string | null, run: PageRun): Promise<void> {
+  if (title === null) return;
+  const { buildListing } = await import('../../../core/text/listing.ts');
+  const titles = buildListing(run.assembly.manifest).sections.map((section) => section.title);
+  requireOneOf('a section of the algorithm', titles, title);
 }
 
 function withsAfter(lines: readonly ScriptLine[], at: number): readonly ScriptLine[] {
