@@ -2,6 +2,7 @@
  * The page's build. `base: './'` makes it work from any folder of any static host. scripts/page/chunks.mjs
  * cuts it into files.
  */
+
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { offlinePlugin } from './scripts/offline.mjs';
@@ -10,6 +11,7 @@ import { classicScripts } from './scripts/page/classic.mjs';
 import { textExcerpts } from './scripts/page/excerpts.mjs';
 import { licencesPlugin, TYPEFACE } from './scripts/page/licences.mjs';
 import { manualPlugin } from './scripts/page/manual/plugin.mjs';
+import { precomputedModules } from './scripts/page/precomputed.mjs';
 import { preloadScript } from './scripts/page/preload.mjs';
 import { workshopModules, workshopPlugin } from './scripts/page/workshop.mjs';
 
@@ -22,6 +24,7 @@ export default defineConfig({
     workersInOneBuild(),
     separateSha512(),
     textExcerpts(),
+    precomputedModules(),
     workshopPlugin(),
     licencesPlugin(workshopModules, [TYPEFACE]),
     manualPlugin(),

@@ -1,10 +1,7 @@
-/**
- * Cuts a lesson that is imported with `?raw&headings` down to its title, its number and its count of steps.
- * Cuts a glossary that is imported with `?raw&explained` down to the terms that captions explain.
- */
+/** Cuts a glossary that is imported with `?raw&explained` down to the terms that captions explain. */
 import { readFileSync } from 'node:fs';
 
-const QUERY = /\?raw&(headings|explained)$/;
+const QUERY = /\?raw&explained$/;
 
 /** @returns {import('vite').Plugin} */
 export function textExcerpts() {
@@ -15,17 +12,11 @@ export function textExcerpts() {
     load: {
       filter: { id: QUERY },
       handler: (id) => {
-        const cut = id.endsWith('headings') ? parseHeadings : explainedTerms;
-        return `export default ${JSON.stringify(cut(readFileSync(id.replace(QUERY, ''), 'utf8')))};`;
+        const text = readFileSync(id.replace(QUERY, ''), 'utf8');
+        return `export default ${JSON.stringify(explainedTerms(text))};`;
       },
     },
   };
-}
-
-/** @param {string} text */
-export function parseHeadings(text) {
-  const lines = text.split(/\r?\n/).filter((line) => /^(##? |number:)/.test(line));
-  return lines.map((line) => (line.startsWith('## ') ? '## Step' : line)).join('\n');
 }
 
 /** @param {string} text */

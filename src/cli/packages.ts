@@ -27,8 +27,8 @@ export const scorm: Command = {
   summary: 'Write a SCORM 1.2 package for a course site.',
   help:
     'FILE is a lesson, challenge or course file. It can also be the id of a built-in lesson, ' +
-    'challenge or round, a lecture such as lecture-1, or "all".',
-  example: 'scorm lecture-1',
+    'challenge or round, a unit such as unit-quorums, or "all".',
+  example: 'scorm unit-quorums',
   exitCodes: { 0: 'The package was written.' },
   flags: { '--out': { ...outFlag, default: 'NAME-scorm.zip, named after the input' } },
   async run(cli, given) {

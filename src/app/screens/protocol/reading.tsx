@@ -118,11 +118,7 @@ function buildParts(
     ['idea', 'How it works', idea],
     ['assumptions', 'Assumptions', <Assumptions key="" />],
     ['proof', 'Why it is safe', cards(proofEntries)],
-    [
-      'lessons',
-      'Lessons',
-      cards(lessonEntries().map((entry) => ({ ...entry, title: `${entry.outline.number} ${entry.title}` }))),
-    ],
+    ['lessons', 'Lessons', cards(lessonEntries())],
     ['practice', 'Practice', cards([...practiceEntries(), findSituationEntry(protocol.id)])],
     ['challenges', 'Challenges', cards(challengeEntries())],
     ['differences', 'How it differs', <Differences key="" id={protocol.id} about={about} />],

@@ -27,6 +27,7 @@ export function LessonFrame({ place, share, back, tool, ...rest }: LessonFramePr
   const keys = presenting ? { Escape: toggle } : { PageDown: rest.main?.act ?? null, PageUp: back };
   useKeys({ ...keys, l: toggle });
   usePresenting(presenting);
+  const isOwnLesson = place.file !== undefined && place.course === null;
   const path = pathPositions(outline.steps);
   const optional = outline.steps.flatMap(({ isOptional }, at) => (isOptional ? at + 1 : []));
   const options = [...path, ...optional].map((position, at) => {
@@ -36,7 +37,7 @@ export function LessonFrame({ place, share, back, tool, ...rest }: LessonFramePr
   return (
     <Frame
       navPage="learn"
-      here={`${place.course ? '' : outline.number} ${outline.title}`.trim()}
+      here={`${isOwnLesson ? outline.number : ''} ${outline.title}`.trim()}
       language={outline.language}
       up={place.course?.up}
       aside={<span className="course-aside">{describePosition(outline.steps, step)}</span>}

@@ -3,11 +3,11 @@
 import { isEmbedded } from '../../../app/routes/embed.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import type { Problem } from '../../../session/open/call.ts';
-import { arrangeLessons } from '../../path/model/curriculum.ts';
+import { arrangeLessons, summaryHash } from '../../path/model/curriculum.ts';
 import { OWN } from '../../path/model/custom-file.ts';
 import { type Cue, type LessonOutline, type LessonRef, parseOutline } from '../../path/model/path.ts';
 import { firstPosition } from '../../path/model/step-path.ts';
-import { type LessonHeading, lessonHeadings, summaryHash } from '../../path/ui/headings.ts';
+import { type LessonHeading, lessonHeadings } from '../../path/ui/headings.ts';
 import { findLinkedItem, type InCourse } from '../../path/ui/linked.ts';
 import type { Press } from './frame.tsx';
 
@@ -94,7 +94,7 @@ export function lastButton(place: LessonPlace): Press {
       label: 'Start again',
       act: () => replacePlace({ ...place, step: firstPosition(outline.steps) }),
     };
-  // A lecture follows the teacher's syllabus, and skips the summaries, which show one learner's progress.
+  // A lecture skips the summaries, which show one learner's progress.
   const lessons = presenting ? lessonHeadings : unit.lessons;
   const next = lessons[lessons.findIndex(isOpen) + 1];
   if (next === undefined) {

@@ -4,11 +4,10 @@ import * as v from 'valibot';
 import { abouts } from '../../../app/routes/protocols.ts';
 import { defineRoute, wordAmong } from '../../../app/routes/route.ts';
 import { Select } from '../../../app/widgets/fields/select.tsx';
-import type { Challenge } from '../../challenges/model/challenge.ts';
-import { challenges } from '../../challenges/ui/built-in.ts';
+import { type ListedChallenge, listedChallenges } from '../../challenges/ui/contents.ts';
 
 const PROTOCOLS = [...abouts]
-  .filter(([id]) => challenges.some(({ protocol }) => protocol === id))
+  .filter(([id]) => listedChallenges.some(({ protocol }) => protocol === id))
   .map(([id, { title }]) => [id, title] as const);
 
 const schema = v.object({
@@ -23,8 +22,8 @@ export const challengesRoute = defineRoute('/challenges', schema);
 export function filterChallenges(
   { protocol, show }: Filter,
   solved: readonly string[],
-): readonly Challenge[] {
-  return challenges
+): readonly ListedChallenge[] {
+  return listedChallenges
     .filter((challenge) => protocol === 'all' || challenge.protocol === protocol)
     .filter(({ id }) => show === 'all' || solved.includes(id) === (show === 'solved'));
 }
@@ -56,7 +55,7 @@ export function ChallengeFilter({ filter, count }: ChallengeFilterProps): ReactN
         ]}
         onChange={(show) => change({ show })}
       />
-      <span className="muted" role="status">{`${count} of ${challenges.length} challenges`}</span>
+      <span className="muted" role="status">{`${count} of ${listedChallenges.length} challenges`}</span>
     </div>
   );
 }

@@ -6,9 +6,9 @@ import { abouts } from '../../../app/routes/protocols.ts';
 import { useRoute } from '../../../app/routes/use-route.ts';
 import { EmptyState } from '../../../app/widgets/empty-state.tsx';
 import { sentenceCase } from '../../../core/text/names.ts';
-import { type Challenge, LEVELS } from '../../challenges/model/challenge.ts';
 import { compareScores, scoreWords } from '../../challenges/model/score.ts';
 import { savedProgress, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
+import { type ListedChallenge, levels } from '../../challenges/ui/contents.ts';
 import { ChallengeFilter, challengesRoute, filterChallenges } from './challenge-filter.tsx';
 import { challengeEntry } from './entries.ts';
 
@@ -18,9 +18,9 @@ export function ChallengesScreen() {
   const solved = solvedChallenges();
   const filter = useRoute(challengesRoute).value;
   const shown = filterChallenges(filter, solved);
-  const next = LEVELS.flatMap((level) => shown.filter((challenge) => challenge.level === level)).find(
-    ({ id }) => !solved.includes(id),
-  );
+  const next = levels
+    .flatMap((level) => shown.filter((challenge) => challenge.level === level))
+    .find(({ id }) => !solved.includes(id));
   const start = next && (
     <a className="button large primary" href={challengeEntry(next).hash}>
       {solved.length === 0 ? 'Try the first challenge' : 'Try the next challenge'}
@@ -30,7 +30,7 @@ export function ChallengesScreen() {
     <IndexScreen navPage="challenges" says={SAYS} action={start}>
       <ChallengeFilter filter={filter} count={shown.length} />
       {shown.length === 0 && <EmptyState>No challenge matches this filter.</EmptyState>}
-      {LEVELS.map((level) => {
+      {levels.map((level) => {
         const ofLevel = shown.filter((challenge) => challenge.level === level);
         const done = ofLevel.filter(({ id }) => solved.includes(id)).length;
         return (
@@ -49,7 +49,7 @@ export function ChallengesScreen() {
 }
 
 /** The card has no figure, because that would show the solution. */
-function withScores(challenge: Challenge): NavEntry {
+function withScores(challenge: ListedChallenge): NavEntry {
   const { id, protocol, par } = challenge;
   const { best, game } = savedProgress(id) ?? {};
   const tags = [abouts.get(protocol)?.title ?? protocol, `Par: ${scoreWords(par)}`];

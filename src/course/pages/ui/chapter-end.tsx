@@ -1,8 +1,10 @@
 /** The end of a unit or a chapter: what each lesson taught, what was missed, and where to practise. */
+
 import { termHash } from '../../../app/format/glossary.ts';
 import { Breadcrumbs } from '../../../app/parts/breadcrumbs.tsx';
 import { Cards } from '../../../app/parts/cards.tsx';
 import { routes } from '../../../app/routes/routes.ts';
+import { stepsOnPath } from '../../path/model/step-path.ts';
 import { missedSteps } from '../../path/ui/lesson-progress.ts';
 import { keepFormulasWhole } from '../../script/model/caption.ts';
 import { type LessonEntry, type LessonGroup, OPTIONAL_TOPICS } from './course.ts';
@@ -72,16 +74,16 @@ export function enterAtTop(main: HTMLElement | null): void {
   main?.focus({ preventScroll: true });
 }
 
-function Summary({ outline: { number, title, summary, steps } }: LessonEntry) {
+function Summary({ outline: { title, summary, steps } }: LessonEntry) {
   return (
     <article className="surface box">
-      <h3>{`${number} ${title}`}</h3>
+      <h3>{title}</h3>
       <p className="flex-fill">{keepFormulasWhole(summary)}</p>
       <ul className="chapter-terms flex-row" aria-label="Terms">
         <li className="hint" aria-hidden>
           Terms
         </li>
-        {[...new Set(steps.flatMap(({ terms }) => terms))].map((term) => (
+        {[...new Set(stepsOnPath(steps).flatMap(({ terms }) => terms))].map((term) => (
           <li key={term} className="flex-line">
             <a className="link is-short" href={termHash(term)}>
               <span className="pill">{term}</span>
@@ -94,14 +96,14 @@ function Summary({ outline: { number, title, summary, steps } }: LessonEntry) {
 }
 
 function Missed({ lessons }: Pick<LessonGroup, 'lessons'>) {
-  const missed = lessons.flatMap(({ outline, hash, title, done }) => [
+  const missed = lessons.flatMap(({ outline, hash, title, done }, at) => [
     ...missedSteps(outline).map((step) => ({
       hash: routes.lesson.hash({ lesson: outline.id, step: step.id }),
-      mark: outline.number,
+      mark: at + 1,
       title: step.title,
       state: 'wrong answer',
     })),
-    ...(done ? [] : [{ hash, mark: outline.number, title, state: 'not finished' }]),
+    ...(done ? [] : [{ hash, mark: at + 1, title, state: 'not finished' }]),
   ]);
   return (
     <section className="surface box">

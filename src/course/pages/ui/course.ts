@@ -3,15 +3,14 @@
 import type { ReactNode } from 'react';
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
-import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { formatCount } from '../../../core/text/names.ts';
-import { arrangeLessons, type Unit } from '../../path/model/curriculum.ts';
+import { chapterNumber, listChapters } from '../../path/model/chapters.ts';
+import { arrangeLessons, summaryHash, type Unit } from '../../path/model/curriculum.ts';
 import { FIRST_LESSON } from '../../path/model/first-lesson.ts';
-import { chapterNumber, type LessonOutline } from '../../path/model/path.ts';
+import type { ListedLesson } from '../../path/model/path.ts';
 import type { StepOutcomes } from '../../path/model/progress.ts';
 import { stepsOnPath } from '../../path/model/step-path.ts';
-import { path } from '../../path/ui/built-in.ts';
-import { summaryHash } from '../../path/ui/headings.ts';
+import { listedLessons } from '../../path/ui/contents.ts';
 import { lessonProgress, openStep } from '../../path/ui/lesson-progress.ts';
 import { chapterFigures } from './chapter-figures.tsx';
 
@@ -19,8 +18,8 @@ import { chapterFigures } from './chapter-figures.tsx';
 export const OPTIONAL_TOPICS = '#/learn/optional';
 
 export interface LessonEntry extends NavEntry {
-  readonly outline: LessonOutline;
-  /** For use in a sentence: "lesson 3.2". */
+  readonly outline: ListedLesson;
+  /** It completes "Continue with". */
   readonly name: string;
   /** Whether any of its steps has been taken. */
   readonly isBegun: boolean;
@@ -45,12 +44,12 @@ export interface LessonGroup {
 
 export function lessonEntries(): readonly LessonEntry[] {
   const progress = lessonProgress();
-  return path.map((outline) => lessonEntry(outline, progress[outline.id]));
+  return listedLessons.map((outline) => lessonEntry(outline, progress[outline.id]));
 }
 
 /** A lesson that was begun opens at its first open step. */
-function lessonEntry(outline: LessonOutline, outcomes: StepOutcomes | undefined): LessonEntry {
-  const { id, number, title, says, protocol } = outline;
+function lessonEntry(outline: ListedLesson, outcomes: StepOutcomes | undefined): LessonEntry {
+  const { id, title, says, protocol } = outline;
   const steps = stepsOnPath(outline.steps);
   const step = openStep(outcomes, steps);
   const position = steps.findIndex((other) => other.id === step) + 1;
@@ -59,7 +58,7 @@ function lessonEntry(outline: LessonOutline, outcomes: StepOutcomes | undefined)
   return {
     outline,
     hash: routes.lesson.hash({ lesson: id, step: step !== null && position > 1 ? step : undefined }),
-    name: id === FIRST_LESSON.id ? 'the introduction' : `lesson ${number}`,
+    name: id === FIRST_LESSON.id ? 'the introduction' : 'the course',
     title,
     says,
     protocol,
@@ -71,19 +70,17 @@ function lessonEntry(outline: LessonOutline, outcomes: StepOutcomes | undefined)
 
 /** The introduction, the parts of the core and the optional topics. */
 export function unitEntries(): readonly LessonGroup[] {
-  return arrangeLessons(path).map(lessonGroup);
+  return arrangeLessons(listedLessons).map(lessonGroup);
 }
 
-/** Chapter 3 has the lessons 3.1, 3.2 and so on. The introduction comes before the chapters. */
+/** Only released addresses lead to these. The introduction is not among them. */
 export function chapterEntries(): readonly LessonGroup[] {
-  const numbered = path.filter(({ id }) => id !== FIRST_LESSON.id);
-  return [...groupBy(numbered, chapterNumber)].map(([id, lessons]) =>
-    lessonGroup({ id, kind: 'chapter', title: `${id}. ${lessons[0]?.chapter}`, lessons }),
-  );
+  const [, ...chapters] = listChapters(listedLessons);
+  return chapters.map((chapter) => lessonGroup({ ...chapter, kind: 'chapter' }));
 }
 
 function lessonGroup(
-  group: Pick<LessonGroup, 'id' | 'kind' | 'title'> & { readonly lessons: readonly LessonOutline[] },
+  group: Pick<LessonGroup, 'id' | 'kind' | 'title'> & { readonly lessons: readonly ListedLesson[] },
 ): LessonGroup {
   const progress = lessonProgress();
   const lessons = group.lessons.map((outline) => lessonEntry(outline, progress[outline.id]));
@@ -124,7 +121,9 @@ function duration(minutes: number): string {
  * the learner has begun. Null before the first step, and when only untouched optional topics are left.
  */
 export function lessonToResume(): LessonEntry | null {
-  const lastId = Object.keys(lessonProgress()).findLast((name) => path.some(({ id }) => id === name));
+  const lastId = Object.keys(lessonProgress()).findLast((name) =>
+    listedLessons.some(({ id }) => id === name),
+  );
   const isLast = ({ outline }: LessonEntry): boolean => outline.id === lastId;
   const units = unitEntries();
   const unit = units.find(({ lessons }) => lessons.some(isLast));

@@ -1,11 +1,10 @@
 /** Challenges and exercises as cards and as results of the search, with what this browser has done. */
 import type { NavEntry } from '../../../app/routes/entry.ts';
 import { routes } from '../../../app/routes/routes.ts';
-import type { Challenge } from '../../challenges/model/challenge.ts';
-import { challenges } from '../../challenges/ui/built-in.ts';
 import { solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
+import { type ListedChallenge, listedChallenges } from '../../challenges/ui/contents.ts';
 import { FIGURE_ENTRIES } from '../../figures/ui/entries.tsx';
-import { chapterNumber } from '../../path/model/path.ts';
+import { chapterNumber } from '../../path/model/chapters.ts';
 import { practiceAfter } from '../../practice/ui/entries.tsx';
 import type { LessonEntry } from './course.ts';
 
@@ -18,10 +17,10 @@ const FIGURE_OF_TERM = new Map([
 ]);
 
 export function challengeEntries(): readonly NavEntry[] {
-  return challenges.map(challengeEntry);
+  return listedChallenges.map(challengeEntry);
 }
 
-export function challengeEntry({ id, title, says, protocol }: Challenge): NavEntry {
+export function challengeEntry({ id, title, says, protocol }: ListedChallenge): NavEntry {
   return {
     hash: routes.challenge.hash({ id }),
     title,
@@ -32,7 +31,7 @@ export function challengeEntry({ id, title, says, protocol }: Challenge): NavEnt
 }
 
 export function challengesAfter(lessons: readonly LessonEntry[]): readonly NavEntry[] {
-  return challenges
+  return listedChallenges
     .filter(({ lesson }) => lessons.some(({ outline }) => outline.id === lesson))
     .map(challengeEntry);
 }

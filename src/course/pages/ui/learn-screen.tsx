@@ -36,7 +36,6 @@ import {
 import { learningPathEntries } from './learning-paths.ts';
 import { FoldedGroup, GroupCard } from './lesson-group.tsx';
 import { OpenFile } from './open-button.tsx';
-import { saveProgress } from './open-file.ts';
 import { WhereNext } from './where-next.tsx';
 import './folded-rows.css';
 import './learn.css';
@@ -186,7 +185,7 @@ function Footer() {
           your progress in another browser.
         </p>
         <OpenFile label="Import" kind="progress">
-          <Button look="large" onClick={() => saveProgress(page)}>
+          <Button look="large" onClick={async () => (await import('./open-file.ts')).saveProgress(page)}>
             Export
           </Button>
         </OpenFile>

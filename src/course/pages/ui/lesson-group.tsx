@@ -2,7 +2,7 @@
 import { Check, ChevronDown, Flag, Table2 } from 'lucide-react';
 import { Figure } from '../../../app/parts/cards.tsx';
 import { labEntries } from '../../../app/routes/lab-entries.ts';
-import { chapterNumber } from '../../path/model/path.ts';
+import { chapterNumber } from '../../path/model/chapters.ts';
 import type { LessonEntry, LessonGroup } from './course.ts';
 import { PathStop } from './stop.tsx';
 
@@ -47,13 +47,8 @@ export function LessonList({ group: { lessons, endHash }, next }: GroupProps) {
   );
   return (
     <ol>
-      {lessons.map((lesson) => (
-        <PathStop
-          key={lesson.outline.id}
-          {...lesson}
-          mark={lesson.outline.number}
-          isNext={lesson.hash === next?.hash}
-        />
+      {lessons.map((lesson, at) => (
+        <PathStop key={lesson.outline.id} {...lesson} mark={at + 1} isNext={lesson.hash === next?.hash} />
       ))}
       {labs.map((lab) => (
         <PathStop key={lab.hash} hash={lab.hash} title={lab.name} state="lab" mark={<Table2 size={16} />} />

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { NoticeFor } from '../../../app/parts/notice-for.tsx';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { FileButton } from '../../../app/widgets/fields/file-button.tsx';
+import { destinationFor } from '../model/destination.ts';
 import type { FileKind } from '../model/file-kind.ts';
-import { destinationFor, openCourseFile } from './open-file.ts';
 import './open-button.css';
 
 interface OpenFileProps {
@@ -35,7 +35,7 @@ export function OpenFile({ label, kind, children }: OpenFileProps) {
         label={label}
         look="large"
         accept={kind === 'progress' ? '.json' : '.txt'}
-        onPick={(file) => openCourseFile(page, file, kind)}
+        onPick={async (file) => (await import('./open-file.ts')).openCourseFile(page, file, kind)}
       />
       <NoticeFor control={control} />
     </div>

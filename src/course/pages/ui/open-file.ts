@@ -20,15 +20,9 @@ import { firstMistake, type Player } from '../../path/ui/first-mistake.ts';
 import { keepFinished, lessonProgress, mergeLessonProgress } from '../../path/ui/lesson-progress.ts';
 import { mergePracticeProgress, practiceProgress } from '../../practice/ui/progress.ts';
 import { mergeDrafts, useDrafts } from '../../workshop/ui/drafts.ts';
+import { destinationFor } from '../model/destination.ts';
 import { detectFileKind, type FileKind } from '../model/file-kind.ts';
 import { lessonEntries } from './course.ts';
-
-/** The screen and the notice that say what became of a file. */
-export function destinationFor(kind: FileKind) {
-  return kind === 'progress'
-    ? ({ hash: '#/learn', control: 'progress' } as const)
-    : ({ hash: '#/teach', control: 'files' } as const);
-}
 
 /**
  * @param expected what a file of no known kind is read as, so that its first mistake is named

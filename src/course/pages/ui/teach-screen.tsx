@@ -5,13 +5,10 @@ import { Figure } from '../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import { routes } from '../../../app/routes/routes.ts';
 import { formatCount } from '../../../core/text/names.ts';
-import type { Challenge } from '../../challenges/model/challenge.ts';
 import { scoreWords } from '../../challenges/model/score.ts';
-import { challenges } from '../../challenges/ui/built-in.ts';
-import { chapterNumber, type LessonOutline } from '../../path/model/path.ts';
-import { buildLectures, type Lecture } from '../../path/model/syllabus.ts';
-import { path } from '../../path/ui/built-in.ts';
-import { chapterFigures } from './chapter-figures.tsx';
+import { type ListedChallenge, listedChallenges } from '../../challenges/ui/contents.ts';
+import type { ListedLesson } from '../../path/model/path.ts';
+import { type LessonGroup, unitEntries } from './course.ts';
 import { Examples, Tools } from './teach-ways.tsx';
 import '../../../app/widgets/controls.css';
 import './folded-rows.css';
@@ -35,31 +32,40 @@ export function TeachScreen() {
   );
 }
 
-/** One line for each lecture. It unfolds to the lessons and to the homework. */
+const KINDS = { introduction: '', core: 'Core: ', optional: 'Optional: ', chapter: '' };
+
+/** One line for each unit of Learn. It unfolds to the lessons and to the homework. */
 function Syllabus() {
   return (
     <section className="syllabus">
-      <h2>A suggested syllabus</h2>
+      <h2>The whole course</h2>
       <div className="folded-rows surface">
-        {buildLectures(path, challenges).map((lecture) => (
-          <Folded key={lecture.id} {...lecture} />
+        {unitEntries().map((unit) => (
+          <Folded key={unit.id} {...unit} />
         ))}
         <p className="hint">
-          The times are estimates for one student, so allow more for a discussion in class.
+          Students see the same outline under Learn. The times are estimates for one student, so allow more
+          for a discussion in class.
         </p>
       </div>
     </section>
   );
 }
 
-function Folded({ id, title, minutes, lessons, challenges: homework }: Lecture<Challenge>) {
+function Folded({ id, kind, title, figure, lessons: entries }: LessonGroup) {
+  const lessons = entries.map(({ outline }) => outline);
+  const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
+  const homework = listedChallenges.filter((challenge) =>
+    lessons.some((lesson) => lesson.id === challenge.lesson),
+  );
   return (
     <details>
       <summary className="flex-line">
-        <Figure>{lessons[0] && chapterFigures[chapterNumber(lessons[0])]}</Figure>
+        <Figure>{figure}</Figure>
         <span className="flex-fill flex-column">
           <strong>{title}</strong>
           <span className="muted">
+            {KINDS[kind]}
             {formatCount(lessons.length, 'lesson')} in {formatCount(minutes, 'minute')}
             {homework.length > 0 && `, ${formatCount(homework.length, 'challenge')}`}
           </span>
@@ -75,17 +81,17 @@ function Folded({ id, title, minutes, lessons, challenges: homework }: Lecture<C
           <ChallengeRow key={challenge.id} {...challenge} />
         ))}
       </ul>
-      <a className="button" href={routes.assign.hash({ id })}>
-        Assign this lecture
+      <a className="button" href={routes.assign.hash({ id: `unit-${id}` })}>
+        Assign this unit
       </a>
     </details>
   );
 }
 
-function LessonRow({ id, number, title, says, minutes }: LessonOutline) {
+function LessonRow({ id, title, says, minutes }: ListedLesson) {
   return (
     <li>
-      <a href={routes.lesson.hash({ lesson: id })}>{`${number} ${title}`}</a>
+      <a href={routes.lesson.hash({ lesson: id })}>{title}</a>
       <span className="muted">{says}</span>
       <span className="hint">{formatCount(minutes, 'minute')}</span>
       <span className="actions">
@@ -103,7 +109,7 @@ function LessonRow({ id, number, title, says, minutes }: LessonOutline) {
   );
 }
 
-function ChallengeRow({ id, title, says, level, par }: Challenge) {
+function ChallengeRow({ id, title, says, level, par }: ListedChallenge) {
   return (
     <li>
       <a href={routes.challenge.hash({ id })}>{title}</a>

@@ -8,7 +8,7 @@ import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
 import { encodeSessionHash } from '../../../app/routes/session-link.ts';
 import { useAsk } from '../../../app/store/hooks/use-ask.ts';
 import { EDITION } from '../../../core/scenario/edition.ts';
-import { challenges } from '../../challenges/ui/built-in.ts';
+import { listedChallenges } from '../../challenges/ui/contents.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { assignedRounds } from '../../practice/ui/route.ts';
 import { EXAMPLE } from '../model/example.ts';
@@ -39,7 +39,7 @@ export function Examples(): ReactNode {
         </section>
         <section className="teach-links surface box">
           <h3>As homework</h3>
-          <a href={routes.assign.hash({ id: challenges[0]?.id })}>Assign a challenge</a>
+          <a href={routes.assign.hash({ id: listedChallenges[0]?.id })}>Assign a challenge</a>
           <a href={routes.assign.hash({ id: assignedRounds[0]?.id })}>Let each student play a replica</a>
           <a href={routes.assign.hash({ id: 'stage-1' })}>Let students write a protocol</a>
           <a href={moment}>Link to the moment of a crash</a>

@@ -1,8 +1,4 @@
-/**
- * The course that Learn shows: an introduction, the parts of the core, and optional topics. Chapters are
- * another order of the same lessons. They give the lessons their numbers, and teachers their lectures.
- */
-import { groupBy } from '../../../core/kernel/maps/group-by.ts';
+/** The outline of the course, for Learn and Teach: an introduction, the core's parts, and optional topics. */
 import { FIRST_LESSON } from './first-lesson.ts';
 
 /** Lessons that are taken in a row, and end with a summary. */
@@ -105,13 +101,18 @@ const UNITS: readonly Unit<string>[] = [
 export function arrangeLessons<Lesson extends { readonly id: string }>(
   lessons: readonly Lesson[],
 ): readonly Unit<Lesson>[] {
-  const byUnit = groupBy(
-    lessons,
-    ({ id }) => UNITS.find((unit) => unit.lessons.includes(id))?.id ?? OTHER_LESSONS,
-  );
+  const unitOf = ({ id }: Lesson): string =>
+    UNITS.find((unit) => unit.lessons.includes(id))?.id ?? OTHER_LESSONS;
   return UNITS.flatMap((unit) => {
     const position = ({ id }: Lesson): number => unit.lessons.indexOf(id);
-    const found = byUnit.get(unit.id)?.toSorted((a, b) => position(a) - position(b));
-    return found === undefined ? [] : [{ ...unit, lessons: found }];
+    const found = lessons
+      .filter((lesson) => unitOf(lesson) === unit.id)
+      .sort((a, b) => position(a) - position(b));
+    return found.length === 0 ? [] : [{ ...unit, lessons: found }];
   });
+}
+
+/** @param id of a unit, or the number of a chapter */
+export function summaryHash(id: string): string {
+  return `#/learn/${id}/end`;
 }

@@ -14,7 +14,7 @@ export interface CourseFile {
 export interface LessonOutline extends CourseFile {
   readonly title: string;
   readonly says: string;
-  /** What was learnt, for the end of its chapter. */
+  /** What was learnt, for the end of its unit. */
   readonly summary: string;
   readonly chapter: string;
   /** "3.2" */
@@ -32,6 +32,8 @@ export interface LessonOutline extends CourseFile {
     readonly isOptional: boolean;
   }[];
 }
+
+export type ListedLesson = Omit<LessonOutline, 'text'>;
 
 /** A lesson, on its own scenarios or with another seed or number of replicas. */
 export interface LessonRef {
@@ -114,11 +116,6 @@ export function readOptionalSteps(sections: readonly ScriptLine[]): readonly boo
   return optional;
 }
 
-/** "3" for lesson 3.2. */
-export function chapterNumber({ number }: Pick<LessonOutline, 'number'>): string {
-  return number.split('.')[0] ?? '';
-}
-
 /** @param texts by the path of the file */
 export function listFiles(texts: Readonly<Record<string, string>>, kind: string): readonly CourseFile[] {
   return Object.entries(texts).flatMap(([name, text]) => {
@@ -127,7 +124,7 @@ export function listFiles(texts: Readonly<Record<string, string>>, kind: string)
   });
 }
 
-/** In the order in which they are taught. A file without a number, such as a lecture, has no place there. */
+/** By their numbers. A file without a number, such as a lecture, is no part of the course. */
 export function orderLessons(files: readonly CourseFile[]): readonly LessonOutline[] {
   const rank = ({ number }: LessonOutline): string => number.replace(/\d+/g, (part) => part.padStart(4, '0'));
   const outlines = files.map(parseOutline).map(placeIntroduction);
@@ -135,7 +132,7 @@ export function orderLessons(files: readonly CourseFile[]): readonly LessonOutli
   return numbered.sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
 }
 
-/** Its file has no number, so that its screens show none. In lists, it comes before chapter 1. */
+/** Its file has no number. It comes before chapter 1. */
 function placeIntroduction(outline: LessonOutline): LessonOutline {
   return outline.id === FIRST_LESSON.id ? { ...outline, number: '0', chapter: 'Introduction' } : outline;
 }

@@ -3,7 +3,7 @@
  * it lasts only for this visit.
  */
 
-import type { LessonOutline, LessonRef } from '../model/path.ts';
+import type { LessonRef, ListedLesson } from '../model/path.ts';
 import { type LessonProgress, mergeProgress, readProgress, type StepOutcomes } from '../model/progress.ts';
 import { RELEASED_STEPS } from '../model/released-steps.ts';
 import { stepsOnPath } from '../model/step-path.ts';
@@ -32,7 +32,7 @@ export function progressOf(ref: LessonRef): StepOutcomes {
 }
 
 /** The questions of a lesson that were answered wrong, and not right since. */
-export function missedSteps({ id, steps }: LessonOutline): LessonOutline['steps'] {
+export function missedSteps({ id, steps }: ListedLesson): ListedLesson['steps'] {
   const outcomes = progressOf({ lesson: id });
   return stepsOnPath(steps).filter((step) => outcomes[step.id] === 'wrong');
 }
@@ -51,7 +51,7 @@ export function mergeLessonProgress(more: LessonProgress): void {
 }
 
 /** The id of the first step of the path that has no outcome; null if all have one. */
-export function openStep(outcomes: StepOutcomes | undefined, steps: LessonOutline['steps']): number | null {
+export function openStep(outcomes: StepOutcomes | undefined, steps: ListedLesson['steps']): number | null {
   return stepsOnPath(steps).find(({ id }) => outcomes?.[id] === undefined)?.id ?? null;
 }
 

@@ -1,7 +1,9 @@
 /** What a teacher can assign: a round of practice, or a built-in or own lesson, challenge or course. */
 
 import type { Challenge } from '../../challenges/model/challenge.ts';
+import { listChapters } from '../../path/model/chapters.ts';
 import { paddedText, readCourse } from '../../path/model/course.ts';
+import { arrangeLessons } from '../../path/model/curriculum.ts';
 import {
   type CustomKind,
   customId,
@@ -10,10 +12,11 @@ import {
   kindOfText,
 } from '../../path/model/custom-file.ts';
 import type { CourseFile, LessonOutline } from '../../path/model/path.ts';
-import { buildLectures } from '../../path/model/syllabus.ts';
 import type { AssignedRound } from '../../practice/model/assigned.ts';
 import { readLanguage, readScript } from '../../script/model/lines.ts';
 import { expectedError } from '../../script/model/mistake.ts';
+
+export const CHAPTER_PREFIX = 'lecture-';
 
 export interface Material extends CourseFile {
   /** A round has no file, so its text is empty. */
@@ -22,21 +25,30 @@ export interface Material extends CourseFile {
   readonly isBuiltIn: boolean;
 }
 
-/** Each lecture of the syllabus, the whole course as `all`, and then each lesson, challenge and round. */
+/** Each unit, the whole course as `all`, each chapter, and then each lesson, challenge and round. */
 export function builtInMaterial(
   path: readonly LessonOutline[],
   challenges: readonly Challenge[],
   rounds: readonly AssignedRound[] = [],
 ): readonly Material[] {
-  const lectures = buildLectures(path, challenges).map((lecture) => ({
-    ...lecture,
-    lines: [
-      ...lecture.lessons.map(({ id }) => `=== lesson: ${id}`),
-      ...lecture.challenges.map(({ id }) => `=== challenge: ${id}`),
-    ],
+  const linesOf = (lessons: readonly { readonly id: string }[]): readonly string[] => [
+    ...lessons.map(({ id }) => `=== lesson: ${id}`),
+    ...challenges
+      .filter(({ lesson }) => lessons.some(({ id }) => id === lesson))
+      .map(({ id }) => `=== challenge: ${id}`),
+  ];
+  const units = arrangeLessons(path).map(({ id, title, lessons }) => ({
+    id: `unit-${id}`,
+    title,
+    lines: linesOf(lessons),
   }));
-  const all = { id: 'all', title: 'The whole course', lines: lectures.flatMap(({ lines }) => lines) };
-  const courses = [...lectures, all].map(({ id, title, lines }) => ({
+  const all = { id: 'all', title: 'The whole course', lines: units.flatMap(({ lines }) => lines) };
+  const chapters = listChapters(path).map(({ id, title, lessons }) => ({
+    id: `${CHAPTER_PREFIX}${id}`,
+    title: `Lecture ${id}: ${title}`,
+    lines: linesOf(lessons),
+  }));
+  const courses = [...units, all, ...chapters].map(({ id, title, lines }) => ({
     id,
     title,
     text: [`# ${title}`, 'licence: CC BY 4.0', '', ...lines, ''].join('\n'),
@@ -52,7 +64,7 @@ export function builtInMaterial(
     });
   return [
     ...courses.map(as('course')),
-    ...path.map(as('lesson')),
+    ...arrangeLessons(path).flatMap(({ lessons }) => lessons.map(as('lesson'))),
     ...challenges.map(as('challenge')),
     ...rounds.map((round) => as('round')({ ...round, text: '' })),
   ];

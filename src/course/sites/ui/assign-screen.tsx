@@ -28,14 +28,14 @@ import {
   assignedStages,
   readAssignedStage,
 } from '../../workshop/ui/assign-stage.tsx';
-import { builtInMaterial, type Material, readCustom } from '../model/material.ts';
+import { builtInMaterial, CHAPTER_PREFIX, type Material, readCustom } from '../model/material.ts';
 import { AsLink, AsScorm, SiteSettings, WholePage } from './assign-ways.tsx';
 
 const builtIn = builtInMaterial(path, challenges, assignedRounds);
 const choices = [...builtIn, ...assignedStages];
 const OPEN_FILE = 'Open a file of your own';
 const GROUPS = {
-  course: 'Lectures with their homework',
+  course: 'Units with their challenges',
   lesson: 'Lessons',
   challenge: 'Challenges',
   round: 'Practice rounds',
@@ -122,6 +122,7 @@ function Choice({ material, refusal, onChoose, onOpen }: ChoiceProps) {
               <optgroup key={kind} label={label}>
                 {choices
                   .filter((candidate) => candidate.kind === kind)
+                  .filter(({ id }) => id === material?.id || !id.startsWith(CHAPTER_PREFIX))
                   .map(({ id, title }) => (
                     <option key={id} value={id}>
                       {title}
@@ -153,7 +154,7 @@ async function loadMaterial(engine: EngineApi, hash: string): Promise<Assigned |
   if (!read?.ok) return { problem: read?.problem ?? '' };
   const { id = builtIn[0]?.id, file } = read.value;
   const unknown = {
-    problem: `expected the id of a lecture, a lesson, a challenge or a round, found "${id}"`,
+    problem: `expected the id of a unit, a lesson, a challenge or a round, found "${id}"`,
   };
   if (file === undefined) return choices.find((material) => material.id === id) ?? unknown;
   const text = textInLink(file);

@@ -1,0 +1,24 @@
+/**
+ * Released addresses and commands name chapters, as in `#/learn/3` and `scorm lecture-3`. Chapter 3 has the
+ * lessons with the `number:` 3.1, 3.2 and so on. No list offers chapters.
+ */
+import type { ListedLesson } from './path.ts';
+
+interface Chapter {
+  /** Its number. The introduction has 0. */
+  readonly id: string;
+  readonly title: string;
+  readonly lessons: readonly ListedLesson[];
+}
+
+export function chapterNumber({ number }: Pick<ListedLesson, 'number'>): string {
+  return number.split('.')[0] ?? '';
+}
+
+export function listChapters(all: readonly ListedLesson[]): readonly Chapter[] {
+  const sorted = all.toSorted((a, b) => Number(a.number) - Number(b.number));
+  return [...new Set(sorted.map(chapterNumber))].map((id) => {
+    const lessons = sorted.filter((lesson) => chapterNumber(lesson) === id);
+    return { id, title: lessons[0]?.chapter ?? '', lessons };
+  });
+}
