@@ -148,6 +148,8 @@ function createChunkGroups(graph) {
   return (id) => {
     if (workers.has(id)) return null;
     if (id.startsWith('\0') || (home.has(id) && inWorkers.has(id))) return 'common';
+    // Every address is checked against these limits, and a list must not load the engine for them.
+    if (id.endsWith('/src/core/scenario/limits.ts')) return 'common';
     if (replica.has(id) || (kit.has(id) && (homeProtocol.has(id) || engine.has(id)))) return 'replica';
     if (kit.has(id)) return 'kit';
     if (run.has(id) && onPage.has(id)) return 'engine';

@@ -7,7 +7,7 @@ import { inOrder, readChallenge } from '../course/challenges/model/challenge.ts'
 import { beginGame } from '../course/challenges/service/begin.ts';
 import { playLesson } from '../course/lessons/service/play.ts';
 import { orderLessons } from '../course/path/model/path.ts';
-import { listAssignedRounds } from '../course/practice/model/assigned.ts';
+import { listAssignedRounds } from '../course/practice/model/assigned-list.ts';
 import { listPractice } from '../course/practice/service/protocols.ts';
 import { toProblem } from '../course/script/model/mistake.ts';
 import { builtInMaterial, type Material, readCustom } from '../course/sites/model/material.ts';

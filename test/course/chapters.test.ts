@@ -83,8 +83,8 @@ it('an optional topic that was begun is unfolded, and Continue finishes it befor
   expect([await isUnfolded(), lessonToResume()]).toEqual([false, null]);
 });
 
-it('a presented lesson leads on by number, as the syllabus does', () => {
-  expect(hashAfter('#/lesson/raft-meets-a-liar?present=1')).toBe('#/lesson/deaf-leader?present=1');
+it('a presented lesson leads on in the order of the course', () => {
+  expect(hashAfter('#/lesson/raft-meets-a-liar?present=1')).toBe('#/lesson/duelling-proposers?present=1');
   expect(hashAfter('#/lesson/twenty-minutes?present=1')).toBe('#/lesson/one-decision?present=1');
 });
 

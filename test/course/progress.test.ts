@@ -6,8 +6,9 @@ import { sessionKey } from '../../src/app/store/state/teaching.ts';
 import { nextCue, noteAt } from '../../src/course/lecture/ui/note-actions.ts';
 import { chapterEntries, lessonEntries, lessonToResume } from '../../src/course/pages/ui/course.ts';
 import { readProgress } from '../../src/course/path/model/progress.ts';
-import { RELEASED_STEPS } from '../../src/course/path/model/released-steps.ts';
-import { path } from '../../src/course/path/ui/built-in.ts';
+import { releasedSteps } from '../../src/course/path/model/released-steps.ts';
+import { stepsOnPath } from '../../src/course/path/model/step-path.ts';
+import { listedLessons as path } from '../../src/course/path/ui/contents.ts';
 import { missedSteps, noteOutcome, progressOf } from '../../src/course/path/ui/lesson-progress.ts';
 import { newStorage } from '../support/app/storage.ts';
 
@@ -34,23 +35,26 @@ describe('progress', () => {
   it('leads back to the first open step of the last lesson, and then to the next lesson', () => {
     const [, first, , third, fourth] = path;
     expect(lessonToResume()).toBeNull();
-    noteOutcome({ lesson: first.id }, 1, true);
-    for (const at of [0, 1, 3]) noteOutcome({ lesson: third.id }, third.steps[at].id, true);
-    expect(lessonToResume()?.hash).toBe(`#/lesson/${third.id}/${third.steps[2].id}`);
+    const [start, second] = stepsOnPath(first.steps);
+    const [skipped] = stepsOnPath(third.steps).slice(1);
+    noteOutcome({ lesson: first.id }, start.id, true);
+    for (const step of third.steps) if (step !== skipped) noteOutcome({ lesson: third.id }, step.id, true);
+    expect(lessonToResume()?.hash).toBe(`#/lesson/${third.id}/${skipped.id}`);
     finish(third);
     expect(lessonEntries().map(({ done }) => done)).toEqual(path.map((lesson) => lesson === third));
     expect(lessonToResume()?.hash).toBe(`#/lesson/${fourth.id}`);
     for (const lesson of path.slice(2)) finish(lesson);
-    expect(lessonToResume()?.hash).toBe(`#/lesson/${first.id}/${first.steps[1].id}`);
+    expect(lessonToResume()?.hash).toBe(`#/lesson/${first.id}/${second.id}`);
     expect(chapterEntries().map(({ done }) => done)).toEqual(chapterEntries().map((_, at) => at > 0));
   });
 
   it('lists the questions that were missed, until they are answered right', () => {
-    const lesson = path.find(({ id }) => id === 'why-four');
+    const lesson = { id: 'a', steps: [{ id: 2 }, { id: 3 }, { id: 4, isOptional: true }, { id: 9 }] };
     for (const [step, isRight] of [
       [2, false],
       [2, true],
       [3, null],
+      [4, false],
       [9, false],
     ])
       noteOutcome({ lesson: lesson.id }, step, isRight);
@@ -76,8 +80,8 @@ describe('progress', () => {
   });
 
   it('a lesson that was finished with another n or seed stays finished too', () => {
-    const { id, steps } = path.find((lesson) => lesson.steps.length > RELEASED_STEPS.get(lesson.id)?.length);
-    const done = Object.fromEntries([...RELEASED_STEPS.get(id)].map((_, at) => [at + 1, 'right']));
+    const { id, steps } = path.find((lesson) => lesson.steps.length > releasedSteps(lesson.id, 3)?.length);
+    const done = Object.fromEntries([...releasedSteps(id, 3)].map((_, at) => [at + 1, 'right']));
     newStorage().set(
       'quorumscope.lessons.2',
       JSON.stringify({ [`${id}?n=7`]: done, [`${id}?seed=3`]: done }),
@@ -90,7 +94,13 @@ describe('progress', () => {
 
   it('is shown in chapters, which have every lesson once, a name and a figure', () => {
     const chapters = chapterEntries();
-    expect(chapters.flatMap(({ lessons }) => lessons.map(({ outline }) => outline))).toEqual(path.slice(1));
+    const ids = chapters.flatMap(({ lessons }) => lessons.map(({ outline }) => outline.id));
+    expect(ids.sort()).toEqual(
+      path
+        .slice(1)
+        .map(({ id }) => id)
+        .sort(),
+    );
     for (const { lessons, figure } of chapters) {
       expect(new Set(lessons.map(({ outline }) => outline.chapter)).size).toBe(1);
       expect(figure).toBeDefined();

@@ -20,13 +20,13 @@ import { connect } from '../../src/course/sites/ui/api.ts';
 import { depose, honest } from '../support/class.ts';
 import { sim } from '../support/cli/fake-cli.ts';
 
-it('the syllabus has each lesson and challenge once, and no two ids are equal', () => {
+it.each(['unit-', 'lecture-'])('the courses %s… have each lesson and challenge once', (prefix) => {
   const all = builtInMaterial(
     orderLessons(courseFiles(ROOT, 'lesson')),
     inOrder(courseFiles(ROOT, 'challenge')),
   );
   const ids = (some) => some.map(({ id }) => id).sort();
-  const lectures = all.filter(({ id }) => id.startsWith('lecture-'));
+  const lectures = all.filter(({ id }) => id.startsWith(prefix));
   const set = lectures.flatMap(({ text }) => readCourse(text).items);
   expect(ids(set)).toEqual(ids(all.filter(({ kind }) => kind !== 'course')));
   expect(new Set(ids(all)).size).toBe(all.length);

@@ -9,7 +9,7 @@ import { lessonEntries } from '../../src/course/pages/ui/course.ts';
 import { readCourse } from '../../src/course/path/model/course.ts';
 import { customId, forStudents } from '../../src/course/path/model/custom-file.ts';
 import { textInLink } from '../../src/course/path/model/file-link.ts';
-import { readProgressFile } from '../../src/course/path/model/progress.ts';
+import { readProgressFile } from '../../src/course/path/model/progress-file.ts';
 import { lessonProgress } from '../../src/course/path/ui/lesson-progress.ts';
 import { readItem } from '../../src/course/path/ui/linked.ts';
 import { computeResult, parseWork, stepsWithQuestions } from '../../src/course/sites/model/work.ts';

@@ -1,20 +1,30 @@
 /**
- * The built-in lessons have gained steps since the third release. Its links, progress and scores still hold.
+ * The steps of the built-in lessons have changed. The links, progress and scores of each release still hold.
  */
+
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ROOT } from '../../scripts/run.mjs';
+import { useReported } from '../../src/app/store/state/course-site.ts';
 import { courseFiles } from '../../src/cli/course-text.ts';
+import { EDITION } from '../../src/core/scenario/edition.ts';
 import { inOrder } from '../../src/course/challenges/model/challenge.ts';
+import { player } from '../../src/course/challenges/ui/student.ts';
 import { hashOfPlace, parseLessonPlace } from '../../src/course/frame/ui/lesson-place.ts';
 import { lessonEntries } from '../../src/course/pages/ui/course.ts';
 import { openCourseFile, progressText } from '../../src/course/pages/ui/open-file.ts';
 import { readCourse } from '../../src/course/path/model/course.ts';
 import { parseOutline } from '../../src/course/path/model/path.ts';
-import { ADDED_IN_EDITION, RELEASED_STEPS } from '../../src/course/path/model/released-steps.ts';
+import { ADDED_IN_EDITION, releasedSteps } from '../../src/course/path/model/released-steps.ts';
+import { stepsOnPath } from '../../src/course/path/model/step-path.ts';
 import { path } from '../../src/course/path/ui/built-in.ts';
-import { lessonProgress, mergeLessonProgress } from '../../src/course/path/ui/lesson-progress.ts';
+import {
+  lessonProgress,
+  mergeLessonProgress,
+  noteOutcome,
+} from '../../src/course/path/ui/lesson-progress.ts';
 import { readItem } from '../../src/course/path/ui/linked.ts';
+import { setProgressStorage } from '../../src/course/path/ui/stored.ts';
 import { builtInMaterial } from '../../src/course/sites/model/material.ts';
 import {
   computeResult,
@@ -22,11 +32,17 @@ import {
   serialiseWork,
   stepsWithQuestions,
 } from '../../src/course/sites/model/work.ts';
+import { reportTo } from '../../src/course/sites/ui/report.ts';
 import { coursePage } from '../support/app/course.ts';
 import { newStorage } from '../support/app/storage.ts';
-import { lessons as allLessons, courses, findReleased, frozenEditions } from '../support/released.ts';
+import {
+  lessons as allLessons,
+  courses,
+  findReleased,
+  frozenEditions,
+  progresses,
+} from '../support/released.ts';
 import lessons from './released/lessons.json';
-import progress from './released/progress.json';
 
 const builtIn = lessons.filter(({ id }) => path.some((lesson) => lesson.id === id));
 
@@ -52,7 +68,7 @@ describe.each(builtIn)('$id', (old) => {
 
   it('gives work at any stage at least its released score', () => {
     const asked = stepsWithQuestions(old);
-    expect([...RELEASED_STEPS.get(old.id)].map((step) => step === '?')).toEqual(asked);
+    expect([...releasedSteps(old.id, 3)].map((step) => step === '?')).toEqual(asked);
     const parts = [{ id: old.id, asks: stepsWithQuestions(path.find(({ id }) => id === old.id)) }];
     const letters = asked.map((asks, at) => (asks ? 'rrw'[at % 3] : 's')).join('');
     for (let done = 1; done <= letters.length; done++) {
@@ -79,9 +95,19 @@ it.each(allLessons.filter(({ id }) => path.some((lesson) => lesson.id === id)))(
 describe.each(frozenEditions)('edition %i', (edition) => {
   const wasThere = ({ id }) => (ADDED_IN_EDITION.get(id) ?? 0) <= edition;
 
-  it.each(path.filter(wasThere))('$id has the same steps and questions, so scores stay', (lesson) => {
-    const released = findReleased(allLessons, lesson.id, edition);
-    expect(stepsWithQuestions(lesson)).toEqual(stepsWithQuestions(released));
+  it.each(path.filter(wasThere))('$id gives work at any stage its released result', (lesson) => {
+    const { id } = lesson;
+    const asked = stepsWithQuestions(findReleased(allLessons, id, edition));
+    expect([...releasedSteps(id, edition)].map((step) => step === '?')).toEqual(asked);
+    const parts = [{ id, asks: stepsWithQuestions(lesson) }];
+    const letters = asked.map((asks, at) => (asks ? 'rrw'[at % 3] : 's')).join('');
+    // A package without a lesson of edition 3 wrote no edition.
+    const written = ADDED_IN_EDITION.has(id) ? '' : ` edition=${edition}`;
+    for (let done = 1; done <= letters.length; done++) {
+      const work = parseWork(`${id}:${letters.slice(0, done)}${written}`, parts, 'Ada');
+      const then = computeResult([{ id, asks: asked }], { lessons: work.lessons, solved: [] });
+      expect(computeResult(parts, work)).toEqual(then);
+    }
   });
 
   it('had no lesson that counts as added later', () => {
@@ -117,28 +143,72 @@ it('a student who begins today must also take the added steps and lessons', () =
 });
 
 it('work that was begun in edition 4 needs the lessons of that edition, and no later one', () => {
-  const parts = ['why-commit', 'partial-synchrony', 'only-once'].map((id) => ({ id, asks: [true] }));
+  const parts = ['why-commit', 'partial-synchrony', 'only-once'].map((id) => ({
+    id,
+    asks: Array(7).fill(true),
+  }));
   const scoreAtNextVisit = (text) =>
     computeResult(parts, parseWork(serialiseWork(parts, parseWork(text, parts, 'Ada')).text, parts, 'Ada'))
       .score;
-  expect(scoreAtNextVisit('why-commit:r edition=4')).toBe(50);
-  expect(scoreAtNextVisit('why-commit:r partial-synchrony:r edition=4')).toBe(100);
-  expect(scoreAtNextVisit('why-commit:r partial-synchrony:r edition=5')).toBe(67);
+  const both = 'why-commit:rrrrrrr partial-synchrony:srrrrsr';
+  expect(scoreAtNextVisit('why-commit:rrrrrrr edition=4')).toBe(50);
+  expect(scoreAtNextVisit(`${both} edition=4`)).toBe(100);
+  expect(scoreAtNextVisit(`${both} edition=5`)).toBe(67);
 });
 
-it('a released progress file finishes its lessons, and one of today gains no step', async () => {
-  const open = async (text: string) => {
-    newStorage();
-    await openCourseFile(coursePage(), new File([text], 'progress.json'));
-  };
-  const stored = JSON.parse(progress.file).lessons;
-  vi.stubGlobal('location', { hash: '#/learn' });
-  await open(progress.file);
-  expect(lessonEntries().filter(({ done }) => done)).toHaveLength(builtIn.length);
+/** Opens a package of one lesson on a course site that holds these values. */
+async function visit(lesson, values) {
   newStorage();
-  mergeLessonProgress(stored);
-  await open(progressText());
-  expect(lessonProgress()).toEqual(stored);
+  const site = {
+    get: (name) => values[name] ?? '',
+    send: (sent) => Boolean(Object.assign(values, sent)),
+    isReachable: async () => true,
+  };
+  await reportTo(site, [{ id: lesson.id, asks: stepsWithQuestions(lesson) }], async (work) => work, '');
+}
+
+it.each(path)(
+  'today’s path through $id gives a full score, also after a start in a release',
+  async (lesson) => {
+    for (const earlier of ['', `${lesson.id}:ss`, `${lesson.id}:ss edition=6`]) {
+      const values = { 'cmi.suspend_data': earlier };
+      await visit(lesson, values);
+      for (const { id } of stepsOnPath(lesson.steps)) noteOutcome({ lesson: lesson.id }, id, true);
+      await Promise.resolve();
+      await visit(lesson, values);
+      expect(values).toMatchObject({ 'cmi.core.score.raw': '100', 'cmi.core.lesson_status': 'passed' });
+    }
+  },
+);
+
+it('a step that has left the path changes a score only once the student continues', () => {
+  const parts = [{ id: 'why-commit', asks: [...Array(6).fill(true), null] }];
+  const work = parseWork('why-commit:rrrrrrw edition=6', parts, 'Ada');
+  expect(computeResult(parts, work).score).toBe(86);
+  expect(computeResult(parts, { ...work, continued: EDITION }).score).toBe(100);
 });
 
-afterEach(() => vi.unstubAllGlobals());
+it.each(progresses)(
+  'a progress file of edition $edition finishes its lessons, and one of today gains no step',
+  async (progress) => {
+    const open = async (text: string) => {
+      newStorage();
+      await openCourseFile(coursePage(), new File([text], 'progress.json'));
+    };
+    const stored = JSON.parse(progress.file).lessons;
+    vi.stubGlobal('location', { hash: '#/learn' });
+    await open(progress.file);
+    expect(lessonEntries().filter(({ done }) => done)).toHaveLength(Object.keys(stored).length);
+    newStorage();
+    mergeLessonProgress(stored);
+    await open(progressText());
+    expect(lessonProgress()).toEqual(stored);
+  },
+);
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  setProgressStorage(null);
+  useReported.setState(null, true);
+  Object.assign(player, { name: '', site: null });
+});

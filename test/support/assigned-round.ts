@@ -1,5 +1,7 @@
 /** An assigned round of PBFT, and answers to it. */
-import { listAssignedRounds, requestFor } from '../../src/course/practice/model/assigned.ts';
+
+import { requestFor } from '../../src/course/practice/model/assigned.ts';
+import { listAssignedRounds } from '../../src/course/practice/model/assigned-list.ts';
 import { drawRound } from '../../src/course/practice/service/round.ts';
 
 export const [ASSIGNED] = listAssignedRounds([{ id: 'pbft', title: 'PBFT' }]);

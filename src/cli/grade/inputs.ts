@@ -10,7 +10,7 @@ import { foundAt, type HandInGenerator, parseItems } from '../../course/grading/
 import { handInsOfStudent, hasLink } from '../../course/grading/model/sources/links.ts';
 import { clutterReason } from '../../course/grading/model/sources/sender.ts';
 import { ignoredAt } from '../../course/grading/model/sources/submission.ts';
-import { listAssignedRounds } from '../../course/practice/model/assigned.ts';
+import { listAssignedRounds } from '../../course/practice/model/assigned-list.ts';
 import { listPractice } from '../../course/practice/service/protocols.ts';
 import { toProblem } from '../../course/script/model/mistake.ts';
 import type { Arguments } from '../arguments.ts';

@@ -1,7 +1,7 @@
 /** The addresses of practice, and the rules that a browser remembers. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openCourseFile, progressText } from '../../../src/course/pages/ui/open-file.ts';
-import { readProgressFile } from '../../../src/course/path/model/progress.ts';
+import { readProgressFile } from '../../../src/course/path/model/progress-file.ts';
 import { requestFor } from '../../../src/course/practice/model/assigned.ts';
 import { listPractice } from '../../../src/course/practice/service/protocols.ts';
 import { practiceAfter } from '../../../src/course/practice/ui/entries.tsx';

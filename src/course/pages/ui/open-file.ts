@@ -14,7 +14,7 @@ import {
 } from '../../challenges/ui/challenge-progress.ts';
 import { type CustomKind, forStudents } from '../../path/model/custom-file.ts';
 import { hashOfFile } from '../../path/model/file-link.ts';
-import { MAX_PROGRESS_BYTES, readProgressFile } from '../../path/model/progress.ts';
+import { MAX_PROGRESS_BYTES, readProgressFile } from '../../path/model/progress-file.ts';
 import { allDrafts, draftHash } from '../../path/ui/drafts.ts';
 import { firstMistake, type Player } from '../../path/ui/first-mistake.ts';
 import { keepFinished, lessonProgress, mergeLessonProgress } from '../../path/ui/lesson-progress.ts';
@@ -61,8 +61,8 @@ export async function openCourseFile(
 function addProgress(text: string): { readonly problem: string } | null {
   const read = readProgressFile(text);
   if (!read.ok) return read;
-  const { edition, lessons } = read.value;
-  mergeLessonProgress(edition === undefined ? keepFinished(lessons) : lessons);
+  const { edition = 3, lessons } = read.value;
+  mergeLessonProgress(keepFinished(lessons, edition));
   mergeChallengeProgress(read.value.challenges);
   mergePracticeProgress(read.value.practice ?? []);
   mergeDrafts(read.value.workshop ?? {});

@@ -1,7 +1,5 @@
-/** What a learner has done in the lessons, and the file that takes it to another browser. */
+/** What a learner has done in the lessons, in practice and in the workshop. */
 import * as v from 'valibot';
-import { readJson } from '../../../core/scenario/formats/json.ts';
-import { accept, type Checked, refuse, show } from '../../../core/scenario/problem.ts';
 
 /** From the least to the best. `seen` means that the step was run without a prediction. */
 export const OUTCOMES = ['seen', 'wrong', 'right'] as const;
@@ -13,11 +11,10 @@ export type StepOutcomes = Readonly<Record<string, StepOutcome>>;
 export type LessonProgress = Readonly<Record<string, StepOutcomes>>;
 
 const MAX_LESSONS = 500;
-/** Export and Import share this limit. It is far above what a browser stores for a page. */
-export const MAX_PROGRESS_BYTES = 64 * 2 ** 20;
 
 const step = v.pipe(v.string(), v.regex(/^\d{1,3}$/, 'the number of a step'));
 const outcome = v.picklist(OUTCOMES, '"right", "wrong" or "seen"');
+export const stepOutcomesSchema = v.record(step, outcome, 'the steps of a lesson');
 
 /** Keeps only the valid entries of whatever was stored. */
 export function readProgress(stored: unknown): LessonProgress {
@@ -95,41 +92,3 @@ export const stageDraftSchema = v.message(
 );
 
 export type StageDraft = v.InferOutput<typeof stageDraftSchema>;
-
-/** Each message says what was expected. The challenges check each game themselves. */
-const fileSchema = v.object(
-  {
-    progress: v.literal(1, 'version 1'),
-    /** The third release wrote none. */
-    edition: v.optional(v.number('the number of an edition')),
-    lessons: v.record(v.string(), v.record(step, outcome, 'the steps of a lesson'), 'lessons by name'),
-    challenges: v.object(
-      {
-        solved: v.array(v.string('the id of a challenge'), 'a list of challenges'),
-        games: v.array(v.unknown(), 'a list of games'),
-      },
-      'the solved challenges and their games',
-    ),
-    practice: v.optional(v.array(ruleRecordSchema, 'a list of rules')),
-    workshop: v.optional(v.record(v.string(), stageDraftSchema, 'drafts by stage')),
-    drafts: v.optional(
-      v.pipe(v.array(v.string('a text'), 'a list of drafts'), v.maxLength(5_000, 'at most 5,000 drafts')),
-    ),
-  },
-  'the progress in lessons and challenges',
-);
-
-export type ProgressFile = v.InferOutput<typeof fileSchema>;
-
-export function readProgressFile(text: string): Checked<ProgressFile> {
-  const json = readJson(text, MAX_PROGRESS_BYTES);
-  if (!json.ok) return json;
-  const { value, locate } = json.value;
-  if (!v.is(v.object({ progress: v.unknown() }), value))
-    return refuse('expected a file that “Export” under Learn has saved, found another one');
-  const read = v.safeParse(fileSchema, value, { abortEarly: true });
-  if (read.success) return accept(read.output);
-  const [{ message, input, path = [] }] = read.issues;
-  const { line } = locate(path.map(({ key }) => (typeof key === 'number' ? key : String(key))));
-  return refuse(`expected ${message}, found ${show(input)}, in line ${line}`);
-}

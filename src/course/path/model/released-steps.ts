@@ -1,8 +1,9 @@
 /**
- * The steps that the built-in lessons had in the third release, by their ids: `?` asks, and `.` only tells.
- * Work from that release is measured against these steps, so that added ones take nothing away.
+ * The steps that the built-in lessons had in each release, by their ids: `?` asks, and `.` only tells. Work
+ * from a release is measured against these steps, so that later changes take nothing away.
  */
-export const RELEASED_STEPS: ReadonlyMap<string, string> = new Map(
+
+const EDITION_3: ReadonlyMap<string, string> = new Map(
   Object.entries({
     'certificate-rides': '???.??.',
     'crash-lie-fork': '...?.?..',
@@ -47,6 +48,38 @@ export const RELEASED_STEPS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
+/** The lessons that differ from edition 3. None of them changed between the editions 4 and 6. */
+const EDITION_6: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'deaf-leader': '????.??.',
+    election: '.???.??.?',
+    'inductive-invariants': '???.',
+    'last-minute': '?.???.?.',
+    'longest-chain': '??????..',
+    'majority-not-enough': '?.?.??.?.',
+    'new-leader-proves': '??.???.',
+    'one-decision': '???.???.',
+    'one-liar': '?????.?.',
+    'only-once': '?.????',
+    'partial-synchrony': '.????.?',
+    'primary-dies': '???.????',
+    'snapshots-and-members': '.?????',
+    'the-lock': '???.???.',
+    'twenty-minutes': '????????????.',
+    undecided: '..??.???...',
+    'votes-that-nobody-sends': '??????.',
+    'why-commit': '???????',
+    'why-four': '.???.?..?',
+    'why-paxos-is-safe': '.????.',
+  }),
+);
+
+/** Undefined for a teacher's lesson, and for an edition that has today's steps. */
+export function releasedSteps(id: string, edition: number): string | undefined {
+  if (edition > 6) return undefined;
+  return edition <= 3 ? EDITION_3.get(id) : (EDITION_6.get(id) ?? EDITION_3.get(id));
+}
+
 /** The built-in lessons that came after the third release, each with its edition. */
 const ADDED_LESSONS: ReadonlyMap<string, number> = new Map([
   ['partial-synchrony', 4],
@@ -64,5 +97,5 @@ export const ADDED_IN_EDITION: ReadonlyMap<string, number> = new Map([
 ]);
 
 export function isBuiltInLesson(id: string): boolean {
-  return RELEASED_STEPS.has(id) || ADDED_LESSONS.has(id);
+  return EDITION_3.has(id) || ADDED_LESSONS.has(id);
 }

@@ -5,15 +5,19 @@
 
 import type { LessonRef, ListedLesson } from '../model/path.ts';
 import { type LessonProgress, mergeProgress, readProgress, type StepOutcomes } from '../model/progress.ts';
-import { RELEASED_STEPS } from '../model/released-steps.ts';
+import { releasedSteps } from '../model/released-steps.ts';
 import { stepsOnPath } from '../model/step-path.ts';
 import { lessonHeadings } from './headings.ts';
 import { load, save } from './stored.ts';
 
-const KEY = 'quorumscope.lessons.3';
-const THIRD_RELEASE_KEY = 'quorumscope.lessons.2';
-/** What the first two releases stored, and how many steps their lessons had. */
-const FIRST_RELEASE_KEY = 'quorumscope.lessons.1';
+const KEY = 'quorumscope.lessons.4';
+/** What the releases stored, each with the last edition that wrote it. */
+const RELEASED_KEYS = [
+  { key: 'quorumscope.lessons.1', edition: 2 },
+  { key: 'quorumscope.lessons.2', edition: 3 },
+  { key: 'quorumscope.lessons.3', edition: 6 },
+];
+/** How many steps the lessons had in the first two releases. */
 const FIRST_RELEASE_STEPS = new Map([
   ['one-decision', 7],
   ['primary-dies', 6],
@@ -56,26 +60,22 @@ export function openStep(outcomes: StepOutcomes | undefined, steps: ListedLesson
 }
 
 function migrateReleasedProgress(): LessonProgress {
-  const first = keepFinished(readProgress(load(FIRST_RELEASE_KEY)), (id) => FIRST_RELEASE_STEPS.get(id));
-  return mergeProgress(first, keepFinished(readProgress(load(THIRD_RELEASE_KEY))));
+  const released = RELEASED_KEYS.map(({ key, edition }) => keepFinished(readProgress(load(key)), edition));
+  return released.reduce(mergeProgress);
 }
 
-/**
- * A lesson that was finished in a release stays finished: the steps that it has gained count as seen.
- * @param countThen the number of steps that a lesson had in that release
- */
-export function keepFinished(
-  stored: LessonProgress,
-  countThen = (id: string): number | undefined => RELEASED_STEPS.get(id)?.length,
-): LessonProgress {
-  const seen = Object.entries(stored).flatMap(([key, outcomes]) => {
+/** A lesson that was finished in a release stays finished: the steps that it has gained count as seen. */
+export function keepFinished(stored: LessonProgress, edition: number): LessonProgress {
+  const lessons = Object.entries(stored).map(([key, outcomes]) => {
     const [id = ''] = key.split('?');
     const stepCount = lessonHeadings.find((lesson) => lesson.id === id)?.stepCount ?? 0;
     const ids = Array.from({ length: stepCount }, (_, at) => at + 1);
-    const isFinished = ids.slice(0, countThen(id)).every((step) => outcomes[step]);
-    return isFinished ? [[key, Object.fromEntries(ids.map((step) => [step, 'seen']))]] : [];
+    const countThen = edition < 3 ? FIRST_RELEASE_STEPS.get(id) : releasedSteps(id, edition)?.length;
+    const isFinished = ids.slice(0, countThen).every((step) => outcomes[step]);
+    const seen = isFinished ? Object.fromEntries(ids.map((step) => [step, 'seen'])) : {};
+    return [key, { ...seen, ...outcomes }];
   });
-  return mergeProgress(Object.fromEntries(seen), stored);
+  return Object.fromEntries(lessons);
 }
 
 function progressKey({ lesson, replicas, seed }: LessonRef): string {

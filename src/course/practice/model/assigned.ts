@@ -5,7 +5,7 @@
 import { sha256Hex } from '../../../core/kernel/crypto/hash.ts';
 import type { HandIn } from '../../challenges/model/hand-in.ts';
 import { seedOfName } from '../../challenges/model/seed.ts';
-import type { PracticeChoice, PracticeProtocol, PracticeRound, RoundRequest, SeatRole } from './round.ts';
+import type { PracticeChoice, PracticeRound, RoundRequest, SeatRole } from './round.ts';
 
 /** A name keeps its round, so that an update gives nobody a second try. */
 export const ASSIGNED_VERSION = 1;
@@ -18,20 +18,6 @@ export interface AssignedRound {
   readonly protocol: string;
   readonly role: SeatRole;
   readonly seed: 'by name';
-}
-
-export function listAssignedRounds(
-  protocols: readonly Pick<PracticeProtocol, 'id' | 'title'>[],
-): readonly AssignedRound[] {
-  return protocols.flatMap(({ id, title }) =>
-    (['follower', 'leader'] as const).map((role) => ({
-      id: `practice-${id}-${role}`,
-      title: `Be a replica: ${title} as ${role}`,
-      protocol: id,
-      role,
-      seed: 'by name',
-    })),
-  );
 }
 
 /** Tells a round from a challenge. */

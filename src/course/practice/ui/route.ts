@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { abouts } from '../../../app/routes/protocols.ts';
 import { defineRoute, matching, wholeNumber } from '../../../app/routes/route.ts';
-import { listAssignedRounds } from '../model/assigned.ts';
+import { listAssignedRounds } from '../model/assigned-list.ts';
 import { ROUND_VERSIONS } from '../model/round.ts';
 
 export const practiceProtocols = [...abouts].flatMap(([id, { title, hasPractice }]) =>

@@ -8,9 +8,9 @@
 import { EDITION } from '../../../core/scenario/edition.ts';
 import type { HandIn } from '../../challenges/model/hand-in.ts';
 import { handInHash, handInsInLinks } from '../../challenges/model/hand-in-link.ts';
-import { type CourseFile, readStepIds } from '../../path/model/path.ts';
+import { type CourseFile, readOptionalSteps, readStepIds } from '../../path/model/path.ts';
 import { type LessonProgress, OUTCOMES, type StepOutcomes } from '../../path/model/progress.ts';
-import { ADDED_IN_EDITION, RELEASED_STEPS } from '../../path/model/released-steps.ts';
+import { ADDED_IN_EDITION, isBuiltInLesson, releasedSteps } from '../../path/model/released-steps.ts';
 import { readScript } from '../../script/model/lines.ts';
 
 /** SCORM 1.2 gives `cmi.suspend_data` this many characters. */
@@ -23,6 +23,8 @@ export interface Work {
   readonly handIns: readonly HandIn[];
   /** The edition in which it was begun, if that is an earlier one. Edition 3 did not write its number. */
   readonly edition?: number;
+  /** The last edition in which such work was continued. Editions up to 6 did not write this. */
+  readonly continued?: number;
   /** The work on files that the package no longer has. `words` are by id. */
   readonly earlier?: {
     readonly words: Readonly<Record<string, string>>;
@@ -30,18 +32,23 @@ export interface Work {
   };
 }
 
+/** Null for an optional step, which does not count. */
+type Asks = boolean | null;
+
 /** A lesson or a challenge of the package. */
 export interface PackagePart {
   readonly id: string;
   /** For each step of a lesson, in the order of their ids, whether it asks. Null for a challenge. */
-  readonly asks: readonly boolean[] | null;
+  readonly asks: readonly Asks[] | null;
 }
 
-export function stepsWithQuestions({ text }: CourseFile): readonly boolean[] {
+export function stepsWithQuestions({ text }: CourseFile): readonly Asks[] {
   const { sections } = readScript(text);
   const ids = readStepIds(sections);
   const asks = sections.map(({ lines }) => lines.some(({ key }) => key === 'ask' || key === 'task'));
-  return asks.map((_, at) => asks[ids.indexOf(at + 1)] === true);
+  const optional = readOptionalSteps(sections);
+  const indices = ids.map((_, at) => ids.indexOf(at + 1));
+  return indices.map((index) => (optional[index] ? null : asks[index] === true));
 }
 
 /** From the least to the best. */
@@ -53,27 +60,35 @@ export interface ScormResult {
   readonly status: (typeof STATUSES)[number];
 }
 
-/** Work from an earlier edition is also scored on the course as it was, and the better result counts. */
+/**
+ * Work is scored on the course in which it was begun, and on the one in which it was last continued. The
+ * better result counts. So an upgrade alone changes no result.
+ */
 export function computeResult(parts: readonly PackagePart[], work: Work): ScormResult {
-  const now = scoreParts(parts, work);
-  const { edition } = work;
-  if (edition === undefined) return now;
-  const then = scoreParts(
-    parts.flatMap((part) => asReleased(part, edition)),
-    work,
-  );
-  const { status } = STATUSES.indexOf(then.status) > STATUSES.indexOf(now.status) ? then : now;
-  return { score: Math.max(now.score, then.score), status };
+  const [begun, continued] = listEditions(work);
+  const first = scoreParts(asReleased(parts, begun), work);
+  const last = scoreParts(asReleased(parts, continued), work);
+  const { status } = STATUSES.indexOf(first.status) > STATUSES.indexOf(last.status) ? first : last;
+  return { score: Math.max(first.score, last.score), status };
 }
 
-function asReleased(part: PackagePart, edition: number): readonly PackagePart[] {
-  if ((ADDED_IN_EDITION.get(part.id) ?? 0) > edition) return [];
-  const steps = edition === 3 ? RELEASED_STEPS.get(part.id) : undefined;
-  return steps === undefined ? [part] : [{ ...part, asks: [...steps].map((step) => step === '?') }];
+/** Work that names no later edition may have been continued up to edition 6. */
+export function listEditions({ edition = EDITION, continued }: Work): readonly [number, number] {
+  return [edition, continued ?? Math.max(edition, 6)];
 }
 
-function hasReleasedLesson(parts: readonly PackagePart[]): boolean {
-  return parts.some(({ id }) => RELEASED_STEPS.has(id));
+function asReleased(parts: readonly PackagePart[], edition: number): readonly PackagePart[] {
+  const released = parts.flatMap((part) => {
+    if ((ADDED_IN_EDITION.get(part.id) ?? 0) > edition) return [];
+    const steps = releasedSteps(part.id, edition);
+    return steps === undefined ? part : { ...part, asks: [...steps].map((step) => step === '?') };
+  });
+  // A teacher may have replaced the whole package.
+  return released.length > 0 ? released : parts;
+}
+
+function hasBuiltInLesson(parts: readonly PackagePart[]): boolean {
+  return parts.some(({ id }) => isBuiltInLesson(id));
 }
 
 /** All parts weigh the same. A lesson gives the share of its questions that were answered right. */
@@ -82,7 +97,7 @@ function scoreParts(parts: readonly PackagePart[], { lessons, solved }: Work): S
     if (asks === null) return { isDone: solved.includes(id), share: Number(solved.includes(id)) };
     const outcomes = asks.map((_, at) => lessons[id]?.[at + 1]);
     const answers = outcomes.filter((_, at) => asks[at]);
-    const isDone = !outcomes.includes(undefined);
+    const isDone = outcomes.every((outcome, at) => outcome !== undefined || asks[at] === null);
     const right = answers.filter((answer) => answer === 'right').length;
     return { isDone, share: answers.length === 0 ? Number(isDone) : right / answers.length };
   });
@@ -104,14 +119,15 @@ export interface SerialisedWork {
 /** What the score needs always comes first. Solutions follow, then earlier ones, then tries. */
 export function serialiseWork(
   parts: readonly PackagePart[],
-  { lessons, solved, handIns, earlier, edition = EDITION }: Work,
+  { lessons, solved, handIns, earlier, edition = EDITION, continued }: Work,
 ): SerialisedWork {
   const words = parts.flatMap(({ id, asks }) => {
     if (asks === null) return solved.includes(id) ? `${id}:solved` : [];
     return lessons[id] ? `${id}:${asks.map((_, at) => lessons[id]?.[at + 1]?.[0] ?? '-').join('')}` : [];
   });
   words.push(...Object.entries(earlier?.words ?? {}).map((word) => word.join(':')));
-  if (words.length > 0 && hasReleasedLesson(parts) && edition > 3) words.push(`edition=${edition}`);
+  if (words.length > 0 && hasBuiltInLesson(parts) && edition > 3) words.push(`edition=${edition}`);
+  if (continued !== undefined) words.push(`continued=${continued}`);
   const links = [...handIns, ...(earlier?.handIns ?? [])]
     .map((entry) => {
       const [id, link] = [entry.handIn.challenge, handInHash(entry).replace(/^.*\?/, '')];
@@ -142,7 +158,10 @@ export function parseWork(text: string, parts: readonly PackagePart[], student: 
     .flatMap((result) => (result.ok && result.value.version === 2 ? result.value : []))
     .filter(({ handIn }) => handIn.name === student);
   const words = [...said].filter(([id]) => !isPart(id));
-  const edition = Number(/ edition=(\d+)/.exec(text)?.[1] ?? 3);
+  // Up to edition 6, a package wrote its edition only if it had a lesson of edition 3.
+  const unwritten = parts.some(({ id }) => releasedSteps(id, 3) !== undefined) ? 3 : 6;
+  const edition = Number(/ edition=(\d+)/.exec(text)?.[1] ?? unwritten);
+  const continued = / continued=(\d+)/.exec(text)?.[1];
   const earlier = {
     words: Object.fromEntries(words),
     handIns: all.filter(({ handIn }) => !isPart(handIn.challenge)),
@@ -151,7 +170,8 @@ export function parseWork(text: string, parts: readonly PackagePart[], student: 
     lessons: Object.fromEntries(lessons),
     solved: parts.flatMap(({ id }) => (said.get(id) === 'solved' ? id : [])),
     handIns: all.filter(({ handIn }) => isPart(handIn.challenge)),
-    ...(said.size > 0 && hasReleasedLesson(parts) && edition < EDITION && { edition }),
+    ...(said.size > 0 && hasBuiltInLesson(parts) && edition < EDITION && { edition }),
+    ...(continued !== undefined && { continued: Number(continued) }),
     ...(words.length + earlier.handIns.length > 0 && { earlier }),
   };
 }

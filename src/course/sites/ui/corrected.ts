@@ -90,7 +90,8 @@ function withLessons(before: Work, parts: readonly PackagePart[]): Work {
 
 function fits(word: string, { asks }: PackagePart): boolean {
   return (
-    asks?.length === word.length && asks.every((isAsked, at) => isAsked || !'rw'.includes(word.charAt(at)))
+    asks?.length === word.length &&
+    asks.every((isAsked, at) => isAsked !== false || !'rw'.includes(word.charAt(at)))
   );
 }
 

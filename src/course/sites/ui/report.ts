@@ -1,12 +1,14 @@
 /** Takes a student's progress from a course site, and sends each change back at once. */
 
 import { type SaveState, useReported } from '../../../app/store/state/course-site.ts';
+import { EDITION } from '../../../core/scenario/edition.ts';
 import { mergeChallengeProgress } from '../../challenges/ui/challenge-progress.ts';
 import { handInTo } from '../../challenges/ui/student.ts';
 import { keepFinished, lessonProgress, mergeLessonProgress } from '../../path/ui/lesson-progress.ts';
 import { setProgressStorage } from '../../path/ui/stored.ts';
 import {
   computeResult,
+  listEditions,
   type PackagePart,
   parseWork,
   type ScormResult,
@@ -61,11 +63,13 @@ export async function reportTo(
     getItem: (key) => memory.get(key) ?? null,
     setItem(key, value) {
       memory.set(key, value);
+      if (state === undefined) return;
+      if (work.edition !== undefined) work = { ...work, continued: EDITION };
       // The writer of the progress must finish first.
-      if (state !== undefined) queueMicrotask(report);
+      queueMicrotask(report);
     },
   });
-  mergeLessonProgress(work.edition === 3 ? keepFinished(work.lessons) : work.lessons);
+  mergeLessonProgress(listEditions(work).reduce(keepFinished, work.lessons));
   mergeChallengeProgress({
     solved: work.solved,
     games: work.handIns.map(({ handIn }) => ({
