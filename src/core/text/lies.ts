@@ -67,6 +67,7 @@ const PARAMETERS: ReadonlyMap<string, string> = new Map([
   ['upTo', 'up to slot …'],
   ['epochs', 'epochs: …'],
   ['leader', 'R…'],
+  ['vote', 'with each …'],
   ['how', 'mistake: …'],
 ]);
 

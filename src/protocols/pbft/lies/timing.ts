@@ -61,12 +61,19 @@ export const prematureViewChange: Behaviour<PbftState> = {
   title: 'asks for view changes without a reason',
   parameters: {
     perInput: { kind: 'count', least: 1, most: 8, optional: true, says: 'Views asked for with each vote.' },
+    vote: {
+      kind: 'choice',
+      choices: ['COMMIT', 'PREPARE'],
+      optional: true,
+      says: 'The vote with which it asks. The default is COMMIT.',
+    },
   },
   outbound: (turn) => {
     const { state, ctx } = turn;
     const many = countIn(turn.parameters.perInput, [1, 8], 1);
     const wanted = ((turn.memory as View | null) ?? state.view) + 1;
-    const views = hasVoted(turn) ? Array.from({ length: many }, (_, i) => wanted + i) : [];
+    const vote = turn.parameters.vote === 'PREPARE' ? 'PREPARE' : 'COMMIT';
+    const views = hasVoted(turn, vote) ? Array.from({ length: many }, (_, i) => wanted + i) : [];
     const changes = views.map((view): Effect => ({ kind: 'broadcast', message: changeTo(view, state, ctx) }));
     return { effects: [...turn.effects, ...changes], memory: views.at(-1) ?? turn.memory };
   },
@@ -83,12 +90,12 @@ export const staleViewChange: Behaviour<PbftState> = {
       const speaks = effect.kind === 'broadcast' || effect.kind === 'send';
       return speaks && effect.message.type === 'VIEW-CHANGE' ? { ...effect, message: stale.message } : effect;
     });
-    return { effects: hasVoted(turn) ? [...told, stale] : told, memory };
+    return { effects: hasVoted(turn, 'COMMIT') ? [...told, stale] : told, memory };
   },
 };
 
-function hasVoted({ effects }: LieTurn<PbftState>): boolean {
-  return effects.some((effect) => effect.kind === 'broadcast' && effect.message.type === 'COMMIT');
+function hasVoted({ effects }: LieTurn<PbftState>, vote: string): boolean {
+  return effects.some((effect) => effect.kind === 'broadcast' && effect.message.type === vote);
 }
 
 /** The VIEW-CHANGE of an honest replica, except for its view. */
