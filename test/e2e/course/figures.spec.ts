@@ -66,7 +66,7 @@ test(
       );
     },
     'a lesson crops the axis to a short run, until the learner changes the run': async (page) => {
-      await openCourse(page, '#/lesson/partial-synchrony/1');
+      await openCourse(page, releasedLesson('partial-synchrony', 1));
       await expect(page.locator('.fig-tick')).toHaveText(['0 s', '1 s']);
       await slider(page, 'timeout').press('ArrowRight');
       await expect(page.locator('.fig-tick').last()).toHaveText('5 s');
