@@ -11,7 +11,7 @@ it('the step that chooses a star asks for fewer messages, and names what fewer b
 
 it('a step that names a column of the table shows the table', () => {
   const naming = steps.filter((step) => step.includes(`“${chooseWords.heads.safety}”`));
-  expect(naming).toEqual(Array(2).fill(expect.stringContaining('show: protocols')));
+  expect(naming).toEqual(Array(3).fill(expect.stringContaining('show: protocols')));
 });
 
 it('the step that compares all-to-all with a star draws every message, for each answer', () => {
