@@ -46,7 +46,7 @@ it('the units have each lesson once: the introduction, the core with Paxos after
   expect([...new Set(units.map(({ kind }) => kind))]).toEqual(['introduction', 'core', 'optional']);
   expect(idsOf(units[0].lessons)).toEqual(['twenty-minutes']);
   const numbers = coreLessons().map(({ outline }) => outline.number);
-  expect(numbers.join(' ')).toMatch(/^1.1 1.2 1.3 1.4 1.5 2.1 2.2 2.3 2.5 3.1 3.2 3.3 3.4 7.1 7.2 4.3 4.4/);
+  expect(numbers.join(' ')).toMatch(/^1.1 1.2 1.3 1.5 2.1 2.2 2.3 2.5 3.1 3.2 3.3 3.4 7.1 7.2 4.3 4.4/);
   expect(units.filter(({ id, figure }) => id === 'more' || figure === undefined)).toEqual([]);
 });
 
@@ -111,9 +111,9 @@ it('the end links to wrong answers until they are right, and to lessons that are
   const [skipped, ...taken] = chapterEntries()[0].lessons;
   for (const { outline } of taken)
     for (const { id } of outline.steps)
-      noteOutcome({ lesson: outline.id }, id, outline.id !== 'one-liar' || id !== 2);
-  expect(await missed()).toEqual([skipped.hash, '#/lesson/one-liar/2']);
-  noteOutcome({ lesson: 'one-liar' }, 2, true);
+      noteOutcome({ lesson: outline.id }, id, outline.id !== 'one-liar' || id !== 7);
+  expect(await missed()).toEqual([skipped.hash, '#/lesson/one-liar/7']);
+  noteOutcome({ lesson: 'one-liar' }, 7, true);
   expect(await missed()).toEqual([skipped.hash]);
 });
 

@@ -90,6 +90,8 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
       if (played.hasDeliveries) continue;
       // steps/race.slow.test.ts tries every moment of these.
       if (played.race) continue;
+      // opening.slow.test.ts tries every size of these.
+      if (played.hasSizes) continue;
       const did = gesturesFor(task.solution, task);
       const { answers, problem } = await withAttempt(played, task, did);
       expect(problem ?? answers[task.solution.index], did).toMatchObject({

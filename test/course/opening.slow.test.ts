@@ -3,15 +3,21 @@ import { beforeAll, expect, it } from 'vitest';
 import { ROOT } from '../../scripts/run.mjs';
 import { courseFiles } from '../../src/cli/course-text.ts';
 import type { PlayedStep } from '../../src/course/lessons/model/played.ts';
+import { withSizes } from '../../src/course/lessons/service/sizes.ts';
 import { parseOutline } from '../../src/course/path/model/path.ts';
+import { parseClaim } from '../../src/course/script/service/expressions.ts';
+import { PageRun } from '../../src/session/run/page-run.ts';
+import { readSession } from '../../src/session/run/page-session.ts';
 import { playLessonText } from '../support/course.ts';
 import { shotsOf } from '../support/focus-gaps.ts';
+import { playMoves } from '../support/runs/task-moves.ts';
 
 const outline = parseOutline(courseFiles(ROOT, 'lesson').find(({ id }) => id === 'twenty-minutes'));
+const tasks = new Map();
 let steps: PlayedStep[];
 
 beforeAll(async () => {
-  steps = await playLessonText(outline.text);
+  steps = (await playLessonText(outline.text, {}, tasks)).filter(({ isOptional }) => !isOptional);
 }, 300_000);
 
 it('asks for an action on its first screen, and then on at least every third one', () => {
@@ -22,7 +28,8 @@ it('asks for an action on its first screen, and then on at least every third one
         '.'.repeat(before.length) + (question ? '?.' : '.') + '.'.repeat(after.length),
     )
     .join('');
-  expect(screens).toMatch(/^(\?\.{1,2})+$/);
+  // One more screen at the end says what is still open.
+  expect(screens).toMatch(/^(\?\.{1,2})+\.$/);
 });
 
 it('introduces at most eight terms, and uses none before its step', () => {
@@ -44,4 +51,37 @@ it('says at most 45 words at a time', () => {
 it('offers the liar’s options in each of its tasks with the Lie tool', () => {
   const lying = steps.filter(({ tools }) => tools?.[0].tool === 'lie');
   expect(lying.map(({ lie }) => lie !== undefined)).toEqual([true, true, true]);
+});
+
+it('runs only the rules that it has told: one round of votes, under one leader', async () => {
+  // The first three steps draw no messages.
+  for (const { shot } of steps.slice(3).flatMap(({ answers }) => answers)) {
+    const run = await PageRun.begin(readSession({ kind: 'json', value: shot.session }), null, null);
+    await run.extend(() => run.length >= shot.to);
+    const claim = parseClaim('nobody sends COMMIT and nobody times out', { run, names: new Map() });
+    expect(claim({ run, from: 0, to: shot.to }), shot.caption).toBe(true);
+  }
+});
+
+it('explains every choice of sizes, and accepts only seven replicas with a quorum of five', async () => {
+  const played = steps.find(({ hasSizes }) => hasSizes);
+  const wording = ({ shot }) => shot.caption.replace(/\d+/g, '');
+  for await (const { did, answers } of playMoves(played, tasks.get(played))) {
+    const [n, q] = did.match(/\d+/g).map(Number);
+    const outcome = [2 * q - n <= 2, q > n - 2, n === 7, n > 7].indexOf(true);
+    expect(answers.map(wording), did).toEqual([wording(played.answers[outcome])]);
+    expect(answers[0].shot.show).toBe(`quorums n = ${n}, f = 2, q = ${q}`);
+    expect(answers[0].isRight).toBe(did === 'n7q5');
+  }
+});
+
+it('a task with sizes needs the figure, and judges a choice that its author did not foresee', async () => {
+  const step = outline.text.split(/^(?=## )/m).find((text) => text.includes('tools: sizes'));
+  const text = `# Sizes\n${step.replace(/^id: .*/m, 'scenario: bank').replace(/^ +when: .*\n/gm, '')}`;
+  const [played] = await playLessonText(text, {}, tasks);
+  for (const did of ['n7q5', 'n5q4', 'n99q0', 'nonsense']) {
+    const { answers } = await withSizes(played, tasks.get(played), did);
+    expect(answers[played.answers.length].isRight).toBe(did === 'n7q5');
+  }
+  await expect(playLessonText(text.replace(/^show: .*/m, 'show: ring'))).rejects.toThrow(/"quorums".*ring/);
 });

@@ -96,7 +96,7 @@ describe('computers that follow a leader', () => {
     expect(first).toBe(/([AB])0/.exec(did)?.[1] ?? 'A');
     expect([paidBob, paidCarol]).toEqual(first === 'A' ? [[0, 1, 2, 3], []] : [[], [0, 1, 2, 3]]);
     expect(replicas.slice(1).map(({ proposed }) => proposed[0])).toEqual([first, first, first]);
-    expect(answer.isRight).toBe(first === 'B');
+    expect(answer.isRight).toBe(true);
     expect(answer.shot.caption).toContain(`got ${first} first`);
   });
 });

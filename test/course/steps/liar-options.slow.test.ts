@@ -179,7 +179,7 @@ it.each([
 });
 
 it.for([
-  ['two-liars', ['PREPARE: A B silence', 'PRE-PREPARE: A B silence']],
+  ['two-liars', ['PRE-PREPARE: A B silence', 'PREPARE: A B silence']],
   ['new-leader-proves', ['NEW-VIEW: A B silence', 'NEW-VIEW: A B silence']],
   ['raft-meets-a-liar', ['PRE-PREPARE: A B silence', 'APPEND-ENTRIES: A B silence']],
   ['last-minute', ['CHAIN: attack silence']],

@@ -95,7 +95,7 @@ test(
       await expect(page.locator('.stop[data-done=true]')).toHaveAttribute('href', '#/lesson/one-liar');
       await expect(page.getByRole('link', { name: /^Continue/ })).toHaveAttribute(
         'href',
-        '#/lesson/why-four',
+        '#/lesson/two-liars',
       );
     },
 

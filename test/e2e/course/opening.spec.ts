@@ -76,5 +76,19 @@ test(
       await expectBalances(page, 3, [0, 0, 100]);
       await expect(verdict(page)).toBeVisible();
     },
+    'the sliders choose the sizes of the bank, and keep them for the next try': async (page) => {
+      await page.goto('./#/lesson/twenty-minutes/14');
+      await page.getByRole('slider', { name: 'replicas' }).fill('7');
+      await button(page, 'Check').click();
+      await expect(verdict(page)).toHaveAttribute('data-right', 'false');
+      await button(page, 'Try again').click();
+      await waitUntilIdle(page);
+      await page.getByRole('slider', { name: 'quorum' }).press('ArrowRight');
+      await page.keyboard.press('ArrowRight');
+      await expect(page).toHaveURL(/did=n7q5$/);
+      await waitUntilIdle(page);
+      await button(page, 'Check').click();
+      await expect(verdict(page)).toHaveAttribute('data-right', 'true');
+    },
   }),
 );

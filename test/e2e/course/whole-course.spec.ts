@@ -85,7 +85,7 @@ async function take(page: Page, { id, text, steps }: (typeof lessons)[number]): 
 
 async function takeQuestionOrProof(
   page: Page,
-  { beats, main, lines, answers, hasDeliveries },
+  { beats, main, lines, answers, hasDeliveries, hasSizes },
   where: string,
 ): Promise<void> {
   for (const [at, line] of lines.entries()) {
@@ -94,7 +94,7 @@ async function takeQuestionOrProof(
   }
   const right = answers.find(({ isRight }) => isRight);
   // Such a task has no list of answers, and its main button shows the solution.
-  if (hasDeliveries) {
+  if (hasDeliveries || hasSizes) {
     await press(page, MAIN, 'Tab');
     return look(page, right, `${where}?ran=1`);
   }
@@ -110,13 +110,14 @@ async function takeQuestionOrProof(
 
 /** Runs in the page. The sessions of a step stay there, because they are large. */
 async function wordsOfStep([file, number]: readonly [string, number]) {
-  const { before, shot, after, answers, order, proof, hasDeliveries } =
+  const { before, shot, after, answers, order, proof, hasDeliveries, hasSizes } =
     await quorumscope.player.engine.lessonStep(file, {}, number);
   const told = ({ caption, point }) => ({ caption, point });
   return {
     beats: [...before, shot, ...after].map(told),
     main: before.length,
     hasDeliveries,
+    hasSizes,
     lines: proof?.lines.map(told) ?? [],
     answers: order.map((at) => answers[at]).map(({ shot, ...rest }) => ({ ...rest, ...told(shot) })),
   };

@@ -1,7 +1,9 @@
 /** Plays the moves that a learner can make in the picture of a lesson's task. */
 import { shuffle, streamKey } from '../../../src/core/kernel/random.ts';
+import { formatSizes, readSizes } from '../../../src/course/lessons/model/sizes.ts';
 import { readAccounts } from '../../../src/course/lessons/service/accounts/accounts.ts';
 import { runAttempt } from '../../../src/course/lessons/service/lessons.ts';
+import { RANGES } from '../../../src/course/script/model/figures/settings.ts';
 import { stretchOf } from '../../../src/course/script/service/script-state.ts';
 
 export const MAX_MOVES = 50;
@@ -19,6 +21,7 @@ export async function* playMoves(played, task, limit = MAX_MOVES) {
 async function listMoves(played, task, limit: number): Promise<string[]> {
   if (played.race) return sample(await listRaces(played, task), limit);
   if (played.lie) return sample(listLies(played.lie), limit);
+  if (played.hasSizes) return sample(listSizes(task), limit);
   if (played.hasDeliveries) return sample(listDeliveries(task), limit);
   return listFaults(played, task, limit);
 }
@@ -40,6 +43,12 @@ function listLies({ choice, rounds }): string[] {
   const initials = choice.options.map(({ id }) => id[0]);
   const lists = [...choice.receivers.map(() => initials), rounds.length > 0 ? rounds : ['']];
   return combine(lists).map((way) => `lie:${way.join('')}`);
+}
+
+function listSizes({ scene }): string[] {
+  const numbers = Array.from({ length: RANGES.n.max }, (_, index) => `${index + 1}`);
+  const allowed = combine([numbers, numbers]).map(([n, q]) => readSizes(scene.show, `n${n}q${q}`));
+  return [...new Set(allowed.map(formatSizes))];
 }
 
 function listDeliveries({ scene }): string[] {

@@ -9,7 +9,7 @@ import { markKey } from '../../../session/frames/step-focus.ts';
 import type { FigurePart } from '../../script/model/figures/names.ts';
 import { RANGES } from '../../script/model/figures/settings.ts';
 
-interface AdjustableProps<Values> {
+export interface AdjustableProps<Values> {
   readonly values: Values;
   readonly onChange: (changes: Readonly<Record<string, number>>) => void;
 }
@@ -56,12 +56,14 @@ interface OutcomeProps {
   readonly part: 'safety' | 'liveness';
   /** Null while it is open. */
   readonly holds: boolean | null;
+  /** What it says if the property holds, and if it does not. */
+  readonly words?: readonly [string, string];
   readonly reason: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function Outcome({ part, holds, reason, children }: OutcomeProps) {
-  const [yes, no] = part === 'safety' ? ['Safe', 'Not safe'] : ['Live', 'Not live'];
+export function Outcome({ part, holds, words, reason, children }: OutcomeProps) {
+  const [yes, no] = words ?? (part === 'safety' ? ['Safe', 'Not safe'] : ['Live', 'Not live']);
   const [Icon, word] = holds === null ? [Hourglass, 'Waiting'] : holds ? [Check, yes] : [X, no];
   return (
     <div className="fig-outcome" data-outcome={part} data-holds={holds} {...useParts()(part)}>

@@ -9,6 +9,7 @@ import {
   stallScenario,
 } from '../model/quorums.ts';
 import {
+  type AdjustableProps,
   Drawing,
   type DrawingBox,
   FigureRow,
@@ -47,6 +48,65 @@ export function Quorums({ onWatch, isInLesson, isChanged, ...controls }: RunFigu
   );
 }
 
+/** For a learner who is still to find the rule. It has no formulas, and the number of liars is given. */
+export function PlainQuorums(controls: AdjustableProps<QuorumValues>): ReactNode {
+  const { values } = controls;
+  const { isSafe, isLive } = judgeQuorums(values);
+  return (
+    <div className="fig-quorums flex-column">
+      <ForkRow values={values}>
+        <Outcome part="safety" holds={isSafe} words={['No fork', 'A fork']} reason="if liars vote twice" />
+      </ForkRow>
+      <StallRow values={values}>
+        <Outcome
+          part="liveness"
+          holds={isLive}
+          words={['The bank pays', 'The bank stops']}
+          reason="if liars do not vote"
+        />
+      </StallRow>
+      <div className="fig-controls flex-line">
+        <Slider name="n" label="replicas" {...controls} />
+        <Slider name="q" label="quorum" {...controls} />
+      </div>
+      <p className="visually-hidden" role="status">
+        {`Liars ${isSafe ? 'cannot' : 'can'} cause a fork, and ${isLive ? 'cannot' : 'can'} stop the bank.`}
+      </p>
+    </div>
+  );
+}
+
+interface AttackRowProps {
+  readonly values: QuorumValues;
+  /** The outcome of the attack. */
+  readonly children: ReactNode;
+}
+
+function ForkRow({ values, children }: AttackRowProps): ReactNode {
+  const { n, q } = values;
+  return (
+    <FigureRow title="What if the liars vote for both values?">
+      <Drawing label={`Two quorums of ${q} among ${n} replicas: ${overlapText(values)}`}>
+        {(box) => <TwoQuorums values={values} row={layOutRow(box, n)} />}
+      </Drawing>
+      {children}
+    </FigureRow>
+  );
+}
+
+function StallRow({ values, children }: AttackRowProps): ReactNode {
+  const { n, q } = values;
+  const { answering } = judgeQuorums(values);
+  return (
+    <FigureRow title="What if the liars stay silent?">
+      <Drawing label={`${answering} replicas answer, and a quorum needs ${q}`}>
+        {(box) => <SilentLiars values={values} row={layOutRow(box, n)} />}
+      </Drawing>
+      {children}
+    </FigureRow>
+  );
+}
+
 function WorstCases({
   values,
   onWatch,
@@ -58,10 +118,7 @@ function WorstCases({
   const liveness = isLive ? `and ${q} ≤ ${answering}` : `but ${q} > ${answering}`;
   return (
     <>
-      <FigureRow title="What if the liars vote for both values?">
-        <Drawing label={`Two quorums of ${q} among ${n} replicas: ${overlapText(values)}`}>
-          {(box) => <TwoQuorums values={values} row={layOutRow(box, n)} />}
-        </Drawing>
+      <ForkRow values={values}>
         <Outcome
           part="safety"
           holds={isSafe}
@@ -76,11 +133,8 @@ function WorstCases({
             onClick={() => onWatch(forkScenario(values))}
           />
         </Outcome>
-      </FigureRow>
-      <FigureRow title="What if the liars stay silent?">
-        <Drawing label={`${answering} replicas answer, and a quorum needs ${q}`}>
-          {(box) => <SilentLiars values={values} row={layOutRow(box, n)} />}
-        </Drawing>
+      </ForkRow>
+      <StallRow values={values}>
         <Outcome
           part="liveness"
           holds={isLive}
@@ -95,7 +149,7 @@ function WorstCases({
             onClick={() => onWatch(stallScenario(values))}
           />
         </Outcome>
-      </FigureRow>
+      </StallRow>
       <p className="visually-hidden" role="status">
         {`A quorum of ${q} among ${n} is ${isSafe ? 'safe' : 'unsafe'} and ${isLive ? 'live' : 'not live'}.`}
       </p>

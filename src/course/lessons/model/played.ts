@@ -36,6 +36,8 @@ export interface PlayedStep {
   readonly race?: OfferedRace;
   /** True if the learner answers the task by delivering payments in the picture `accounts`. */
   readonly hasDeliveries?: true;
+  /** True if the learner answers the task with the sliders of the figure `quorums`. */
+  readonly hasSizes?: true;
   /**
    * What the learner has done with them, in words and as a picture. If the file has no answer for it, one
    * more answer follows those of the file.

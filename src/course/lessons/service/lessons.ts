@@ -61,6 +61,7 @@ export async function runAttempt(
 ): Promise<PlayedStep | Problem> {
   if ('deliveryLine' in task)
     return (await import('./accounts/deliveries.ts')).withDeliveries(played, task, did);
+  if ('sizesLine' in task) return (await import('./sizes.ts')).withSizes(played, task, did);
   if ('firstMoment' in task) return (await import('./race/attempt.ts')).withDecisions(played, task, did);
   return (await import('./tools/attempt.ts')).withAttempt(played, task, did);
 }

@@ -19,6 +19,7 @@ import { drawOrder, playAnswers } from './answers.ts';
 import { beatFocus, passageFocus, stepFocus } from './focus/source.ts';
 import type { RaceTask } from './race/task.ts';
 import { createShot, type PlayOn, type Replay } from './shot.ts';
+import type { SizesTask } from './sizes.ts';
 import type { ToolTask } from './tools/task.ts';
 
 /** A file that names a lowercase letter, as in `focus: R3; c`, was written for a replica's own letters. */
@@ -34,7 +35,7 @@ const REPLAY_FACTOR = 3;
 const REPLAY_EVENTS = 300;
 
 /** What the line `tools:` of a step asks the learner to do in the picture. */
-export type PictureTask = ToolTask | DeliveryTask | RaceTask;
+export type PictureTask = ToolTask | DeliveryTask | RaceTask | SizesTask;
 
 /** How a step has ended: with its last beat, its first right answer, or the last line of its proof. */
 interface StepEnd {
@@ -130,6 +131,12 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
     const delivering: PlayedStep = { ...played, hasDeliveries: true };
     lesson.tasks.set(delivering, readDeliveryTask(line, step, scene, replay));
     return delivering;
+  }
+  if (line.text.toLowerCase() === 'sizes') {
+    const { readSizesTask } = await import('./sizes.ts');
+    const sizing: PlayedStep = { ...played, hasSizes: true };
+    lesson.tasks.set(sizing, readSizesTask(line, { step, scene, replay }));
+    return sizing;
   }
   if (line.text.toLowerCase() === 'publish') {
     const { offerRace, readRaceTask } = await import('./race/task.ts');

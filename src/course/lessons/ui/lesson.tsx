@@ -4,6 +4,7 @@ import { Play } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { getClipPlayer } from '../../../app/player/clip-player.ts';
 import { usePage } from '../../../app/store/hooks/use-store.ts';
+import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { LessonFrame } from '../../frame/ui/lesson-frame.tsx';
 import { type LessonPlace, lastButton, replacePlace } from '../../frame/ui/lesson-place.ts';
@@ -24,6 +25,12 @@ interface LessonProps {
   /** Stands beside the button Present. */
   readonly tool: ReactNode;
 }
+
+const SizesPicture = lazyPart(
+  () => import('./sizes-picture.tsx'),
+  'SizesPicture',
+  <div className="picture" aria-busy />,
+);
 
 export function Lesson({ place, tool }: LessonProps) {
   const page = usePage();
@@ -62,18 +69,22 @@ export function Lesson({ place, tool }: LessonProps) {
       tool={tool}
       busy={busy}
     >
-      <StepPicture
-        shot={shot}
-        keepsRoom={keepsRoomForPoint(step, shot)}
-        takesAnswer={isAsking(state) && (hasTools || hasPlaces)}
-        onReplica={
-          isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
-        }
-        onDeliver={
-          isDelivering ? (delivery) => changeDeliveries(state, (made) => [...made, delivery]) : undefined
-        }
-        marked={chosen?.mark || step.attempt ? [] : [chosen?.replica ?? []].flat()}
-      />
+      {step.hasSizes && shot.show.startsWith('quorums') ? (
+        <SizesPicture open={state} show={shot.show} />
+      ) : (
+        <StepPicture
+          shot={shot}
+          keepsRoom={keepsRoomForPoint(step, shot)}
+          takesAnswer={isAsking(state) && (hasTools || hasPlaces)}
+          onReplica={
+            isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
+          }
+          onDeliver={
+            isDelivering ? (delivery) => changeDeliveries(state, (made) => [...made, delivery]) : undefined
+          }
+          marked={chosen?.mark || step.attempt ? [] : [chosen?.replica ?? []].flat()}
+        />
+      )}
     </LessonFrame>
   );
 }
@@ -83,7 +94,7 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
   const isTask = step.question?.isTask;
   if (isTask && ran?.isRight === false) {
     // A liar's options stay as they were, because the next try seldom changes all of them.
-    const keepsOptions = (step.lie ?? step.race) && step.attempt;
+    const keepsOptions = (step.lie ?? step.race ?? step.hasSizes) && step.attempt;
     const again = keepsOptions ? { ...place.cue, ran: false } : startOfBeat(place.step, beat);
     return { label: 'Try again', act: () => go(again) };
   }
@@ -91,11 +102,11 @@ function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
   if (next === null) return lastButton(place);
   const act = (): void => go(next);
   if (!isAsking(open)) return { label: 'Continue', act };
-  if (step.hasDeliveries && !place.presenting) {
+  if ((step.hasDeliveries || step.hasSizes) && !place.presenting) {
     const own = step.answers.find(({ preview }) => preview);
     if (own === undefined) return { label: 'Show me how', isHelp: true, act };
     const cue = { step: place.step, did: place.cue.did, choice: answerNumber(open, own), ran: true };
-    return { label: 'Run it and see', act: () => go(cue) };
+    return { label: step.hasSizes ? 'Check' : 'Run it and see', act: () => go(cue) };
   }
   if (step.race && !place.presenting && (step.attempt || !answeredAt(step, place.cue).chosen))
     return raceButton(open, step.race, go);

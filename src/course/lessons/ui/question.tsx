@@ -72,6 +72,8 @@ function Answers({ open, onCue, numberForm }: QuestionProps) {
   if (step.lie && !place.presenting) return <TaskLie open={open} lie={step.lie} list={list} />;
   if (step.race && !place.presenting) return <TaskRace open={open} race={step.race} list={list} />;
   if (step.hasDeliveries && !place.presenting) return <DeliveryStatus open={open} />;
+  if (step.hasSizes && !place.presenting)
+    return <p className="muted">Move the two sliders in the picture.</p>;
   if (step.tools && !place.presenting) return <TaskTools open={open} list={list} />;
   const all = list(answers);
   const { mark, number } = answers[0] ?? {};

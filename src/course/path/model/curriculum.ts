@@ -19,7 +19,7 @@ const UNITS: readonly Unit<string>[] = [
     id: 'quorums',
     title: 'Quorums and Byzantine faults',
     kind: 'core',
-    lessons: ['one-decision', 'slow-or-dead', 'one-liar', 'why-four', 'two-liars'],
+    lessons: ['one-decision', 'slow-or-dead', 'one-liar', 'two-liars'],
   },
   {
     id: 'view-change',
@@ -50,7 +50,7 @@ const UNITS: readonly Unit<string>[] = [
     id: 'more-pbft',
     title: 'More on PBFT',
     kind: 'optional',
-    lessons: ['wrong-balance', 'only-once', 'inductive-invariants'],
+    lessons: ['why-four', 'wrong-balance', 'only-once', 'inductive-invariants'],
   },
   {
     id: 'more-raft',

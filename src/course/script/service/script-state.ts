@@ -94,10 +94,11 @@ const effects: Readonly<Record<string, Effect>> = {
     throw new Mistake(`expected that '${text}', found that it does not hold at this moment of the run`);
   },
   view: async (text, { run }) => ({ viewer: text === 'all' ? null : parseReplica(text, run) }),
-  async show(text, { run, cursor, owners }) {
+  async show(text, { names, run, cursor, owners }) {
     if (figureNameOf(text) !== null) {
-      (await import('../model/figures/settings.ts')).parseSetting(text);
-      return { show: text };
+      const { values } = (await import('../model/figures/settings.ts')).parseSetting(text);
+      const named = Object.entries<number>(values).map(([key, value]) => [`figure-${key}`, value] as const);
+      return { show: text, names: new Map([...names, ...named]) };
     }
     if (showsAlgorithm(text)) {
       await checkSection(readSectionTitle(text), run);

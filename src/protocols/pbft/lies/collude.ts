@@ -38,6 +38,7 @@ export const collude: Behaviour<PbftState> = {
       says: 'Replicas that are told the requests in exchanged order. Default: the other half.',
     },
     upTo: { ...lastSlot, says: 'The last slot of which the two sides hear. Default: no last one.' },
+    rounds: { ...lastSlot, most: 2, says: 'With 1, it sends no COMMIT. Default: 2 rounds of votes.' },
   },
   outbound({ effects, state, parameters, memory, ctx }) {
     const fellows = replicasIn(parameters.with, ctx);
@@ -45,7 +46,10 @@ export const collude: Behaviour<PbftState> = {
     const upTo = countIn(parameters.upTo, [lastSlot.least, lastSlot.most], Number.POSITIVE_INFINITY);
     const isHeard = (effect: Effect): boolean =>
       effect.kind !== 'send' || fellows.includes(effect.to) || !isBeyond(effect.message, upTo);
-    return { effects: effects.flatMap((effect) => told(effect, state, plan, ctx)).filter(isHeard), memory };
+    const isInRounds = (effect: Effect): boolean =>
+      parameters.rounds !== 1 || !('message' in effect) || effect.message.type !== 'COMMIT';
+    const lies = effects.flatMap((effect) => told(effect, state, plan, ctx));
+    return { effects: lies.filter(isHeard).filter(isInRounds), memory };
   },
 };
 
