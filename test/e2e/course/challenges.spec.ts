@@ -44,6 +44,13 @@ test(
       await expect.poll(heard).toHaveLength(2);
       expect((await heard()).at(-1)).toBe(await captionText(page));
     },
+    'Tab leads from the goal to the replicas before it reaches the buttons': async (page) => {
+      await page.getByRole('region', { name: 'Goal' }).focus();
+      const focused = page.locator(':is(.course-picture, .course-buttons) :focus');
+      for (let presses = 0; presses < 8 && (await focused.count()) === 0; presses++)
+        await page.keyboard.press('Tab');
+      await expect(page.locator('.course-picture :focus')).toHaveCount(1);
+    },
     'an act survives a look into the sandbox and a reload, and is taken back': async (page) => {
       await openCourse(page, '#/challenge/fork-with-two?seed=5');
       await expect(page.getByText('par:')).toBeHidden();

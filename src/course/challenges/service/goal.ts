@@ -24,7 +24,11 @@ export async function judgeGame(before: GameState): Promise<GameState> {
   if (lost === undefined)
     return ticks.includes('open') ? { ...game, ticks } : recordGoalReached({ ...game, ticks });
   const explain = singleLine(lost.label.lines, 'explain');
-  return { ...game, ticks, outcome: 'failed', says: explain ? await fillBlanks(scene, explain) : null };
+  const explained = explain && (await fillBlanks(scene, explain));
+  // That sentence is in English.
+  const lateLie = challenge.language === undefined ? game.lateLie : undefined;
+  const says = [explained, lateLie].join(' ').trim();
+  return { ...game, ticks, outcome: 'failed', says: says || null };
 }
 
 /** The same acts in another order or at other moments are no new try. */

@@ -29,6 +29,8 @@ export interface Try extends LiarEvidence {
   readonly used: readonly ChallengeAct[];
   readonly liars: readonly ReplicaId[];
   readonly deceit: ComposedDeception;
+  /** The sentence about the first lie that began too late. */
+  readonly lateLie: string | undefined;
   readonly isCaught: boolean;
   /** A limit on events has ended it, and `says` names that limit. */
   readonly isCutOff: boolean;
@@ -45,6 +47,7 @@ export function newTry(scene: ScriptState): Try {
     elapsed: 0,
     ticks: [],
     ...nothing,
+    lateLie: undefined,
     isCaught: false,
     isCutOff: false,
     outcome: null,

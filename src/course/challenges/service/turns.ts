@@ -1,4 +1,5 @@
 /** Plays one turn of a game. The page, the judge and the search all play through here. */
+
 import type { TimeUs } from '../../../core/kernel/ids.ts';
 import { formatList, show } from '../../../core/scenario/problem.ts';
 import { groupDigits } from '../../../core/text/names.ts';
@@ -13,6 +14,7 @@ import { claimHolds, fillBlanks, seenSince } from '../../script/service/script-s
 import { DELIVER, MAX_TURNS, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
 import { parseEffect } from './effects.ts';
 import { judgeGame } from './goal.ts';
+import { describeLateLie } from './late-lie.ts';
 import { type ActVariant, createOffer, liarsAfter, listOffers, listVariants } from './offers.ts';
 import { type GameState, isSpent, newTry } from './state.ts';
 
@@ -74,10 +76,12 @@ async function afterAct(before: GameState, { act, bind, turn }: ActVariant): Pro
 function afterLine(game: GameState, line: ScriptLine, isPlayers: boolean): Promise<GameState> {
   return atLine(line, async () => {
     const { commands = [], change } = parseEffect(line.text, game);
+    const deceit = isPlayers ? change?.deceit : undefined;
+    const lateLie = game.lateLie ?? (deceit && (await describeLateLie(game, deceit, line)));
     const place = commands.length === 0 ? {} : await afterCommands(game.scene, commands);
     const liars = isPlayers ? liarsAfter(game, commands) : game.liars;
     const englishSays = change?.says ?? game.englishSays;
-    return { ...game, ...change, englishSays, liars, scene: { ...game.scene, ...place } };
+    return { ...game, ...change, englishSays, liars, lateLie, scene: { ...game.scene, ...place } };
   });
 }
 

@@ -16,7 +16,13 @@ import { NotLoaded } from '../../../app/widgets/lazy-part.tsx';
 import { useResolved } from '../../../app/widgets/use-resolved.ts';
 import { Frame, NotOpen, type Press } from '../../frame/ui/frame.tsx';
 import { type PlayState, usePlay } from '../../frame/ui/use-play.ts';
-import { findLinkedItem, type InCourse, type LinkedFile, NOT_BUILT_IN } from '../../path/ui/linked.ts';
+import {
+  type CourseLink,
+  findLinkedItem,
+  type InCourse,
+  type LinkedFile,
+  NOT_BUILT_IN,
+} from '../../path/ui/linked.ts';
 import { useText } from '../../path/ui/texts.ts';
 import { type Challenge, readChallenge } from '../model/challenge.ts';
 import { DELIVER, NEXT_TRY, type PlayerTurn, WAIT } from '../model/challenge-state.ts';
@@ -45,7 +51,7 @@ import { bestSolution, player as student } from './student.ts';
 import { asksPrediction, Narration, ownAnnouncement, Task } from './task.tsx';
 import './challenge.css';
 
-const ALL = '#/challenges';
+const ALL: CourseLink = { label: 'All challenges', hash: '#/challenges' };
 
 type Change = PlayState<GameView>['change'];
 
@@ -138,6 +144,7 @@ function Played({ game: played, course, busy, change }: PlayedProps) {
         </Head>
       }
       ignoresDoubleClick
+      isTextFirst
       announces={ownAnnouncement(game)}
       announcedLanguage={standing.language}
       task={
@@ -299,17 +306,18 @@ function Table({ game, menu, setMenu, onReplica, press, isInert }: TableProps) {
   );
 }
 
-/** The button that leads on from a solved challenge. Their order needs all files, so it loads only then. */
+/**
+ * The button that leads on from a solved challenge. It needs the table of contents, which loads only then.
+ */
 function useNextChallenge(id: string, isSolved: boolean): Press {
-  const hash = useMemo(() => (isSolved ? hashAfter(id).catch(() => ALL) : null), [id, isSolved]);
+  const link = useMemo(() => (isSolved ? loadLinkAfter(id).catch(() => ALL) : null), [id, isSolved]);
   return {
-    label: useResolved(hash, '') === ALL ? 'All challenges' : 'Next challenge',
-    act: () => void hash?.then((found) => location.assign(found)),
+    label: useResolved<CourseLink | null>(link, null)?.label ?? 'Next challenge',
+    act: () => void link?.then(({ hash }) => location.assign(hash)),
   };
 }
 
-async function hashAfter(id: string): Promise<string> {
-  const { challenges } = await import('./built-in.ts');
-  const next = challenges.find((_, at) => challenges[at - 1]?.id === id);
-  return next === undefined ? ALL : routes.challenge.hash({ id: next.id });
+async function loadLinkAfter(id: string): Promise<CourseLink> {
+  const { linkAfter } = await import('./next.ts');
+  return linkAfter(id) ?? ALL;
 }

@@ -1,10 +1,13 @@
 /** The text of a challenge: its goal, the checklist, the score and the clock, and the result of a try. */
+
 import { Check, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { abouts } from '../../../app/routes/protocols.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { groupDigits } from '../../../core/text/names.ts';
 import { Feedback } from '../../frame/ui/answers.tsx';
 import { lessonHeadings } from '../../path/ui/headings.ts';
+import type { Challenge } from '../model/challenge.ts';
 import type { TryOutcome } from '../model/challenge-state.ts';
 import { compareScores, scoreWords } from '../model/score.ts';
 import { type GameView, scoreWithHints } from './game.ts';
@@ -31,6 +34,7 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
     <section className="challenge-head flex-column scroll-shade" aria-label="Goal" tabIndex={0} ref={box}>
+      <Subject {...game.challenge} />
       <h1 lang={language}>{words.task}</h1>
       <div className="challenge-goal">
         <ul aria-label="Checklist">
@@ -56,6 +60,19 @@ export function Head({ game, scores, children }: HeadProps): ReactNode {
         {children}
       </div>
     </section>
+  );
+}
+
+function Subject({ protocol, lesson: id }: Challenge): ReactNode {
+  const name = abouts.get(protocol)?.title;
+  const lesson = lessonHeadings.find((heading) => heading.id === id);
+  if (name === undefined) return null;
+  return (
+    <p className="hint">
+      {name}
+      {lesson && ' · '}
+      {lesson && <a href={routes.lesson.hash({ lesson: id })}>Take the lesson</a>}
+    </p>
   );
 }
 

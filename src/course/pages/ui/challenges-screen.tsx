@@ -1,4 +1,5 @@
 /** The screen behind the link "Challenges": all of them from easy to hard, with the par and one's best. */
+
 import { Cards } from '../../../app/parts/cards.tsx';
 import { IndexScreen } from '../../../app/parts/index-screen.tsx';
 import type { NavEntry } from '../../../app/routes/entry.ts';
@@ -9,6 +10,7 @@ import { sentenceCase } from '../../../core/text/names.ts';
 import { compareScores, scoreWords } from '../../challenges/model/score.ts';
 import { savedProgress, solvedChallenges } from '../../challenges/ui/challenge-progress.ts';
 import { type ListedChallenge, levels } from '../../challenges/ui/contents.ts';
+import { isLearnt } from '../../challenges/ui/next.ts';
 import { ChallengeFilter, challengesRoute, filterChallenges } from './challenge-filter.tsx';
 import { challengeEntry } from './entries.ts';
 
@@ -18,9 +20,8 @@ export function ChallengesScreen() {
   const solved = solvedChallenges();
   const filter = useRoute(challengesRoute).value;
   const shown = filterChallenges(filter, solved);
-  const next = levels
-    .flatMap((level) => shown.filter((challenge) => challenge.level === level))
-    .find(({ id }) => !solved.includes(id));
+  const open = shown.filter(({ id }) => !solved.includes(id));
+  const next = open.find(({ lesson }) => isLearnt(lesson)) ?? open[0];
   const start = next && (
     <a className="button large primary" href={challengeEntry(next).hash}>
       {solved.length === 0 ? 'Try the first challenge' : 'Try the next challenge'}
