@@ -5,7 +5,7 @@
 import { runnerImport } from 'vite';
 import { ROOT } from '../run.mjs';
 
-const MODULES = /\/src\/course\/(path\/ui\/(contents|headings)|challenges\/ui\/contents)\.ts$/;
+const MODULES = /\/src\/course\/\w+\/ui\/(contents|headings)\.ts$/;
 
 /** @returns {import('vite').Plugin} */
 export function precomputedModules() {

@@ -92,7 +92,7 @@ export function navPageOf(screen: Screen): NavPage | null {
     grade: 'teach',
     embed: 'teach',
     quiz: 'teach',
-    situation: 'sandbox',
+    situation: 'learn',
     own: null,
     manual: null,
     unknown: null,

@@ -99,6 +99,30 @@ test(
       );
     },
 
+    'Erase asks first, and leaves only what other pages of the host have stored': async (page) => {
+      const done = page.locator('.stop[data-done=true]');
+      await page.evaluate(() => localStorage.setItem('other', 'kept'));
+      page.once('dialog', (dialog) => dialog.dismiss());
+      await button(page, 'Erase').click();
+      await expect(done).toHaveCount(1);
+      page.once('dialog', (dialog) => dialog.accept());
+      await button(page, 'Erase').click();
+      await expect(page.getByRole('status')).toContainText('erased');
+      await expect(done).toHaveCount(0);
+      expect(await page.evaluate(() => ({ ...localStorage, ...sessionStorage }))).toEqual({ other: 'kept' });
+    },
+
+    'the lists have loaded neither the engine nor the lessons': async (page) => {
+      for (const name of ['Challenges', 'Teach']) {
+        await door(page, name).click();
+        await expect(page.getByRole('heading', { level: 1, name })).toBeVisible();
+      }
+      const loaded = await page.evaluate(() =>
+        performance.getEntriesByType('resource').map(({ name }) => name),
+      );
+      expect(loaded.filter((name) => /\/(engine|replica|built-in)\b/.test(name))).toEqual([]);
+    },
+
     'the end of the introduction leads to the core, a challenge and the sandbox': async (page) => {
       await page.goto('./#/learn/introduction/end');
       await expect(page.locator('.chapter-end .primary')).toHaveAttribute('href', '#/lesson/one-decision');

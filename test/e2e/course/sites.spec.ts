@@ -53,10 +53,13 @@ async function zipBy(page: Page, label: string): Promise<Uint8Array> {
 test(
   'course sites',
   journeyOnNewPage({
-    'the syllabus leads to a link with a seed': async (page) => {
+    'Teach leads to the homework’s key, and to a link with a seed': async (page) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto('./#/teach');
-      await page.getByText(/^Lecture 1/).click();
+      await page.getByRole('link', { name: 'Answer key' }).click();
+      await expect(page.locator('[data-outcome=solved]')).toBeVisible();
+      await page.goBack();
+      await page.locator('details:has([href="#/challenge/break-with-one"]) summary').click();
       await page.getByRole('listitem').filter({ hasText: 'with one liar' }).getByText('Assign').click();
       await expect(page.getByRole('combobox')).toHaveValue('break-with-one');
       await page.getByRole('textbox', { name: 'Seed' }).fill('7');

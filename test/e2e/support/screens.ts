@@ -25,14 +25,11 @@ export async function shown(page: Page): Promise<void> {
   );
 }
 
-/** The walk visits situations and proofs in steps of their own. */
-const LAB_CARDS = '.card:not([href="#/situation"], [href="#/proof"])';
-
 /** The addresses of the cards below a heading of Learn, or of all labs. */
 export async function cardsOf(page: Page, heading: string): Promise<string[]> {
   await visit(page, heading === 'Labs' ? '#/labs' : '#/learn');
   const section = `section:has(> h2:text-is("${heading}"))`;
   // The classic protocols follow in a section of their own.
-  const cards = page.locator(heading === 'Labs' ? LAB_CARDS : `${section} .card, ${section} + section .card`);
+  const cards = page.locator(heading === 'Labs' ? '.card' : `${section} .card, ${section} + section .card`);
   return cards.evaluateAll((all) => all.map((card) => card.getAttribute('href') ?? ''));
 }

@@ -2,8 +2,6 @@
 import { useEffect } from 'react';
 import { Cards } from '../../parts/cards.tsx';
 import { IndexScreen } from '../../parts/index-screen.tsx';
-import { proofOverview } from '../../parts/proof-entries.tsx';
-import { situationOverview } from '../../parts/situation-entries.tsx';
 import { labEntries } from '../../routes/lab-entries.ts';
 import { labPages } from '../../routes/labs.ts';
 
@@ -14,7 +12,7 @@ export function LabsScreen() {
       navPage="labs"
       says="Each lab answers one question with real runs, so you can change a setting and see what follows."
     >
-      <Cards isLarge entries={[...labEntries, situationOverview, proofOverview]} />
+      <Cards isLarge entries={labEntries} />
     </IndexScreen>
   );
 }

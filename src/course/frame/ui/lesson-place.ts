@@ -86,7 +86,11 @@ export function stepId({ outline }: LessonPlace, position: number): number {
 /** The main button at the end of a lesson. */
 export function lastButton(place: LessonPlace): Press {
   const { outline, presenting, course } = place;
-  if (course !== null) return { label: course.next.label, act: () => location.assign(course.next.hash) };
+  if (course !== null) {
+    const { label, hash } = course.next;
+    const staysPresented = presenting && routes.lesson.read(hash) !== null;
+    return { label, act: () => location.assign(staysPresented ? hash.replace('?', '?present=1&') : hash) };
+  }
   const isOpen = ({ id }: LessonHeading): boolean => id === outline.id;
   const unit = arrangeLessons(lessonHeadings).find(({ lessons }) => lessons.some(isOpen));
   if (unit === undefined || isEmbedded())

@@ -17,7 +17,7 @@ import { itemsWords } from '../model/summary.ts';
 import { ClassListPanel } from './class-list-panel.tsx';
 import { type DroppedFile, useDrop } from './drop.ts';
 import { type Inputs, NO_INPUTS } from './inputs.ts';
-import { Replay, RoundReplay } from './replay.tsx';
+import { HomeworkKey, Replay, RoundReplay } from './replay.tsx';
 import { Results } from './results.tsx';
 import { GRADE } from './table.tsx';
 import { type GradingProgress, useGrading } from './use-grading.ts';
@@ -40,6 +40,7 @@ export function GradeScreen() {
     // The address would keep a student's name in the browser's history.
     location.replace(GRADE);
   }, [hash]);
+  if (query.has('key')) return <HomeworkKey />;
   const shown = all?.[Number(query.get('show') ?? Number.NaN)];
   const replay = shown && replayableGame(shown);
   if (replay) {

@@ -2,15 +2,20 @@
  * One hand-in as its author saw it, turn by turn. It leaves the teacher's own game of the challenge alone.
  */
 
+import type { ReactNode } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
 import { Caption } from '../../../app/picture/caption.tsx';
 import type { ChallengeState } from '../../challenges/model/challenge-state.ts';
+import { DELIVER, WAIT } from '../../challenges/model/challenge-state.ts';
 import type { Grade } from '../../challenges/model/grade.ts';
 import { scoreWords } from '../../challenges/model/score.ts';
+import { challenges } from '../../challenges/ui/built-in.ts';
 import { type GameView, scoreWithHints, showGame } from '../../challenges/ui/game.ts';
 import { Head } from '../../challenges/ui/head.tsx';
 import { Frame, NotOpen } from '../../frame/ui/frame.tsx';
 import { usePlay } from '../../frame/ui/use-play.ts';
+import { HOMEWORK } from '../../path/model/ready-class.ts';
+import type { CourseLink } from '../../path/ui/linked.ts';
 import { type AssignedRound, readAnswers, requestFor } from '../../practice/model/assigned.ts';
 import { Round } from '../../practice/ui/round.tsx';
 import { useRound } from '../../practice/ui/use-round.ts';
@@ -18,7 +23,9 @@ import { onOneLine } from '../model/reports.ts';
 import { GRADE } from './table.tsx';
 import '../../challenges/ui/challenge.css';
 
-type ReplayProps = Pick<GameView, 'challenge' | 'seed' | 'hints' | 'turns'> & {
+type Game = Pick<GameView, 'challenge' | 'seed' | 'hints' | 'turns'>;
+
+type ReplayProps = Game & {
   readonly name: string;
   readonly grade: Grade;
 };
@@ -39,8 +46,44 @@ export function RoundReplay({ assigned, name, turns }: RoundReplayProps) {
   );
 }
 
+export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
+  return (
+    <GameReplay
+      whole={whole}
+      title={`Submission of ${onOneLine(name).slice(0, 40)}`}
+      summary={`${grade.solved ? 'Solved' : 'Not solved'}: ${grade.because}.`}
+      exit={{ label: 'All submissions', hash: GRADE }}
+    />
+  );
+}
+
+/** The solution of the homework with which the ready class ends. */
+export function HomeworkKey(): ReactNode {
+  const { id, seed, turns } = HOMEWORK;
+  const challenge = challenges.find((candidate) => candidate.id === id);
+  const moves = turns.filter((turn) => turn !== DELIVER && turn !== WAIT);
+  return (
+    challenge && (
+      <GameReplay
+        whole={{ challenge, seed, turns, hints: 0 }}
+        title={`Answer key: ${challenge.title}`}
+        summary={`${moves.join('. ')}.`}
+        exit={{ label: 'To the class', hash: '#/teach' }}
+      />
+    )
+  );
+}
+
+interface GameReplayProps {
+  readonly whole: Game;
+  readonly title: string;
+  /** Shown after the last turn. */
+  readonly summary: string;
+  readonly exit: CourseLink;
+}
+
 /** It opens at the end of the game. */
-export function Replay({ name, grade, ...whole }: ReplayProps) {
+function GameReplay({ whole, title, summary, exit }: GameReplayProps): ReactNode {
   const { challenge, seed, hints, turns } = whole;
   const key = JSON.stringify([challenge.text, seed, hints, turns]);
   const {
@@ -58,22 +101,16 @@ export function Replay({ name, grade, ...whole }: ReplayProps) {
   return (
     <Frame
       navPage="teach"
-      here={`Submission of ${onOneLine(name).slice(0, 40)}`}
+      here={title}
       aside={null}
       head={
         <Head game={game} scores={<strong>{scoreWords(scoreWithHints(game))}</strong>}>
           {game.standing.outcome === null && <Caption />}
         </Head>
       }
-      task={
-        <p>
-          {next === undefined
-            ? `${grade.solved ? 'Solved' : 'Not solved'}: ${grade.because}.`
-            : `Next: ${next} (turn ${at + 1} of ${turns.length})`}
-        </p>
-      }
+      task={<p>{next === undefined ? summary : `Next: ${next} (turn ${at + 1} of ${turns.length})`}</p>}
       buttons={[
-        { label: 'All submissions', act: () => location.assign(GRADE) },
+        { label: exit.label, act: () => location.assign(exit.hash) },
         { label: 'Back', act: at === 0 ? null : goTo(at - 1) },
       ]}
       main={

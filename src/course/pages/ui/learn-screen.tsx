@@ -33,6 +33,7 @@ import {
   summariseLessons,
   unitEntries,
 } from './course.ts';
+import { EraseButton } from './erase-button.tsx';
 import { learningPathEntries } from './learning-paths.ts';
 import { FoldedGroup, GroupCard } from './lesson-group.tsx';
 import { OpenFile } from './open-button.tsx';
@@ -94,14 +95,14 @@ function Overview({ units }: { readonly units: readonly LessonGroup[] }) {
           ))}
         </div>
       </section>
+      <section className="learn-practice">
+        <h2>Practise</h2>
+        <Cards entries={[practiceOverview, situationOverview, proofOverview, workshopEntry]} />
+      </section>
       <OptionalTopics topics={ofKind('optional')} next={next} />
       <section>
         <h2>Play with a figure</h2>
         <Cards isLarge entries={figureEntries} />
-      </section>
-      <section className="learn-practice">
-        <h2>Practise</h2>
-        <Cards entries={[practiceOverview, situationOverview, proofOverview, workshopEntry]} />
       </section>
       <ProtocolCards />
       <Footer />
@@ -182,9 +183,9 @@ function Footer() {
         <h2>Your progress</h2>
         <p>
           <KeptWhere what="Your progress" isMade={hasProgress} /> Export it to keep a copy, or to add it to
-          your progress in another browser.
+          your progress in another browser. On a shared computer, erase it before you leave.
         </p>
-        <OpenFile label="Import" kind="progress">
+        <OpenFile label="Import" kind="progress" after={<EraseButton />}>
           <Button look="large" onClick={async () => (await import('./open-file.ts')).saveProgress(page)}>
             Export
           </Button>

@@ -12,12 +12,13 @@ interface OpenFileProps {
   readonly kind: FileKind;
   /** Stands before the button. */
   readonly children?: ReactNode;
+  readonly after?: ReactNode;
 }
 
 /** A notice outlives its screen, and must not pull the screen down again at the next visit. */
 const shownNotices = new WeakSet<object>();
 
-export function OpenFile({ label, kind, children }: OpenFileProps) {
+export function OpenFile({ label, kind, children, after }: OpenFileProps) {
   const page = usePage();
   const { control } = destinationFor(kind);
   const notice = useUi((state) => state.notices[control]);
@@ -37,6 +38,7 @@ export function OpenFile({ label, kind, children }: OpenFileProps) {
         accept={kind === 'progress' ? '.json' : '.txt'}
         onPick={async (file) => (await import('./open-file.ts')).openCourseFile(page, file, kind)}
       />
+      {after}
       <NoticeFor control={control} />
     </div>
   );

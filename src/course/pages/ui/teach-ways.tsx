@@ -2,23 +2,25 @@
 
 import type { ReactNode } from 'react';
 import { Cards } from '../../../app/parts/cards.tsx';
-import { NOWHERE } from '../../../app/routes/place.ts';
 import { routes } from '../../../app/routes/routes.ts';
 import { scenarioHash } from '../../../app/routes/scenario-hash.ts';
-import { encodeSessionHash } from '../../../app/routes/session-link.ts';
-import { useAsk } from '../../../app/store/hooks/use-ask.ts';
-import { EDITION } from '../../../core/scenario/edition.ts';
 import { listedChallenges } from '../../challenges/ui/contents.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { assignedRounds } from '../../practice/ui/route.ts';
 import { EXAMPLE } from '../model/example.ts';
+import { notesHash } from './contents.ts';
 import { OpenFile } from './open-button.tsx';
 import { teachEntries } from './teach-entries.ts';
 
 const moment = `${scenarioHash(EXAMPLE.protocol, EXAMPLE.scenario)}&at=${EXAMPLE.at}`;
 
 export function Tools(): ReactNode {
-  return <Cards isLarge entries={teachEntries} />;
+  return (
+    <section>
+      <h2>Your tools</h2>
+      <Cards isLarge entries={teachEntries} />
+    </section>
+  );
 }
 
 export function Examples(): ReactNode {
@@ -29,7 +31,7 @@ export function Examples(): ReactNode {
         <section className="teach-links surface box">
           <h3>In a lecture</h3>
           <a href={routes.lesson.hash({ lesson: 'one-decision', handout: 1 })}>Print a handout</a>
-          <NotesLink />
+          <a href={notesHash}>Present a run with your own notes</a>
           <a href={`${moment}&open=diagram`}>Open a diagram to share as a figure or a video</a>
           {figureEntries.map(({ hash, title }) => (
             <a key={hash} href={hash}>
@@ -59,16 +61,4 @@ export function Examples(): ReactNode {
       </div>
     </section>
   );
-}
-
-function NotesLink() {
-  const { value: hash } = useAsk('notes', async (engine) => {
-    const session = {
-      version: 1,
-      session: { scenario: EXAMPLE.scenario, edition: EDITION, commands: [], notes: EXAMPLE.notes },
-    };
-    const place = { ...NOWHERE, at: EXAMPLE.at, panels: ['feed'], tab: 'notes' } as const;
-    return encodeSessionHash({ session, catalogue: await engine.catalogue(), place });
-  });
-  return <a href={hash ?? undefined}>Present a run with your own notes</a>;
 }

@@ -1,0 +1,38 @@
+/** Erases a learner's work after a confirmation, reloads the page, and then says what came of it. */
+import { type ReactNode, useEffect } from 'react';
+import { useActions } from '../../../app/store/hooks/use-store.ts';
+import type { Notice } from '../../../app/store/state/state.ts';
+import { Button } from '../../../app/widgets/button.tsx';
+
+const QUESTION =
+  'Erase your progress, solutions, workshop code, drafts, saved sessions and settings from this browser?\n\n' +
+  'This cannot be undone. Close any other tabs of Quorumscope first, because they may save your work again.';
+
+const ERASED: Notice = { tone: 'info', text: 'Your work has been erased from this browser.' };
+const PARTLY_ERASED: Notice = {
+  tone: 'problem',
+  text: 'Your saved sessions could not be erased, so clear this site’s data in the browser’s settings.',
+};
+
+export function EraseButton(): ReactNode {
+  const { notify } = useActions();
+  useEffect(() => {
+    const isErased: unknown = history.state?.isErased;
+    if (isErased === undefined) return;
+    history.replaceState(null, '');
+    notify('progress', isErased ? ERASED : PARTLY_ERASED);
+  }, [notify]);
+  return (
+    <Button look="large" onClick={erase}>
+      Erase
+    </Button>
+  );
+}
+
+async function erase(): Promise<void> {
+  if (!confirm(QUESTION)) return;
+  const { eraseAll } = await import('../../../app/storage/erase.ts');
+  // The history's state outlasts the reload, and leaves nothing in the storage.
+  history.replaceState({ isErased: await eraseAll() }, '');
+  location.reload();
+}

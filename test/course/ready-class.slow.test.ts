@@ -1,0 +1,36 @@
+/** The class with which Teach opens, and its two challenges. */
+import { expect, it } from 'vitest';
+import { beginGame } from '../../src/course/challenges/service/begin.ts';
+import { runRehearsal } from '../../src/course/challenges/service/play-solution.ts';
+import { afterTurn } from '../../src/course/challenges/service/turns.ts';
+import { challenges } from '../../src/course/challenges/ui/built-in.ts';
+import { CLASS_PARTS, HOMEWORK } from '../../src/course/path/model/ready-class.ts';
+import { listedLessons } from '../../src/course/path/ui/contents.ts';
+
+const findChallenge = (id) => challenges.find((challenge) => challenge.id === id);
+
+it('takes 90 minutes, in the order of the course, and leaves time to discuss each lesson', () => {
+  expect(CLASS_PARTS.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(90);
+  const parts = CLASS_PARTS.filter(({ kind }) => kind === 'lesson');
+  const lessons = listedLessons.filter(({ id }) => parts.some((part) => part.id === id));
+  expect(lessons.map(({ id }) => id)).toEqual(parts.map(({ id }) => id));
+  for (const [at, { minutes }] of lessons.entries()) expect(minutes).toBeLessThan(parts[at].minutes);
+  expect(lessons.map(({ id }) => id)).toContain(findChallenge(HOMEWORK.id).lesson);
+});
+
+it('has the solution of the homework as its key', async () => {
+  const homework = findChallenge(HOMEWORK.id);
+  const game = await runRehearsal(await beginGame(homework, HOMEWORK.seed), homework.solution);
+  expect([game.outcome, game.turns]).toEqual(['solved', HOMEWORK.turns]);
+});
+
+it.each([
+  [['R0: Lie to R3', 'Deliver', 'Deliver', 'R1: Lie to R3'], 'R1'],
+  [['R1: Lie to R3', 'Deliver', 'R0: Lie to R3'], 'R0'],
+  [['R1: Lie to R3', 'R2: Lie to R3'], undefined],
+])('the failed fork %j names %s as late', async (turns, liar) => {
+  let game = await beginGame(findChallenge('fork-with-two'));
+  for (const turn of turns) game = await afterTurn(game, turn);
+  const { outcome, says } = await runRehearsal(game);
+  expect([outcome, /R\d/.exec(says)?.[0]]).toEqual(['failed', liar]);
+});
