@@ -23,8 +23,6 @@ interface ShownProps extends Omit<PictureProps, 'board'> {
   readonly name: string;
   /** The simulated time at which a diagram begins. */
   readonly since?: number | undefined;
-  /** Stands beside the ring in place of the board, or beside a board that is shown alone. */
-  readonly aside?: ReactNode;
 }
 
 const figures = new Map(
@@ -34,18 +32,16 @@ const figures = new Map(
 );
 
 /** It fills its box. Gestures and children belong to the ring, so they are left out where there is none. */
-export function Shown({ name, since, aside, ...ring }: ShownProps): ReactNode {
+export function Shown({ name, since, ...ring }: ShownProps): ReactNode {
   const card = useOpenCard();
   const isPhone = useMedia('screen and (max-width: 760px)');
   const Figure = name === 'board' ? Board : name === 'votes' ? Votes : figures.get(name);
   if (Figure || name === 'diagram')
     return (
-      <WithoutRing card={card} aside={aside}>
-        {Figure ? <Figure /> : <DiagramFigure from={since} hasKey />}
-      </WithoutRing>
+      <WithoutRing card={card}>{Figure ? <Figure /> : <DiagramFigure from={since} hasKey />}</WithoutRing>
     );
   // Without the board, only the key says what the values and slots are.
-  if (name === 'ring' || aside) return <RingPicture {...ring} board={aside} valueKey={<RingKey />} />;
+  if (name === 'ring') return <RingPicture {...ring} valueKey={<RingKey />} />;
   const board = name === 'ring and votes' ? <Votes namesLiars /> : <Board />;
   return isPhone ? (
     <OneAtATime {...ring} board={board} card={card} />
@@ -56,16 +52,15 @@ export function Shown({ name, since, aside, ...ring }: ShownProps): ReactNode {
 
 interface WithoutRingProps {
   readonly card: string | null;
-  readonly aside?: ReactNode;
   readonly children: ReactNode;
 }
 
-function WithoutRing({ card, aside, children }: WithoutRingProps): ReactNode {
+function WithoutRing({ card, children }: WithoutRingProps): ReactNode {
   return (
     <div className="picture" data-in-view>
       <div className="picture-parts" ref={fillParent}>
         <div className="picture-board shown">{children}</div>
-        <div className="picture-board">{card === null ? aside : <PictureCard id={card} />}</div>
+        <div className="picture-board">{card !== null && <PictureCard id={card} />}</div>
       </div>
     </div>
   );

@@ -3,7 +3,7 @@
  * everything except the canvas, which redraws itself whenever the clock moves.
  */
 
-import { type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useCallback, useContext, useMemo, useRef, useState } from 'react';
 import { focusSlot } from '../../session/frames/focus.ts';
 import type { Flight, Frame } from '../../session/frames/frame.ts';
 import { formatFlights } from '../../session/frames/text/flights.ts';
@@ -26,6 +26,7 @@ import { type Size, useSize } from '../widgets/use-size.ts';
 import { Figures } from './figures.tsx';
 import { Footer } from './foot.tsx';
 import { useGestures, useIsChoiceAlone, useOpenChoice } from './gestures/gestures.ts';
+import { OwnLabelsContext, UnderlayContext } from './glyphs/additions.ts';
 import type { OpenBubble } from './glyphs/quiet.ts';
 import type { LabelContext } from './glyphs/replica-lines.ts';
 import { shownBroken } from './glyphs/roles.ts';
@@ -90,12 +91,13 @@ export function Stage(props: StageProps) {
   const [replicas, clients] = [info?.replicas ?? 0, info?.clients || (info?.rounds ? 1 : 0)];
   // Every answer of the engine is a new object. The text keeps the layout while the links are the same.
   const graph = JSON.stringify(info?.neighbours ?? null);
+  const layOut = useContext(OwnLabelsContext)?.layOut ?? stageLayout;
   const layout = useMemo(
     () =>
       size === null || replicas === 0
         ? null
         : {
-            ...stageLayout(
+            ...layOut(
               replicas,
               clients,
               size.width,
@@ -106,7 +108,7 @@ export function Stage(props: StageProps) {
             ),
             neighbours: JSON.parse(graph) ?? undefined,
           },
-    [size, replicas, clients, graph, hasDock, showsReplies],
+    [size, replicas, clients, graph, hasDock, showsReplies, layOut],
   );
   return (
     <section
@@ -165,7 +167,8 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
   );
   const told = useUi(selectToldSlot);
   const chosen = useUi(({ selection }) => (selection?.kind === 'replica' ? selection.replica : null));
-  const isCaptioned = useUi((state) => state.captioned);
+  const hasOwnLabels = useContext(OwnLabelsContext) !== null;
+  const isCaptioned = useUi((state) => state.captioned) || hasOwnLabels;
   const { yours, editable } = useGestures();
   const hasTool = useUi((state) => state.activeTool !== null);
   const boxesNext = useBoxesNext(frame);
@@ -174,7 +177,7 @@ function Drawn({ isAlone, replacesBoard = false, ...scene }: DrawnScene & StageP
   const hasReason = useUi((state) => {
     const reason = state.frame?.narration?.reason;
     const opens = reason !== undefined && (!reason.isRoutine || state.focus !== null);
-    return !selectIsCompared(state) && (opens || state.reasonChoice !== null);
+    return !hasOwnLabels && !selectIsCompared(state) && (opens || state.reasonChoice !== null);
   });
   const drawReason = (taken: readonly Box[]) =>
     hasReason && <ReasonLayer telling={telling} layout={layout} taken={taken} onPlaced={setBubble} />;
@@ -235,6 +238,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
   );
   const pointer = useStagePointer(layer, layout);
   const walk = useWalk(root, frame);
+  const drawUnderlay = useContext(UnderlayContext);
   const onMenu = (id: string, opener: HTMLElement) =>
     editable && pointer.setMenu({ id, anchor: opener, opener });
   const ring = (
@@ -252,6 +256,7 @@ function RingStage({ frame, info, layout, pickers, telling, drawReason }: RingSt
       <svg className="stage-svg" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
         <Links showsDirections={!!telling.unused?.length} {...{ frame, layout }} hovered={pointer.link} />
         <OperatorBands operators={telling.operators} layout={layout} />
+        {drawUnderlay?.({ telling, layout })}
       </svg>
       <canvas ref={canvas} className="stage-canvas" role="img" aria-label={inFlightWords(frame)} />
       {info.rounds && info.clients === 0 && <RoundClock rounds={info.rounds} at={frame.at} layout={layout} />}

@@ -3,7 +3,7 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus, and names its active cell.
 // biome-ignore-all lint/a11y/useKeyWithClickEvents: the grid takes the keys of all its cells.
 
-import { useId, useState } from 'react';
+import { useContext, useId, useState } from 'react';
 import type { BoardCell, GridBoard, GridRow } from '../../../session/frames/board.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
 import { useValueColours } from '../../parts/value-chip.tsx';
@@ -11,6 +11,7 @@ import { useMarks } from '../../store/hooks/use-focus.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { CellBox, type CellRect, CellTarget } from '../parts/cell-box.tsx';
 import { type Room, smallFont, textWidth } from '../parts/measure.ts';
+import { RowOverlayContext } from '../parts/row-overlay.ts';
 import { endHeads, RowEndView, RowName } from '../parts/row-parts.tsx';
 import { Why } from '../parts/why.tsx';
 import { columnHeading, describeCell, describeRow } from '../parts/words.ts';
@@ -29,6 +30,7 @@ interface GridViewProps {
 
 export function GridView({ board, fit, room, indent = 0, before }: GridViewProps) {
   const id = useId();
+  const drawOnRows = useContext(RowOverlayContext);
   const focus = useCellFocus(
     board.rows.map(({ replicas }) => replicas),
     fit.columns.map(({ name }) => name),
@@ -40,6 +42,7 @@ export function GridView({ board, fit, room, indent = 0, before }: GridViewProps
   return (
     <>
       <Heads board={board} fit={fit} y={top / 2} />
+      {drawOnRows?.({ rows: board.rows, top, height, width: room.width })}
       <g
         role="grid"
         tabIndex={0}

@@ -51,7 +51,7 @@ export function replicaLines(replica: ReplicaFrame, telling: LabelContext): Labe
 }
 
 /** "leader, lying", "timed out, wants view 1", "cut off". Null for an ordinary follower. */
-function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | null {
+export function statusLine(replica: ReplicaFrame, telling: LabelContext): LabelLine | null {
   const { frame, yours } = telling;
   const role = roleWord(replica, frame);
   // A lesson says only when the replica was last heard.

@@ -3,13 +3,14 @@
  * wears a crown, and a liar is solid and spiked. It is a button.
  */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import type { ReplicaFrame } from '../../../session/frames/frame.ts';
 import { isOldLeader } from '../../../session/frames/old-leader.ts';
 import type { MarkAttributes } from '../../store/hooks/use-focus.ts';
 import { HALO, type Layout } from '../../widgets/geometry/geometry.ts';
 import { CROWN, starOutline } from '../../widgets/geometry/outlines.ts';
 import { useOpenChoice } from '../gestures/gestures.ts';
+import { OwnLabelsContext } from './additions.ts';
 import { placeReplicaLabel, ReplicaLabel, Sign } from './label.tsx';
 import { isCovered } from './quiet.ts';
 import type { LabelContext } from './replica-lines.ts';
@@ -37,13 +38,15 @@ const BAR_FROM = 26;
 const MAX_BARS = 16;
 
 export function ReplicaGlyphView(props: ReplicaProps) {
-  const { replica, layout, telling, said, selected, tabbable, mark } = props;
+  const { replica, layout, telling, selected, tabbable, mark } = props;
+  const own = useContext(OwnLabelsContext);
+  const said = own?.describe(replica, telling) ?? props.said;
   const { id } = replica;
   const place = layout.replicas[id] ?? layout.centre;
   const { glyph: size, crowd } = layout.level;
   const half = size / 2;
   const isInLesson = mark?.['data-marks'] !== undefined;
-  const label = placeReplicaLabel(replica, telling, layout, isInLesson);
+  const label = !own && placeReplicaLabel(replica, telling, layout, isInLesson);
   const votes = label === null && shownVotes(replica, telling);
   const replicas = layout.replicas.length;
   // The name of the liar's message takes the place of its label.
@@ -83,6 +86,7 @@ export function ReplicaGlyphView(props: ReplicaProps) {
         {ledgerSign && !isInLesson && <Sign kind={ledgerSign} x={-half * 0.8} y={half * 0.8} />}
         {isInLesson && !crowd && hasTimedOut(replica) && <ExpiredTimer radius={half + 5.5} />}
       </g>
+      {own?.draw(replica, props)}
       {label && !isChoosing && !isCovered(label.bounds, telling.bubble) && <ReplicaLabel label={label} />}
       {votes && size >= BAR_FROM && replicas <= MAX_BARS && (
         <QuorumBar {...{ votes, replicas }} x={place.x - half} y={place.y + half + 7} width={size} />

@@ -1,5 +1,5 @@
 /** Lies over the stage while a choice is open: the arrows, the pickers, and what the letters stand for. */
-import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
+import { type CSSProperties, type ReactNode, useContext, useLayoutEffect, useMemo, useState } from 'react';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { listValues } from '../../../session/frames/letters.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
@@ -10,6 +10,7 @@ import { endpointPosition, type Layout } from '../../widgets/geometry/geometry.t
 import { MATRIX_FROM } from '../../widgets/geometry/level.ts';
 import { useWindowEvent } from '../../widgets/use-window-event.ts';
 import { useChoose, useIsChoiceAlone } from '../gestures/gestures.ts';
+import { OwnLabelsContext } from '../glyphs/additions.ts';
 import { Label } from '../glyphs/label.tsx';
 import { fitLines, type LabelLine } from '../glyphs/lines.ts';
 import { Arrows, BadgeButtons, listBadgeBoxes } from './arrows.tsx';
@@ -52,9 +53,12 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
   const isAlone = useIsChoiceAlone();
   const size = useMemo(() => measurePicker(options), [options]);
   const ids = useMemo(() => receivers.map(({ replica }) => replica), [receivers]);
+  // A lesson's own labels stay in sight. They say who the liar is, and come with a key.
+  const own = useContext(OwnLabelsContext);
+  const coversLabels = isAlone && !own;
   const places = useMemo(
-    () => (choice.kind === 'block' ? null : placePickers(layout, liar, ids, size, isAlone)),
-    [choice.kind, layout, liar, ids, size, isAlone],
+    () => (choice.kind === 'block' ? null : placePickers(layout, liar, ids, size, coversLabels)),
+    [choice.kind, layout, liar, ids, size, coversLabels],
   );
   const fitting = Math.floor(layout.width / (size.width + DOCK_GAP));
   const isGrouped = places === null && needsGroups(choice, fitting);
@@ -84,15 +88,15 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
       onRefusal={setRefusal}
     />
   );
-  const title = describeStatement(choice, frame);
-  const label = fitLabel(choice, describePlace(choice, frame), layout);
+  const title = own?.typeWords[about.type] ?? describeStatement(choice, frame);
+  const label = !own && fitLabel(choice, describePlace(choice, frame), layout);
   const { left, top, right, bottom } = layout.clientLabel;
   const hasKeyCorner =
     isAlone && timing === undefined && !isMatrix && right - left >= KEY_WIDTH && bottom - top >= 2 * LEADING;
   // In the sandbox, the clients and the board already say what most values pay.
   const explained = layout.hasClientColumn ? listValues(frame) : [];
   const unexplained = options.filter(({ letter }) => !explained.some((known) => known.letter === letter));
-  const key = <ValueKey options={unexplained} frame={frame} />;
+  const key = !own && <ValueKey options={unexplained} frame={frame} />;
   return (
     <fieldset
       className={isAlone ? 'liar-choice is-alone' : 'liar-choice'}
@@ -106,7 +110,7 @@ function OpenChoice({ choice, frame, layout, onPlaced, onNeedsDock }: ChoiceLaye
         <Arrows choice={choice} options={options} layout={layout} hasBadges={places === null} />
       )}
       {hasBadgeButtons && <BadgeButtons choice={choice} options={options} layout={layout} />}
-      {label !== null && (
+      {label && (
         <svg
           className="stage-svg stage-figures"
           viewBox={`0 0 ${layout.width} ${layout.height}`}

@@ -61,7 +61,8 @@ export function drawFates(
     letters,
     stepFocus,
     pointed,
-  }: Pick<MessageScene, 'styles' | 'layout' | 'letters'> & FocusScene,
+    typeWords,
+  }: Pick<MessageScene, 'typeWords' | 'styles' | 'layout' | 'letters'> & FocusScene,
   palette: Palette,
   places: WordPlaces,
 ): void {
@@ -95,7 +96,7 @@ export function drawFates(
     // Each reason is written once.
     const [withReason, short] = fateWords(fate);
     // A lesson gives the reason as a sentence below the ring, or in its own text.
-    const long = stepFocus && kind === 'refused' ? short : withReason;
+    const long = typeWords || (stepFocus && kind === 'refused') ? short : withReason;
     const say = (text: string) =>
       places.draw(pen, text, { x, y }, palette, {
         side,

@@ -38,6 +38,8 @@ export interface MessageScene extends Singled, DisplayTime {
   readonly frame: Frame;
   readonly layout: Layout;
   readonly styles: ReadonlyMap<string, MessageStyle>;
+  /** By type: the plain word that a lesson uses for it. */
+  readonly typeWords?: Readonly<Record<string, string>> | undefined;
   readonly letters: Letters;
   /** True if the message that arrives next stands in a box. */
   readonly boxesNext?: boolean | undefined;
@@ -307,7 +309,8 @@ function styleFlight(
   const shape = style?.shape ?? 'disc';
   const growth = FOR_LETTER[shape === 'triangle' || shape === 'diamond' ? shape : 'other'];
   const size = quiet ? QUIET_MARK : layout.level.mark + (letter ? growth + 6 * (letter.length - 1) : 0);
-  const name = summary.answer === undefined ? summary.type : `${summary.type}: ${summary.answer}`;
+  const type = scene.typeWords?.[summary.type] ?? summary.type;
+  const name = summary.answer === undefined ? type : `${type}: ${summary.answer}`;
   const sender = typeof flight.from === 'number' ? layout.replicas[flight.from] : undefined;
   return {
     id: flight.id,

@@ -2,7 +2,7 @@
  * Connects the canvas of messages with the page's state: the scene, and the messages to draw singly.
  */
 
-import { type RefObject, useEffect, useMemo, useRef } from 'react';
+import { type RefObject, useContext, useEffect, useMemo, useRef } from 'react';
 import type { Endpoint } from '../../../core/kernel/ids.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { markKey } from '../../../session/frames/step-focus.ts';
@@ -16,6 +16,7 @@ import type { Box } from '../../widgets/geometry/boxes.ts';
 import type { Layout } from '../../widgets/geometry/geometry.ts';
 import { wordsOnLinks } from '../../widgets/geometry/link-words.ts';
 import { useGestures } from '../gestures/gestures.ts';
+import { OwnLabelsContext } from '../glyphs/additions.ts';
 import type { OpenBubble } from '../glyphs/quiet.ts';
 import { nameBoxes } from '../links/operator-bands.tsx';
 import { withArrived } from './in-focus.ts';
@@ -59,6 +60,7 @@ export function useMessageLayer(
     () => new Map(info.protocol.messages.map((style) => [style.type, style])),
     [info.protocol.messages],
   );
+  const typeWords = useContext(OwnLabelsContext)?.typeWords;
   const view = useRef<Omit<LayerView, 'time'> | null>(null);
   view.current = {
     frame: shown,
@@ -66,6 +68,7 @@ export function useMessageLayer(
     pointed,
     layout,
     styles,
+    typeWords,
     letters,
     boxesNext,
     palette,

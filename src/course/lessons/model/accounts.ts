@@ -40,6 +40,18 @@ export interface Balance {
   readonly now: string;
 }
 
+/** What `ring and accounts` adds to the ring. */
+export interface RingAccounts {
+  readonly payments: readonly (ShownPayment & { readonly payer: number })[];
+  /** By replica. Empty if it lies, is down, or is not the one whose view is shown. */
+  readonly balances: readonly (readonly Balance[])[];
+}
+
+/** The accounts that a ring shows. */
+export const RING_ACCOUNTS = [1, 2, 3];
+/** A larger ring has no room for balances. */
+export const MAX_RING_REPLICAS = 7;
+
 export interface Delivery {
   readonly letter: string;
   readonly replica: ReplicaId;

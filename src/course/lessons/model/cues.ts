@@ -20,14 +20,15 @@ export function hasPoint(step: PlayedStep): boolean {
   return listShots(step).some(({ point }) => point !== undefined);
 }
 
-/**
- * True if this shot leaves room for a point of its step, so that its picture keeps its size when the point
- * comes. The ring leaves room for any point, because it is a part of other pictures too.
- */
+/** True if the picture has a strip below it for a box, or for the labels of groups on a board. */
+export function needsStrip({ point = [], show }: Shot): boolean {
+  return point.some(({ boxed, groups }) => boxed.length > 0 || (show === 'board' && groups.length > 0));
+}
+
+/** True if this shot leaves room for a strip of its step, so that its picture keeps its size. */
 export function keepsRoomForPoint(step: PlayedStep, { show, beside }: Shot): boolean {
-  if (show === 'ring' && beside === null) return hasPoint(step);
   return listShots(step).some(
-    (other) => other.point !== undefined && other.show === show && !other.beside === !beside,
+    (other) => needsStrip(other) && other.show === show && !other.beside === !beside,
   );
 }
 

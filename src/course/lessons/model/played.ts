@@ -3,11 +3,11 @@ import type { ReplicaId, TimeUs } from '../../../core/kernel/ids.ts';
 import type { FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import type { LiarChoice } from '../../../session/frames/liar-choice.ts';
-import type { Explanation } from '../../../session/frames/reason.ts';
 import type { StepFocus } from '../../../session/frames/step-focus.ts';
 import type { RunInfo } from '../../../session/open/run-info.ts';
 import type { Selection } from './gestures.ts';
 import type { Comparison } from './pair.ts';
+import type { PlacedExplanation } from './point.ts';
 import type { OfferedRace } from './race.ts';
 
 export interface PlayedStep {
@@ -135,13 +135,15 @@ export interface Shot extends Asides {
   /** True if a local view uses the letters of the run, as the text does. */
   readonly keepsLetters: boolean;
   readonly show: string;
+  /** The line that names the owners of the accounts, if a ring in this picture shows their balances. */
+  readonly owners?: string | undefined;
   /** A diagram begins at this time. */
   readonly shownSince: TimeUs;
   /** The id of the message whose card is shown; null for none. */
   readonly card: string | null;
   readonly caption: string;
   /** What `point:` draws at the end of the run. */
-  readonly point?: readonly Explanation[] | undefined;
+  readonly point?: readonly PlacedExplanation[] | undefined;
   /** Null if the whole picture has the same weight. */
   readonly focus: StepFocus | null;
 }

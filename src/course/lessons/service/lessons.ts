@@ -3,7 +3,7 @@ import { defineCall, type Problem } from '../../../session/open/call.ts';
 import type { OpenSession } from '../../../session/open/open-session.ts';
 import { toProblem } from '../../script/model/mistake.ts';
 import type { Variation } from '../../script/service/scenario.ts';
-import type { Accounts } from '../model/accounts.ts';
+import type { Accounts, RingAccounts } from '../model/accounts.ts';
 import type { PlayedStep } from '../model/played.ts';
 import { type PictureTask, playLesson } from './play.ts';
 
@@ -33,6 +33,17 @@ export function lessonService(session: OpenSession) {
         return did ? playAttempt(open, step, did) : playToStep(open, step);
       },
       local: 'same',
+    }),
+    /** The balances and the payments of `ring and accounts`. */
+    lessonRingAccounts: defineCall({
+      async full(cursor: number): Promise<RingAccounts> {
+        const { readRingAccounts } = await import('./accounts/accounts.ts');
+        return readRingAccounts({ run: session.run, from: 0, to: session.within(cursor) });
+      },
+      async local({ replica }, full) {
+        const { balances } = await full();
+        return { payments: [], balances: balances.map((own, id) => (id === replica ? own : [])) };
+      },
     }),
     /** The picture `accounts` at a cursor of the open run. */
     lessonAccounts: defineCall({

@@ -52,6 +52,7 @@ export async function createShot(
     viewer,
     keepsLetters: scene.keepsLetters === true,
     show,
+    ...(scene.hasAccounts && { owners: scene.owners }),
     shownSince,
     card,
     caption,

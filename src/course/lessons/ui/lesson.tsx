@@ -53,7 +53,6 @@ export function Lesson({ place, tool }: LessonProps) {
   const hasTools = step.tools !== undefined && !place.presenting;
   const isPointing =
     isAsking(state) && !hasTools && step.answers.some(({ replica, mark }) => replica !== null && !mark);
-  const hasPlaces = step.answers.some(({ replica, mark }) => replica !== null || mark);
   const isDelivering = step.hasDeliveries && isAsking(state) && !place.presenting;
   return (
     <LessonFrame
@@ -75,7 +74,7 @@ export function Lesson({ place, tool }: LessonProps) {
         <StepPicture
           shot={shot}
           keepsRoom={keepsRoomForPoint(step, shot)}
-          takesAnswer={isAsking(state) && (hasTools || hasPlaces)}
+          playsLiars={step.tools?.some(({ tool }) => tool === 'lie') === true}
           onReplica={
             isPointing ? (id) => choose(step.answers.find(({ replica }) => replica === id)) : undefined
           }

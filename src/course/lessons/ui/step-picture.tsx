@@ -1,71 +1,56 @@
 /** The picture of a step: its run, and at the end of a beat the point that the beat makes. */
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
+import { RowOverlayContext } from '../../../app/board/parts/row-overlay.ts';
+import { UnderlayContext } from '../../../app/stage/glyphs/additions.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
 import { selectCursor } from '../../../app/store/state/state.ts';
-import { Button } from '../../../app/widgets/button.tsx';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
-import { useMedia } from '../../../app/widgets/use-media.ts';
 import { PICTURES } from '../../../session/frames/step-focus.ts';
-import type { Shot } from '../model/played.ts';
+import { needsStrip } from '../model/cues.ts';
 import { RunPicture, type RunPictureProps } from './run-picture.tsx';
 import './step-picture.css';
 
-interface StepPictureProps extends Omit<RunPictureProps, 'aside'> {
+interface StepPictureProps extends RunPictureProps {
   /** True if the picture leaves room for the point of another beat, so that it does not jump. */
   readonly keepsRoom?: boolean;
-  /** True while the learner has to answer in the run. A phone then shows the run before the point. */
-  readonly takesAnswer?: boolean;
+  /** True if the learner tells the lies of this step. */
+  readonly playsLiars?: boolean;
 }
 
-interface PointOrRunProps extends RunPictureProps {
-  readonly figure: ReactNode;
-  readonly takesAnswer: boolean;
-}
-
-const TWO_PARTS = ['both', 'ring and votes'];
-const EMPTY = <div className="point" />;
-const PointFigure = lazyPart(
-  () => import('../../../app/picture/point-figure.tsx'),
-  'PointFigure',
-  <div className="point" aria-busy />,
+const PointFigure = lazyPart(() => import('./point/point-figure.tsx'), 'PointFigure', <div aria-busy />);
+const RingGroups = lazyPart(() => import('./point/groups.tsx'), 'RingGroups', <g aria-busy />);
+const RowGroups = lazyPart(() => import('./point/groups.tsx'), 'RowGroups', <g aria-busy />);
+const WithAccounts = lazyPart(
+  () => import('./accounts/ring-accounts.tsx'),
+  'WithAccounts',
+  <div className="picture" aria-busy />,
 );
 
-export function StepPicture({ keepsRoom, takesAnswer = false, ...picture }: StepPictureProps): ReactNode {
+export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepPictureProps): ReactNode {
   const { shot } = picture;
-  const isPhone = useMedia('screen and (max-width: 760px)');
-  const isHeld = useUi((state) => selectCursor(state) === shot.to);
-  const figure = shot.point && isHeld && (
-    <PointFigure point={shot.point} replacesBoard={shot.show === 'both'} />
-  );
-  if (isPhone) return <PointOrRun {...picture} figure={figure} takesAnswer={takesAnswer} />;
-  const hasRoom = shot.point !== undefined || keepsRoom;
-  if (shot.beside !== null || !PICTURES.includes(shot.show))
-    return hasRoom ? (
-      <div className="point-below">
+  const point = useUi((state) => (selectCursor(state) === shot.to ? shot.point : undefined));
+  const groups = point?.flatMap((explanation) => explanation.groups) ?? [];
+  const isOnRows = groups.length > 0 && shot.show === 'board';
+  const owners = shot.beside === null && PICTURES.includes(shot.show) && shot.owners;
+  const run = (
+    <UnderlayContext.Provider value={(ring) => groups.length > 0 && <RingGroups {...ring} groups={groups} />}>
+      <RowOverlayContext.Provider value={(rows) => isOnRows && <RowGroups {...rows} groups={groups} />}>
         <RunPicture {...picture} />
-        {figure || EMPTY}
-      </div>
-    ) : (
-      <RunPicture {...picture} />
-    );
-  const needsRoom = hasRoom && !TWO_PARTS.includes(shot.show);
-  return <RunPicture {...picture} aside={figure || (needsRoom ? EMPTY : undefined)} />;
-}
-
-/** A phone has room for one of the two. */
-function PointOrRun({ figure, takesAnswer, ...picture }: PointOrRunProps): ReactNode {
-  const { shot } = picture;
-  const [choice, setChoice] = useState<{ readonly point: Shot['point']; readonly showsPoint: boolean }>();
-  if (!figure) return <RunPicture {...picture} />;
-  const showsPoint = choice && choice.point === shot.point ? choice.showsPoint : !takesAnswer;
-  // The point has taken the place of the second part.
-  const show = TWO_PARTS.includes(shot.show) ? 'ring' : shot.show;
+      </RowOverlayContext.Provider>
+    </UnderlayContext.Provider>
+  );
   return (
-    <div className="one-view">
-      {showsPoint ? figure : <RunPicture {...picture} shot={{ ...shot, show }} />}
-      <Button look="quiet" onClick={() => setChoice({ point: shot.point, showsPoint: !showsPoint })}>
-        {showsPoint ? 'Show the run' : 'Show why'}
-      </Button>
+    <div className="step-picture">
+      {owners ? (
+        <WithAccounts owners={owners} playsLiars={playsLiars}>
+          {run}
+        </WithAccounts>
+      ) : (
+        run
+      )}
+      <div className={keepsRoom || needsStrip(shot) ? 'point-strip' : undefined}>
+        {point && <PointFigure point={point} labelsGroups={isOnRows} />}
+      </div>
     </div>
   );
 }

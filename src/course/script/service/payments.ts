@@ -46,7 +46,12 @@ export const hasPaid: StatePhrase = {
 };
 
 /** The first payment of each client, in the order in which they were sent. */
-export function listPayments({ run, to }: EventRange): readonly Payment[] {
+export function listPayments(at: EventRange): readonly Payment[] {
+  const all = listAllPayments(at);
+  return all.filter((payment) => payment === all.find(({ client }) => client === payment.client));
+}
+
+export function listAllPayments({ run, to }: EventRange): readonly Payment[] {
   const { application, manifest } = run.assembly;
   const payments: Payment[] = [];
   for (const event of run.recording.slice(0, to)) {
@@ -54,8 +59,7 @@ export function listPayments({ run, to }: EventRange): readonly Payment[] {
     const { client, action, sent } = event;
     const row = application.readOperation(action.operation)?.row;
     const digest = sent[0] && manifest.summary(sent[0].message).digest;
-    const isFirst = payments.every((other) => other.client !== client);
-    if (isFirst && digest && row?.kind === 'transfer')
+    if (digest && row?.kind === 'transfer')
       payments.push({ client, timestamp: action.timestamp, digest, row });
   }
   return payments;

@@ -4,10 +4,23 @@ import { plainRole } from '../../../../core/kernel/spec.ts';
 import { letterOfNumber } from '../../../../core/text/letters.ts';
 import type { ReplicaFrame } from '../../../../session/frames/frame.ts';
 import { readNames } from '../../../script/model/accounts.ts';
-import { findFlight, listExecutions, listPayments, type Payment } from '../../../script/service/payments.ts';
+import {
+  findFlight,
+  listAllPayments,
+  listExecutions,
+  listPayments,
+  type Payment,
+} from '../../../script/service/payments.ts';
 import { type EventRange, frameAt } from '../../../script/service/reading.ts';
 import type { ScriptState } from '../../../script/service/script-state.ts';
-import type { Accounts, Balance, Outcome, ReplicaAccounts } from '../../model/accounts.ts';
+import {
+  type Accounts,
+  type Balance,
+  type Outcome,
+  type ReplicaAccounts,
+  RING_ACCOUNTS,
+  type RingAccounts,
+} from '../../model/accounts.ts';
 
 interface LetteredPayment extends Payment {
   readonly letter: string;
@@ -20,6 +33,8 @@ interface Arrival {
   readonly isProposal: boolean;
 }
 
+const MAX_KEY_PAYMENTS = 4;
+
 export function readAccounts(at: EventRange): Accounts {
   const payments = letterPayments(at);
   return {
@@ -29,6 +44,24 @@ export function readAccounts(at: EventRange): Accounts {
       amount: formatAmount(row),
     })),
     replicas: frameAt(at).replicas.map((replica) => readReplica(replica, payments, at)),
+  };
+}
+
+export function readRingAccounts(at: EventRange): RingAccounts {
+  const sent = listAllPayments(at).slice(0, MAX_KEY_PAYMENTS);
+  const given = sent.map(({ digest }) => at.run.recording.log.values.letterAt(digest, at.to));
+  // A payment gets its letter when it is proposed. Until then, it has the next free one.
+  const free = sent.map((_, index) => letterOfNumber(index)).filter((letter) => !given.includes(letter));
+  return {
+    payments: sent.map(({ row }, index) => ({
+      letter: given[index] ?? free.shift() ?? '',
+      payer: Number(row.account),
+      payee: Number(row.to),
+      amount: formatAmount(row),
+    })),
+    balances: frameAt(at).replicas.map(({ id, status, behaviour }) =>
+      status === 'crashed' || behaviour !== 'honest' ? [] : readBalances(id, RING_ACCOUNTS, at),
+    ),
   };
 }
 
@@ -84,7 +117,11 @@ function readReplica(
     deliverable: payments
       .filter((payment) => outcomeOf(payment) === null && findFlight(payment, id, at))
       .map(({ letter }) => letter),
-    balances: readBalances(id, payments, at),
+    balances: readBalances(
+      id,
+      payments.flatMap(({ row }) => [Number(row.account), Number(row.to)]),
+      at,
+    ),
   };
 }
 
@@ -114,16 +151,14 @@ function listArrivals(
   });
 }
 
-/** The balances of all who pay or are paid. */
 function readBalances(
   replica: ReplicaId,
-  payments: readonly Payment[],
+  accounts: readonly number[],
   { run, to }: EventRange,
 ): readonly Balance[] {
   const { application } = run.assembly;
   const state = run.recording.stateAt(replica, to)?.application ?? application.genesis;
-  const accounts = new Set(payments.flatMap(({ row }) => [Number(row.account), Number(row.to)]));
-  return [...accounts].map((account) => ({
+  return [...new Set(accounts)].map((account) => ({
     account,
     before: application.balance(application.genesis, { account }),
     now: application.balance(state, { account }),

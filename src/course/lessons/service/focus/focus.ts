@@ -15,13 +15,14 @@ import { atLine } from '../../../script/service/at-line.ts';
 import { fillForParsing } from '../../../script/service/blanks.ts';
 import { frameAt } from '../../../script/service/reading.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import type { PlacedExplanation } from '../../model/point.ts';
 import { captionNames, derivedMarks, refusalMarks } from './derive.ts';
-import type { PictureMark } from './marks.ts';
+import { hasRing, keyMarks, type PictureMark } from './marks.ts';
 import { findNames, isLetter, LETTERS, type ResolvedName } from './names.ts';
 import { describePicture, type FocusTargets, markNames } from './picture.ts';
 import { findPower } from './power.ts';
 import { describeRefusal } from './refusal.ts';
-import { findUnused, namedSlots } from './unused.ts';
+import { findUnused, namedSlots, withUntold } from './unused.ts';
 import { marksOfLine } from './written.ts';
 
 export interface FocusSource {
@@ -39,7 +40,7 @@ export interface FocusSource {
   readonly line: ScriptLine | undefined;
   /** The slot of the line `slot:`. */
   readonly slot: number | null;
-  readonly hasPoint?: boolean;
+  readonly point?: readonly PlacedExplanation[] | undefined;
   /** True if the picture leaves nothing out. */
   readonly showsAll?: boolean;
   /** Where the step's part of the run begins. */
@@ -52,10 +53,11 @@ const REFUSES = /refus|reject|ignor/i;
 
 /** Null for `focus: nothing`, for a figure of which no part is named, and for a run with a hidden liar. */
 export async function computeFocus(scene: ScriptState, source: FocusSource): Promise<StepFocus | null> {
-  const { run, show, cursor, viewer, language } = scene;
+  const { run, show, cursor, viewer, language, hasAccounts } = scene;
   const { caption, question = '', places = [] } = source;
   const isOff = source.line?.text === 'nothing';
-  if ((isOff && places.length === 0) || run.session.scenario.hidden !== undefined) return null;
+  if ((isOff && places.length === 0 && !hasAccounts) || run.session.scenario.hidden !== undefined)
+    return null;
   const line = isOff ? undefined : source.line;
   const readLine = <T>(read: (text: string) => T) =>
     line && atLine(line, () => read(fillForParsing(line.text, scene, stretchOf(scene))));
@@ -70,17 +72,21 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
   // A claim may say what the viewer cannot know, or who is the liar that the votes alone do not name.
   const claims = viewer === null && show !== 'votes' ? source.claims : [];
   const requests = namedRequests(scene, source.later, caption);
-  const whole = describePicture(scene, source.from, requests);
+  const described = describePicture(scene, source.from, requests);
+  // Beside a point, released files may name a value that only the key of the ring has.
+  const whole = source.point && hasRing(show) ? { ...described, key: keyMarks(described.frame) } : described;
   // The words that tell what a step uses are English.
-  const omitted = language || isOff || source.showsAll ? { unused: [] } : findOmitted(scene, whole, source);
+  const showsAll = language || (isOff && !hasAccounts) || source.showsAll;
+  const omitted = showsAll ? { unused: [] } : findOmitted(scene, whole, source);
   const picture = withoutUnused(whole, omitted);
   const names = captionNames(caption, picture);
   const asked = markNames(question, picture).map((name) => ({ ...name, isOptional: !name.isExact }));
   const refusals = REFUSES.test(caption) || language ? refusalMarks(picture, [caption, ...claims]) : [];
   const written = await readLine((text) => marksOfLine(text, picture));
-  const chosen = written?.length
-    ? new Set(written)
-    : derivedMarks([...names, ...asked], refusals, claims, picture);
+  const chosen =
+    written?.length || (isOff && places.length === 0)
+      ? new Set(written)
+      : derivedMarks([...names, ...asked], refusals, claims, picture);
   const key = picture.key.filter((mark) => chosen.has(mark) || names.some(({ name }) => name === mark.label));
   for (const mark of [...key, ...cardMarks(scene, picture)]) chosen.add(mark);
   for (const mark of [...picture.marks, ...picture.rows]) if (places.includes(mark.key)) chosen.add(mark);
@@ -91,7 +97,8 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
   // Whoever looks for a place needs the whole picture, so only `focus:` makes something pale then.
   const judged = chosen.size === 0 || (places.length > 0 && !written?.length) ? inFocus : drawn;
   // An open question may ask for the reason of a refusal.
-  const explained = question || places.length > 0 ? [] : refusals.filter((mark) => chosen.has(mark));
+  const explained =
+    question || places.length > 0 || hasAccounts ? [] : refusals.filter((mark) => chosen.has(mark));
   return {
     cursor,
     ...(viewer !== null && { viewer }),
@@ -107,8 +114,14 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
     ...findPower(scene, caption),
     ...roomFor(inFocus, names),
     ...omitted,
-    ...(source.hasPoint && { hasPoint: true }),
+    ...(source.point && { hasPoint: true }),
+    ...(source.point && !question && { part: partOfPoint(source.point) }),
   };
+}
+
+/** Groups are drawn on the ring. All other points are about what the replicas hold. */
+function partOfPoint(point: readonly PlacedExplanation[]): StepFocus['part'] {
+  return point.some(({ groups }) => groups.length > 0) ? 'ring' : 'board';
 }
 
 function linkName({ at, text, name, marks }: ResolvedName, drawn: readonly PictureMark[]): CaptionName {
@@ -119,7 +132,7 @@ function linkName({ at, text, name, marks }: ResolvedName, drawn: readonly Pictu
 type Omitted = Pick<StepFocus, 'unused' | 'slots'>;
 
 function findOmitted(
-  { run, card }: ScriptState,
+  { run, card, hasAccounts }: ScriptState,
   { frame, marks }: FocusTargets,
   source: FocusSource,
 ): Omitted {
@@ -134,8 +147,11 @@ function findOmitted(
   const hasClient =
     ends.some((end) => typeof end === 'string') ||
     marks.some(({ names }) => names.includes('client') && names.some(isLetter));
+  const hasCount = source.point?.some(({ groups }) => groups.some(({ needed }) => needed !== undefined));
+  const kept = [hasClient && 'clients', hasCount && 'votes'];
+  const unneeded = unused.filter((detail) => !kept.includes(detail));
   return {
-    unused: unused.filter((detail) => detail !== 'clients' || !hasClient),
+    unused: hasAccounts ? withUntold(unneeded, words) : unneeded,
     ...(slots.length > 0 && { slots }),
   };
 }

@@ -19,7 +19,7 @@ export function stepFocus(
   rightEnd: ScriptState | undefined,
 ): Promise<StepFocus | null> {
   const places = answers.flatMap(({ mark }) => mark ?? []);
-  return computeFocus(asDrawn(scene, shot), {
+  return computeFocus(asDrawn(scene), {
     caption: shot.caption,
     // The names in the question would light the place that it asks for.
     question: places.length > 0 ? undefined : question?.text,
@@ -27,7 +27,7 @@ export function stepFocus(
     context: visibleText(step),
     claims: question === null ? collectClaims(step.say, step.scene) : [],
     line: step.focus,
-    hasPoint: shot.point !== undefined,
+    point: shot.point,
     slot: shot.slot,
     from: scene.opened ?? shot.from,
     later: rightEnd?.opened === null ? rightEnd : undefined,
@@ -36,12 +36,12 @@ export function stepFocus(
 
 /** The focus of a beat that has no question. */
 export function beatFocus(beat: Beat, scene: ScriptState, shot: UnfocusedShot): Promise<StepFocus | null> {
-  return computeFocus(asDrawn(scene, shot), {
+  return computeFocus(asDrawn(scene), {
     caption: shot.caption,
     context: `${beat.say.text} ${shot.note ?? ''}`,
     claims: collectClaims(beat.say, beat.scene),
     line: beat.focus,
-    hasPoint: shot.point !== undefined,
+    point: shot.point,
     slot: shot.slot,
     from: shot.from,
   });
@@ -59,21 +59,20 @@ export async function passageFocus(
     context: visibleText(step),
     claims: collectClaims(passage.explain, passage.run),
     line: passage.focus,
-    hasPoint: shot.point !== undefined,
+    point: shot.point,
     slot: shot.slot,
     from: shot.from,
   };
-  const focus = await computeFocus(asDrawn(end, shot), source);
+  const focus = await computeFocus(asDrawn(end), source);
   const isEmpty = step.proof && !focus?.words && !shot.point;
   return isEmpty ? computeFocus(asDrawn(end), { ...source, showsAll: true }) : focus;
 }
 
-/** A card takes the place of the ring, or of what stands beside it. A point only does the latter. */
-export function asDrawn(scene: ScriptState, shot?: UnfocusedShot): ScriptState {
+/** A card takes the place of the ring, or of what stands beside it. */
+export function asDrawn(scene: ScriptState): ScriptState {
   const { show, card } = scene;
   if (card?.withBoard) return { ...scene, show: 'board' };
-  const isCovered = card || (shot?.point && !shot.beside);
-  return isCovered && hasRing(show) ? { ...scene, show: 'ring' } : scene;
+  return card && hasRing(show) ? { ...scene, show: 'ring' } : scene;
 }
 
 /** All that the learner can read before an answer. All lines of a proof keep the same details. */

@@ -32,6 +32,14 @@ const TOPICS: Readonly<Record<string, RegExp>> = {
   acceptance: /\baccept(s|ed)?\b|refus|reject|\bcheck(s|ed)?\b|\bvalid\b|believ/i,
 };
 
+/** A ring with accounts is for beginners, so it shows these details only if the beat calls them by name. */
+const TERMS: Readonly<Record<string, RegExp>> = {
+  clients: /client|\bc\d|\brepl(y|ie)/i,
+  heartbeats: /heartbeat|\b(catch\w*|caught) up/i,
+  views: /\b(view|term|ballot|epoch)s?\b/i,
+  types: /\b[A-Z]{4}/,
+};
+
 const STATE_WORDS = /ledger|balance|hash|\bstate|account|USD|money|execut|\bpa(id|ys?)\b/i;
 /** These words speak of values or slots without naming them. */
 const OTHER_SLOTS =
@@ -80,6 +88,12 @@ export function findUnused(
     ...(details.includes('views') ? [view] : []),
     ...columns.filter((name) => name !== view),
   ];
+}
+
+/** What a ring with accounts leaves out. It always keeps the votes and the balances. */
+export function withUntold(unused: readonly string[], text: string): string[] {
+  const untold = Object.keys(TERMS).filter((detail) => !TERMS[detail]?.test(text));
+  return [...new Set([...unused, ...untold])].filter((detail) => detail !== 'votes' && detail !== STATE);
 }
 
 /** The empty columns, the minor ones, and the counters beside a log, unless the text speaks of them. */

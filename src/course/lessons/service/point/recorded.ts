@@ -43,7 +43,12 @@ const phrases: readonly ReasonPhrase[] = [
   })),
 ];
 
-export function findRecordedReason(text: string, scene: ScriptState): Explanation {
+interface RecordedReason extends Explanation {
+  /** True if the picture shows its replica in another view by now. */
+  readonly isPast: boolean;
+}
+
+export function findRecordedReason(text: string, scene: ScriptState): RecordedReason {
   const found = matchPhrase(phrases, text, scene.run);
   if (found === null) throw unknownPhraseError('an event or a wait', phrases, text);
   const reason = found.phrase.find(found.slots, scene);
@@ -52,7 +57,22 @@ export function findRecordedReason(text: string, scene: ScriptState): Explanatio
   const { viewer } = scene;
   if (viewer !== null && (reason.replica !== viewer || reason.parts[0]?.form === 'quorums'))
     throw new Mistake(`expected a reason of R${viewer}, because only its view is shown, found '${text}'`);
-  return { parts: reason.parts, outcome: reason.outcome, names: reason.names };
+  return {
+    parts: reason.parts,
+    outcome: reason.outcome,
+    names: reason.names,
+    isPast: hasMovedOn(reason, scene),
+  };
+}
+
+/** A diagram, a chain and a graph also show the earlier views. */
+function hasMovedOn({ replica, event }: ShownReason, scene: ScriptState): boolean {
+  const now = stretchOf(scene);
+  const board = boardAt(now);
+  const showsHistory = scene.show === 'diagram' || (scene.show !== 'ring' && board && !('columns' in board));
+  if (event === null || showsHistory) return false;
+  const viewAt = (to: number): number | undefined => frameAt({ ...now, to }).replicas[replica]?.glyph?.view;
+  return viewAt(event + 1) !== viewAt(now.to);
 }
 
 /** A replica cannot know why a message is missing, so its own view leaves that out. */

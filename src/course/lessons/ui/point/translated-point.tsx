@@ -3,9 +3,9 @@
  * our English words, so they cannot be an `aria-label`, which has only one language.
  */
 import type { ReactNode } from 'react';
-import type { Operand } from '../../core/kernel/shown/reason.ts';
-import type { Explanation, ShownPart } from '../../session/frames/reason.ts';
-import { describeExplanation } from '../../session/narration/text/reason.ts';
+import type { Operand } from '../../../../core/kernel/shown/reason.ts';
+import type { Explanation, ShownPart } from '../../../../session/frames/reason.ts';
+import { describeExplanation } from '../../../../session/narration/text/reason.ts';
 
 /** Stands before and after each text of the file. A line of a file cannot contain it. */
 const BOUNDARY = '\n';

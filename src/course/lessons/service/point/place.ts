@@ -1,0 +1,84 @@
+/** Decides where the parts of a point are drawn: on the replicas, below the picture, or not at all. */
+import { weightOf } from '../../../../core/kernel/members.ts';
+import type { Explanation, ShownPart } from '../../../../session/frames/reason.ts';
+import { BLANK } from '../../../script/service/blanks.ts';
+import { boardAt } from '../../../script/service/reading.ts';
+import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import { MAX_RING_REPLICAS } from '../../model/accounts.ts';
+import type { PlacedExplanation, PointGroup } from '../../model/point.ts';
+import { hasRing } from '../focus/marks.ts';
+
+/** More outlines than this cannot be told apart. */
+const MAX_GROUPS = 2;
+/** With more replicas, a ring has no room for outlines, and a board may merge its rows. */
+const MAX_REPLICAS = { ring: 10, board: 5 } as const;
+
+/** The values that each kind of picture shows. */
+const SHOWN = {
+  accounts: /^\{(balance of account [123]|value of slot \S+) at /,
+  grid: /^\{(value of slot \S+ at|"[^"]+" at|log of|slots executed at) /,
+  tree: /^\{(blocks at|\w+ of block) /,
+} as const;
+
+/** @param hidden the parts that are only checked */
+export function placePoint(
+  point: readonly Explanation[],
+  hidden: ReadonlySet<ShownPart>,
+  scene: ScriptState,
+): PlacedExplanation[] {
+  let room = canOutline(scene) ? MAX_GROUPS : 0;
+  return point.map((explanation) => {
+    const groups: PointGroup[] = [];
+    const boxed: ShownPart[] = [];
+    for (const part of explanation.parts.filter((candidate) => !hidden.has(candidate))) {
+      const own = listGroups(part);
+      if (own.length === 0 || own.length > room) boxed.push(part);
+      else {
+        groups.push(...own.map((group) => ({ ...group, value: explanation.names[group.value ?? ''] ?? '' })));
+        room -= own.length;
+      }
+    }
+    return { ...explanation, groups, boxed };
+  });
+}
+
+/** True if the picture shows both sides of a written relation. Only balances show their change. */
+export function repeatsPicture(line: string, { form }: ShownPart, scene: ScriptState): boolean {
+  const sides = (line.match(BLANK) ?? []).filter((blank) => blank !== '{it}');
+  const hasBalances =
+    scene.hasAccounts && hasRing(scene.show) && !scene.beside && countReplicas(scene) <= MAX_RING_REPLICAS;
+  if (hasBalances && sides.some((side) => side.startsWith('{balance') && SHOWN.accounts.test(side)))
+    return true;
+  const board = shownBoard(scene);
+  const patterns = [hasBalances && SHOWN.accounts, board && SHOWN[board]].flatMap((pattern) => pattern || []);
+  return form === 'comparison' && sides.every((side) => patterns.some((pattern) => pattern.test(side)));
+}
+
+/** True for a replica's own count beside arcs, which count the votes of all replicas. */
+export function contradictsArcs({ form }: ShownPart, scene: ScriptState): boolean {
+  const board = shownBoard(scene) && boardAt(stretchOf(scene));
+  return form === 'count' && board?.kind === 'tree' && board.epochs !== undefined;
+}
+
+function shownBoard(scene: ScriptState): 'grid' | 'tree' | null {
+  if (scene.beside || !['board', 'both'].includes(scene.show)) return null;
+  const board = boardAt(stretchOf(scene));
+  if (board?.kind === 'tree') return 'tree';
+  return board && 'columns' in board ? 'grid' : null;
+}
+
+function canOutline(scene: ScriptState): boolean {
+  if (hasRing(scene.show)) return !scene.beside && countReplicas(scene) <= MAX_REPLICAS.ring;
+  return shownBoard(scene) === 'grid' && countReplicas(scene) <= MAX_REPLICAS.board;
+}
+
+function countReplicas({ run }: ScriptState): number {
+  return run.assembly.plan.replicas;
+}
+
+function listGroups(part: ShownPart): readonly PointGroup[] {
+  if (part.form === 'quorums') return [part.first, part.second];
+  if ((part.form !== 'count' && part.form !== 'wait') || part.voters.length === 0) return [];
+  const { label, value = '', voters, needed } = part;
+  return [{ label, value, members: voters, votes: weightOf(part, voters), needed }];
+}

@@ -1,0 +1,69 @@
+/** Gives a picture the names of the account holders, a key of the payments, and balances on its ring. */
+import { type ReactNode, useMemo } from 'react';
+import { ValueChip } from '../../../../app/parts/value-chip.tsx';
+import { type OwnLabels, OwnLabelsContext } from '../../../../app/stage/glyphs/additions.ts';
+import { useAsk, useRunKey } from '../../../../app/store/hooks/use-ask.ts';
+import { useMarks, useUnused } from '../../../../app/store/hooks/use-focus.ts';
+import { useUi } from '../../../../app/store/hooks/use-store.ts';
+import { selectCursor } from '../../../../app/store/state/state.ts';
+import { NamesProvider, useNames } from '../../../../app/widgets/jsx-runtime.ts';
+import type { MessageStyle } from '../../../../core/kernel/present.ts';
+import { markKey } from '../../../../session/frames/step-focus.ts';
+import { readNames } from '../../../script/model/accounts.ts';
+import { MAX_RING_REPLICAS, type RingAccounts } from '../../model/accounts.ts';
+import { AccountLabel, describeAccounts } from './ring-label.tsx';
+import { layOutAccounts } from './ring-layout.ts';
+import './ring-accounts.css';
+
+interface WithAccountsProps {
+  readonly owners: string;
+  readonly playsLiars: boolean;
+  readonly children: ReactNode;
+}
+
+const NONE: RingAccounts = { payments: [], balances: [] };
+const PLAIN_WORDS: Partial<Record<MessageStyle['hue'], string>> = { proposal: 'proposal', vote1: 'vote' };
+
+export function WithAccounts({ owners, playsLiars, children }: WithAccountsProps): ReactNode {
+  const cursor = useUi(selectCursor);
+  const viewer = useUi(({ frame }) => frame?.viewer);
+  const info = useUi((state) => state.info);
+  const asked = useAsk(`${useRunKey()} ${viewer} ${cursor}`, (engine) => engine.lessonRingAccounts(cursor));
+  const accounts = asked.value ?? NONE;
+  const isPlain = useUnused().includes('types');
+  const outerNames = useNames();
+  const names = useMemo(() => ({ ...outerNames, ...readNames(owners) }), [outerNames, owners]);
+  const mark = useMarks();
+  const labels = useMemo((): OwnLabels | null => {
+    if (info === null || info.replicas > MAX_RING_REPLICAS) return null;
+    const renamed = isPlain ? info.protocol.messages : [];
+    return {
+      layOut: layOutAccounts,
+      draw: (replica, { telling, layout }) => (
+        <AccountLabel
+          replica={replica}
+          telling={telling}
+          layout={layout}
+          accounts={accounts}
+          playsLiars={playsLiars}
+        />
+      ),
+      describe: (replica, telling) => describeAccounts({ replica, telling, accounts, playsLiars }),
+      typeWords: Object.fromEntries(renamed.map(({ type, hue }) => [type, PLAIN_WORDS[hue] ?? type])),
+    };
+  }, [info, isPlain, accounts, playsLiars]);
+  return (
+    <NamesProvider value={names}>
+      <div className="with-accounts" data-plain={isPlain} aria-busy={asked.loading}>
+        <p className="payments-key">
+          {accounts.payments.map(({ letter, payer, payee, amount }) => (
+            <span key={letter} {...mark(markKey.key(letter))}>
+              <ValueChip name={letter} /> {`Account ${payer} pays account ${payee} ${amount}`}
+            </span>
+          ))}
+        </p>
+        <OwnLabelsContext.Provider value={labels}>{children}</OwnLabelsContext.Provider>
+      </div>
+    </NamesProvider>
+  );
+}

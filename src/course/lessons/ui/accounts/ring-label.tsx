@@ -1,0 +1,158 @@
+/** The label of a replica in `ring and accounts`: what has happened to it, its votes, and its balances. */
+import type { ReactNode } from 'react';
+import { valueColour } from '../../../../app/format/value-colours.ts';
+import type { RingDrawing } from '../../../../app/stage/glyphs/additions.ts';
+import { Label } from '../../../../app/stage/glyphs/label.tsx';
+import { estimateWidth, type LabelLine } from '../../../../app/stage/glyphs/lines.ts';
+import { type LabelContext, statusLine } from '../../../../app/stage/glyphs/replica-lines.ts';
+import { describeRole, isLiar } from '../../../../app/stage/glyphs/roles.ts';
+import { Quorum, quorumWidth } from '../../../../app/stage/glyphs/seats.tsx';
+import { type ShownVotes, seatedVoters, shownVotes } from '../../../../app/stage/glyphs/votes.ts';
+import { type Box, boxWithin, LEADING, SEATS_HEIGHT } from '../../../../app/widgets/geometry/boxes.ts';
+import { endpointPosition, TEXT } from '../../../../app/widgets/geometry/geometry.ts';
+import { asDisplayed } from '../../../../app/widgets/measured-names.ts';
+import { endpointNames, formatCount } from '../../../../core/text/names.ts';
+import type { Frame, ReplicaFrame } from '../../../../session/frames/frame.ts';
+import type { RingAccounts } from '../../model/accounts.ts';
+import { splitLabel } from './ring-layout.ts';
+
+export interface LabelSubject {
+  readonly replica: ReplicaFrame;
+  readonly telling: LabelContext;
+  readonly accounts: RingAccounts;
+  /** True if the learner plays the liars. */
+  readonly playsLiars: boolean;
+}
+
+const ROW_HEIGHT = 15;
+const PADDING = 6;
+/** A narrower card leaves out the currency. */
+const CURRENCY_FROM = 108;
+
+export function AccountLabel({ layout, ...subject }: LabelSubject & RingDrawing): ReactNode {
+  const { replica, telling, accounts } = subject;
+  const box = layout.labels[replica.id];
+  if (box === undefined) return null;
+  const at = endpointPosition(layout, replica.id);
+  const { card, rest } = splitLabel(box, at, layout);
+  const lines = listLines(subject);
+  if (!accounts.balances[replica.id]?.length)
+    return (
+      <g className="account-label">
+        <Label lines={lines} box={{ ...rest, bottom: box.bottom }} near={at} />
+      </g>
+    );
+  const votes = rest.bottom - rest.top < SEATS_HEIGHT ? null : countedVotes(replica, telling);
+  const width = votes ? quorumWidth(votes, rest.right - rest.left) : 0;
+  const foot = { x: (rest.left + rest.right) / 2, y: rest.bottom - (votes ? SEATS_HEIGHT : 0) };
+  const rows = Math.floor((foot.y - rest.top + 1) / LEADING);
+  const near = card.left === rest.left ? foot : at;
+  const edge = boxWithin(card, at, 0, 0);
+  const share = layout.level.glyph / 2 / Math.hypot(edge.left - at.x, edge.top - at.y);
+  const rim = { x: at.x + share * (edge.left - at.x), y: at.y + share * (edge.top - at.y) };
+  return (
+    <g className="account-label" fontSize={TEXT}>
+      <path className="account-tie" d={`M${rim.x} ${rim.y}L${edge.left} ${edge.top}`} />
+      <Label lines={lines} box={{ ...rest, top: foot.y - rows * LEADING, bottom: foot.y }} near={near} />
+      {votes && (
+        <Quorum
+          votes={votes}
+          x={boxWithin(rest, near, width, 0).left}
+          y={foot.y + SEATS_HEIGHT / 2 - 1}
+          width={width}
+        />
+      )}
+      <BalanceCard id={replica.id} accounts={accounts} frame={telling.frame} box={card} />
+    </g>
+  );
+}
+
+interface BalanceCardProps {
+  readonly id: number;
+  readonly accounts: RingAccounts;
+  readonly frame: Frame;
+  readonly box: Box;
+}
+
+/** A balance that has changed is bold. One that has grown lies on the colour of its payment. */
+function BalanceCard({ id, accounts, frame, box }: BalanceCardProps): ReactNode {
+  const width = box.right - box.left;
+  return (
+    <g className="account-card" transform={`translate(${box.left} ${box.top})`}>
+      <rect width={width} height={box.bottom - box.top} rx={PADDING} />
+      {accounts.balances[id]?.map(({ account, before, now }, index) => {
+        const isChanged = now !== before;
+        const payment = isChanged && accounts.payments.find(({ payee }) => payee === account);
+        const [number = ''] = now.split(/\s/);
+        const amount = width < CURRENCY_FROM ? number : now;
+        return (
+          <g
+            key={account}
+            transform={`translate(0 ${1.5 + index * ROW_HEIGHT})`}
+            data-changed={isChanged}
+            data-colour={payment ? valueColour(frame, payment.letter) : undefined}
+          >
+            {payment && <rect x={1.5} width={width - 3} height={ROW_HEIGHT} rx={PADDING - 1.5} />}
+            <text x={PADDING} y={TEXT}>
+              {shorten(asDisplayed(`Account ${account}`), width - 2 * PADDING - estimateWidth(amount))}
+            </text>
+            <text x={width - PADDING} y={TEXT} textAnchor="end">
+              {amount}
+            </text>
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+function shorten(name: string, width: number): string {
+  const share = width / estimateWidth(name);
+  return share >= 1 ? name : `${name.slice(0, Math.max(1, share * name.length - 2))}…`;
+}
+
+export function describeAccounts(subject: LabelSubject): string {
+  const { replica, telling, accounts } = subject;
+  const votes = countedVotes(replica, telling);
+  const parts = [
+    `R${replica.id}`,
+    describeRole(replica),
+    ...listLines(subject).flatMap(({ forms }) => forms[0]?.split(', ') ?? []),
+    ...(votes ? [`counts ${endpointNames(seatedVoters(votes.ring))}`] : []),
+    ...(accounts.balances[replica.id] ?? []).map(({ account, now }) => `account ${account} has ${now}`),
+  ];
+  return [...new Set(parts)].join(', ');
+}
+
+/** The votes stay after the payment. Null if the replica needs nobody's vote. */
+export function countedVotes(replica: ReplicaFrame, telling: LabelContext): ShownVotes | null {
+  const votes = shownVotes(replica, { ...telling, keepsVotes: true, replacesBoard: true });
+  if (votes === null || votes.ring.threshold === 1) return null;
+  // A replica that has learnt the decision from others does not wait for the missing votes.
+  const hasDecided = replica.glyph?.change === null && replica.glyph.executedSlot >= telling.slot;
+  return hasDecided && votes.ring.count < votes.ring.threshold ? null : votes;
+}
+
+function listLines({ replica, telling, playsLiars }: LabelSubject): LabelLine[] {
+  const yours = playsLiars && isLiar(replica) ? [replica.id] : [];
+  const status = statusLine(replica, { ...telling, yours, replacesBoard: true });
+  const votes = countedVotes(replica, telling);
+  return [status, votes && countLine(votes)].filter((line) => line !== null);
+}
+
+/** "3 votes for A", "B: one vote short", "2 COMMITs short" */
+function countLine(votes: ShownVotes): LabelLine {
+  const { count, threshold, hue, label } = votes.ring;
+  const { name } = votes;
+  if (hue === 'change') {
+    const share = `${Math.min(count, threshold)} of ${threshold}`;
+    return { forms: [`${share} for a change`, share], tone: 'muted' };
+  }
+  const noun = hue === 'vote1' ? 'vote' : label;
+  const held = formatCount(threshold, noun);
+  if (count >= threshold) return { forms: name ? [`${held} for ${name}`, held] : [held], tone: 'muted' };
+  const missing = `${formatCount(threshold - count, noun)} short`;
+  const inWords = missing.replace(/^1 /, 'one ');
+  const named = name ? [`${name}: ${inWords}`, `${name}: ${missing}`] : [];
+  return { forms: [...named, inWords, missing, formatCount(count, noun)], tone: 'strong' };
+}
