@@ -119,6 +119,9 @@ export function codeSplitting() {
  */
 const PARTS = /\/src\/app\/(format|parts|routes|store\/hooks|widgets|widgets\/fields)\/[^/?]+$/;
 
+/** The cards of labs and tools. Each is tiny, and Learn would otherwise need a request for each. */
+const CARDS = /\/(ui\/entry|figures\/ui\/entries|(lab|proof|protocol|situation)-entries)\.tsx?$/;
+
 /** Files that only pass on the exports of others. */
 const BARRELS = /\/(src\/protocols\/kit\/index\.ts|lucide-react\/dist\/esm\/lucide-react\.mjs)$/;
 
@@ -162,7 +165,7 @@ function createChunkGroups(graph) {
     if (protocols.has(id) || id.includes('/node_modules/')) return null;
     if (run.has(id)) return 'run';
     if (ledgerModules.has(id)) return onPage.has(id) ? null : 'ledger-modules';
-    return sharedFile(id);
+    return sharedFile(id) ?? (CARDS.test(id) ? 'entries' : null);
   };
 }
 

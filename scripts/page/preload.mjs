@@ -78,6 +78,7 @@ function listModules(ids) {
     list('#/', ['run'], { workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`] }),
     list('sandbox screen', ['run'], SANDBOX),
     list('lesson screen', ['run'], LESSON),
+    list('#/learn', [], { page: ['src/course/pages/ui/learn-screen.tsx'] }),
     ...packs,
     ...links,
     list('#/sandbox', [`#/${HOME_PROTOCOL}/`]),

@@ -14,15 +14,14 @@ import { useHash } from '../../../app/routes/use-route.ts';
 import { KeptWhere } from '../../../app/storage/kept-where.tsx';
 import { usePage, useUi } from '../../../app/store/hooks/use-store.ts';
 import { Button } from '../../../app/widgets/button.tsx';
+import { lazyScreen } from '../../../app/widgets/lazy-part.tsx';
 import { challengeProgress } from '../../challenges/ui/challenge-progress.ts';
 import { figureEntries } from '../../figures/ui/entries.tsx';
 import { lessonProgress } from '../../path/ui/lesson-progress.ts';
 import { practiceOverview } from '../../practice/ui/entries.tsx';
 import { practiceProgress } from '../../practice/ui/progress.ts';
 import { workshopEntry } from '../../workshop/ui/entry.tsx';
-import { ChapterEnd } from './chapter-end.tsx';
 import { chapterFigures } from './chapter-figures.tsx';
-import { ChapterScreen } from './chapter-screen.tsx';
 import {
   chapterEntries,
   coreLessons,
@@ -37,9 +36,12 @@ import { EraseButton } from './erase-button.tsx';
 import { learningPathEntries } from './learning-paths.ts';
 import { FoldedGroup, GroupCard } from './lesson-group.tsx';
 import { OpenFile } from './open-button.tsx';
-import { WhereNext } from './where-next.tsx';
 import './folded-rows.css';
 import './learn.css';
+
+const ChapterEnd = lazyScreen(() => import('./chapter-end.tsx'), 'ChapterEnd');
+const ChapterScreen = lazyScreen(() => import('./chapter-screen.tsx'), 'ChapterScreen');
+const WhereNext = lazyScreen(() => import('./where-next.tsx'), 'WhereNext');
 
 export function LearnScreen() {
   // An import changes what is done.
