@@ -4,13 +4,20 @@
  * Node's own modules.
  */
 import { createReadStream, readFileSync } from 'node:fs';
-import { realpath, stat } from 'node:fs/promises';
+import { readFile, realpath, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 
 const HOST = '127.0.0.1';
 /** This file states a policy of its own. Under the page's policy too, it could start no worker. */
 const WORKSHOP_FRAME = /^[^/]+\/workshop\.frame-\w{8}\.html$/;
+
+const COMPRESSIBLE = /^text\/|json|svg|wasm/;
+
+/** By path: the last version of a file that was compressed. @type {Map<string, [string, Buffer]>} */
+const compressedFiles = new Map();
 
 /** @type {Record<string, string>} */
 export const CONTENT_TYPES = {
@@ -110,15 +117,36 @@ async function answer(request, response, { folder, base, policy, rewrite }) {
   if (text !== null) return answerPrivately(request, response, name, text);
   if (file === null) return refuse(response, 404, 'Not found');
   const isHashed = /[\\/]assets[\\/][^\\/]+-[\w-]{8}\.\w+$/.test(file.path);
+  const type = CONTENT_TYPES[extname(file.path).toLowerCase()] ?? 'application/octet-stream';
+  const compressed = COMPRESSIBLE.test(type) && acceptsGzip(request) ? await compress(file) : null;
+  if (compressed !== null) response.setHeader('Content-Encoding', 'gzip');
   response.writeHead(200, {
-    'Content-Type': CONTENT_TYPES[extname(file.path).toLowerCase()] ?? 'application/octet-stream',
-    'Content-Length': file.size,
+    'Content-Type': type,
+    'Content-Length': compressed?.length ?? file.size,
+    Vary: 'Accept-Encoding',
     'Cache-Control': isHashed ? 'public, max-age=31536000, immutable' : 'no-cache',
   });
   if (request.method === 'HEAD') return response.end();
+  if (compressed !== null) return response.end(compressed);
   createReadStream(file.path)
     .on('error', () => response.destroy())
     .pipe(response);
+}
+
+/** @param {import('node:http').IncomingMessage} request */
+function acceptsGzip({ headers }) {
+  const offer = /\bgzip\s*(?:;\s*q=([\d.]+))?/i.exec(String(headers['accept-encoding']));
+  return offer !== null && Number(offer[1] ?? 1) > 0;
+}
+
+/** @param {{ path: string, size: number, changedAt: number }} file */
+async function compress({ path, size, changedAt }) {
+  const version = `${changedAt} ${size}`;
+  const [knownVersion, known] = compressedFiles.get(path) ?? [];
+  if (known !== undefined && knownVersion === version) return known;
+  const compressed = await promisify(gzip)(await readFile(path));
+  compressedFiles.set(path, [version, compressed]);
+  return compressed;
 }
 
 /**
@@ -164,7 +192,7 @@ async function resolveFile(folder, path) {
     const real = await realpath(join(folder, wanted));
     if (!real.startsWith(folder + sep) || wanted.split('/').includes('..')) return null;
     const found = await stat(real);
-    return found.isFile() ? { path: real, size: found.size } : null;
+    return found.isFile() ? { path: real, size: found.size, changedAt: found.ctimeMs } : null;
   } catch {
     return null;
   }

@@ -67,6 +67,17 @@ test.each([
   expect(answer.text).not.toContain('secret');
 });
 
+test.each([
+  ['gzip, br', 'gzip'],
+  ['br, gzip;q=0.5', 'gzip'],
+  ['gzip;q=0', null],
+  ['identity', null],
+])('a browser that accepts %s gets the current text with the encoding %s', async (accepted, encoding) => {
+  writeFileSync(join(folder, 'dist/changing.txt'), accepted);
+  const answer = await fetch(`${served.address}changing.txt`, { headers: { 'Accept-Encoding': accepted } });
+  expect([await answer.text(), answer.headers.get('Content-Encoding')]).toEqual([accepted, encoding]);
+});
+
 test('workers are held to the policy of the page', async () => {
   const answer = await get('/some/where/assets/x-abcd1234.js');
   expect(answer.headers['content-security-policy']).toBe(POLICY);
