@@ -9,6 +9,7 @@ import { offlinePlugin } from './scripts/offline.mjs';
 import { codeSplitting, selectPreloads, separateSha512, workersInOneBuild } from './scripts/page/chunks.mjs';
 import { classicScripts } from './scripts/page/classic.mjs';
 import { textExcerpts } from './scripts/page/excerpts.mjs';
+import { firstScreens } from './scripts/page/first-screens/plugin.mjs';
 import { licencesPlugin, TYPEFACE } from './scripts/page/licences.mjs';
 import { manualPlugin } from './scripts/page/manual/plugin.mjs';
 import { precomputedModules } from './scripts/page/precomputed.mjs';
@@ -30,6 +31,7 @@ export default defineConfig({
     manualPlugin(),
     preloadScript(),
     classicScripts(),
+    firstScreens(),
     offlinePlugin(),
   ],
   build: {

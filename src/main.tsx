@@ -19,6 +19,7 @@ import { createClock } from './app/store/state/clock.ts';
 import { sharePreferences } from './app/store/state/preferences.ts';
 import type { UiStore } from './app/store/state/state.ts';
 import { createUiStore } from './app/store/store.ts';
+import typeface from './app/theme/inter-latin.woff2?url';
 import { loadTypeface } from './app/theme/typeface.ts';
 import { createLoop } from './app/widgets/canvas/loop.ts';
 import { lazyPart, NotLoaded } from './app/widgets/lazy-part.tsx';
@@ -31,7 +32,7 @@ import './app/theme/loading.css';
 
 const Embed = lazyPart(() => import('./app/shell/embed/embed.tsx'), 'Embed');
 
-loadTypeface();
+void loadTypeface(typeface);
 watchForTranslator();
 watchLoadFailures();
 const isEmbed = prepareEmbed();

@@ -136,7 +136,7 @@ function createChunkGroups(graph) {
   const inWorkers = importedBy(graph, [...workers], () => true);
   // A `serve.ts` is a worker's program. The page loads it only where there are no workers.
   const onPage = importedBy(graph, ['src/main.tsx'], (id) => !id.endsWith('/serve.ts'));
-  const home = atOnce('src/main.tsx', 'src/app/screens/home/home.tsx');
+  const home = atOnce('src/main.tsx', 'src/app/picture/ring-picture.tsx');
   const replica = atOnce(REPLICA);
   const homeProtocol = atOnce(`src/protocols/${HOME_PROTOCOL}/index.ts`);
   const kit = atOnce('src/protocols/kit/index.ts');

@@ -21,6 +21,15 @@ export const REPLICA = 'src/assembly/replica.worker.ts';
 export const CHECKS = 'src/session/loading/load-session.ts';
 
 /** @type {Starts} */
+export const HOME = {
+  page: ['src/app/screens/home/home.tsx'],
+  workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`],
+};
+
+/** The screens that show a list, and need no engine. */
+export const LISTS = ['learn', 'challenges', 'teach'];
+
+/** @type {Starts} */
 export const SANDBOX = {
   page: [
     'src/app/screens/sandbox/sandbox.tsx',
@@ -67,7 +76,6 @@ export const INTRODUCTION = {
 
 /** Visits that begin with more than a screen's own module. They must not get the files of the two above. */
 export const OTHER_STARTS = [
-  ['src/app/screens/home/demo-panel.tsx', 'src/app/screens/home/sections.tsx'],
   ['src/app/shell/embed/run.tsx', CHECKS],
   ['src/course/challenges/service/challenges.ts'],
 ];

@@ -6,7 +6,17 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
-import { HOME_PROTOCOL, INTRODUCTION, LESSON, POINT, REPLICA, RUN, SANDBOX } from './first-visits.mjs';
+import {
+  HOME,
+  HOME_PROTOCOL,
+  INTRODUCTION,
+  LESSON,
+  LISTS,
+  POINT,
+  REPLICA,
+  RUN,
+  SANDBOX,
+} from './first-visits.mjs';
 
 /** @typedef {import('./first-visits.mjs').Starts & { needs: readonly string[] }} List */
 
@@ -75,7 +85,8 @@ function listModules(ids) {
   });
   return [
     list('run', [], { workers: [...RUN, REPLICA] }),
-    list('#/', ['run'], { workers: [`src/protocols/${HOME_PROTOCOL}/index.ts`] }),
+    list('#/', ['run'], HOME),
+    ...LISTS.map((name) => list(`#/${name}`, [], { page: [`src/course/pages/ui/${name}-screen.tsx`] })),
     list('sandbox screen', ['run'], SANDBOX),
     list('lesson screen', ['run'], LESSON),
     list('#/learn', [], { page: ['src/course/pages/ui/learn-screen.tsx'] }),

@@ -23,6 +23,7 @@ const HELP = `npm run bench -- [--quick] [--browser] [--growth] [--beside DIR [-
     --growth             only the growth of each protocol with a log, from one to ten times the size
     --beside DIR         in place of all that: compares speed with another checkout, after npm ci there
     --only NAME          one comparison: decisions, large-runs, memory, swarm or easy-bugs
+    --first-visits DIR   in place of all that: times first visits of dist beside another built page
     --json FILE          writes the figures
     --part, --protocol, --replicas   one part alone, as the program calls itself`;
 
@@ -32,6 +33,7 @@ const { values } = readFlags(HELP, {
     protocol: { type: 'string', default: 'pbft' },
     replicas: { type: 'string', default: '4' },
     beside: { type: 'string' },
+    'first-visits': { type: 'string' },
     only: { type: 'string' },
     json: { type: 'string' },
     quick: { type: 'boolean', default: false },
@@ -42,6 +44,7 @@ const { values } = readFlags(HELP, {
 
 const sizes = values.quick ? [4, 16] : [4, 16, 64, 128];
 if (values.beside !== undefined) await beside(values.beside);
+else if (values['first-visits'] !== undefined) await firstVisits(values['first-visits']);
 else if (values.growth) report(growthFigures());
 else if (values.part === undefined) whole();
 else process.stdout.write(JSON.stringify(await part(values.part, Number(values.replicas))));
@@ -101,6 +104,11 @@ async function beside(other: string): Promise<void> {
       figures.push(figure);
     }
   report(figures);
+}
+
+async function firstVisits(other: string): Promise<void> {
+  const { compareFirstVisits } = await import('./first-visits.ts');
+  report(await compareFirstVisits(other, values.quick));
 }
 
 function report(figures: readonly Figure[]): void {

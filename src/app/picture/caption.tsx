@@ -10,6 +10,7 @@ import { useActions, useUi } from '../store/hooks/use-store.ts';
 import { readingTime } from '../store/playback/caption-pause.ts';
 import { selectPlaying } from '../store/state/state.ts';
 import { captionForFrame } from './caption/content.ts';
+import { fitCaption } from './caption/fit.ts';
 import type { IdleReason } from './caption/idle-reason.ts';
 import { type CaptionWords, markedWords } from './caption/words.ts';
 import './caption/caption.css';
@@ -20,9 +21,6 @@ interface CaptionProps {
   /** These words replace the run's own caption. */
   readonly words?: CaptionWords;
 }
-
-/** The layouts of caption.css, from the most spacious one. */
-const FITS = ['large', 'medium', 'small', 'run-on', 'smallest'];
 
 const OUR_MISTAKE = 'This is probably a mistake in Quorumscope. Select the red indicator to save the run.';
 
@@ -56,9 +54,9 @@ function Words({ headline, rest }: CaptionWords) {
     const [text, box] = [ref.current, ref.current?.parentElement];
     if (text === null || box == null) return;
     // The observer also reports once at the start, before the browser paints.
-    const observer = new ResizeObserver(() => fitInto(box, text));
+    const observer = new ResizeObserver(() => fitCaption(box, text));
     observer.observe(box);
-    void document.fonts?.ready.then(() => fitInto(box, text));
+    void document.fonts?.ready.then(() => fitCaption(box, text));
     return () => observer.disconnect();
   }, [headline, rest]);
   return (
@@ -77,14 +75,4 @@ function useCaptioned(): void {
     setCaptioned(true);
     return () => setCaptioned(false);
   }, [setCaptioned]);
-}
-
-/** Chooses the most spacious layout that fits, so that the box never grows. If none fits, the box scrolls. */
-function fitInto(box: HTMLElement, text: HTMLElement): void {
-  const fits = FITS.some((fit) => {
-    text.dataset.fit = fit;
-    return text.offsetHeight <= box.clientHeight + 1;
-  });
-  if (fits) box.removeAttribute('tabindex');
-  else box.tabIndex = 0;
 }

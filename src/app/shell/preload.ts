@@ -33,13 +33,18 @@ export function listsFor(hash: string, lists: FileLists): readonly Files[] {
   return withNeeds(first === 'lesson' ? `#/lesson/${second}` : `#/${first}/`);
 }
 
-/** @param folder the address of the folder that holds the files */
-export function startPreloading(lists: FileLists, folder: string): void {
+/** True if the address alone says which screen to prepare. */
+export function isOrdinaryVisit(): boolean {
   // A frame without an origin would be refused the files. A SCORM package and `try` choose their own screen.
   const { scorm, own } = document.documentElement.dataset;
-  if (origin === 'null' || location.protocol === 'file:' || (scorm ?? own) !== undefined) return;
+  if (origin === 'null' || location.protocol === 'file:' || (scorm ?? own) !== undefined) return false;
   // An embed loads nothing until it is seen.
-  if (/[?&;]embed\b/.test(location.href)) return;
+  return !/[?&;]embed\b/.test(location.href);
+}
+
+/** @param folder the address of the folder that holds the files */
+export function startPreloading(lists: FileLists, folder: string): void {
+  if (!isOrdinaryVisit()) return;
   const requests = new Map<string, Promise<unknown>>();
   const once = (request: (address: string) => Promise<unknown>) => (file: string) => {
     if (!requests.has(file)) requests.set(file, request(folder + file));
@@ -49,9 +54,12 @@ export function startPreloading(lists: FileLists, folder: string): void {
     // The offline copy has every file.
     if (navigator.serviceWorker?.controller) return;
     const needed = listsFor(hash, lists);
+    const others = needed.flatMap((list) => list.others);
     return Promise.all([
+      // With its styles, a screen can start while the engine's files are still on their way.
+      ...others.filter((file) => file.endsWith('.css')).map(once(fetchIntoCache)),
       ...needed.flatMap(({ modules }) => modules).map(once(preloadModule)),
-      ...needed.flatMap(({ others }) => others).map(once(fetchIntoCache)),
+      ...others.map(once(fetchIntoCache)),
     ]);
   };
   self.quorumscopePreload = preload;

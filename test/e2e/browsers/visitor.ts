@@ -49,9 +49,12 @@ export function visitorOf(driver: Driver): Visitor {
       await driver.evaluate(useFoundControl);
       await this.settle();
     },
-    see: (selector) => expect.poll(() => texts(selector), selector).not.toEqual([]),
+    see: (selector) =>
+      expect.poll(() => texts(`:is(${selector}):not(.is-covered *)`), selector).not.toEqual([]),
     async settle() {
-      await expect.poll(() => texts('[aria-busy=true], [data-busy=true], .panel-wait, .loading')).toEqual([]);
+      await expect
+        .poll(() => texts('[aria-busy=true], [data-busy=true], .panel-wait, .loading, #first-screen'))
+        .toEqual([]);
       // Three frames let the drawings follow a new size.
       const frames = () => driver.evaluate(() => Number(document.body.dataset.frames));
       await driver.evaluate(countFrames);
@@ -78,7 +81,7 @@ function findControl(wanted: string): boolean {
   const control = [...document.querySelectorAll(selector)].find(
     (element) =>
       element.getClientRects().length > 0 &&
-      !element.matches(':disabled, [aria-disabled=true]') &&
+      !element.matches(':disabled, [aria-disabled=true], .is-covered *') &&
       [element.ariaLabel, element.textContent].some((text) => text?.trim().startsWith(name)),
   );
   window.foundControl = control;

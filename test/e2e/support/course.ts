@@ -30,7 +30,7 @@ export function judgement(page: Page): Locator {
 
 /** Waits until no change of the lesson or challenge is under way. */
 export async function waitUntilIdle(page: Page): Promise<void> {
-  await expect(page.locator('main.course')).toHaveAttribute('data-busy', 'false');
+  await expect(page.locator('main.course:visible')).toHaveAttribute('data-busy', 'false');
 }
 
 export async function openCourse(page: Page, hash: string): Promise<void> {

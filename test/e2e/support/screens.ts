@@ -20,7 +20,8 @@ export async function shown(page: Page): Promise<void> {
   await page.waitForFunction(
     (between) =>
       (document.querySelector('h1')?.textContent ?? between) !== between &&
-      document.querySelector('[aria-busy=true], [data-busy=true], .panel-wait, .loading') === null,
+      document.querySelector('[aria-busy=true], [data-busy=true], .panel-wait, .loading, #first-screen') ===
+        null,
     BETWEEN,
   );
 }

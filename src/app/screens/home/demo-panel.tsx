@@ -16,7 +16,7 @@ import './demo-panel.css';
 interface DemoPanelProps {
   readonly source: SessionSource;
   readonly demo: Demo | null;
-  /** The ring needs the demo too, but is shown before this code has loaded. */
+  /** The ring needs the demo too. */
   readonly onStart: (demo: Demo) => void;
 }
 
@@ -40,7 +40,7 @@ export function DemoPanel({ source, demo, onStart }: DemoPanelProps): ReactNode 
   return (
     <>
       <Caption />
-      <div className="demo-panel inset" ref={panel}>
+      <div className="demo-panel inset" ref={panel} aria-busy={demo === null}>
         {demo && <DemoControls demo={demo} />}
       </div>
     </>

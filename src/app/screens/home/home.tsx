@@ -1,7 +1,4 @@
-/**
- * Home: what this is, and a real run whose replicas a visitor can crash. The ring comes first. Its caption,
- * its controls and the cards below load once it is shown.
- */
+/** Home: what this is, and a real run whose replicas a visitor can crash. */
 import { type ReactNode, useState } from 'react';
 import { FIRST_LESSON } from '../../../course/path/model/first-lesson.ts';
 import { HOME_SCENARIO } from '../../../course/path/model/home-run.ts';
@@ -12,14 +9,12 @@ import { usePlayed } from '../../player/use-played.ts';
 import { SANDBOX } from '../../routes/screens.ts';
 import { useUi } from '../../store/hooks/use-store.ts';
 import { EmptyState } from '../../widgets/empty-state.tsx';
-import { lazyPart } from '../../widgets/lazy-part.tsx';
 import { Loading } from '../../widgets/loading.tsx';
+import { DemoPanel } from './demo-panel.tsx';
+import { HomeSections } from './sections.tsx';
 import './home.css';
 
 const HOME_RUN: SessionSource = { kind: 'checked', scenario: HOME_SCENARIO };
-
-const DemoPanel = lazyPart(() => import('./demo-panel.tsx'), 'DemoPanel', <div aria-busy />);
-const Sections = lazyPart(() => import('./sections.tsx'), 'HomeSections', <div aria-busy />);
 
 export function Home(): ReactNode {
   const isOpen = usePlayed({ source: HOME_RUN });
@@ -49,7 +44,7 @@ export function Home(): ReactNode {
           {!isOpen && (problem ? <EmptyState isFailure>{problem}</EmptyState> : <Loading />)}
         </div>
       </section>
-      {(isOpen || problem !== undefined) && <Sections />}
+      <HomeSections />
     </main>
   );
 }
