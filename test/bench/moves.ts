@@ -22,7 +22,10 @@ async function printMoves(played, task): Promise<void> {
     counts[problem ? 'refused' : answers[0]?.isNarrated ? 'narrator' : 'lesson']++;
     const text = problem ? `refused: ${problem}` : answers.map(describeAnswer).join('\n    or ');
     const earlier = movesByText.get(text);
-    movesByText.set(text, earlier ? [...earlier, did] : [`${did} (${answers[0]?.move ?? ''})`]);
+    movesByText.set(
+      text,
+      earlier ? [...earlier, did] : [`${did} (${[answers[0]?.move, answers[0]?.added].join(' ').trim()})`],
+    );
   }
   for (const [text, moves] of movesByText) console.log(`  ${moves.join('  ')}\n    ${text}`);
 }

@@ -11,7 +11,7 @@ import { Frame, type FrameProps, type Press, Progress } from './frame.tsx';
 import { type LessonPlace, replacePlace } from './lesson-place.ts';
 import { useKeys } from './use-keys.ts';
 
-interface LessonFrameProps extends Pick<FrameProps, 'head' | 'main' | 'busy' | 'children'> {
+interface LessonFrameProps extends Pick<FrameProps, 'head' | 'main' | 'second' | 'busy' | 'children'> {
   readonly place: LessonPlace;
   /** The share of the step's beats that have been reached. */
   readonly share: number;

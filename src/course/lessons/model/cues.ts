@@ -41,8 +41,9 @@ export function mainBeat({ before }: PlayedStep): number {
   return before.length + 1;
 }
 
-export function beatsOf({ before, shot, after }: PlayedStep): readonly Shot[] {
-  return [...before, shot, ...after];
+/** With a cue, the later beats are those that go on from its answer. */
+export function beatsOf({ before, shot, after, answers }: PlayedStep, cue?: Cue | null): readonly Shot[] {
+  return [...before, shot, ...(answers[(cue?.choice ?? 0) - 1]?.after ?? after)];
 }
 
 /** Counted from 1. A number beyond the last beat means the last one. */
@@ -77,7 +78,7 @@ export function shotAt(played: PlayedStep, cue: Cue): Shot {
   return (
     answeredAt(played, cue).ran?.shot ??
     played.proof?.lines[proofLineAt(played, cue) - 1] ??
-    beatsOf(played)[beatAt(played, cue) - 1] ??
+    beatsOf(played, cue)[beatAt(played, cue) - 1] ??
     played.shot
   );
 }
@@ -112,10 +113,8 @@ export function cueAfter(played: PlayedStep, cue: Cue, steps: number): Cue | nul
     if (played.proof?.lines[line]) return { step, line: line + 1 };
     if (played.question !== null && ran === null) return { ...(chosen && cue), step, ran: true };
     if (played.question?.isTask && !ran?.isRight) return { step, ran: true };
-    // The lesson goes on from its own solution, so that is shown after one that it did not expect.
-    if (ran === unexpectedAnswer(played)) return { step, did: cue.did, ran: true };
   }
-  if (beat < beatsOf(played).length) return startOfBeat(step, beat + 1);
+  if (beat < beatsOf(played).length) return withMove(played, startOfBeat(step, beat + 1), cue);
   return step < steps ? { step: step + 1 } : null;
 }
 
@@ -140,10 +139,16 @@ export function cueBefore(steps: readonly PlayedStep[], cue: Cue): Cue | null {
     return choice ? { step, did, choice } : { step, did, choice: played.answers.length, ran: true };
   }
   if (line === 1 || answeredAt(played, cue).ran !== null) return startOfBeat(step, beat);
-  if (beat > 1) return endOfBeat(played, step, beat - 1);
+  if (beat > 1) return withMove(played, endOfBeat(played, step, beat - 1), cue);
   const index = steps.slice(0, step - 1).findLastIndex(({ isOptional }) => !isOptional);
   const previous = steps[index];
   return previous ? endOfBeat(previous, index + 1, beatsOf(previous).length) : null;
+}
+
+/** The result of a task and the beats after it keep the learner's move. */
+export function withMove(played: PlayedStep, cue: Cue, { choice, did }: Cue): Cue {
+  const isLater = cue.ran || beatAt(played, cue) > mainBeat(played);
+  return played.question?.isTask && isLater && choice ? { ...cue, choice, did } : cue;
 }
 
 export function startOfBeat(step: number, beat: number): Cue {

@@ -28,6 +28,8 @@ export interface PlayedStep {
    * In the order of the file, which addresses use. A question that asks for a number has only the right one.
    */
   readonly answers: readonly PlayedAnswer[];
+  /** The text of the first right answer, from which the next step goes on. */
+  readonly solution?: string | undefined;
   /** The tools with which the learner answers the task in the picture. */
   readonly tools?: readonly OfferedTool[];
   /** Takes the place of the Lie tool if the task is about what each receiver hears. */
@@ -97,8 +99,10 @@ export interface PlayedAnswer {
   readonly selection?: Selection;
   /** The picture before its run. Only the answers that fit the learner's attempt have one. */
   readonly preview?: Shot;
-  /** What the learner did in the picture, and any fault that the lesson added: "You crashed R2." */
+  /** What the learner did in the picture: "You crashed R2." */
   readonly move?: string;
+  /** Names the faults of its run that the learner has not made. Empty if there are none. */
+  readonly added?: string;
   /** True if no answer of the file explains the learner's move, so that its caption is computed. */
   readonly isNarrated?: true;
   /**

@@ -4,29 +4,11 @@ import type { ScriptLine } from '../../script/model/lines.ts';
 import { unlessMistake } from '../../script/model/mistake.ts';
 import type { RunPosition } from '../../script/service/moves.ts';
 import type { ScriptState } from '../../script/service/script-state.ts';
-import type { Answer, LessonStep } from '../model/lesson.ts';
+import type { Answer } from '../model/lesson.ts';
 import type { PlayedAnswer, PlayedStep } from '../model/played.ts';
 import { type AnswerEnd, playAnswers } from './answers.ts';
-import type { PlayOn, Replay } from './shot.ts';
-
-/** What all tasks in the picture have. */
-export interface Task {
-  readonly step: LessonStep;
-  /** The moment of the question. */
-  readonly scene: ScriptState;
-  readonly replay: Replay;
-}
-
-/** An answer of the file, without the lines whose place the learner's move takes. */
-export interface Candidate {
-  /** Its place among the played answers. */
-  readonly index: number;
-  readonly item: Answer;
-}
-
-export interface Explained extends Candidate {
-  readonly answer: PlayedAnswer;
-}
+import type { Candidate, Explained, Task } from './picture-task.ts';
+import type { PlayOn } from './shot.ts';
 
 export function withoutLines(item: Answer, isReplaced: (line: ScriptLine) => boolean): Answer {
   return { ...item, run: item.run.filter((line) => !isReplaced(line)) };
@@ -47,9 +29,34 @@ export async function findAnswerAfter(
     if (written === undefined || item.run.some(({ key }) => key === 'scenario')) continue;
     const found = await playAnswer(played, task, acted, forReplica(item, written.replica));
     if (found === null || (item.when === undefined && found.answer.isRight !== written.isRight)) continue;
-    return { index, item, answer: await task.replay.withLaterBeats(found.answer, found.end) };
+    const { end } = found;
+    const hasFailed = written.isRight && !found.answer.isRight;
+    const answer = hasFailed ? await withUnmetGoal(found) : found.answer;
+    return { index, end, answer: await task.replay.withLaterBeats(answer, end) };
   }
   return null;
+}
+
+/** The same, but the narrator tells a move that no candidate explains. */
+export async function explainMove(
+  played: PlayedStep,
+  task: Task,
+  acted: RunPosition,
+  isReplaced: (line: ScriptLine) => boolean,
+): Promise<Explained> {
+  const candidates = task.step.answers.map((item, index) => ({
+    index,
+    item: withoutLines(item, isReplaced),
+  }));
+  const found = await findAnswerAfter(played, task, acted, candidates);
+  return found ?? (await import('./narrator/narrate.ts')).narrateAfter(played, task, acted, candidates);
+}
+
+/** The explanation of a right answer does not say why a similar move is not right. */
+async function withUnmetGoal({ item, answer, end }: AnswerEnd): Promise<PlayedAnswer> {
+  const reason = await (await import('./narrator/narrate.ts')).whyNotReached(item.rightIf, end);
+  if (reason === '' || end.language !== undefined) return answer;
+  return { ...answer, shot: { ...answer.shot, caption: `${answer.shot.caption} ${reason}.` } };
 }
 
 /** The answer plays on from a cursor, so that the move before it is not shown twice. */

@@ -3,7 +3,7 @@ import { endpointNames, joinWithAnd } from '../../../core/text/names.ts';
 import { ownerOf } from '../../script/model/accounts.ts';
 import type { Accounts, Delivery } from '../model/accounts.ts';
 
-/** "Give A first to R0 and R1, and B first to R2." */
+/** "A first to R0 and R1, and B first to R2" */
 export function describeDeliveries(deliveries: readonly Delivery[]): string {
   const firsts = deliveries
     .filter((delivery) => deliveries.find(({ replica }) => replica === delivery.replica) === delivery)
@@ -13,11 +13,11 @@ export function describeDeliveries(deliveries: readonly Delivery[]): string {
     const replicas = firsts.filter((first) => first.letter === letter).map(({ replica }) => replica);
     return `${letter} first to ${endpointNames(replicas)}`;
   });
-  return `Give ${parts.join(', and ')}.`;
+  return parts.join(', and ');
 }
 
 /** "R0 has paid Tom. Susan has not been paid." */
-export function describePaid({ payments, replicas }: Accounts, show: string, isSolved: boolean): string {
+export function describePaid({ payments, replicas }: Accounts, show: string, isRight: boolean): string {
   const sentences: string[] = [];
   const unpaid: string[] = [];
   for (const { letter, payee } of payments) {
@@ -30,6 +30,7 @@ export function describePaid({ payments, replicas }: Accounts, show: string, isS
   }
   if (unpaid.length > 0)
     sentences.push(`${joinWithAnd(unpaid)} ${unpaid.length > 1 ? 'have' : 'has'} not been paid.`);
-  if (isSolved) sentences.push('You have done it!');
+  // A task may also be completed by an attempt that fails.
+  if (isRight && unpaid.length === 0) sentences.push('You have done it!');
   return sentences.join(' ');
 }

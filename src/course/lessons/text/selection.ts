@@ -1,13 +1,10 @@
-/** The sentences about a lie that the learner has put together: who hears what, and the votes that follow. */
-import type { Digest, ReplicaId, Slot } from '../../../core/kernel/ids.ts';
+/** The sentences about a lie that the learner has put together: who hears what, and who passes it on. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
-import { endpointNames, plural, pluralOf } from '../../../core/text/names.ts';
-import { slotGlyph } from '../../../session/frames/focus.ts';
-import type { Frame, ReplicaFrame } from '../../../session/frames/frame.ts';
+import { endpointNames } from '../../../core/text/names.ts';
 import type { Selection } from '../model/gestures.ts';
 import type { OfferedLie } from '../model/played.ts';
-
-type LetterOf = (value: Digest) => string | null;
+import type { MoveWords } from './moves.ts';
 
 export interface Relay {
   readonly replica: ReplicaId;
@@ -15,11 +12,10 @@ export interface Relay {
   readonly round: number | null;
 }
 
-const EXECUTED = 4;
-
-/** It is worded like an answer: "Send A to R1 and R2, and nothing to R3." */
-export function describeSelection({ choice, names }: OfferedLie, { hears, round }: Selection): string {
-  if (hears.every((option) => option === 'silence')) return 'Send nothing to anybody.';
+/** "Send A to R1 and R2, and nothing to R3." */
+export function describeSelection({ choice, names }: OfferedLie, { hears, round }: Selection): MoveWords {
+  if (hears.every((option) => option === 'silence'))
+    return { text: 'Send nothing to anybody.', move: 'You sent nothing to anybody.' };
   const hasOneValue = choice.options.filter(({ value }) => value !== null).length === 1;
   const parts = choice.options.flatMap(({ id, value }) => {
     const hearers = choice.receivers.flatMap(({ replica }, index) => (hears[index] === id ? replica : []));
@@ -27,8 +23,9 @@ export function describeSelection({ choice, names }: OfferedLie, { hears, round 
     return hearers.length === 0 ? [] : `${what} to ${endpointNames(hearers)}`;
   });
   const last = parts.length > 1 ? `, and ${parts.pop()}` : '';
-  const verb = round === null ? 'Send' : `In round ${round}, send`;
-  return `${verb} ${parts.join(', ')}${last}.`;
+  const sent = `${parts.join(', ')}${last}.`;
+  if (round === null) return { text: `Send ${sent}`, move: `You sent ${sent}` };
+  return { text: `In round ${round}, send ${sent}`, move: `In round ${round}, you sent ${sent}` };
 }
 
 /** "R1 and R2 passed your value on in round 2." */
@@ -40,30 +37,4 @@ export function describeRelays(relays: readonly Relay[], isLastRound: boolean): 
       ? `${names} got your value in the last round, too late to pass it on.`
       : `${names} did not pass your value on.`;
   });
-}
-
-/** How far the honest replicas have come in a slot: "R1 and R2 have a quorum for A". */
-export function describeProgress(frame: Frame, slot: Slot, letterOf: LetterOf): readonly string[] {
-  const undecided = frame.replicas.filter(({ behaviour, decided }) => behaviour === 'honest' && !decided);
-  const groups = groupBy(undecided, (replica) => describeSlot(replica, slot, letterOf));
-  return [...groups].flatMap(([progress, group]) =>
-    progress === null
-      ? []
-      : `${endpointNames(group.map(({ id }) => id))} ${plural(group.length, 'has', 'have')} ${progress}`,
-  );
-}
-
-function describeSlot({ glyph }: ReplicaFrame, slot: Slot, letterOf: LetterOf): string | null {
-  const entry = slotGlyph(glyph, slot);
-  if (entry === null) return null;
-  const full = entry.rings.findLast(({ count, threshold }) => count >= threshold);
-  const ring = full ?? entry.rings.find(({ count }) => count > 0);
-  const value = entry.level === EXECUTED ? entry.digest : (ring?.value ?? entry.digest);
-  const letter = value && letterOf(value);
-  if (!letter) return null;
-  if (entry.level === EXECUTED) return `executed ${letter}`;
-  if (ring === undefined || ring.answer !== undefined) return null;
-  const { count, threshold, label, counted = pluralOf(label) } = ring;
-  if (full) return `a quorum of ${counted} for ${letter}`;
-  return `only ${count} of ${threshold} ${counted} for ${letter}`;
 }

@@ -3,7 +3,7 @@ import { readJson, tabStorage, tryWrite } from '../../../app/store/state/web-sto
 import { type LessonPlace, stepId } from '../../frame/ui/lesson-place.ts';
 import type { Cue } from '../../path/model/path.ts';
 import { progressOf } from '../../path/ui/lesson-progress.ts';
-import { answeredAt, beatsOf, cueBefore, mainBeat, startOfBeat } from '../model/cues.ts';
+import { answeredAt, beatsOf, cueBefore, mainBeat, startOfBeat, withMove } from '../model/cues.ts';
 import type { PlayedStep, Shot } from '../model/played.ts';
 
 /** A sandboxed frame has no storage. */
@@ -16,7 +16,7 @@ export function rememberAnswer(place: LessonPlace): void {
 }
 
 /** The cue that shows the result of this step's question; null if the learner has not run it. */
-function givenAnswer(place: LessonPlace, step: number): Cue | null {
+export function givenAnswer(place: LessonPlace, step: number): Cue | null {
   const key = keyOf(place, step);
   const stored = inMemory.get(key) ?? readJson(key, tabStorage);
   // On a course site, the tab may still hold the answers of another student.
@@ -32,8 +32,10 @@ export function backCue(place: LessonPlace, steps: readonly PlayedStep[]): Cue |
   const played = cue && steps[cue.step - 1];
   if (!played) return cue;
   if (wasSkipped(place, played, cue.step)) return startOfBeat(cue.step, mainBeat(played));
-  if (!cue.ran || cue.did) return cue;
-  return givenAnswer(place, cue.step) ?? (place.presenting ? cue : startOfBeat(cue.step, mainBeat(played)));
+  if (cue.choice || cue.did) return cue;
+  const given = givenAnswer(place, cue.step);
+  if (!cue.ran) return given && cue.step < place.step ? withMove(played, cue, given) : cue;
+  return given ?? (place.presenting ? cue : startOfBeat(cue.step, mainBeat(played)));
 }
 
 /** The paragraphs of a step up to a beat. An explanation is among them only if the learner has seen it. */
@@ -44,13 +46,31 @@ export function toldShots(
   beat = Infinity,
 ): readonly Shot[] {
   const last = wasSkipped(place, played, step) ? mainBeat(played) : beat;
-  const beats = beatsOf(played).slice(0, last);
+  const isCurrent = step === place.step;
+  const given =
+    isCurrent && place.cue.choice ? { ...place.cue, beat: undefined, ran: true } : givenAnswer(place, step);
+  const beats = beatsOf(played, isCurrent ? place.cue : given).slice(0, last);
   if (last <= mainBeat(played)) return beats;
-  const given = givenAnswer(place, step);
-  // An unexpected action is not among the answers, and the solution must not take its place.
-  const explained =
-    given && (given.choice ?? 0) <= played.order.length && answeredAt(played, given).ran?.shot;
+  // A written answer must not take the place of the learner's own move.
+  const explained = given && (!given.did || played.attempt) && answeredAt(played, given).ran?.shot;
   return beats.toSpliced(mainBeat(played), 0, ...(explained ? [explained] : (played.proof?.lines ?? [])));
+}
+
+/** The task whose written solution the current beat goes on from, if the learner has made another move. */
+export function findReplacedTask(
+  place: LessonPlace,
+  steps: readonly PlayedStep[],
+  beat: number,
+): PlayedStep | undefined {
+  const current = steps.at(-1);
+  if (current === undefined || beatsOf(current)[beat - 1]?.startsRun) return undefined;
+  if (beat === mainBeat(current) + 1)
+    return current.answers[(place.cue.choice ?? 0) - 1]?.after === null ? current : undefined;
+  const position = steps.slice(0, -1).findLastIndex(({ isOptional }) => !isOptional) + 1;
+  const task = steps[position - 1];
+  if (beat > 1 || !task?.question?.isTask || task.after.some(({ startsRun }) => startsRun)) return undefined;
+  const chosen = task.answers[(givenAnswer(place, position)?.choice ?? 0) - 1];
+  return chosen && chosen.text !== task.solution && chosen.after !== null ? task : undefined;
 }
 
 /** True for an earlier question that the learner has never run. The beats after it would tell its answer. */

@@ -18,7 +18,7 @@ import {
   unexpectedAnswer,
 } from '../model/cues.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../model/played.ts';
-import { rememberAnswer } from './given-answers.ts';
+import { givenAnswer, rememberAnswer } from './given-answers.ts';
 
 export interface OpenStep extends AnswerState {
   readonly place: LessonPlace;
@@ -60,23 +60,28 @@ export async function playedSteps(
   place: LessonPlace,
   known: readonly PlayedStep[] = [],
 ): Promise<Pick<OpenStep, 'step' | 'steps'> | Problem> {
-  const step = await currentStep(page, place, known[place.step - 1]);
+  const step = await attemptedStep(page, place, place.step, place.cue.did, known[place.step - 1]);
   if ('problem' in step) return step;
   const earlier = await Promise.all(
-    Array.from({ length: place.step - 1 }, (_, at) => known[at] ?? playedStep(page, place, at + 1)),
+    Array.from(
+      { length: place.step - 1 },
+      (_, at) => known[at] ?? attemptedStep(page, place, at + 1, givenAnswer(place, at + 1)?.did),
+    ),
   );
   return { step, steps: [...earlier.flatMap((other) => ('problem' in other ? [] : other)), step] };
 }
 
 /** The step with the learner's attempt. If an address names an impossible one, the task opens untouched. */
-async function currentStep(
+async function attemptedStep(
   page: PageServices,
   place: LessonPlace,
+  step: number,
+  did: string | undefined,
   known?: PlayedStep,
 ): Promise<PlayedStep | Problem> {
-  const attempted = place.cue.did && (await playedStep(page, place, place.step, place.cue.did));
+  const attempted = did && (await playedStep(page, place, step, did));
   if (attempted && !('problem' in attempted)) return attempted;
-  return known && !known.attempt ? known : playedStep(page, place);
+  return known && !known.attempt ? known : playedStep(page, place, step);
 }
 
 /** True while the question is shown and no answer has run. */
@@ -157,10 +162,9 @@ function noteProgress({ place, step, chosen, ran }: OpenStep): void {
   if (isDone) noteOutcome(place.ref, stepId(place, place.step), chosen?.isRight ?? null);
 }
 
-/** In a beat, the question comes first, then a wrong answer, and then the right one. */
+/** In a beat, the question comes first, then the learner's answer, and then the lesson's own. */
 function isBack(to: OpenStep, from: OpenStep): boolean {
-  const rank = ({ step, line, ran }: OpenStep) =>
-    ran === null ? line : ran.isRight && ran !== unexpectedAnswer(step) ? 2 : 1;
+  const rank = ({ line, chosen, ran }: OpenStep) => (ran === null ? line : chosen === null ? 2 : 1);
   const moment = ({ step }: OpenStep) => step.race?.decisions.length ?? 0;
   const inBeat = rank(to) - rank(from) || moment(to) - moment(from);
   return (to.place.step - from.place.step || to.beat - from.beat || inBeat) <= 0;

@@ -65,6 +65,7 @@ export function Lesson({ place, tool }: LessonProps) {
       }
       back={back && (() => go(back))}
       main={reading.readOn ? { label: 'Continue', act: reading.readOn } : main}
+      second={isMarked && !reading.readOn ? secondButton(state, go) : undefined}
       tool={tool}
       busy={busy}
     >
@@ -88,15 +89,26 @@ export function Lesson({ place, tool }: LessonProps) {
   );
 }
 
+/** After a task, the learner may try something else, or ask for the lesson's solution. */
+function secondButton(open: OpenStep, go: (cue: Cue) => void): Press | undefined {
+  const { place, step, chosen } = open;
+  if (!step.question?.isTask || place.presenting) return undefined;
+  if (chosen?.isRight === false)
+    return { label: 'Show me how', act: () => go({ step: place.step, ran: true }) };
+  const label = chosen === null ? 'Try it myself' : step.lie ? 'Try another lie' : 'Try another way';
+  return { label, act: () => go(cueOfNextTry(open)) };
+}
+
+/** A liar's options stay as they were, because the next try seldom changes all of them. */
+function cueOfNextTry({ place, step, beat }: OpenStep): Cue {
+  const keepsOptions = (step.lie ?? step.race ?? step.hasSizes) && step.attempt;
+  return keepsOptions ? { ...place.cue, ran: false } : startOfBeat(place.step, beat);
+}
+
 function mainButton(open: OpenStep, go: (cue: Cue) => void): Press {
-  const { place, step, beat, ran } = open;
+  const { place, step, ran } = open;
   const isTask = step.question?.isTask;
-  if (isTask && ran?.isRight === false) {
-    // A liar's options stay as they were, because the next try seldom changes all of them.
-    const keepsOptions = (step.lie ?? step.race ?? step.hasSizes) && step.attempt;
-    const again = keepsOptions ? { ...place.cue, ran: false } : startOfBeat(place.step, beat);
-    return { label: 'Try again', act: () => go(again) };
-  }
+  if (isTask && ran?.isRight === false) return { label: 'Try again', act: () => go(cueOfNextTry(open)) };
   const next = cueOnPathAfter(step, place.cue, place.outline);
   if (next === null) return lastButton(place);
   const act = (): void => go(next);

@@ -3,8 +3,8 @@ import { type ReactNode, type Ref, useId } from 'react';
 import { lazyPart } from '../../../app/widgets/lazy-part.tsx';
 import { AnswerButton, Feedback } from '../../frame/ui/answers.tsx';
 import type { Cue } from '../../path/model/path.ts';
-import { shownAnswers, unexpectedAnswer } from '../model/cues.ts';
-import type { PlayedAnswer } from '../model/played.ts';
+import { shownAnswers } from '../model/cues.ts';
+import type { PlayedAnswer, PlayedStep } from '../model/played.ts';
 import { answerLanguage, answerNumber, type OpenStep } from './lesson-actions.ts';
 import { Prose } from './prose.tsx';
 
@@ -98,47 +98,62 @@ export function Running(open: OpenStep): ReactNode {
   return (
     <div data-current lang="en">
       <Feedback isRight={null} title="Watch what happens">
-        {chosen && <p>You chose {quoted(open, chosen)}</p>}
+        {chosen && <Move open={open} answer={chosen} />}
         {!chosen && ran && step.question?.isTask && <p>One solution is {quoted(open, ran)}</p>}
       </Feedback>
     </div>
   );
 }
 
-/** After a failed action the learner tries again, so the right one is not named. */
-export function Result(open: OpenStep): ReactNode {
-  const { step, chosen } = open;
-  const isTask = step.question?.isTask === true;
+/** @param children the explanation */
+export function Result({ children, ...open }: OpenStep & { readonly children?: ReactNode }): ReactNode {
+  const { step, chosen, ran } = open;
+  // A right move has no heading, because a task may ask for an attempt that has to fail.
+  if (step.question?.isTask && ran)
+    return (
+      <div className="course-feedback task-result" data-current data-right={chosen?.isRight} lang="en">
+        {chosen?.isRight === false && <strong>Not there yet</strong>}
+        {chosen ? <Move open={open} answer={chosen} /> : <p>One solution is {quoted(open, ran)}</p>}
+        {children}
+      </div>
+    );
   const right = step.answers.filter(({ isRight }) => isRight);
-  const [good, bad, none] = isTask
-    ? [
-        'Your action worked',
-        'Your action did not reach the goal',
-        `Here is ${step.attempt ? 'another' : 'a'} solution`,
-      ]
-    : ['Your prediction was right', 'Your prediction was wrong', 'You made no prediction'];
-  const namesRight = chosen === null || (!chosen.isRight && !isTask);
+  const title = chosen
+    ? `Your prediction was ${chosen.isRight ? 'right' : 'wrong'}`
+    : 'You made no prediction';
   return (
-    <div data-current lang="en">
-      <Feedback
-        isRight={chosen?.isRight ?? null}
-        title={chosen === null ? none : chosen.isRight ? good : bad}
-      >
-        {chosen && <p>You chose {quoted(open, chosen)}</p>}
-        {namesRight && right[0] && (
-          <p>
-            {right.length > 1 ? 'One' : 'The'} right answer is {quoted(open, right[0])}
-          </p>
-        )}
-        {isTask &&
-          chosen?.isRight &&
-          right[0] &&
-          chosen !== right[0] &&
-          (step.after.length > 0 || chosen === unexpectedAnswer(step)) && (
-            <p>The lesson continues with another solution: {quoted(open, right[0])}</p>
+    <>
+      <div data-current lang="en">
+        <Feedback isRight={chosen?.isRight ?? null} title={title}>
+          {chosen && <Move open={open} answer={chosen} />}
+          {!chosen?.isRight && right[0] && (
+            <p>
+              {right.length > 1 ? 'One' : 'The'} right answer is {quoted(open, right[0])}
+            </p>
           )}
-      </Feedback>
-    </div>
+        </Feedback>
+      </div>
+      {children}
+    </>
+  );
+}
+
+function Move({ open, answer }: { readonly open: OpenStep; readonly answer: PlayedAnswer }): ReactNode {
+  return (
+    <p>
+      {answer.move ? <Prose text={answer.move} /> : <>You chose {quoted(open, answer)}</>}
+      {answer.added && ` ${answer.added}`}
+    </p>
+  );
+}
+
+/** Says that the picture has left the learner's run. */
+export function OtherRun({ open, task }: { readonly open: OpenStep; readonly task: PlayedStep }): ReactNode {
+  return (
+    <p className="step-note" lang="en">
+      The picture now follows the lesson’s own move:{' '}
+      <span lang={open.place.outline.language}>“{task.solution}”</span>
+    </p>
   );
 }
 

@@ -5,11 +5,11 @@
 import { Fragment, type ReactNode } from 'react';
 import { nextPosition } from '../../path/model/step-path.ts';
 import { beatsOf, mainBeat } from '../model/cues.ts';
-import type { PlayedStep } from '../model/played.ts';
-import { toldShots } from './given-answers.ts';
-import { answerLanguage, type OpenStep } from './lesson-actions.ts';
+import type { PlayedStep, Shot } from '../model/played.ts';
+import { findReplacedTask, toldShots } from './given-answers.ts';
+import type { OpenStep } from './lesson-actions.ts';
 import { findNewTerms, Prose } from './prose.tsx';
-import { Result, Running } from './question.tsx';
+import { OtherRun, Result, Running } from './question.tsx';
 import type { Reading } from './use-reading.ts';
 import './step-text.css';
 
@@ -29,6 +29,17 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
   const shots = [...toldShots(place, step, place.step, beat), ...(isMarked && ran ? [ran.shot] : [])];
   const termsIn = findNewTerms(outline.steps[place.step - 1]?.terms ?? [], shots);
   const current = isBeatCurrent || isMarked ? shots.at(-1) : undefined;
+  const replaced = isBeatCurrent ? findReplacedTask(place, steps, beat) : undefined;
+  const paragraph = (shot: Shot): ReactNode => (
+    <p className="step-beat" lang={languageOf(shot, step, open)} data-current={shot === current || undefined}>
+      <Prose
+        text={shot.caption}
+        terms={termsIn(shot)}
+        language={outline.language}
+        isCurrent={shot === current}
+      />
+    </p>
+  );
   return (
     <div lang={outline.language}>
       {steps
@@ -52,19 +63,8 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
           // biome-ignore lint/suspicious/noArrayIndexKey: a paragraph is known by its position.
           <Fragment key={`${place.step} ${at}`}>
             {at === mainBeat(step) && <Asked step={step} />}
-            {shot === ran?.shot && <Result {...open} />}
-            <p
-              className="step-beat"
-              lang={shot === ran?.shot ? answerLanguage(open, ran) : undefined}
-              data-current={shot === current || undefined}
-            >
-              <Prose
-                text={shot.caption}
-                terms={termsIn(shot)}
-                language={outline.language}
-                isCurrent={shot === current}
-              />
-            </p>
+            {shot === ran?.shot ? <Result {...open}>{paragraph(shot)}</Result> : paragraph(shot)}
+            {replaced && shot === current && <OtherRun open={open} task={replaced} />}
             {shot.note !== null && shot.note !== shots[at - 1]?.note && (
               <p className="step-note">{shot.note}</p>
             )}
@@ -81,6 +81,11 @@ export function StepText({ open, isMarked, reading, children }: StepTextProps): 
       </div>
     </div>
   );
+}
+
+/** The narrator speaks English. */
+function languageOf(shot: Shot, { answers }: PlayedStep, { place }: OpenStep): string | undefined {
+  return answers.some((answer) => answer.isNarrated && answer.shot === shot) ? 'en' : place.outline.language;
 }
 
 interface EarlierStepProps {
@@ -100,7 +105,7 @@ function EarlierStep({ open, step, position }: EarlierStepProps): ReactNode {
         // biome-ignore lint/suspicious/noArrayIndexKey: a paragraph is known by its position.
         <Fragment key={at}>
           {at === mainBeat(step) && shot !== step.after[0] && <Asked step={step} />}
-          <p>
+          <p lang={languageOf(shot, step, open)}>
             <Prose text={shot.caption} terms={termsIn(shot)} language={open.place.outline.language} />
           </p>
         </Fragment>

@@ -8,13 +8,14 @@ import { showsAccounts } from '../../../script/model/accounts.ts';
 import { limits } from '../../../script/model/limits.ts';
 import type { ScriptLine } from '../../../script/model/lines.ts';
 import { expectedError, Mistake } from '../../../script/model/mistake.ts';
-import { claimHolds, type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import { type Delivery, parseDeliveries } from '../../model/accounts.ts';
 import type { LessonStep } from '../../model/lesson.ts';
 import type { PlayedStep } from '../../model/played.ts';
 import { REFUSALS } from '../../text/attempt.ts';
 import { describeDeliveries, describePaid } from '../../text/deliveries.ts';
-import { findAnswerAfter, startingAt, type Task, withoutLines } from '../answer-after.ts';
+import { explainMove, startingAt } from '../answer-after.ts';
+import type { Task } from '../picture-task.ts';
 import type { Replay } from '../shot.ts';
 import { letterPayments, readAccounts } from './accounts.ts';
 
@@ -58,18 +59,11 @@ export async function withDeliveries(
     highlights: [],
   };
   const isReplaced = ({ text }: ScriptLine): boolean => text.startsWith('deliver the payment ');
-  const candidates = task.step.answers.map((item, index) => ({
-    index,
-    item: withoutLines(item, isReplaced),
-  }));
-  const found = await findAnswerAfter(played, task, acted, candidates);
-  if (found === null) return { problem: REFUSALS.impossible };
-  const { index, answer } = found;
-  const goal = task.step.answers[index]?.rightIf;
-  const isSolved = answer.isRight && goal !== undefined && (await claimHolds(acted, goal));
-  const own = { ...startingAt(answer, cursor), text: describeDeliveries(made), preview };
-  const text = describePaid(readAccounts(stretchOf(acted)), acted.show, isSolved);
-  return { ...played, answers: played.answers.with(index, own), attempt: { text, shot: preview } };
+  const { index, answer } = await explainMove(played, task, acted, isReplaced);
+  const given = describeDeliveries(made);
+  const own = { ...startingAt(answer, cursor), text: `Give ${given}.`, move: `You gave ${given}.`, preview };
+  const text = describePaid(readAccounts(stretchOf(acted)), acted.show, answer.isRight);
+  return { ...played, answers: played.answers.toSpliced(index, 1, own), attempt: { text, shot: preview } };
 }
 
 /** A delivery that is not possible, such as a repeated one, is skipped. */

@@ -10,7 +10,8 @@ import type { RunPosition } from '../../../script/service/moves.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../../model/played.ts';
 import { type Decision, KEEP_SECRET, PUBLISH, parseDecisions, selectionIn } from '../../model/race.ts';
 import { REFUSALS } from '../../text/attempt.ts';
-import { findAnswerAfter, startingAt, withoutLines } from '../answer-after.ts';
+import { describePublication } from '../../text/moves.ts';
+import { explainMove, startingAt } from '../answer-after.ts';
 import { stepFocus } from '../focus/source.ts';
 import { decide, findMoment, isRaceOver, type Moment } from './moments.ts';
 import type { RaceTask } from './task.ts';
@@ -43,8 +44,13 @@ export async function withDecisions(
     }
 
     const shot = shownFrom === null ? played.shot : await showMoment(played, task, moment, shownFrom);
-    const answers = goesOn ? played.answers : await withResult(played, task, decided, next, shot);
-    if (answers === null) break;
+    const audience = moment.choice.receivers.flatMap(({ replica }, at) =>
+      selection[at] === PUBLISH ? replica : [],
+    );
+    const move = describePublication(audience);
+    const answers = goesOn
+      ? played.answers
+      : await withResult(played, task, decided, next, { preview: shot, move });
     const race = { choice: moment.choice, decisions: decisions.slice(0, index + 1) };
     return { ...played, shot, answers, race, attempt: { text: moment.choice.situation ?? '', shot } };
   }
@@ -74,7 +80,7 @@ async function showMoment(played: PlayedStep, task: RaceTask, moment: Moment, fr
 }
 
 /**
- * The answers, in which the learner's run has replaced the one with the same result. Null if none fits.
+ * The answers, in which the learner's run has replaced the one with the same result.
  * @param unasked the liar's next moment, if the race is not over at the deadline
  */
 async function withResult(
@@ -82,18 +88,12 @@ async function withResult(
   task: RaceTask,
   decided: RunPosition,
   unasked: Moment | null,
-  preview: Shot,
-): Promise<readonly PlayedAnswer[] | null> {
+  own: Pick<PlayedAnswer, 'preview' | 'move'>,
+): Promise<readonly PlayedAnswer[]> {
   // The run must end before that moment, or the lie would decide it in the learner's place.
   const cursor = unasked ? unasked.run.recording.log.index.instantStart(unasked.event.index) : decided.cursor;
   const acted = { run: decided.run, cursor };
   const isReplaced = ({ key }: ScriptLine): boolean => key === 'do' || (key === 'until' && unasked !== null);
-  const candidates = task.step.answers.map((item, index) => ({
-    index,
-    item: withoutLines(item, isReplaced),
-  }));
-  const found = await findAnswerAfter(played, task, acted, candidates);
-  if (found === null) return null;
-  const { index, answer } = found;
-  return played.answers.with(index, { ...startingAt(answer, decided.cursor), preview });
+  const { index, answer } = await explainMove(played, task, acted, isReplaced);
+  return played.answers.toSpliced(index, 1, { ...startingAt(answer, decided.cursor), ...own });
 }

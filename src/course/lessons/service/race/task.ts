@@ -7,10 +7,10 @@ import type { ScriptState } from '../../../script/service/script-state.ts';
 import type { LessonStep } from '../../model/lesson.ts';
 import type { PlayedStep } from '../../model/played.ts';
 import { selectionIn } from '../../model/race.ts';
-import type { Task } from '../answer-after.ts';
 import type { AnswerEnd } from '../answers.ts';
 import { hasRing } from '../focus/marks.ts';
 import { asDrawn } from '../focus/source.ts';
+import type { Task } from '../picture-task.ts';
 import type { Replay } from '../shot.ts';
 import { findMoment, type Moment } from './moments.ts';
 

@@ -1,4 +1,8 @@
 /** Finds the answers that a learner's gestures make, and the picture that shows each before it runs. */
+
+import { groupBy } from '../../../../core/kernel/maps/group-by.ts';
+import { endpointNames } from '../../../../core/text/names.ts';
+import type { Intervention } from '../../../../session/branches/intervention.ts';
 import { whyNotTarget } from '../../../../session/frames/fault-tools.ts';
 import type { Problem } from '../../../../session/open/call.ts';
 import { sessionFile } from '../../../../session/run/session-data.ts';
@@ -14,14 +18,20 @@ import {
   parseGestures,
 } from '../../model/gestures.ts';
 import type { PlayedAnswer, PlayedStep, Shot } from '../../model/played.ts';
-import { describeGestures, REFUSALS } from '../../text/attempt.ts';
+import { REFUSALS } from '../../text/attempt.ts';
+import { describeGestures } from '../../text/moves.ts';
 import { findAnswerAfter, startingAt } from '../answer-after.ts';
+import { narrate } from '../narrator/narrate.ts';
+import { nameMessage } from '../narrator/words.ts';
+import { describeAddedFaults } from './added.ts';
 import { listCandidates } from './candidates.ts';
 import { faultCommands, lieCommands, targetOf } from './commands.ts';
 import { type LieTask, withSelection } from './lie/selection.ts';
 import { linksCutBy, makesAnswer, meets } from './requirements.ts';
 import type { ToolAnswer, ToolTask } from './task.ts';
-import { playUnexpected } from './unexpected.ts';
+import { goalOf, runAfter } from './unexpected.ts';
+
+const RULES = ['drop-all', 'delay-all', 'link'];
 
 /** The step with the learner's attempt. A problem tells the learner why the gestures are not possible. */
 export async function withAttempt(
@@ -69,7 +79,11 @@ async function playAttempt(
   gestures: readonly Gesture[],
 ): Promise<PlayedStep> {
   const { scene, frame } = task;
-  const fitting = task.answers.filter(({ requirements }) => makesAnswer(gestures, requirements, frame));
+  const words = describeGestures(gestures, frame, (type) => nameMessage(type, task));
+  const hasMessage = gestures.some(({ target }) => frame.inFlight.some(({ id }) => id === target));
+  const fitting = task.answers
+    .filter(({ requirements }) => makesAnswer(gestures, requirements, frame))
+    .filter((answer) => !(hasMessage && needsSender(answer)));
   // Until the learner has picked one of the answers' lies, the liar is only marked as one.
   const lies =
     fitting.length > 0
@@ -80,19 +94,55 @@ async function playAttempt(
   const commands = [...lies, ...faultCommands(task, shown)];
   const acted = commands.length > 0 ? await afterCommands(scene, commands) : scene;
   const answers = [...played.answers];
-  for (const one of fitting)
-    answers[one.index] = withPreview(answers[one.index] ?? one.answer, played, await afterOpening(one, task));
-  if (fitting.length === 0) {
-    const chosen = task.tools.flatMap((tool) => chosenReplicas(gestures, tool));
-    const found = await findAnswerAfter(played, task, acted, listCandidates(task.answers, chosen));
-    const answer = found?.answer ?? (await playUnexpected(task, gestures, acted, played.shot));
-    answers.push(withPreview({ ...answer, text: describeGestures(gestures, frame) }, played, acted));
+  for (const one of fitting) {
+    // A click on a message does not make a rule for later messages.
+    const own = one.commands.filter((command) => !(hasMessage && RULES.includes(command.do)));
+    const isAsClicked = hasMessage || one.lines.every(({ text }) => /^(crash|isolate|split) /.test(text));
+    const answer = {
+      ...(answers[one.index] ?? one.answer),
+      ...(isAsClicked && scene.language === undefined && { move: words.move }),
+      added: one.end.opened === null ? describeAddedFaults(scene, one.end, own) : '',
+    };
+    answers[one.index] = withPreview(answer, played, await afterOpening(one, task));
   }
-  return {
-    ...played,
-    answers,
-    attempt: { text: describeGestures(gestures, frame), shot: stillAt(acted, played) },
-  };
+  if (fitting.length === 0) {
+    const answer = await playOwnMove(played, task, gestures, acted);
+    answers.push(withPreview({ ...answer, ...words }, played, acted));
+  }
+  return { ...played, answers, attempt: { text: words.text, shot: stillAt(acted, played) } };
+}
+
+/** True for a rule about all receivers of a sender. In a file without `when:`, one message stands for it. */
+function needsSender({ item, commands }: ToolAnswer): boolean {
+  const isAboutSender = ({ do: name, from, to }: Intervention): boolean =>
+    RULES.includes(name) && to === undefined && [from].flat().every((end) => typeof end === 'number');
+  return item.when !== undefined && commands.some(isAboutSender);
+}
+
+async function playOwnMove(
+  played: PlayedStep,
+  task: ToolTask,
+  gestures: readonly Gesture[],
+  acted: RunPosition,
+): Promise<PlayedAnswer> {
+  const chosen = task.tools.flatMap((tool) => chosenReplicas(gestures, tool));
+  const found = await findAnswerAfter(played, task, acted, listCandidates(task.answers, chosen));
+  const end = found?.end ?? (await runAfter(task, acted, chosen[0]));
+  const answer =
+    found?.answer ?? (await narrate(played, task, end, goalOf(task), describeLies(gestures, end)));
+  return { ...answer, added: describeAddedFaults(acted, end) };
+}
+
+/** The learner has chosen only the liars, and not their lies. */
+function describeLies(gestures: readonly Gesture[], { run, cursor }: RunPosition): readonly string[] {
+  const { replicas } = run.frame(cursor);
+  const byLie = groupBy(
+    chosenReplicas(gestures, 'lie'),
+    (id) => run.assembly.manifest.behaviours[replicas[id]?.behaviour ?? ''],
+  );
+  return [...byLie].flatMap(([lie, liars]) =>
+    lie ? `${liars.length > 1 ? 'Each of ' : ''}${endpointNames(liars)} now ${lie.title}` : [],
+  );
 }
 
 /** The run after the last line of an answer that the tools make. */

@@ -1,6 +1,7 @@
 /** Lists the answers with `when:` that may explain a move with the fault tools or the liar's options. */
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
-import { type Candidate, withoutLines } from '../answer-after.ts';
+import { withoutLines } from '../answer-after.ts';
+import type { Candidate } from '../picture-task.ts';
 import type { ToolAnswer } from './task.ts';
 
 /** @param chosen the replicas on which the learner has used a tool */

@@ -15,10 +15,10 @@ import { fillForParsing } from '../../../script/service/blanks.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import type { LessonStep } from '../../model/lesson.ts';
 import type { OfferedTool } from '../../model/played.ts';
-import type { Task } from '../answer-after.ts';
 import type { AnswerEnd } from '../answers.ts';
 import { hasRing } from '../focus/marks.ts';
 import { asDrawn } from '../focus/source.ts';
+import type { Task } from '../picture-task.ts';
 import type { Replay } from '../shot.ts';
 import { meets, type Requirement, requirementsOf } from './requirements.ts';
 

@@ -58,7 +58,7 @@ async function tryOnAll(task: ToolTask, plan: LiePlan, liar: number, id: OptionI
   return end && hearNext({ run: end.run, cursor: task.scene.cursor }, liar, isLie, end.cursor);
 }
 
-/** The first option that does not solve the task if all receivers hear it. */
+/** The first option that fails if all receivers hear it. With `when:`, every lie may complete the task. */
 async function findFailingOption(
   task: ToolTask,
   plan: LiePlan,
@@ -72,7 +72,7 @@ async function findFailingOption(
     const end = told && (await unlessMistake(runAfterLie(task, plan, told)));
     if (end !== null && !(await reachesGoal(task, end))) return id;
   }
-  return null;
+  return task.step.answers.some(({ when }) => when) ? (choice.options[0]?.id ?? null) : null;
 }
 
 /** An option has the letter that its value has in the file's answers, because their texts use that letter. */

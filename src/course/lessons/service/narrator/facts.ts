@@ -1,0 +1,147 @@
+/** Reads from a learner's run what has happened since the question, in the words that its step uses. */
+import type { ReplicaId } from '../../../../core/kernel/ids.ts';
+import { weightOf } from '../../../../core/kernel/members.ts';
+import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
+import { endpointNames, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
+import type { Frame } from '../../../../session/frames/frame.ts';
+import { receivedMessage } from '../../../../session/history/taken-in.ts';
+import { createTelling } from '../../../../session/narration/narrate.ts';
+import { findUnseenProposal, findWait } from '../../../../session/narration/reasons/wait.ts';
+import { ownerOf } from '../../../script/model/accounts.ts';
+import { parseClaim } from '../../../script/service/expressions.ts';
+import { listPayments } from '../../../script/service/payments.ts';
+import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import {
+  type Deed,
+  describeClients,
+  describeDeeds,
+  describeShortfalls,
+  describeUnpaid,
+  type Shortfall,
+} from '../../text/outcome.ts';
+import type { Task } from '../picture-task.ts';
+import { nameMessage, shownWords } from './words.ts';
+
+interface Outcome {
+  readonly task: Task;
+  readonly end: ScriptState;
+  readonly before: Frame;
+  readonly after: Frame;
+  /** The steps that honest replicas have taken in between. */
+  readonly steps: readonly ReplicaEvent[];
+}
+
+/** The sentences have no full stops, and some are empty. */
+export function listFacts(task: Task, end: ScriptState): readonly string[] {
+  const { scene, step } = task;
+  const after = end.run.frame(end.cursor);
+  if (after.replicas.every(({ status }) => status === 'crashed'))
+    return ['No replica was left running, so nothing more could be decided'];
+  if (after.replicas.every(({ behaviour }) => behaviour !== 'honest'))
+    return ['No honest replica is left, and a protocol makes its promises only to honest replicas'];
+  const steps = end.run.recording
+    .slice(scene.cursor, end.cursor)
+    .filter((event) => event.kind === 'replica')
+    .filter(({ replica }) => after.replicas[replica]?.behaviour === 'honest');
+  const outcome = { task, end, before: scene.run.frame(scene.cursor), after, steps };
+  const decisions = listDecisions(outcome);
+  const results = describePayments(outcome) ?? describeDeeds(decisions);
+  const deciders = decisions.map(({ replica }) => replica);
+  return [
+    ...describeDeeds(listRefusals(outcome)),
+    describeLeader(outcome),
+    ...(results.length > 0 ? results : ['Nothing new was decided']),
+    ...describeShortfalls(listShortfalls(outcome, deciders)),
+    /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
+    describeViolation(outcome),
+  ];
+}
+
+function listRefusals({ task, after, steps }: Outcome): readonly Deed[] {
+  return steps.flatMap((event) => {
+    const { from, message } = receivedMessage(event) ?? {};
+    const isFromLiar = typeof from === 'number' && after.replicas[from]?.behaviour !== 'honest';
+    if (!message || !isFromLiar || !event.effects.some(({ kind }) => kind === 'refuse')) return [];
+    return { replica: event.replica, words: `refused the ${nameMessage(message.type, task)} from R${from}` };
+  });
+}
+
+function describeLeader({ before, after }: Outcome): string {
+  const leadersIn = ({ replicas }: Frame): readonly ReplicaId[] =>
+    replicas.flatMap(({ id, glyph, status }) =>
+      status !== 'crashed' && glyph?.leaders.includes(id) && !glyph.change ? id : [],
+    );
+  const leaders = leadersIn(after);
+  const added = leaders.filter((id) => !leadersIn(before).includes(id));
+  if (added.length === 1) return `${endpointNames(added)} became the leader`;
+  const crashed = leadersIn(before).filter((id) => after.replicas[id]?.status === 'crashed');
+  return leaders.length === 0 && crashed.length > 0
+    ? 'The leader is down, and nobody has taken its place'
+    : '';
+}
+
+function listDecisions({ end, after, steps }: Outcome): readonly Deed[] {
+  return after.replicas.flatMap(({ id, decided }) => {
+    const commits = steps
+      .flatMap(({ replica, effects }) => (replica === id ? effects : []))
+      .filter((effect) => effect.kind === 'commit');
+    if (commits.length === 0) return [];
+    if (decided) return { replica: id, words: `${after.task?.did ?? 'decided'} ${decided}` };
+    const letters = commits
+      .filter(({ execute }) => execute.length > 0)
+      .flatMap(({ digest }) => end.run.recording.log.values.letterAt(digest, end.cursor) ?? []);
+    const words = letters.length > 0 ? `decided ${joinWithAnd([...new Set(letters)])}` : 'reached a decision';
+    return { replica: id, words };
+  });
+}
+
+/** Null unless the lesson has given the accounts names. */
+function describePayments({ end, after }: Outcome): readonly string[] | null {
+  const range = stretchOf(end);
+  const accounts = new Set(listPayments(range).map(({ row }) => Number(row.to)));
+  if (end.owners === undefined || accounts.size === 0) return null;
+  const deeds: Deed[] = [];
+  const unpaid: string[] = [];
+  for (const account of accounts) {
+    const name = ownerOf(account, end.owners);
+    const payers = after.replicas.filter(({ id }) =>
+      parseClaim(`R${id} has paid account ${account}`, end)(range),
+    );
+    deeds.push(...payers.map(({ id }) => ({ replica: id, words: `paid ${name}` })));
+    if (payers.length === 0) unpaid.push(name);
+  }
+  return [...describeDeeds(deeds), describeUnpaid(unpaid)];
+}
+
+function listShortfalls({ task, end, after }: Outcome, deciders: readonly ReplicaId[]): readonly Shortfall[] {
+  const telling = createTelling(end.run, after);
+  const types = end.run.assembly.manifest.messages.map(({ type }) => type);
+  return after.replicas.flatMap(({ id, behaviour, status }) => {
+    if (behaviour !== 'honest' || status === 'crashed' || deciders.includes(id)) return [];
+    const wait = findWait(id, telling) ?? findUnseenProposal(id, telling);
+    if (wait === undefined) return [];
+    const { label, value, needed, voters } = wait;
+    const count = weightOf(wait, voters);
+    if (count >= needed) return [];
+    const type = types.find((one) => one === label || pluralOf(one) === label);
+    const name = type ? nameMessage(type, task) : label;
+    const letter = value && end.run.recording.log.values.letterAt(value, end.cursor);
+    const what = `${type && needed > 1 ? pluralOf(name) : name}${letter ? ` for ${letter}` : ''}`;
+    return { replica: id, what, count, needed, missing: wait.missing.filter(({ from }) => from !== id) };
+  });
+}
+
+function describeRequests({ before, after }: Outcome): string {
+  const concerned = after.clients.filter(({ request, submitted }, index) => {
+    const earlier = before.clients[index];
+    return request !== null && (earlier?.request?.state === 'waiting' || submitted !== earlier?.submitted);
+  });
+  const waiting = concerned.filter(({ request }) => request?.state === 'waiting');
+  return describeClients(waiting.length, concerned.length);
+}
+
+function describeViolation({ end, before, after: { broken } }: Outcome): string {
+  if (!broken || broken.event < before.cursor) return '';
+  if (end.owners !== undefined && broken.property === 'agreement') return 'You have caused a fork';
+  return broken.headline ?? 'A guarantee was violated';
+}
