@@ -73,7 +73,7 @@ describe('a lie with two sides', () => {
 
   it('names who has a quorum after a selection that the file does not have', async () => {
     expect((await chosen(text, 'lie:bba')).shot.caption).toMatch(
-      /^R1 and R2 [^.]*quorum[^.]* B\. R3 [^.]* A\./,
+      /^R1 and R2 [^.]* B\..* R3 [^.]*2 of the 3 [^.]* A /,
     );
   });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatGestures, gesturesOf } from '../../../src/course/lessons/model/gestures.ts';
 import { lessonService } from '../../../src/course/lessons/service/lessons.ts';
-import { ADVICE, REFUSALS } from '../../../src/course/lessons/text/attempt.ts';
+import { REFUSALS } from '../../../src/course/lessons/text/attempt.ts';
 
 const { full } = lessonService().lessonStep;
 const WAIT = 'until: 100 ms pass';
@@ -98,12 +98,12 @@ describe('an unexpected action', () => {
   );
 
   it.each([
-    ['crash:2', 'more'],
-    ['crash:0,crash:1', 'other'],
-    ['crash:1,crash:2,crash:3', 'fewer'],
-  ])('gets advice if it fails: %s', async (did, advice) => {
+    ['crash:2', ['1', '2']],
+    ['crash:0,crash:1', ['R0']],
+    ['crash:1,crash:2,crash:3', ['3', '2']],
+  ])('ends with the part of the goal that it has missed: %s', async (did, named) => {
     const file = lesson('crash', ['crash R2, R3'], { goal: 'number of who is down = 2 and R0 is up' });
-    expect((await own(file, did)).shot.caption).toContain(ADVICE[advice]);
+    expect((await own(file, did)).shot.caption.split('. ').at(-1).match(/R?\d/g)).toEqual(named);
   });
 
   it.each([

@@ -120,21 +120,22 @@ test(
       await expect(feedback(page)).toHaveAttribute('data-right', 'true');
       await crashed(page).toEqual([1, 2]);
     },
-    'the lesson goes on from its own solution, and Back returns to the learner’s': async (page) => {
-      await pressInLesson(page);
-      await crashed(page).toEqual([2, 3]);
+    'the step goes on from the learner’s run, and Back returns through it': async (page) => {
       await pressInLesson(page);
       await expect(feedback(page)).toBeHidden();
-      for (const down of [
-        [2, 3],
-        [1, 2],
-        [1, 2],
-      ]) {
+      await crashed(page).toEqual([1, 2]);
+      for (let presses = 0; presses < 2; presses++) {
         await pressInLesson(page, button(page, 'Back'));
-        await crashed(page).toEqual(down);
+        await crashed(page).toEqual([1, 2]);
       }
       await button(page, 'Undo').click();
       await crashed(page).toEqual([1]);
+    },
+    'the lesson’s own solution plays on request': async (page) => {
+      await waitUntilIdle(page);
+      await pressInLesson(page);
+      await pressInLesson(page, button(page, 'Show me how'));
+      await crashed(page).toEqual([2, 3]);
     },
     'a liar’s options are on the ring at once, and what they begin with does not solve the task': async (
       page,

@@ -120,6 +120,7 @@ async function playStep(step: LessonStep, lesson: LessonState, key: StreamKey): 
   const played = {
     ...beats,
     ...texts,
+    solution: right?.answer.text,
     answers,
     order,
     proof,

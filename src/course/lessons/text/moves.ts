@@ -8,10 +8,14 @@ import {
   joinWithAnd,
   sentenceCase,
 } from '../../../core/text/names.ts';
-import type { Intervention } from '../../../session/branches/intervention.ts';
 import { FAULT_TOOLS, type FaultTool } from '../../../session/frames/fault-tools.ts';
 import type { Frame } from '../../../session/frames/frame.ts';
 import { chosenReplicas, crossedLinks, type Gesture } from '../model/gestures.ts';
+
+interface Command {
+  readonly do: string;
+  readonly [field: string]: unknown;
+}
 
 export interface MoveWords {
   /** It is worded like an answer: "Crash R1 and R2." */
@@ -60,7 +64,12 @@ export function describeGestures(
   const links = crossedLinks(gestures).map((ends) => `the link between ${endpointNames(ends)}`);
   const actions = [...parts, actionOn('cut', links, 'link')].filter(Boolean);
   const done = actions.map((action) => action.replace(/\w+/, (verb) => PAST[verb] ?? verb));
-  return { text: `${sentenceCase(actions.join(', and '))}.`, move: `You ${done.join(', and ')}.` };
+  return { text: `${sentenceCase(joinClauses(actions))}.`, move: `You ${joinClauses(done)}.` };
+}
+
+/** The clauses hold lists of their own, so the last one gets a comma too. */
+export function joinClauses(clauses: readonly string[]): string {
+  return clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses.join('');
 }
 
 function actionOn(verb: string, things: readonly string[], noun: string): string {
@@ -83,7 +92,7 @@ const ADDED: Readonly<Record<string, (names: string) => string>> = {
   behave: (names) => `chose how ${names} would behave`,
   say: (names) => `made ${names} send a false message`,
   alter: () => 'altered a liar’s messages',
-  read: (names) => `made ${names} time out`,
+  expire: (names) => `made ${names} time out`,
   cut: () => 'cut the other links that the picture marks',
   partition: () => 'split the network',
   link: (names) => `slowed links from ${names}`,
@@ -92,7 +101,7 @@ const ADDED: Readonly<Record<string, (names: string) => string>> = {
 };
 
 /** "The lesson also crashed R0." Empty if none of the commands is a fault. */
-export function describeAdded(commands: readonly Intervention[]): string {
+export function describeAdded(commands: readonly Command[]): string {
   const byName = groupBy(commands, (command) => command.do);
   const parts = [...byName].flatMap(([name, group]) => {
     if (name === 'drop-all' || name === 'delay-all') return group.map(describeRule);
@@ -100,10 +109,10 @@ export function describeAdded(commands: readonly Intervention[]): string {
     if (byName.has(`${name}-all`)) return [];
     return ADDED[name]?.(nameEnds(group.flatMap(({ replica, from }) => replica ?? from))) ?? [];
   });
-  return parts.length === 0 ? '' : `The lesson also ${parts.join(', and ')}.`;
+  return parts.length === 0 ? '' : `The lesson also ${joinClauses(parts)}.`;
 }
 
-function describeRule({ do: name, type = 'message', from, to }: Intervention): string {
+function describeRule({ do: name, type = 'message', from, to }: Command): string {
   const ends = `${from ? ` from ${nameEnds(from)}` : ''}${to ? ` to ${nameEnds(to)}` : ''}`;
   return `${name === 'drop-all' ? 'dropped' : 'delayed'} every ${type}${ends}`;
 }

@@ -3,6 +3,7 @@ import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { endpointNames, formatCount, joinWithAnd, plural } from '../../../core/text/names.ts';
 import type { MissingCause, MissingMessage } from '../../../session/frames/reason.ts';
+import { joinClauses } from './moves.ts';
 
 /** What one replica has done, in words that also fit several: "decided A". */
 export interface Deed {
@@ -19,7 +20,7 @@ export interface Shortfall {
   readonly missing: readonly MissingMessage[];
 }
 
-/** More groups of waiting replicas than this would not be read. */
+/** More groups of waiting replicas than this would not be read. Those with the most votes come first. */
 const MAX_WAITS = 2;
 
 const CAUSES: Readonly<Record<MissingCause, (names: string, count: number) => string>> = {
@@ -31,7 +32,7 @@ const CAUSES: Readonly<Record<MissingCause, (names: string, count: number) => st
   delayed: (names) => `what ${names} sent is delayed`,
   'in-flight': (names) => `what ${names} sent is still on its way`,
   uncounted: (names) => `what ${names} sent did not count`,
-  withheld: (names) => `${names} kept silent`,
+  withheld: (names) => `none has come from the lying ${names}`,
   other: (names) => `${names} voted differently`,
   unsent: (names) => `none has come from ${names}`,
 };
@@ -47,7 +48,7 @@ export function describeDeeds(deeds: readonly Deed[]): readonly string[] {
 /** "R3 has only 2 of the 3 votes for B that it needs, because R1 and R2 voted differently" */
 export function describeShortfalls(shortfalls: readonly Shortfall[]): readonly string[] {
   return [...groupBy(shortfalls, (one) => describeShortfall(one, 1)).values()]
-    .sort((a, b) => b.length - a.length)
+    .sort((a, b) => (b[0]?.count ?? 0) - (a[0]?.count ?? 0))
     .slice(0, MAX_WAITS)
     .flatMap((group) => {
       const names = endpointNames(group.map(({ replica }) => replica));
@@ -64,8 +65,7 @@ function describeShortfall({ what, count, needed, missing }: Shortfall, replicas
     cause ? CAUSES[cause](endpointNames(group.map(({ from }) => from)), group.length) : [],
   );
   if (needed === 1 && missing[0]?.cause === 'unsent') return `${lack} from R${missing[0].from}`;
-  const last = causes.length > 1 ? `, and ${causes.pop()}` : '';
-  return causes.length === 0 ? lack : `${lack}, because ${causes.join(', ')}${last}`;
+  return causes.length === 0 ? lack : `${lack}, because ${joinClauses(causes)}`;
 }
 
 export function describeUnpaid(names: readonly string[]): string {
@@ -94,7 +94,7 @@ const UNMET: readonly (readonly [RegExp, string])[] = [
   [/^(R\d+) times out$/, '$1 did not time out'],
   [/^(R\d+) is convicted$/, 'Nobody has proof against $1'],
   [/^somebody times out$/, 'Nobody timed out'],
-  [/^agreement is broken$/, 'No two honest replicas have decided differently'],
+  [/^agreement is broken$/, 'No honest replica contradicts another'],
 ];
 
 /** Empty if the claim has no such words. */
@@ -107,5 +107,5 @@ export function describeFaultCount(found: number, wanted: number): string {
   const faulty = `${formatCount(found, 'replica')} ${plural(found, 'is', 'are')} faulty`;
   return found > wanted
     ? `But ${faulty}, and the task can be solved with ${wanted}`
-    : `But ${faulty}, and the task takes ${wanted}`;
+    : `Only ${faulty}, and the task asks for ${wanted}`;
 }

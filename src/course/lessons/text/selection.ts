@@ -4,7 +4,7 @@ import { groupBy } from '../../../core/kernel/maps/group-by.ts';
 import { endpointNames } from '../../../core/text/names.ts';
 import type { Selection } from '../model/gestures.ts';
 import type { OfferedLie } from '../model/played.ts';
-import type { MoveWords } from './moves.ts';
+import { joinClauses, type MoveWords } from './moves.ts';
 
 export interface Relay {
   readonly replica: ReplicaId;
@@ -22,8 +22,7 @@ export function describeSelection({ choice, names }: OfferedLie, { hears, round 
     const what = value === null ? 'nothing' : hasOneValue ? choice.about.type : names.letters?.[value];
     return hearers.length === 0 ? [] : `${what} to ${endpointNames(hearers)}`;
   });
-  const last = parts.length > 1 ? `, and ${parts.pop()}` : '';
-  const sent = `${parts.join(', ')}${last}.`;
+  const sent = `${joinClauses(parts)}.`;
   if (round === null) return { text: `Send ${sent}`, move: `You sent ${sent}` };
   return { text: `In round ${round}, send ${sent}`, move: `In round ${round}, you sent ${sent}` };
 }

@@ -2,8 +2,9 @@
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { weightOf } from '../../../../core/kernel/members.ts';
 import type { ReplicaEvent } from '../../../../core/kernel/trace.ts';
-import { endpointNames, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
+import { endpointNames, groupDigits, joinWithAnd, pluralOf } from '../../../../core/text/names.ts';
 import type { Frame } from '../../../../session/frames/frame.ts';
+import type { Wait } from '../../../../session/frames/reason.ts';
 import { receivedMessage } from '../../../../session/history/taken-in.ts';
 import { createTelling } from '../../../../session/narration/narrate.ts';
 import { findUnseenProposal, findWait } from '../../../../session/narration/reasons/wait.ts';
@@ -49,10 +50,14 @@ export function listFacts(task: Task, end: ScriptState): readonly string[] {
   const deciders = decisions.map(({ replica }) => replica);
   return [
     ...describeDeeds(listRefusals(outcome)),
-    describeLeader(outcome),
+    /lead/i.test(shownWords(step)) ? describeLeader(outcome) : '',
+    ...describeDeeds(listQuorums(outcome, deciders)),
     ...(results.length > 0 ? results : ['Nothing new was decided']),
     ...describeShortfalls(listShortfalls(outcome, deciders)),
     /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
+    /\bms\b/.test(shownWords(step))
+      ? `The run has lasted ${groupDigits(Math.round(after.at / 1000))} ms`
+      : '',
     describeViolation(outcome),
   ];
 }
@@ -89,7 +94,7 @@ function listDecisions({ end, after, steps }: Outcome): readonly Deed[] {
     if (decided) return { replica: id, words: `${after.task?.did ?? 'decided'} ${decided}` };
     const letters = commits
       .filter(({ execute }) => execute.length > 0)
-      .flatMap(({ digest }) => end.run.recording.log.values.letterAt(digest, end.cursor) ?? []);
+      .flatMap(({ digest }) => (digest && end.run.recording.log.values.letterAt(digest, end.cursor)) || []);
     const words = letters.length > 0 ? `decided ${joinWithAnd([...new Set(letters)])}` : 'reached a decision';
     return { replica: id, words };
   });
@@ -119,15 +124,41 @@ function listShortfalls({ task, end, after }: Outcome, deciders: readonly Replic
   return after.replicas.flatMap(({ id, behaviour, status }) => {
     if (behaviour !== 'honest' || status === 'crashed' || deciders.includes(id)) return [];
     const wait = findWait(id, telling) ?? findUnseenProposal(id, telling);
-    if (wait === undefined) return [];
+    if (wait === undefined || isAboutToEnd(wait, after)) return [];
     const { label, value, needed, voters } = wait;
     const count = weightOf(wait, voters);
-    if (count >= needed) return [];
     const type = types.find((one) => one === label || pluralOf(one) === label);
     const name = type ? nameMessage(type, task) : label;
     const letter = value && end.run.recording.log.values.letterAt(value, end.cursor);
     const what = `${type && needed > 1 ? pluralOf(name) : name}${letter ? ` for ${letter}` : ''}`;
     return { replica: id, what, count, needed, missing: wait.missing.filter(({ from }) => from !== id) };
+  });
+}
+
+/** A wait is not worth telling if the messages that are on their way may end it. */
+function isAboutToEnd(wait: Wait, { inFlight, replicas }: Frame): boolean {
+  const willAnswer = (id: ReplicaId): boolean =>
+    replicas[id]?.behaviour === 'honest' &&
+    inFlight.some(({ to, idle, held }) => to === id && !idle && !held);
+  const coming = wait.missing
+    .filter(({ from, cause }) => !cause || cause === 'in-flight' || (cause === 'unsent' && willAnswer(from)))
+    .map(({ from }) => from);
+  return weightOf(wait, [...wait.voters, ...coming]) >= wait.needed;
+}
+
+/** The replicas that have collected a new quorum, but have not decided yet. */
+function listQuorums({ task, end, before, after }: Outcome, deciders: readonly ReplicaId[]): readonly Deed[] {
+  const quorumAt = ({ replicas }: Frame, id: ReplicaId): string | undefined => {
+    const slot = replicas[id]?.glyph?.slots[0];
+    const ring = slot?.rings.findLast(({ count, threshold, answer }) => count >= threshold && !answer);
+    const value = ring?.value ?? slot?.digest;
+    const letter = value && end.run.recording.log.values.letterAt(value, end.cursor);
+    if (!ring || !letter) return undefined;
+    return `collected enough ${ring.counted ?? pluralOf(nameMessage(ring.label, task))} for ${letter}`;
+  };
+  return after.replicas.flatMap(({ id, behaviour }) => {
+    const words = behaviour === 'honest' && !deciders.includes(id) && quorumAt(after, id);
+    return words && words !== quorumAt(before, id) ? { replica: id, words } : [];
   });
 }
 

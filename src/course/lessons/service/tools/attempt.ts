@@ -80,7 +80,8 @@ async function playAttempt(
 ): Promise<PlayedStep> {
   const { scene, frame } = task;
   const words = describeGestures(gestures, frame, (type) => nameMessage(type, task));
-  const hasMessage = gestures.some(({ target }) => frame.inFlight.some(({ id }) => id === target));
+  const isMessage = ({ target }: Gesture): boolean => frame.inFlight.some(({ id }) => id === target);
+  const hasMessage = gestures.some(isMessage);
   const fitting = task.answers
     .filter(({ requirements }) => makesAnswer(gestures, requirements, frame))
     .filter((answer) => !(hasMessage && needsSender(answer)));
@@ -97,7 +98,8 @@ async function playAttempt(
   for (const one of fitting) {
     // A click on a message does not make a rule for later messages.
     const own = one.commands.filter((command) => !(hasMessage && RULES.includes(command.do)));
-    const isAsClicked = hasMessage || one.lines.every(({ text }) => /^(crash|isolate|split) /.test(text));
+    const isAsClicked =
+      gestures.every(isMessage) || one.lines.every(({ text }) => /^(crash|isolate|split) /.test(text));
     const answer = {
       ...(answers[one.index] ?? one.answer),
       ...(isAsClicked && scene.language === undefined && { move: words.move }),

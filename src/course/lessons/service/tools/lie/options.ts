@@ -50,9 +50,8 @@ export async function offerLie(task: ToolTask, plan: LiePlan): Promise<OfferedLi
 async function tryOnAll(task: ToolTask, plan: LiePlan, liar: number, id: OptionId): Promise<Heard | null> {
   const selection = selectForAll(plan, id);
   const written = task.ends[findWritten(plan, selection) ?? -1];
-  const end =
-    written?.end ??
-    (await unlessMistake(tellLie(task, plan, selection).then((told) => runAfterLie(task, plan, told))));
+  const told = written ? null : await unlessMistake(tellLie(task, plan, selection));
+  const end = written ? written.end : told && (await unlessMistake(runAfterLie(task, plan, told)));
   const isLie = ({ to, value, about }: Heard): boolean =>
     plan.receivers.includes(to) && value !== null && about.type === (plan.lie.type ?? about.type);
   return end && hearNext({ run: end.run, cursor: task.scene.cursor }, liar, isLie, end.cursor);
