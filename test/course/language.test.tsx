@@ -29,7 +29,12 @@ async function expectLanguages(component: ReactElement): Promise<void> {
 
 it.each(['asking', 'running', 'marked'])('a lesson that is %s', async (phase) => {
   const step = good(await engine.lessonStep(LESSON, {}, 1));
-  const place = { outline: parseOutline({ id: 'own', text: LESSON }), step: 1, cue: { step: 1 }, ref: { lesson: 'own' } };
+  const place = {
+    outline: parseOutline({ id: 'own', text: LESSON }),
+    step: 1,
+    cue: { step: 1 },
+    ref: { lesson: 'own' },
+  };
   const chosen = phase === 'asking' ? null : step.answers[1];
   const open = { place, step, steps: [step], beat: 1, line: 0, chosen, ran: chosen };
   await expectLanguages(

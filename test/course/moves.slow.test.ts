@@ -37,7 +37,7 @@ async function simulate({ scene, ends = [] }, { shot, replica }) {
   const run = await PageRun.begin(readSession({ kind: 'json', value: shot.session }), null, null);
   await run.extend(() => run.length > shot.to);
   const names = new Map([...ends.flatMap(({ end }) => [...end.names]), ...scene.names, ['it', [replica]]]);
-  return { ...scene, run, cursor: shot.to, since: scene.cursor, names };
+  return { ...scene, run, show: shot.show, cursor: shot.to, since: scene.cursor, names };
 }
 
 function expectOwnFaults(did, { scene, frame }, answer, end, where) {
@@ -161,6 +161,7 @@ it.for(lessons)(
           const end = await simulate(task, answer);
           if (played.lie) expectOwnLie(did, played.lie, end, where);
           else if (played.hasDeliveries) expectOwnDeliveries(did, end, where);
+          else if (played.hasSizes) expect.soft(end.show.replace(/f = \d+|quorums|\W/g, ''), where).toBe(did);
           else if (!played.race) expectOwnFaults(did, task, answer, end, where);
           await expectTrueExplanation(task, answer, end, where);
           expectSameRunLater(answer, where);

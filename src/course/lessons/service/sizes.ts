@@ -8,7 +8,8 @@ import type { ScriptLine } from '../../script/model/lines.ts';
 import { expectedError } from '../../script/model/mistake.ts';
 import type { PlayedStep } from '../model/played.ts';
 import { readSizes, type Sizes } from '../model/sizes.ts';
-import { type Candidate, findAnswerAfter, type Task } from './answer-after.ts';
+import { findAnswerAfter } from './answer-after.ts';
+import type { Candidate, Task } from './picture-task.ts';
 
 export interface SizesTask extends Task {
   /** The line `tools:`. */
