@@ -171,7 +171,7 @@ it.each([
   [placed('at: REQUEST'), 'found 0', 9],
   [placed('at: row R1'), 'card:', 9],
   ['id: 2\n## U\nsay: So.', 'id 1', 5],
-  ['## U\nid: 1\nsay: So.', 'no other', 6],
+  ['## U\nid: 1\nsay: So.\n## V\nid: 1\nsay: So.', 'no other', 9],
   ['## U\nid: 3\nsay: So.', '"3"', 6],
 ])('%j is a mistake that names %s and its line', async (lines, named, line) => {
   await expect(playLessonText(START + lines)).rejects.toThrow(

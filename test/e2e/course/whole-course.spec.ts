@@ -6,10 +6,12 @@
  * `WALK=1366x650` before the command, it takes that window and runs every answer. `LESSONS=2,4.1` takes only
  * these chapters and lessons. CI takes only the first lesson of each chapter, and the windows take turns.
  */
+
 import { expect, type Page, test } from '@playwright/test';
 import { fromRoot } from '../../../scripts/run.mjs';
 import { serve } from '../../../scripts/static-server.mjs';
 import { arrangeLessons } from '../../../src/course/path/model/curriculum.ts';
+import { pathPositions } from '../../../src/course/path/model/step-path.ts';
 import { chosenLessons, lessons, sampleLessons } from '../../support/course.ts';
 import { isSoak } from '../../support/suite.ts';
 import { lookAtBeat } from '../support/beat-faults.ts';
@@ -57,6 +59,12 @@ for (const [turn, size] of SIZES.entries())
         if (IS_WHOLE) await leaveSummary(page);
       }
       if (IS_WHOLE) await expect(page.locator('.topics')).toBeFocused();
+      for (const lesson of IS_SAMPLE ? [] : taken)
+        for (const [at, { id, isOptional }] of lesson.steps.entries()) {
+          if (!isOptional) continue;
+          await page.goto(`${address}#/lesson/${lesson.id}/${id}`);
+          await take(page, lesson, [at + 1]);
+        }
     });
   });
 
@@ -67,9 +75,13 @@ async function leaveSummary(page: Page): Promise<void> {
   await expect(page.locator('.chapter-end')).toHaveCount(0);
 }
 
-async function take(page: Page, { id, text, steps }: (typeof lessons)[number]): Promise<void> {
+async function take(
+  page: Page,
+  { id, text, steps }: (typeof lessons)[number],
+  positions = pathPositions(steps),
+): Promise<void> {
   await waitUntilIdle(page);
-  for (let step = 1; step <= steps.length; step++) {
+  for (const step of positions) {
     const words = await page.evaluate(wordsOfStep, [text, step] as const);
     for (const [at, beat] of words.beats.entries()) {
       const where = `${id}/${steps[step - 1].id}`;

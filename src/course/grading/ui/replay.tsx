@@ -6,7 +6,6 @@ import type { ReactNode } from 'react';
 import { Shown } from '../../../app/lab/shown.tsx';
 import { Caption } from '../../../app/picture/caption.tsx';
 import type { ChallengeState } from '../../challenges/model/challenge-state.ts';
-import { DELIVER, WAIT } from '../../challenges/model/challenge-state.ts';
 import type { Grade } from '../../challenges/model/grade.ts';
 import { scoreWords } from '../../challenges/model/score.ts';
 import { challenges } from '../../challenges/ui/built-in.ts';
@@ -61,13 +60,14 @@ export function Replay({ name, grade, ...whole }: ReplayProps): ReactNode {
 export function HomeworkKey(): ReactNode {
   const { id, seed, turns } = HOMEWORK;
   const challenge = challenges.find((candidate) => candidate.id === id);
-  const moves = turns.filter((turn) => turn !== DELIVER && turn !== WAIT);
+  // The last hint spells out the solution.
+  const hint = challenge?.head.lines.findLast(({ key }) => key === 'hint');
   return (
     challenge && (
       <GameReplay
         whole={{ challenge, seed, turns, hints: 0 }}
         title={`Answer key: ${challenge.title}`}
-        summary={`${moves.join('. ')}.`}
+        summary={hint?.text ?? ''}
         exit={{ label: 'To the class', hash: '#/teach' }}
       />
     )

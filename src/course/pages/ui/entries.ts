@@ -41,8 +41,7 @@ export function exercisesAfter(lessons: readonly LessonEntry[]): readonly NavEnt
   const terms = lessons.flatMap(({ outline }) => outline.steps.flatMap((step) => step.terms));
   const last = lessons.at(-1);
   const chapter = last && chapterNumber(last.outline);
-  return [
-    ...new Set(terms.flatMap((term) => FIGURE_OF_TERM.get(term) ?? [])),
-    ...practiceAfter(lessons, chapter),
-  ];
+  // Every round of PBFT's practice asks about COMMIT, which its first lessons leave out.
+  const practice = chapter === '1' ? [] : practiceAfter(lessons, chapter);
+  return [...new Set(terms.flatMap((term) => FIGURE_OF_TERM.get(term) ?? [])), ...practice];
 }

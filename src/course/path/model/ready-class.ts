@@ -16,28 +16,34 @@ export const CLASS_PARTS: readonly ClassPart[] = [
     studentsDo: 'Students choose the moves that break Alice’s bank, and arrive at 3f + 1.',
   },
   {
-    minutes: 15,
+    minutes: 10,
     kind: 'lesson',
     id: 'one-decision',
-    studentsDo: 'They follow a payment into the log, and learn the names of PBFT’s messages.',
+    studentsDo: 'They tear a gap into the log, and try to fool the client.',
   },
   {
     minutes: 10,
-    kind: 'challenge',
-    id: 'fork-with-two',
-    studentsDo: 'They attack in pairs on their own devices, and explain why they need two liars.',
-  },
-  {
-    minutes: 20,
     kind: 'lesson',
-    id: 'primary-dies',
-    studentsDo: 'They stop the leader, and discuss what a new leader must find out.',
+    id: 'slow-or-dead',
+    studentsDo: 'They make a delay look like a crash, and split the network.',
   },
   {
     minutes: 15,
     kind: 'lesson',
+    id: 'primary-dies',
+    studentsDo: 'They stop the leader, and make its successor lose a payment.',
+  },
+  {
+    minutes: 10,
+    kind: 'lesson',
     id: 'why-commit',
-    studentsDo: 'They lose a payment again, and see how a second round of votes saves it.',
+    studentsDo: 'They lose the payment again, and see how a second round of votes saves it.',
+  },
+  {
+    minutes: 15,
+    kind: 'challenge',
+    id: 'fork-with-two',
+    studentsDo: 'They attack the full protocol in pairs, and explain why they need two liars.',
   },
 ];
 
