@@ -73,7 +73,8 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
     for (const { question, answers } of asked) {
       const right = answers.filter(({ isRight }) => isRight);
       const wrong = answers.filter(({ isRight }) => !isRight);
-      expect(wrong, question.text).not.toEqual([]);
+      // Any attempt completes a task that repeats an old trick against its repair.
+      if (!question.text.startsWith('Try your trick again')) expect(wrong, question.text).not.toEqual([]);
       expect(new Set(answers.map((answer) => answer.text)).size, question.text).toBe(answers.length);
       // Two predictions must not both be right, unless they only point at different places.
       if (!question.isTask && right[0].replica === null && !right[0].mark)

@@ -74,6 +74,13 @@ it('does not turn one delayed message into a rule for its sender', async () => {
   expect(shot.session.session.commands.map((command) => command.do)).toEqual(['submit', 'delay']);
 });
 
+it('drops all messages of a clicked sender, although each answer drops only some', async () => {
+  const text = CRASHES.replace('crash, delay', 'drop')
+    .replaceAll('do: crash', 'do: drop PRE-PREPARE to')
+    .replace('number of who is down = 2', 'nobody decides');
+  expect(await answerTo(text, 'drop:0')).toMatchObject({ isRight: true });
+});
+
 it('refuses a condition that is false of its own answer', async () => {
   expect((await play(CRASHES.replace('when: somebody', 'when: nobody'))).problem).toMatch(/line 11$/);
 });

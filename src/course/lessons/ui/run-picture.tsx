@@ -33,7 +33,14 @@ export function RunPicture({ shot, onDeliver, ...gestures }: RunPictureProps) {
   if (beside === null) return <Shown name={shot.show} since={shot.shownSince} {...gestures} />;
   const { compared, title, ownTitle, language } = beside;
   if (compared?.kind === 'inbox')
-    return <InboxPair compared={compared} labels={[title, ownTitle]} language={language} />;
+    return (
+      <InboxPair
+        payments={shot.focus?.payments}
+        compared={compared}
+        labels={[title, ownTitle]}
+        language={language}
+      />
+    );
   if (compared?.kind === 'time')
     return <TimePair compared={compared} labels={[title, ownTitle]} language={language} />;
   // A run without a focus of its own leaves out the same details as this one.

@@ -17,11 +17,13 @@ const SIGNS = { equal: Equal, 'other times': EqualApproximately, different: Equa
 
 interface InboxPairProps {
   readonly compared: InboxComparison;
+  /** By letter: the payment with its payee’s name, if the lesson has named the accounts. */
+  readonly payments?: Readonly<Record<string, string>> | undefined;
   readonly labels: Pair<string>;
   readonly language?: string | undefined;
 }
 
-export function InboxPair({ compared, labels, language }: InboxPairProps): ReactNode {
+export function InboxPair({ compared, labels, language, payments }: InboxPairProps): ReactNode {
   const { viewer, runs, verdict, key } = compared;
   const cursor = useCursor();
   const isOver = cursor >= (runs[1].at(-1)?.cursor ?? 0);
@@ -48,7 +50,7 @@ export function InboxPair({ compared, labels, language }: InboxPairProps): React
         <p className="inbox-key">
           {key.slice(0, MAX_KEY).map(({ letter, words }) => (
             <span key={letter}>
-              <ValueChip name={letter} /> {words}
+              <ValueChip name={letter} /> {payments?.[letter] ?? words}
             </span>
           ))}
         </p>
