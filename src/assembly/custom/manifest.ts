@@ -167,8 +167,9 @@ function withChecks<M extends Message, State, Recheck>(
   module: ProtocolModule,
   watch: CodeTracker,
   definition: ProtocolDefinition<M, State, Recheck>,
-  { protocol, spec }: Manifest,
+  manifest: Manifest,
 ): { protocol: Protocol<unknown>; source: ProtocolSource<Protocol<unknown>> } {
+  const { protocol, spec } = manifest;
   const { view = {}, charts, messages } = definition;
   /** By type, and by type and cause: finds the line of the last such message. */
   const senders = new Map<string, () => number | undefined>();
@@ -176,6 +177,7 @@ function withChecks<M extends Message, State, Recheck>(
   const checked = (steps: Protocol<unknown>): Protocol<unknown> =>
     pureSteps(steps, watch, (state) => stateProblem(state, view, charts?.replica !== undefined), {
       spec,
+      isSmall: isSmallProtocol(manifest),
       checkMessage: (message) => findWrongMembers(messages, message),
       onSend({ type }, input, findLine) {
         const cause = input.kind === 'message' ? Object(input.message).type : input.kind;

@@ -1,7 +1,7 @@
 /**
  * Checks that the steps of a protocol file are pure. Stepping back, links and the search all rely on that.
- * States are frozen, and steps run twice: always at first on each way through the code, and later now and
- * then.
+ * States are frozen or copied, and steps run twice: always at first on each way through the code, and later
+ * now and then.
  */
 
 import { broken } from '../../core/kernel/assert.ts';
@@ -27,6 +27,8 @@ import type { CodeTracker } from './watch.ts';
 /** What the checks know of the definition. */
 export interface DefinitionChecks {
   readonly spec?: Spec | undefined;
+  /** The small API gives handlers only copies and checks what they return, so nothing has to be frozen. */
+  readonly isSmall?: boolean;
   checkMessage?(message: Message): string | null;
   /** Is told of each message that a step sends, and how to find its line later. */
   onSend?(message: Message, input: Input, findLine: () => number | undefined): void;
@@ -49,7 +51,7 @@ export function pureSteps(
   protocol: Protocol<unknown>,
   watch: CodeTracker,
   checkState: (state: unknown) => string | null,
-  { spec, checkMessage, onSend, onReasonProblem = () => {}, reporting }: DefinitionChecks = {},
+  { spec, isSmall, checkMessage, onSend, onReasonProblem = () => {}, reporting }: DefinitionChecks = {},
 ): Protocol<unknown> {
   const toPrivate = createPrivateContext(spec);
   /** Those of the last step. */
@@ -117,6 +119,7 @@ export function pureSteps(
   }
 
   function keep(state: unknown, maxValues: number = limits.stateValues): void {
+    if (isSmall) return;
     const problem = checkState(state) ?? freezeState(state, maxValues);
     if (problem !== null) throw watch.mistake(problem);
   }
@@ -146,8 +149,8 @@ export function pureSteps(
     step(state, given, shared) {
       const ctx = toPrivate(shared.explains ? { ...shared, explains: false } : shared);
       // A state that came from another thread is no longer frozen.
-      freeze(state);
-      if (given.kind === 'message') freeze(given.message);
+      if (!isSmall) freeze(state);
+      if (!isSmall && given.kind === 'message') freeze(given.message);
       const input = given.kind === 'recover' ? { ...given, stable: { ...given.stable } } : given;
       const step = twice(
         ctx,
@@ -167,7 +170,7 @@ export function pureSteps(
         const problem =
           message && ++sent > limits.messages ? describeFlood() : checkEffect(effect, input, ctx);
         if (problem !== null) throw watch.mistake(problem, findLine(state, input, ctx, at));
-        const malformed = message && checkMessage?.(message);
+        const malformed = message && !isSmall && checkMessage?.(message);
         if (malformed) throw watch.mistake(malformed, findLine(state, input, ctx, at, message));
         if (effect.kind === 'broadcast') lastBroadcast = effect.message.type;
         // A broadcast is likelier to cause a flood than a single message of its type.

@@ -5,7 +5,7 @@
  */
 import type { Application, Snapshot } from '../kernel/application.ts';
 import { unreachable } from '../kernel/assert.ts';
-import { canonicalText, sortedKeys } from '../kernel/crypto/canonical.ts';
+import { canonicalText, label, sortedKeys } from '../kernel/crypto/canonical.ts';
 import { digestOnce, fingerprint } from '../kernel/crypto/hash.ts';
 import type { Effect, Send, SendReply } from '../kernel/effect.ts';
 import type { Digest, Hex } from '../kernel/ids.ts';
@@ -95,7 +95,7 @@ function record(value: unknown, depth: number, traced: Application['traced']): s
     const member = members[key];
     const isTraced = traced !== undefined && key === 'snapshot';
     const held = isTraced ? half(traced(member as Snapshot)) : record(member, depth + 1, traced);
-    text += `${canonicalText(key)}:${held},`;
+    text += `${label(key)}${held},`;
   }
   return `${text}}`;
 }

@@ -48,14 +48,30 @@ export function createEd25519(seed: number, curve: typeof import('./ed25519.ts')
  * HMAC to prevent.
  */
 export function createSimulated(seed: number): Authenticator {
-  const keys = memoize((signer: Signer) => digestsAfter(deriveSecret(seed, signer)));
-  const tag = (signer: Signer, digest: Digest): Signature => keys(signer)(digest);
-  return remember({
+  if (lastSigner?.seed !== seed) lastSigner = { seed, sign: createSigner(seed) };
+  const { sign } = lastSigner;
+  return {
     kind: 'simulated',
-    sign: tag,
-    verify: (signer, digest, signature) => signature === tag(signer, digest),
+    sign,
+    verify: (signer, digest, signature) => signature === sign(signer, digest),
     publicKey: (signer) => digestText(`simulated-key/${deriveSecret(seed, signer)}`),
-  });
+  };
+}
+
+/** The runs of a search have one seed and sign the same messages, so they share their signatures. */
+let lastSigner: { readonly seed: number; readonly sign: Authenticator['sign'] } | undefined;
+
+function createSigner(seed: number): Authenticator['sign'] {
+  const keys = memoize((signer: Signer) => digestsAfter(deriveSecret(seed, signer)));
+  const signed = new Map<Digest, { readonly signer: Signer; readonly signature: Signature }>();
+  return (signer, digest) => {
+    const known = signed.get(digest);
+    if (known !== undefined && known.signer === signer) return known.signature;
+    const signature = keys(signer)(digest);
+    if (signed.size >= memoryLimit) signed.clear();
+    signed.set(digest, { signer, signature });
+    return signature;
+  };
 }
 
 function deriveSecret(seed: number, signer: Signer): Hex {
@@ -64,7 +80,6 @@ function deriveSecret(seed: number, signer: Signer): Hex {
 
 /** Remembers results, and checks the shape of a signature so that `verify` never throws. */
 function remember(inner: Authenticator): Authenticator {
-  const length = inner.kind === 'simulated' ? 64 : 128;
   const good = new Map<Signature, Statement>();
   const bad = new Set<string>();
   const keep = (signature: Signature, signer: Signer, digest: Digest): void => {
@@ -79,7 +94,7 @@ function remember(inner: Authenticator): Authenticator {
       return signature;
     },
     verify(signer, digest, signature) {
-      if (typeof signature !== 'string' || signature.length !== length) return false;
+      if (typeof signature !== 'string' || signature.length !== 128) return false;
       const known = good.get(signature);
       if (known !== undefined && known.signer === signer && known.digest === digest) return true;
       const statement = `${signer}/${digest}/${signature}`;

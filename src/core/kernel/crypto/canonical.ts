@@ -78,7 +78,7 @@ function writeObject(value: object, depth: number): string {
 }
 
 /** The quoted key and its colon. The first short keys are remembered, because all messages have the same. */
-function label(key: string): string {
+export function label(key: string): string {
   let text = labels.get(key);
   if (text === undefined) {
     text = `${quote(key)}:`;

@@ -114,12 +114,13 @@ export function placeFields(
   { viewField, maxView }: Grammar,
   fields: FieldShapes,
 ): { readonly view: string | undefined; readonly slot: string | undefined } {
-  const findNumberField = (name: string, fits: (min: number, max: number) => boolean) =>
-    fields[name]?.kind === 'number'
-      ? name
-      : Object.entries(fields).find(
-          ([, shape]) => shape.kind === 'number' && fits(shape.least, shape.most),
-        )?.[0];
+  function findNumberField(name: string, fits: (min: number, max: number) => boolean): string | undefined {
+    if (fields[name]?.kind === 'number') return name;
+    return Object.keys(fields).find((other) => {
+      const shape = fields[other];
+      return shape?.kind === 'number' && fits(shape.least, shape.most);
+    });
+  }
   return {
     view: findNumberField(viewField, (_, max) => max === maxView),
     slot: findNumberField('slot', (min, max) => min === 1 && max === Number.MAX_SAFE_INTEGER),

@@ -6,6 +6,7 @@
 
 import type { FieldShape, FieldShapes, MessageContent, MessageShape } from '../../../core/kernel/grammar.ts';
 import type { ReplicaId } from '../../../core/kernel/ids.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { fewNumbers, holdsMessages } from '../forge/content.ts';
 import { placeFields } from '../forge/knowledge.ts';
 import { required } from '../local-states.ts';
@@ -70,6 +71,11 @@ export const listRecipes: readonly ListRecipe[] = [...new Set(flaws)].flatMap((f
   { source: 'invented', flaw },
 ]);
 
+/** The proofs come first, because the other fields follow them. */
+const sortFields = remembered((fields: FieldShapes) =>
+  Object.entries(fields).sort(([, a], [, b]) => +holdsMessages(b) - +holdsMessages(a)),
+);
+
 export class LieBuilder {
   private readonly cluster: WalkCluster;
   private readonly quotes: Quotes;
@@ -105,9 +111,7 @@ export class LieBuilder {
   ): Record<string, unknown> {
     const place = placeFields(this.cluster.steps.parts.manifest.grammar, fields);
     const members: Record<string, unknown> = {};
-    // The other fields follow the proofs.
-    const sorted = Object.entries(fields).sort(([, a], [, b]) => +holdsMessages(b) - +holdsMessages(a));
-    for (const [i, [name, field]] of sorted.entries()) {
+    for (const [i, [name, field]] of sortFields(fields).entries()) {
       const given = name === place.view && !isPast ? draft.view : name === place.slot ? draft.slot : null;
       members[name] =
         field.kind === 'number' && given !== null

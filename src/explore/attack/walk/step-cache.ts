@@ -138,8 +138,8 @@ export class StepCache {
       const { authenticator, manifest } = this.parts;
       const unsigned = Object.assign(content, { replica: liar });
       const signature = authenticator.sign(liar, manifest.grammar.covered(shape, unsigned));
-      // A spread that then grows would give each lie a shape of its own, which slows all code that reads it.
-      return Object.assign({}, unsigned, { signature });
+      // The digest is remembered for this object, so the receiver of a copy would compute it again.
+      return Object.assign(unsigned, { signature });
     });
   }
 
@@ -165,8 +165,8 @@ export class StepCache {
     const runner = required(this.runners[replica]);
     runner.saved = from.saved;
     if (move.kind === 'recover') runner.control({ do: 'recover', replica });
-    const { state, ...outcome } = required(runner.step(at, [move])[0]);
-    const { effects } = outcome;
+    const { state, effects, applied, root, digest } = required(runner.step(at, [move])[0]);
+    const outcome = { effects, applied, root, digest };
     this.work += limits.workPerStep;
     this.reach.effects(effects);
     const timers = this.timersAfter(from, move, effects, at);

@@ -11,6 +11,8 @@ export const limits = {
   /** Further calls of `explain` in one step are ignored, and a longer text is cut in the history. */
   explanations: 100,
   outcomeCharacters: 200,
+  /** The signed broadcasts of one type that are kept for later runs. */
+  recentBroadcasts: 4_096,
   inbox: 10_000,
   /** The values and characters in `me.state`, and how deep they may lie. */
   stateSize: 20_000,
@@ -73,7 +75,8 @@ export function copyState(state: unknown): unknown {
       for (let at = 0; at < value.length; at++) items.push(copy(value[at], depth + 1));
       return items;
     }
-    const kind = Object.getPrototypeOf(value)?.constructor?.name ?? 'Object';
+    const prototype = Object.getPrototypeOf(value);
+    const kind = prototype === Object.prototype ? 'Object' : (prototype?.constructor?.name ?? 'Object');
     if (kind !== 'Object') broken(`expected only plain objects and arrays in the state, found a ${kind}`);
     const source: Readonly<Record<string, unknown>> = Object(value);
     const members: Record<string, unknown> = {};

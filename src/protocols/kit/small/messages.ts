@@ -10,7 +10,7 @@ import { count, list, maxView, message, view } from '../messages/fields.ts';
 import { checkMembers, fail, fitsName, isBuiltInName, limits } from './checks.ts';
 import type { SmallMessages } from './types.ts';
 
-type Members = Readonly<Record<string, unknown>>;
+export type Members = Readonly<Record<string, unknown>>;
 export type WireMessage = { readonly type: string } & SignedBy & Members;
 export type WireType = MessageType<string, Fields, true>;
 
@@ -112,17 +112,23 @@ export function toWireFields(
     [...Object.keys(fields), ...(isRecord(given) && given.type ? ['type', 'from'] : [])],
     type,
   );
-  const entries = Object.entries(fields).map(([name, kind]) => {
-    const [value, place] = [given[name], `${type}.${name}`];
-    if (typeof kind === 'string') return [name, toWireNumber(kind, value, place)];
+  const members: Record<string, unknown> = {};
+  for (const name in fields) {
+    const kind = fields[name] ?? '';
+    const value = given[name];
+    const place = `${type}.${name}`;
+    if (typeof kind === 'string') {
+      members[name] = toWireNumber(kind, value, place);
+      continue;
+    }
     if (!Array.isArray(value) || value.length > replicas)
       fail(`a list of at most ${replicas} ${kind[0]} messages for ${place}`, value);
     const find = (item: unknown) =>
       findCarried(inbox, (wire) => wire.type === kind[0] && isReceivedAs(messages, wire, item)) ??
       broken(`expected only ${kind[0]} messages as me.got returns them in ${place}, found something else`);
-    return [name, Array.from(value, find)];
-  });
-  return Object.fromEntries(entries);
+    members[name] = [...value].map(find);
+  }
+  return members;
 }
 
 function toWireNumber(kind: string, value: unknown, place: string): number {
@@ -157,9 +163,10 @@ function findCarried(
   return undefined;
 }
 
-/** The sender is compared first, because that saves most of the copies. */
+/** The sender and the view are compared first, because that saves most of the copies. */
 function isReceivedAs(messages: SmallMessages, wire: WireMessage, given: unknown): boolean {
-  return isRecord(given) && given.from === wire.replica && isSame(toReceived(messages, wire), given);
+  if (!isRecord(given) || given.from !== wire.replica) return false;
+  return (wire.view === undefined || given.view === wire.view) && isSame(toReceived(messages, wire), given);
 }
 
 /** The order of a list does not count, because a handler may have sorted it. */

@@ -5,6 +5,7 @@
 import { broken } from '../../../core/kernel/assert.ts';
 import type { ClusterRules } from '../../../core/kernel/cluster.ts';
 import { isRecord } from '../../../core/kernel/crypto/signed.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
 import { digestOfValue } from '../../../core/kernel/verdicts/values.ts';
 import { inputOf } from '../steps/problems.ts';
 import { arm, type Done, disarm, type Turn } from '../steps/turn.ts';
@@ -92,12 +93,10 @@ export function runStep(parts: SmallParts, turn: Turn<SmallState>, input: Handle
 function withMessage(inbox: readonly WireMessage[], message: WireMessage): readonly WireMessage[] {
   if (inbox.length >= limits.inbox)
     broken(`expected at most ${limits.inbox} messages at a replica, found more`);
-  // The methods of a frozen list are several times slower than those of its copy.
-  const copy = [...inbox];
-  const before = copy.findLastIndex(
+  const before = inbox.findLastIndex(
     ({ replica, type }) => replica < message.replica || (replica === message.replica && type <= message.type),
   );
-  return copy.toSpliced(before + 1, 0, message);
+  return inbox.toSpliced(before + 1, 0, message);
 }
 
 function createMe(step: Step, state: unknown) {
@@ -161,13 +160,23 @@ function listReceived(
   { type, fields }: WireType,
   where: unknown,
 ): readonly object[] {
-  const names = Object.keys(fields).filter((name) => fields[name]?.kind !== 'list');
-  checkMembers(where, ['from', ...names], `the filter of ${type}`);
-  return [...turn.state.inbox]
-    .filter((message) => message.type === type && (where.view === undefined || message.view === where.view))
-    .map((message) => watchNames(turn.ctx, toReceived(messages, message)))
-    .filter((message) => fits(message, where));
+  checkMembers(where, listFilterNames(fields), `the filter of ${type}`);
+  const { view, from } = where;
+  const found: object[] = [];
+  for (const wire of turn.state.inbox) {
+    // These tests save most of the copies.
+    if (wire.type !== type || (view !== undefined && wire.view !== view)) continue;
+    if (from !== undefined && wire.replica !== from) continue;
+    const message = watchNames(turn.ctx, toReceived(messages, wire));
+    if (fits(message, where)) found.push(message);
+  }
+  return found;
 }
+
+const listFilterNames = remembered((fields: WireType['fields']) => [
+  'from',
+  ...Object.keys(fields).filter((name) => fields[name]?.kind !== 'list'),
+]);
 
 function countSigners(list: unknown, where: unknown = {}): number {
   if (!Array.isArray(list) || !list.every(isRecord)) fail('a list of messages for signers', list);

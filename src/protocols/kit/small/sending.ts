@@ -1,10 +1,19 @@
 /** `me.broadcast` and `me.send` of the small API. */
 import { broken } from '../../../core/kernel/assert.ts';
+import type { StepContext } from '../../../core/kernel/context.ts';
 import { isCount } from '../../../core/kernel/crypto/signed.ts';
-import { sign } from '../messages/signing.ts';
+import { remembered } from '../../../core/kernel/maps/remembered.ts';
+import { sign, signedDigest } from '../messages/signing.ts';
 import { broadcast, type Done, send, type Turn } from '../steps/turn.ts';
 import { fail, limits } from './checks.ts';
-import { hasRepeat, isRepeat, toWireFields, type WireMessage, type WireType } from './messages.ts';
+import {
+  hasRepeat,
+  isRepeat,
+  type Members,
+  toWireFields,
+  type WireMessage,
+  type WireType,
+} from './messages.ts';
 import type { SmallMessages } from './types.ts';
 
 export interface MessageState {
@@ -25,7 +34,7 @@ export interface Sender {
 
 export function sendToAll(sender: Sender, type: WireType, fields: unknown): Done {
   const { turn, queue } = sender;
-  const message = createMessage(sender, type, fields);
+  const message = signOnce(turn.ctx, type, readFields(sender, type, fields));
   const { addressed = [] } = turn.state;
   const others = addressed.filter((old) => !isRepeat(old.message, message));
   const hasCopy = hasOwnCopy(sender, message);
@@ -37,7 +46,7 @@ export function sendToAll(sender: Sender, type: WireType, fields: unknown): Done
 
 export function sendToOne(sender: Sender, to: number, type: WireType, fields: unknown): Done {
   const { turn, queue } = sender;
-  const message = createMessage(sender, type, fields);
+  const message = sign(turn.ctx, type, readFields(sender, type, fields));
   const { addressed = [] } = turn.state;
   const earlier = addressed.filter((old) => isRepeat(old.message, message));
   const hasCopy = hasOwnCopy(sender, message);
@@ -57,7 +66,7 @@ function hasOwnCopy({ turn, queue }: Sender, message: WireMessage): boolean {
   return hasRepeat(turn.state.inbox, message) || hasRepeat(queue, message);
 }
 
-function createMessage(sender: Sender, type: WireType, fields: unknown): WireMessage {
+function readFields(sender: Sender, type: WireType, fields: unknown): Members {
   const { turn, messages } = sender;
   const [{ inbox, addressed = [] }, { self, replicas }] = [turn.state, turn.ctx];
   if (++sender.broadcasts > limits.broadcasts)
@@ -67,5 +76,26 @@ function createMessage(sender: Sender, type: WireType, fields: unknown): WireMes
   const left = maxOwn - addressed.length;
   if (inbox.length >= left && inbox.filter(({ replica }) => replica === self).length >= left)
     broken(`expected at most ${maxOwn} messages from one replica, found a flood of ${type.type}`);
-  return sign(turn.ctx, type, toWireFields(messages, type.type, fields, { inbox, replicas }));
+  return toWireFields(messages, type.type, fields, { inbox, replicas });
+}
+
+/** By the sender and the fields. A signature stands for a carried message. */
+const recentBroadcasts = remembered((_type: WireType) => new Map<string, WireMessage>());
+
+/**
+ * A search repeats the same broadcasts in many runs. If they are one object, their digests and checks are
+ * computed only once. Single messages stay apart, because a run may send equal ones from different lines.
+ */
+function signOnce(ctx: StepContext, type: WireType, fields: Members): WireMessage {
+  let key = `${ctx.self}`;
+  for (const value of Object.values(fields))
+    key += `|${Array.isArray(value) ? value.map(({ signature }) => signature) : value}`;
+  const recent = recentBroadcasts(type);
+  const known = recent.get(key);
+  // A run with another seed has other keys.
+  if (known !== undefined && known.signature === ctx.sign(signedDigest(type, known))) return known;
+  const message = sign(ctx, type, fields);
+  if (recent.size >= limits.recentBroadcasts) recent.clear();
+  recent.set(key, message);
+  return message;
 }
