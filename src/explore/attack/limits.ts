@@ -8,7 +8,11 @@ export const limits = {
   seed: 1_000_000_000,
   minMb: 400,
   maxMb: 1_000_000,
+  /** The threads of a search on the page share this memory, which is enough for this many of them. */
   pageMb: 800,
+  pageThreads: 3,
+  /** Most searches on the page end before a second thread would be ready, so the others start this late. */
+  helperDelayMs: 1_000,
   /** Every message takes this long, unless the adversary interferes. */
   delayMs: 10,
   /** The steps of a schedule are played this far apart, so that all fit into the delay of one message. */

@@ -27,6 +27,8 @@ export interface Runner {
 export interface SearchOptions {
   /** Without it, this thread does all batches. */
   readonly runners?: readonly Runner[];
+  /** Each joins the other runners when it is ready. The search does not wait for that. */
+  readonly helpers?: readonly Promise<Runner>[];
   /** Resolves at the limit of time. It ends the wait for a runner that is in the middle of a run. */
   readonly timeUp?: Promise<void>;
   /** A clock in milliseconds. */
@@ -37,7 +39,7 @@ export interface SearchOptions {
 export async function search(
   question: SearchQuestion,
   onProgress: (progress: SearchProgress) => void,
-  { runners, timeUp, now = () => performance.now() }: SearchOptions = {},
+  { runners, helpers = [], timeUp, now = () => performance.now() }: SearchOptions = {},
 ): Promise<FoundAttack | null> {
   const started = now();
   const order = new BatchScheduler(question);
@@ -72,6 +74,11 @@ export async function search(
         if (job !== null && idle.delete(runner)) void work(runner, job);
       }
     }
+    function join(runner: Runner): void {
+      idle.add(runner);
+      handOut();
+    }
+    for (const helper of helpers) void helper.then(join);
     void timeUp?.then(end);
     handOut();
   });

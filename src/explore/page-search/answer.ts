@@ -4,7 +4,7 @@ import { verdictName } from '../../core/scenario/renamed-verdicts.ts';
 import { findPreparedRun } from '../../session/inspection/droppable-rules.ts';
 import { buildAttack, isShortest } from '../attack/attack-of.ts';
 import { summariseCoverage } from '../attack/covered-of.ts';
-import { type FoundAttack, search } from '../attack/search.ts';
+import { type FoundAttack, search as searchAlone } from '../attack/search.ts';
 import type { SearchQuestion } from '../attack/text/progress.ts';
 import { mergeReached, Reach } from '../covered/reach.ts';
 import { shortenAttack } from '../minimise/attack/shorten.ts';
@@ -14,18 +14,24 @@ import { describeRuleRun, goesOnToFork, isInnerProperty, withNames } from './rul
 import type { ReportNews, RuleQuestion, RuleRun, SearchRequest } from './types.ts';
 import { findForcedViewChange, findUnpromisedStall } from './without-verdict.ts';
 
+type Search = typeof searchAlone;
+
 const FORK_RUNS = 1000;
 
-export async function answerRequest(request: SearchRequest, report: ReportNews): Promise<void> {
-  if ('without' in request) return answerRuleQuestion(request, report);
-  const found = await findAttack(request, report);
+export async function answerRequest(
+  request: SearchRequest,
+  report: ReportNews,
+  search: Search = searchAlone,
+): Promise<void> {
+  if ('without' in request) return answerRuleQuestion(request, report, search);
+  const found = await findAttack(request, report, search);
   if (found === null) return;
   // The attack is first reported as it was found, so that Stop does not lose it.
   if (!isShortest(found)) report({ attack: await buildAttack(found, () => true) });
   report({ attack: await buildAttack(found) });
 }
 
-async function answerRuleQuestion(asked: RuleQuestion, report: ReportNews): Promise<void> {
+async function answerRuleQuestion(asked: RuleQuestion, report: ReportNews, search: Search): Promise<void> {
   const question = createQuestion(asked);
   if (asked.goal === 'forced-view-change') {
     const reach = new Reach();
@@ -36,10 +42,10 @@ async function answerRuleQuestion(asked: RuleQuestion, report: ReportNews): Prom
   if (stall !== null) return report({ run: stall });
   const prepared = await playPreparedRun(asked, question);
   if (prepared !== null) report({ run: prepared });
-  const run = prepared ?? (await searchForRun(question, report));
+  const run = prepared ?? (await searchForRun(question, report, search));
   // A run ends at its first violation, which is often a lemma of the protocol. A fork shows why that matters.
   if (run?.outcome === 'violation' && (run.brokenLemma !== null || isInnerProperty(run.verdict)))
-    await searchForRun({ ...question, goal: 'fork', budget: FORK_RUNS }, report);
+    await searchForRun({ ...question, goal: 'fork', budget: FORK_RUNS }, report, search);
 }
 
 /** Null unless a scenario has exactly the rules and the cluster of the question, and reaches its goal. */
@@ -58,9 +64,13 @@ async function playPreparedRun(asked: RuleQuestion, question: SearchQuestion): P
 }
 
 /** The run keeps the rules and the cluster that were asked about, even if it needs only some of them. */
-async function searchForRun(question: SearchQuestion, report: ReportNews): Promise<RuleRun | null> {
+async function searchForRun(
+  question: SearchQuestion,
+  report: ReportNews,
+  search: Search,
+): Promise<RuleRun | null> {
   report({ question });
-  const found = await findAttack(question, report);
+  const found = await findAttack(question, report, search);
   if (found === null) return null;
   const keepsScenario = question.sizes.length === 1 || question.bugs.length > 1;
   // Shrinking the scenario too takes seconds, and Stop must not lose the run meanwhile.
@@ -76,7 +86,11 @@ async function buildRun(found: FoundAttack, isStopped: (() => boolean) | null): 
   return describeRuleRun(withNames(session), found.verdict);
 }
 
-async function findAttack(question: SearchQuestion, report: ReportNews): Promise<FoundAttack | null> {
+async function findAttack(
+  question: SearchQuestion,
+  report: ReportNews,
+  search: Search,
+): Promise<FoundAttack | null> {
   let reached = mergeReached([]);
   const found = await search(question, (progress) => {
     reached = progress.reached;

@@ -1,4 +1,5 @@
-/** Runs a search in a worker of its own. A search never yields, so it is cancelled by ending the worker. */
+/** Runs a search in workers of its own, and cancels it by ending them. */
+import { limits } from '../attack/limits.ts';
 import { mergeReached } from '../covered/reach.ts';
 import type { ReportNews, SearchNews, SearchRequest } from './types.ts';
 
@@ -17,22 +18,36 @@ export const NO_NEWS: SearchNews = {
 /** Returns the function that cancels the search. What it has found by then stays. */
 export function startSearch(request: SearchRequest, onNews: (news: SearchNews) => void): () => void {
   let news = NO_NEWS;
-  let worker: Worker | undefined;
+  const workers: Worker[] = [];
   const report: ReportNews = (changes) => {
     if (news.isOver) return;
     news = { ...news, ...changes };
-    if (news.isOver) worker?.terminate();
+    if (news.isOver) for (const worker of workers) worker.terminate();
+    if (news.ended === null && news.elapsedMs >= limits.helperDelayMs)
+      for (const { port2 } of channels.splice(0)) startWorker(null, [port2]);
     onNews(news);
   };
   const fail = (): void => report({ problem: 'the browser did not start a worker', isOver: true });
-  report({});
-  try {
-    worker = new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' });
-    worker.addEventListener('message', ({ data }: MessageEvent<Partial<SearchNews>>) => report(data));
-    worker.addEventListener('error', fail);
-    worker.postMessage(request);
-  } catch {
-    fail();
+  function startWorker(message: SearchRequest | null, ports: MessagePort[]): void {
+    if (news.isOver) return;
+    try {
+      const worker = new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' });
+      workers.push(worker);
+      worker.addEventListener('message', ({ data }: MessageEvent<Partial<SearchNews>>) => report(data));
+      worker.addEventListener('error', fail);
+      worker.postMessage(message, ports);
+    } catch {
+      fail();
+    }
   }
+  // The exhaustive search alone is one batch, which gets all the memory.
+  const isOneBatch = 'method' in request && request.method === 'exhaustive';
+  const threads = isOneBatch ? 1 : Math.min(navigator.hardwareConcurrency || 1, limits.pageThreads);
+  const channels = Array.from({ length: threads - 1 }, () => new MessageChannel());
+  report({});
+  startWorker(
+    request,
+    channels.map(({ port1 }) => port1),
+  );
   return () => report({ isOver: true, isCancelled: true });
 }

@@ -15,10 +15,13 @@ export interface BatchResult {
   readonly cut: 'time' | 'memory' | null;
 }
 
-/** @param now a clock in milliseconds */
+/**
+ * @param onProgress the batch waits for its result, so it can let the thread read its messages
+ * @param now a clock in milliseconds
+ */
 export async function runBatch(
   batch: SearchBatch,
-  onProgress: (tally: SearchTotals) => void,
+  onProgress: (tally: SearchTotals) => unknown,
   now = () => performance.now(),
 ): Promise<BatchResult> {
   const started = now();
@@ -38,7 +41,7 @@ export async function runBatch(
     if (elapsed >= 1000 * batch.seconds) return { tally: tally(), finding: null, cut: 'time' };
     if (elapsed >= reported + limits.reportMs) {
       reported = elapsed;
-      onProgress(tally());
+      await onProgress(tally());
     }
     const finding = await searcher.run();
     runs++;
