@@ -11,13 +11,22 @@ import { createRng } from '../swarm/draw/rng.ts';
 import { createLiar } from './lies.ts';
 import { drawPlan, type StallAdversary, type StallMove, type StallPlan } from './plan.ts';
 import { createScenario, type Deciders, fastMs, RunPlayer } from './player.ts';
-import { createViewPlanner } from './views.ts';
+import { createOldVotePlanner, createViewPlanner } from './views.ts';
 
 export interface StallQuestion extends StallAdversary {
   readonly protocol: string;
   readonly runs: number;
   readonly seed: number;
+  /**
+   * Makes only some of the runs, so that two threads can share them. Those that go view by view learn from
+   * each other, so they are all in the `main` part.
+   */
+  readonly part?: 'main' | 'rest';
 }
+
+/** The first runs find most mistakes, so the main part makes all of them. */
+const firstRuns = 50;
+const plansPerOldVoteRun = 5;
 
 /** Two messages in a row overtake one on a slow link. */
 const slowMs = 2.5 * fastMs;
@@ -29,13 +38,20 @@ export async function searchStalls(
 ): Promise<StallPlan | null> {
   const rng = createRng(question.seed);
   const planByViews = createViewPlanner(question.protocol, question, createRng(question.seed));
+  const planByOldVotes = createOldVotePlanner(question.protocol, question, createRng(question.seed));
   const isDecision = getManifest(question.protocol).spec?.solves === 'decision';
   const hasViews = isDecision && question.hasTimeouts && question.settings?.length !== 0;
   // With settings, a run that goes view by view seeks either a stall or a fork, so it takes more of them.
   const plansPerViewRun = question.settings === null ? 3 : 2;
-  for (let runs = 1; runs <= question.runs; runs++) {
+  let runs = 0;
+  for (let number = 1; number <= question.runs; number++) {
     const plans = [drawPlan(rng, question)];
-    const suspect = hasViews && runs % plansPerViewRun === 0 ? await planByViews() : null;
+    const goesByViews = hasViews && number % plansPerViewRun === 0;
+    const part = goesByViews || number <= firstRuns ? 'main' : 'rest';
+    if (part !== (question.part ?? part)) continue;
+    runs++;
+    const addsOldVotes = hasViews && part === 'rest' && number % plansPerOldVoteRun === 0;
+    const suspect = goesByViews ? await planByViews() : addsOldVotes ? await planByOldVotes() : null;
     if (suspect !== null) plans.push(suspect);
     for (const plan of plans) {
       const outcome = await findOutcome(question, plan);

@@ -8,7 +8,12 @@ import { toSayContent } from '../attack/play.ts';
 import { stepsTo } from '../attack/walk/cluster.ts';
 import { Experience } from '../attack/walk/experience.ts';
 import { StepCache } from '../attack/walk/step-cache.ts';
-import { attackByViews, type ViewAdversary, type ViewAttack } from '../attack/walk/views/attack.ts';
+import {
+  attackByOldVotes,
+  attackByViews,
+  type ViewAdversary,
+  type ViewAttack,
+} from '../attack/walk/views/attack.ts';
 import { Reach } from '../covered/reach.ts';
 import type { Rng } from '../swarm/draw/rng.ts';
 import type { StallAdversary, StallMove, StallPlan } from './plan.ts';
@@ -23,6 +28,7 @@ export function createViewPlanner(
   protocol: string,
   adversary: StallAdversary,
   rng: Rng,
+  play: typeof attackByViews = attackByViews,
 ): () => Promise<StallPlan | null> {
   const experience = new Experience(rng);
   const caches = new Map<string, StepCache>();
@@ -32,7 +38,7 @@ export function createViewPlanner(
       const steps = caches.get(inputs.join()) ?? (await openCache(protocol, inputs, adversary));
       if (!caches.has(inputs.join()) && caches.size >= maxCaches) caches.clear();
       caches.set(inputs.join(), steps);
-      const attack = attackByViews(steps, faults, rng, experience);
+      const attack = play(steps, faults, rng, experience);
       if (attack.stall === null && !attack.cluster.isForked) return null;
       const { liars, down } = faults;
       const faulty = [...liars, ...down];
@@ -43,6 +49,24 @@ export function createViewPlanner(
       if (isMistake(error)) return null;
       throw error;
     }
+  };
+}
+
+/** Its runs need no faulty replica, and look only for a fork. */
+export function createOldVotePlanner(
+  protocol: string,
+  adversary: StallAdversary,
+  rng: Rng,
+): () => Promise<StallPlan | null> {
+  const draw = createViewPlanner(
+    protocol,
+    { ...adversary, shapes: [], settings: null },
+    rng,
+    attackByOldVotes,
+  );
+  return async () => {
+    const plan = await draw();
+    return plan && { ...plan, mayStall: true };
   };
 }
 

@@ -16,6 +16,13 @@ it.each([
     verdict: 'termination',
   },
   {
+    mistake: 'single votes of different views add up',
+    id: 5,
+    before: 'votes.length >= me.quorum',
+    after: "me.signers(me.got('PREPARE', { value })) >= me.quorum",
+    verdict: 'agreement',
+  },
+  {
     mistake: 'a lock never opens',
     id: 7,
     before: 'me.state.voted = true;',

@@ -71,6 +71,25 @@ export function attackByViews(
   return { cluster, stall: null };
 }
 
+/** Scatters single votes over many views, and tries whether they add up to a decision that can be undone. */
+export function attackByOldVotes(
+  steps: StepCache,
+  adversary: ViewAdversary,
+  rng: Rng,
+  experience: Experience,
+): ViewAttack {
+  const replicas = steps.starts.length;
+  const cluster = new WalkCluster(steps, adversary.liars, null);
+  const schedule = new ViewSchedule(cluster, adversary, rng, experience);
+  for (let view = 0; view < limits.leadsPerReplica * replicas; view++) {
+    schedule.play('alone', 1);
+    if (!schedule.decideByOldVotes()) continue;
+    schedule.play('decides', replicas);
+    break;
+  }
+  return { cluster, stall: null };
+}
+
 /** One replica stays in the first view and hears nothing, while the others decide in a later one. */
 function leaveBehind(
   cluster: WalkCluster,

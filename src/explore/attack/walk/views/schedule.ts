@@ -98,6 +98,25 @@ export class ViewSchedule {
     for (const step of this.probe.showLists(this.rng.pick('deceived', undecided), shapes)) this.take(step);
   }
 
+  /** Delivers the votes of all views for the last side to its last voter, if they make it decide. */
+  decideByOldVotes(): boolean {
+    const { cluster, lastSide } = this;
+    const votes = cluster.deliveries.filter(
+      ({ move }) => move.topic.role === 'vote' && move.topic.side === lastSide,
+    );
+    // A replica may stop when it decides, and a second decision needs those who have not seen the last vote.
+    const replica = this.live.find((id) => id === votes.at(-1)?.move.from);
+    if (replica === undefined) return false;
+    const steps: WalkStep[] = [];
+    for (const { move } of votes.filter(({ to }) => to === replica)) {
+      const step = cluster.peek(steps.at(-1)?.to ?? cluster.local(replica), move);
+      if (step !== null) steps.push(step);
+    }
+    const decides = steps.some(({ commits }) => commits.length > 0);
+    if (decides) for (const step of steps) this.take(step);
+    return decides;
+  }
+
   private highestView(): number {
     return Math.max(...this.live.map((id) => this.cluster.viewOf(id)));
   }
@@ -146,6 +165,7 @@ export class ViewSchedule {
       // Any first decision will do, so the adversary does not waste a view on a leader that it cannot move.
       const follows = this.style === 'decides' && this.cluster.decided.size === 0;
       if (follows || split.side === null) split.side = side;
+      if (this.style === 'alone') this.lastSide = side;
       this.viewsWithProposals.add(view);
     }
     this.aimAt(split.side);

@@ -12,8 +12,9 @@ import type { FirstCommit, WalkCluster } from '../cluster.ts';
 /**
  * How the views of a run end. With `locks`, a few replicas get as close to a decision as they can. With
  * `wasted`, the proposal reaches too few. With `decides`, a few decide. With `mixed`, the views differ.
+ * With `alone`, only the leader knows its proposal, and some leaders make none.
  */
-export type SplitStyle = 'locks' | 'wasted' | 'decides' | 'mixed';
+export type SplitStyle = 'locks' | 'wasted' | 'decides' | 'mixed' | 'alone';
 
 export interface ViewSplit {
   /** The side that the adversary wants. Null if it follows the leader. */
@@ -52,6 +53,7 @@ const fewCounts: Readonly<Record<SplitStyle, readonly number[]>> = {
   wasted: [0, 0, 1],
   mixed: [1, 1, 1, 2],
   decides: [1],
+  alone: [0],
 };
 
 /** A fork needs replicas that know nothing of the first decision, so most decisions rest on a bare quorum. */
@@ -60,6 +62,7 @@ const bareQuorumChances: Readonly<Record<SplitStyle, number>> = {
   wasted: 0,
   mixed: 0.3,
   decides: 0.85,
+  alone: 0,
 };
 
 export function drawSplit(rng: Rng, context: SplitContext): ViewSplit {
@@ -79,13 +82,14 @@ export function drawSplit(rng: Rng, context: SplitContext): ViewSplit {
   const fewCount = rng.pick('few', fewCounts[style]);
   const bareQuorum = candidates.slice(0, cluster.steps.quorum - cluster.liars.length);
   const isRough = style === 'mixed' && view > 0;
+  const informed = style === 'alone' && rng.chance('skipped', 0.25) ? [] : live;
   return {
     side: switches ? 1 - lastSide : null,
     lastPhase,
     voters: rng.chance('all-vote', 0.2) ? live : drawVoters(rng, context, candidates),
     listeners: rng.chance('few-listen', bareQuorumChances[style]) ? bareQuorum : live,
     few: candidates.slice(0, fewCount),
-    informed: isRough && rng.chance('uninformed', 0.2) ? rng.some('informed', live) : live,
+    informed: isRough && rng.chance('uninformed', 0.2) ? rng.some('informed', live) : informed,
     late: rng.chance('hears-late', style === 'mixed' ? 0.4 : 0.15) ? live : [],
     absent: isRough && rng.chance('lags', 0.3) ? [rng.pick('absent', live)] : [],
     equivocates: style === 'mixed' && rng.chance('equivocates', 0.5),
@@ -113,7 +117,7 @@ function drawSecondDecision(rng: Rng, context: SplitContext, first: FirstCommit)
 function drawLastPhase(rng: Rng, { cluster, style }: SplitContext): number {
   const { messages } = cluster.steps.parts.manifest;
   const votePhases = Math.max(1, messages.filter(({ hue }) => hue.startsWith('vote')).length);
-  if (style === 'wasted') return 0;
+  if (style === 'wasted' || style === 'alone') return 0;
   // In a chain of blocks, the only round of votes makes a lock, and later blocks decide.
   const isChain = votePhases === 1 && cluster.steps.requests.length > 0;
   if (style === 'locks') return isChain ? 1 : votePhases - 1;
