@@ -131,6 +131,8 @@ test(
       await expect(editor(page)).not.toBeFocused();
       await expect(page.locator('main :focus')).toHaveCount(1);
       await expect(page.locator('.workshop-pass')).toContainText('proof');
+      await page.getByRole('tab', { name: 'Next' }).click();
+      await expect(page.getByRole('tabpanel', { name: 'Next' })).toContainText('Stage 2');
       await page.getByLabel('Playhead').fill('0');
       await expect(page.locator('.replay-arrow')).toHaveCount(0);
       await button(page, 'Play').click();

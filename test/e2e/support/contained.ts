@@ -142,8 +142,12 @@ export const CONTAINMENT = {
     const program = [fromRoot('scripts/run-ts.mjs'), 'test/e2e/support/judge-in-node.ts'];
     const expected = JSON.parse(execFileSync(process.execPath, program, { input: JSON.stringify(cases) }));
     expect(expected.map(({ checks }) => checks.at(-1).status)).toEqual(['skipped', 'passed', 'failed']);
-    for (const [i, [source, request]] of cases.entries())
+    // Node has one thread. Here the search that passes has two workers, and the one that fails has three.
+    for (const [i, [source, request]] of cases.entries()) {
+      const cores = `{ value: ${i + 1}, configurable: true }`;
+      await page.evaluate(new Function(`Object.defineProperty(navigator, 'hardwareConcurrency', ${cores})`));
       expect(await judgeIn(page, host, source, request)).toEqual(expected[i]);
+    }
   },
 
   async 'a draft reaches neither the server nor the storage'(page, host) {

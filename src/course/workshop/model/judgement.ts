@@ -11,11 +11,20 @@ export interface JudgeRequest {
   readonly stage: string;
   /** False: only the stored attacks run. */
   readonly search: boolean;
-  /** The index of the check whose run the page wants recorded. Without it, the first that fails. */
+  /**
+   * Plays only the stored attack with this index, and records it. Otherwise the first failure is recorded.
+   */
   readonly record?: number;
 }
 
-export const judgementLimits = { text: 1_000, lines: 40, drawn: 600, checks: 41, carried: 16 } as const;
+export const judgementLimits = {
+  text: 1_000,
+  lines: 40,
+  drawn: 600,
+  checks: 41,
+  carried: 16,
+  parts: 500,
+} as const;
 
 const text = v.pipe(v.string(), v.maxLength(judgementLimits.text));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(1e9));
@@ -127,6 +136,10 @@ export const judgementSchema = v.object({
   checks: list(checkSchema, judgementLimits.checks),
   /** The runs of the search so far, out of the stage's budget. */
   runs: count,
+  /**
+   * The number of parts of the search, if the code has passed the stored attacks and must still face them.
+   */
+  parts: v.optional(v.pipe(count, v.maxValue(judgementLimits.parts))),
   recording: v.optional(recordingSchema),
 });
 

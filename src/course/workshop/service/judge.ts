@@ -4,10 +4,10 @@
  */
 import { manifestFrom, type ProtocolModule } from '../../../assembly/custom/manifest.ts';
 import { CodeTracker, createProtocolError, isMistake } from '../../../assembly/custom/watch.ts';
-import { setCustomProtocols } from '../../../assembly/known.ts';
+import { broken } from '../../../core/kernel/assert.ts';
 import { isSameData } from '../../../core/kernel/crypto/canonical.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
-import { formatCount, sentenceCase, wholeSentence } from '../../../core/text/names.ts';
+import { sentenceCase, wholeSentence } from '../../../core/text/names.ts';
 import { checkFirstRun } from '../../../explore/custom/first-run.ts';
 import { createScenario } from '../../../explore/stalls/player.ts';
 import { valueNames } from '../../../protocols/kit/small/messages.ts';
@@ -20,99 +20,124 @@ import {
 } from '../model/judgement.ts';
 import { parseStage } from '../model/parse-stage.ts';
 import { type StageVerdict, type StoredAttack, stageVerdicts, type WorkshopStage } from '../model/stage.ts';
+import { describePass } from '../model/summaries.ts';
+import { type JudgeThread, judgeOnThreads, type OnProgress } from '../workers/schedule.ts';
 import { buildReplay } from './diagram.ts';
 import { listDecisions, listWaiting, untilException } from './facts.ts';
 import type { StageRun } from './run.ts';
-import { searchStage } from './stage-search.ts';
+import { listSearchParts, registerForPlayer } from './stage-search.ts';
 import { fieldKind, playAttack } from './stored-attack.ts';
 
-type OnProgress = (judgement: StageJudgement) => void;
+interface LoadedDraft {
+  readonly module: ProtocolModule;
+  readonly stage: WorkshopStage;
+  readonly manifest: Manifest;
+  readonly watch: CodeTracker;
+}
 
 const THROWS = 'The code throws an error';
 const unplayed = { status: 'waiting', verdict: null, headline: '', replay: null } as const;
+const searchCheck = { ...unplayed, kind: 'search', title: 'Search' } as const;
 
-/** It registers the code as this thread's custom protocol, so a thread judges one file at a time. */
-export async function judgeStage(
+/** Does all the work in this thread. */
+export function judgeStage(
   module: ProtocolModule,
   request: JudgeRequest,
   onProgress: OnProgress,
 ): Promise<StageJudgement> {
-  try {
-    const stage = parseStage(request.stage, { isAssigned: true });
-    if (!stage.ok) throw createProtocolError(`${stage.problem} of the stage`);
-    return await judge(module, stage.value, request.search, onProgress);
-  } catch (error) {
-    if (!isMistake(error)) throw error;
-    const { problem = error.message, place } = error;
-    const summary = wholeSentence(problem).slice(0, judgementLimits.text);
-    return { status: 'mistake', summary, line: place?.line ?? null, checks: [], runs: 0 };
-  }
+  return judgeOnThreads(request, createJudge(module, request), () => [], onProgress);
 }
 
-async function judge(
-  module: ProtocolModule,
-  stage: WorkshopStage,
-  wantsSearch: boolean,
-  onProgress: OnProgress,
-): Promise<StageJudgement> {
+/** It registers the code as this thread's custom protocol, so a thread judges one file at a time. */
+export function createJudge(module: ProtocolModule, request: JudgeRequest): JudgeThread {
+  let draft: LoadedDraft | undefined;
+  return async (part, onProgress) => {
+    try {
+      draft ??= loadDraft(module, request);
+      if (part === null) return await judgeStored(draft, request, onProgress);
+      return await judgePart(draft, part, onProgress);
+    } catch (error) {
+      if (!isMistake(error)) throw error;
+      const { problem = error.message, place } = error;
+      const summary = wholeSentence(problem).slice(0, judgementLimits.text);
+      return { status: 'mistake', summary, line: place?.line ?? null, checks: [], runs: 0 };
+    }
+  };
+}
+
+function loadDraft(module: ProtocolModule, request: JudgeRequest): LoadedDraft {
+  const parsed = parseStage(request.stage, { isAssigned: true });
+  if (!parsed.ok) throw createProtocolError(`${parsed.problem} of the stage`);
+  const stage = parsed.value;
   const watch = new CodeTracker(module);
   watch.isSmall = true;
   const { solves, replicas, liars } = stage;
   const small = { solves, replicas, tolerates: liars > 0 ? 'liars' : 'crashes' } as const;
   const manifest = manifestFrom({ ...module, demands: { must: stage.verdicts, small } }, watch);
   if (!isSmallProtocol(manifest)) throw watch.mistake('expected a call of protocol, found defineProtocol', 1);
-  setCustomProtocols({
-    ...manifest,
-    notPromised: { ...manifest.notPromised, termination: 'each attack has its own demand' },
-  });
+  return { module, stage, manifest, watch };
+}
+
+async function judgeStored(
+  { module, stage, manifest, watch }: LoadedDraft,
+  request: JudgeRequest,
+  onProgress: OnProgress,
+): Promise<StageJudgement> {
+  registerForPlayer(manifest);
   const stored = stage.attacks.map(({ title }): StageCheck => ({ ...unplayed, kind: 'stored', title }));
-  let runs = 0;
   function report(
     status: StageJudgement['status'],
     summary: string,
-    result: Partial<StageCheck>,
+    search: StageCheck['status'],
   ): StageJudgement {
-    const search = { ...unplayed, kind: 'search', title: 'Search', status: 'skipped', ...result } as const;
-    return { status, summary, line: null, runs, checks: [...stored, ...(stage.budget > 0 ? [search] : [])] };
+    const searches = stage.budget > 0 ? [{ ...searchCheck, status: search }] : [];
+    return { status, summary, line: null, runs: 0, checks: [...stored, ...searches] };
   }
   for (const [at, attack] of stage.attacks.entries()) {
+    if (at !== (request.record ?? at)) continue;
     stored[at] = withFit(
       await checkAttack(stage, attack, manifest, watch),
       attack,
       listMissingTypes(stage, manifest),
     );
     if (stored[at].headline === THROWS) return toMistake(stored[at]);
-    onProgress(report('running', 'The stored attacks are running.', unplayed));
+    onProgress(report('running', 'The stored attacks are running.', 'waiting'));
   }
   const failed = stored.find(({ status }) => status === 'failed');
-  if (failed) return report('failed', `${failed.headline} in “${failed.title}”.`, {});
+  if (failed) return report('failed', `${failed.headline} in “${failed.title}”.`, 'skipped');
+  if (request.record !== undefined) return report('passed', 'The code withstood this attack.', 'skipped');
   checkMessages(stage, manifest, module, watch);
   await checkFirstRun(
     createScenario(
       manifest.id,
-      Array.from({ length: replicas }, (_, id) => id % 2),
+      Array.from({ length: stage.replicas }, (_, id) => id % 2),
     ),
   );
-  const withstood = `The code withstood ${formatCount(stored.length, 'stored attack')}`;
-  const caveat = `with ${replicas} replicas. That is no proof, because another attack may still break it.`;
-  if (!wantsSearch || stage.budget === 0)
-    return report('passed', `${stage.success} ${withstood}, ${caveat}`.trim(), {});
-  function onRuns(done: number): void {
-    runs = done;
-    onProgress(report('running', `${withstood}. The search goes on.`, unplayed));
-  }
-  onRuns(0);
-  const found = await searchStage(stage, manifest, onRuns);
+  const summary = describePass(stage, null);
+  if (!request.search || stage.budget === 0) return report('passed', summary, 'skipped');
+  return { ...report('passed', summary, 'waiting'), parts: listSearchParts(stage, manifest).length };
+}
+
+async function judgePart(
+  { stage, manifest }: LoadedDraft,
+  part: number,
+  onProgress: OnProgress,
+): Promise<StageJudgement> {
+  const search =
+    listSearchParts(stage, manifest)[part] ?? broken(`expected a part of the search, found ${part}`);
+  let progress: StageJudgement = { status: 'running', summary: '', line: null, checks: [], runs: 0 };
+  const found = await search((runs) => {
+    progress = { ...progress, runs };
+    onProgress(progress);
+  });
   if (found === null) {
-    const summary = `${withstood} and a search of ${formatCount(runs, 'run')}, ${caveat}`;
-    return report('passed', `${stage.success} ${summary}`.trim(), {
-      status: 'passed',
-      headline: 'The search found no attack',
-    });
+    const headline = 'The search found no attack';
+    return { ...progress, status: 'passed', checks: [{ ...searchCheck, status: 'passed', headline }] };
   }
-  const result = toResult(stage, found.run, found.verdict);
-  if (result.headline === THROWS) return toMistake({ kind: 'search', title: 'Search', ...result });
-  return report('failed', `${result.headline} in a run that the search found.`, result);
+  const check = { ...searchCheck, ...toResult(stage, found.run, found.verdict) };
+  if (check.headline === THROWS) return toMistake(check);
+  const summary = `${check.headline} in a run that the search found.`;
+  return { ...progress, status: 'failed', summary, checks: [check] };
 }
 
 /** Shows the first inputs that fail, or else the first of all. */

@@ -1,14 +1,17 @@
-/** Searches with the powers that a stage gives its adversary, first for stalls, and replays what it finds. */
+/**
+ * Searches with the powers that a stage gives its adversary, first for stalls, and replays what it finds. The
+ * search has independent parts. Its budget and its seed are fixed, so every machine gets the same parts.
+ */
 import { createProtocolError } from '../../../assembly/custom/watch.ts';
 import { setCustomProtocols } from '../../../assembly/known.ts';
 import { broken } from '../../../core/kernel/assert.ts';
 import type { Effect } from '../../../core/kernel/effect.ts';
 import type { Manifest } from '../../../core/kernel/protocol.ts';
 import { drive } from '../../../core/run/drive.ts';
+import { runBatch } from '../../../explore/attack/driver/batch.ts';
+import { generateBatches, type SearchBatch } from '../../../explore/attack/driver/plan.ts';
 import { limits as searchLimits } from '../../../explore/attack/limits.ts';
 import { readQuestion } from '../../../explore/attack/question.ts';
-import { search } from '../../../explore/attack/search.ts';
-import { attackWords } from '../../../explore/attack/text/attack.ts';
 import { countRuns } from '../../../explore/attack/text/progress.ts';
 import { shortenAttack } from '../../../explore/minimise/attack/shorten.ts';
 import { toScenario } from '../../../explore/minimise/candidates/case.ts';
@@ -25,23 +28,55 @@ interface Finding {
   readonly verdict: string | null;
 }
 
-/** Null if it finds nothing. The budget and the seed are fixed, so every machine gets the same answer. */
-export async function searchStage(
+/** Resolves with null if it finds nothing. It counts only its own runs. */
+export type SearchPart = (onRuns: (runs: number) => void) => Promise<Finding | null>;
+
+export function listSearchParts(stage: WorkshopStage, manifest: Manifest): readonly SearchPart[] {
+  const batches = listBatches(stage, manifest);
+  function toPart(batch: SearchBatch, index: number): SearchPart {
+    return (onRuns) =>
+      searchWithExceptions(manifest, (searched) => {
+        // After an exception, any later batch may find the run that shows it.
+        const tried = searched === manifest ? [batch] : batches.slice(index);
+        return searchBatches(stage, searched, tried, onRuns);
+      });
+  }
+  return [
+    (onRuns) => findStall(stage, manifest, 'main', onRuns),
+    (onRuns) => findStall(stage, manifest, 'rest', onRuns),
+    ...batches.map(toPart),
+  ];
+}
+
+/** Registers the code for the stored attacks and for the search for stalls. */
+export function registerForPlayer(manifest: Manifest): void {
+  setCustomProtocols({
+    ...manifest,
+    notPromised: { ...manifest.notPromised, termination: 'each attack has its own demand' },
+  });
+}
+
+function registerForBatches(stage: WorkshopStage, manifest: Manifest): void {
+  const lastView = stage.hasTimeouts ? limits.lastView : 0;
+  const bounded = stage.verdicts.includes('termination') ? manifest : withLastView(manifest, lastView);
+  setCustomProtocols(withTrusted(bounded, stage.trusted));
+}
+
+async function findStall(
   stage: WorkshopStage,
   manifest: Manifest,
+  part: 'main' | 'rest',
   onRuns: (runs: number) => void,
 ): Promise<Finding | null> {
+  registerForPlayer(manifest);
   const { settings, hasLiar, hasTimeouts } = findProgressDemand(stage);
   const [{ replicas, trusted }, runs] = [stage, countStallRuns(stage)];
   const [{ types }, faults] = [manifest.grammar, manifest.cluster.faultsOf(replicas)];
   const shapes = types.filter(({ type }) => hasLiar && !trusted.includes(type));
   const liesOnlyInSettings = stage.liars === 0;
   const adversary = { replicas, faults, types, shapes, hasTimeouts, settings, liesOnlyInSettings };
-  const plan = await searchStalls({ ...adversary, protocol: manifest.id, runs, seed: 1 }, onRuns);
-  if (plan === null)
-    return searchWithExceptions(manifest, (searched) =>
-      searchAll(stage, searched, (more) => onRuns(runs + more)),
-    );
+  const plan = await searchStalls({ ...adversary, protocol: manifest.id, runs, seed: 1, part }, onRuns);
+  if (plan === null) return null;
   const parts = await openRun(createScenario(manifest.id, plan.inputs));
   const player = new RunPlayer(parts, parts.run.events);
   await playPlan(player, adversary, plan);
@@ -50,36 +85,40 @@ export async function searchStage(
   return { run: parts.run, verdict: player.verdict };
 }
 
-/** The general search, which `try` uses too. */
-async function searchAll(
-  stage: WorkshopStage,
-  manifest: Manifest,
-  onRuns: (runs: number) => void,
-): Promise<Finding | null> {
-  const lastView = stage.hasTimeouts ? limits.lastView : 0;
-  const bounded = stage.verdicts.includes('termination') ? manifest : withLastView(manifest, lastView);
-  setCustomProtocols(withTrusted(bounded, stage.trusted));
+/** The batches of the general search, which `try` uses too. */
+function listBatches(stage: WorkshopStage, manifest: Manifest): readonly SearchBatch[] {
+  registerForBatches(stage, manifest);
   const { liars, budget } = stage;
   const flags = new Map(Object.entries({ protocol: manifest.id, replicas: stage.replicas, liars, budget }));
   const value = (name: string) => flags.get(name)?.toString() ?? null;
   const question = readQuestion({ value, place: String, memory: searchLimits.pageMb });
-  if (!question.ok) return broken(question.problem);
+  return question.ok ? [...generateBatches(question.value)] : broken(question.problem);
+}
+
+async function searchBatches(
+  stage: WorkshopStage,
+  manifest: Manifest,
+  batches: readonly SearchBatch[],
+  onRuns: (runs: number) => void,
+): Promise<Finding | null> {
+  registerForBatches(stage, manifest);
   let runs = 0;
-  let problem: string | null = null;
-  const found = await search(question.value, (progress) => {
-    runs = countRuns(progress);
-    problem = attackWords.cutShort(question.value, progress);
+  for (const batch of batches) {
+    const { tally, finding, cut } = await runBatch(batch, (totals) => onRuns(runs + countRuns(totals)));
+    if (cut !== null) throw createProtocolError(`expected a search that ends, found it out of ${cut}`);
+    runs += countRuns(tally);
     onRuns(runs);
-  });
-  if (found === null && problem !== null) throw createProtocolError(problem);
-  if (found === null) return null;
-  const { played, violation } = await shortenAttack(found, found.verdict, () => {
-    onRuns(runs);
-    return false;
-  });
-  const { run, engine, host } = await openRun(toScenario(played));
-  await drive(engine, host, () => run.events.length <= violation.event);
-  return { run, verdict: found.verdict };
+    if (finding === null) continue;
+    const found = { ...finding, fewestReplicas: stage.replicas };
+    const { played, violation } = await shortenAttack(found, found.verdict, () => {
+      onRuns(runs);
+      return false;
+    });
+    const { run, engine, host } = await openRun(toScenario(played));
+    await drive(engine, host, () => run.events.length <= violation.event);
+    return { run, verdict: found.verdict };
+  }
+  return null;
 }
 
 /** No timer runs from this view on. Otherwise a replica that is left alone would time out for ever. */

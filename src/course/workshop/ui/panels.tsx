@@ -4,6 +4,7 @@ import { Tabs } from 'radix-ui';
 import { type ReactNode, useState } from 'react';
 import { IconButton } from '../../../app/widgets/button.tsx';
 import { useMedia } from '../../../app/widgets/use-media.ts';
+import type { WorkshopStage } from '../model/stage.ts';
 import type { LineMap } from './debugger/lines.ts';
 import { StepView } from './debugger/step-view.tsx';
 import { RunStory } from './debugger/story.tsx';
@@ -11,7 +12,7 @@ import type { RunDebugger } from './debugger/use-debugger.ts';
 import { replaceCode } from './drafts.ts';
 import { ApiReference, Hints, StageRules } from './help.tsx';
 import { Prose } from './prose.tsx';
-import type { OpenedStage } from './stages.ts';
+import { type OpenedStage, stageName } from './stages.ts';
 
 interface TabChoice {
   /** The tabs that were chosen, the latest first. */
@@ -25,6 +26,8 @@ interface PanelsProps extends TabChoice {
   readonly place: LineMap;
   /** The judge's summary of a pass, which begins with the stage's `success`. */
   readonly pass: string | null;
+  /** The stage that the learner can read while the search goes on. */
+  readonly next: WorkshopStage | undefined;
   /** The code has changed since the attack, so the editor no longer shows the blame. */
   readonly isEdited: boolean;
   /** The card of the run. */
@@ -36,6 +39,7 @@ export function StagePanels({
   debug,
   place,
   pass,
+  next,
   isEdited,
   children,
   ...choice
@@ -44,16 +48,22 @@ export function StagePanels({
   const isBlameInSight = useMedia('(min-width: 901px)') && !isEdited;
   const [shown, onShow] = useState(Math.min(1, stage.hints.length));
   const hasHints = stage.hints.length > 0 || stage.solution !== null || stage.lesson !== null;
-  const task = stage.task.map((text) => (
-    <p key={text} lang={stage.language}>
-      <Prose text={text} />
-    </p>
-  ));
+  const task = <StageTask stage={stage} />;
   const help = {
     Rules: <StageRules stage={stage} />,
     API: <ApiReference />,
     ...(hasHints && {
       Hints: <Hints {...{ stage, shown, onShow }} onUse={(code) => replaceCode(draftKey, code)} />,
+    }),
+    ...(next && {
+      Next: (
+        <>
+          <p>
+            <strong>{stageName(next)}.</strong> {next.headline}
+          </p>
+          <StageTask stage={next} />
+        </>
+      ),
     }),
   };
   const run = {
@@ -77,6 +87,14 @@ export function StagePanels({
       <TabCard name="run" panels={isLow ? { Task: task, ...run, ...help } : run} {...choice} />
     </div>
   );
+}
+
+function StageTask({ stage }: { readonly stage: WorkshopStage }): ReactNode {
+  return stage.task.map((text) => (
+    <p key={text} lang={stage.language}>
+      <Prose text={text} />
+    </p>
+  ));
 }
 
 interface TabCardProps extends TabChoice {

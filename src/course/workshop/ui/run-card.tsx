@@ -14,7 +14,7 @@ import type { ShownStep } from '../model/recording.ts';
 import type { RunDebugger } from './debugger/use-debugger.ts';
 import { ReplayDiagram } from './replay/diagram.tsx';
 import type { OpenedStage } from './stages.ts';
-import type { JudgedCode } from './use-judge.ts';
+import { isSearching, type JudgedCode } from './use-judge.ts';
 import './replay/replay.css';
 
 interface RunCardProps {
@@ -77,6 +77,7 @@ function describeVerdict({ judged, debug: { check } }: RunCardProps): string {
   if (check?.status === 'skipped') return check.headline;
   if (status === 'mistake') return 'The code cannot be judged';
   if (status === 'passed' && !judged.isOpening) return '✓ Your protocol passes';
+  if (isSearching(judged)) return 'Your code passes the stored attacks';
   if (check?.status !== 'passed') return 'Attacking …';
   return status === 'running' ? 'Your protocol holds so far …' : 'Your protocol holds in this run';
 }
@@ -86,8 +87,8 @@ function describeProgress({ judged, code, opened: { stage } }: RunCardProps): st
   const { checks, status, runs } = judged.judgement;
   if (status === 'mistake') return 'The run is shown up to the error.';
   if (status === 'passed' && judged.isOpening) return 'Press “Attack it” to run the search as well.';
-  if (status === 'running' && runs > 0)
-    return `The search has tried ${runs} of about ${stage.budget + countStallRuns(stage)} runs.`;
+  if (isSearching(judged))
+    return `The search goes on: ${runs} of about ${stage.budget + countStallRuns(stage)} runs.`;
   if (status === 'running') return 'The attacks are running …';
   const played = checks.filter((check) => check.kind === 'stored' && check.status !== 'skipped');
   const failed = played.filter((check) => check.status === 'failed').length;

@@ -11,8 +11,8 @@ import { workshopEntry } from './entry.tsx';
 import { StagePanels } from './panels.tsx';
 import { workshopRoute } from './route.ts';
 import { RunCard } from './run-card.tsx';
-import { numberedStages, type OpenedStage } from './stages.ts';
-import { useJudge } from './use-judge.ts';
+import { numberedStages, type OpenedStage, stageAfter } from './stages.ts';
+import { isSearching, useJudge } from './use-judge.ts';
 
 /** A phone shows one of these at a time. */
 const VIEWS = ['Task', 'Code', 'Run'];
@@ -49,6 +49,17 @@ export function StageScreen({ opened }: { readonly opened: OpenedStage }): React
   const status = judged === null ? 'idle' : (judged.judgement?.status ?? 'running');
   const pass = status === 'passed' && !judged?.isOpening ? (judged?.judgement?.summary ?? null) : null;
   const hasPassed = draft?.passed === code;
+  const isHolding = isSearching(judged) || pass !== null;
+  const next = isHolding && opened.source === 'built-in' ? stageAfter(stage) : undefined;
+  const readNext = (): void => {
+    onChoose('Next');
+    setView('Task');
+  };
+  // On a phone, a failure of the search would otherwise stay hidden behind the task.
+  if (next === undefined && recent.includes('Next')) {
+    setRecent(recent.filter((tab) => tab !== 'Next'));
+    if (view === 'Task') setView('Run');
+  }
   const showsStep = debug.isStepping || recent[0] === 'Step';
   return (
     <main className="workshop" data-status={status} data-busy={status === 'running'} data-view={view}>
@@ -62,10 +73,15 @@ export function StageScreen({ opened }: { readonly opened: OpenedStage }): React
           ))}
         </nav>
         <Buttons {...{ opened, hasPassed, onRun }} />
+        {next && !hasPassed && (
+          <Button look="large" title="Read the next stage while the search goes on" onClick={readNext}>
+            Read ahead
+          </Button>
+        )}
       </div>
       <div className="workshop-cards">
         <CodePane {...{ opened, code, judged, debug, place, showsStep, line, found, onCursor, onRun }} />
-        <StagePanels {...{ opened, debug, place, pass, recent, onChoose }} isEdited={attacked !== code}>
+        <StagePanels {...{ opened, debug, place, pass, next, recent, onChoose }} isEdited={attacked !== code}>
           <RunCard {...{ opened, code, judged, debug, found }} />
         </StagePanels>
       </div>
@@ -110,7 +126,7 @@ function Buttons({
   onRun,
 }: HeadProps & { readonly onRun: () => void }): ReactNode {
   const goesOn = hasPassed && source === 'built-in' && numberedStages.includes(stage);
-  const next = numberedStages[numberedStages.indexOf(stage) + 1];
+  const next = stageAfter(stage);
   return (
     <>
       <Button

@@ -82,6 +82,10 @@ export function stageEntry(stage: WorkshopStage): NavEntry {
   return { hash: workshopRoute.hash({ stage: stage.id }), title: stageName(stage), says: stage.headline };
 }
 
+export function stageAfter(stage: WorkshopStage): WorkshopStage | undefined {
+  return numberedStages.find((other) => stageBefore(other) === stage);
+}
+
 export function stageBefore(stage: WorkshopStage): WorkshopStage | undefined {
   return numberedStages[numberedStages.indexOf(stage) - 1];
 }

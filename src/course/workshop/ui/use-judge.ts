@@ -14,6 +14,12 @@ export interface JudgedCode {
   readonly judgement: StageJudgement | null;
 }
 
+/** True if the code has passed all stored attacks, and the search has not answered yet. */
+export function isSearching(judged: JudgedCode | null): boolean {
+  if (judged?.judgement?.status !== 'running' || judged.isOpening) return false;
+  return judged.judgement.checks.every(({ kind, status }) => kind === 'search' || status === 'passed');
+}
+
 /** The learner has run this code during this visit, so the next stage may attack it by itself. */
 let lastPassed: string | null = null;
 

@@ -1,14 +1,17 @@
 /**
  * Runs one compiled draft and judges it, inside the sandboxed frame (ADR 12). The draft can change anything
- * in this thread, so the thread is used once and the page checks all that it says.
+ * in this thread, so the thread serves one draft, and the page checks all that it says.
  */
 import type { ProtocolModule } from '../../../assembly/custom/manifest.ts';
 import { describeError, setScriptAddress } from '../../../assembly/custom/watch.ts';
 import { wholeSentence } from '../../../core/text/names.ts';
 import type { StageJudgement } from '../model/judgement.ts';
-import { judgeStage } from '../service/judge.ts';
+import { createJudge } from '../service/judge.ts';
 import { withRecording } from '../service/recording/record.ts';
 import { HEARTBEAT, type JudgeTask, unjudged, workerLimits } from './messages.ts';
+import type { JudgeThread } from './schedule.ts';
+
+let thread: JudgeThread | undefined;
 
 self.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   if (port === undefined) return;
@@ -16,7 +19,7 @@ self.addEventListener('message', ({ ports: [port] }: MessageEvent) => {
   port.postMessage(HEARTBEAT);
 });
 
-async function judge({ code, request }: JudgeTask, port: MessagePort): Promise<void> {
+async function judge({ code, request, part }: JudgeTask, port: MessagePort): Promise<void> {
   const send = (judgement: StageJudgement): void => port.postMessage(JSON.stringify(judgement));
   const [isHeartbeatDue, isReportDue] = [createThrottle(), createThrottle()];
   let reported = '';
@@ -32,7 +35,8 @@ async function judge({ code, request }: JudgeTask, port: MessagePort): Promise<v
     reported = statuses;
   }
   try {
-    const judgement = await judgeStage({ ...evaluate(code), onAlive }, request, onProgress);
+    thread ??= createJudge({ ...evaluate(code), onAlive }, request);
+    const judgement = await thread(part, onProgress);
     send(withRecording(judgement, request.record));
   } catch (error) {
     send(unjudged(wholeSentence(describeError(error, 'a protocol that the simulator can run'))));

@@ -4,10 +4,12 @@ import type { JudgeRequest, StageJudgement } from '../model/judgement.ts';
 /** The compiler's answer to the text of a draft. */
 export type CompiledDraft = { readonly code: string } | { readonly mistake: StageJudgement };
 
-/** The only message to the judge's worker. It answers with heartbeats, and with judgements as JSON. */
+/** A job for the judge's worker. It answers with heartbeats, and with judgements as JSON. */
 export interface JudgeTask {
   readonly code: string;
   readonly request: JudgeRequest;
+  /** A part of the search, or null for the stored attacks. All jobs of a worker are about one draft. */
+  readonly part: number | null;
 }
 
 export const HEARTBEAT = '';

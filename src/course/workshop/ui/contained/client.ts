@@ -1,6 +1,8 @@
 /** Compiles and judges a draft. Its code runs without the network and without the page's storage (ADR 12). */
+import { limits as searchLimits } from '../../../../explore/attack/limits.ts';
 import type { JudgeRequest, StageJudgement } from '../../model/judgement.ts';
 import { type JudgeTask, unjudged } from '../../workers/messages.ts';
+import { type JudgeThread, judgeOnThreads } from '../../workers/schedule.ts';
 import { compileDraft, startCompiler } from './compiler.ts';
 import { fetchJudge, openFrame } from './frame.ts';
 import { readReports } from './reports.ts';
@@ -29,11 +31,30 @@ export async function judgeDraft(
   async function judge(): Promise<StageJudgement> {
     const [compiled, port] = await Promise.all([compileDraft(source), openFrame(done.signal)]);
     if ('mistake' in compiled) return compiled.mistake;
-    port.postMessage({ code: compiled.code, request } satisfies JudgeTask);
-    return readReports(port, onProgress, done.signal);
+    const toThread = (opened: MessagePort) => createThread(opened, compiled.code, request, done.signal);
+    const helpers = Math.min(navigator.hardwareConcurrency || 1, searchLimits.pageThreads) - 1;
+    const startHelpers = () => Array.from({ length: helpers }, () => openFrame(done.signal).then(toThread));
+    return judgeOnThreads(request, toThread(port), startHelpers, onProgress);
   }
   return new Promise<StageJudgement | null>((resolve) => {
     signal.addEventListener('abort', () => resolve(null), { signal: done.signal });
     judge().then(resolve, () => resolve(unjudged(NOT_STARTED)));
   }).finally(() => done.abort());
+}
+
+/** A worker that dies falls silent, and its job then ends with the status `mistake`. */
+function createThread(
+  port: MessagePort,
+  code: string,
+  request: JudgeRequest,
+  signal: AbortSignal,
+): JudgeThread {
+  return async (part, onProgress) => {
+    port.postMessage({ code, request, part } satisfies JudgeTask);
+    const judgement = await readReports(port, onProgress, signal);
+    port.onmessage = null;
+    // A worker that floods the page must not go on while the earlier parts finish.
+    if (judgement.status !== 'passed') port.close();
+    return judgement;
+  };
 }

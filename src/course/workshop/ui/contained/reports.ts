@@ -6,7 +6,7 @@ import { judgementSchema, type StageJudgement } from '../../model/judgement.ts';
 import { HEARTBEAT, workerLimits as limits, timedOut, unjudged } from '../../workers/messages.ts';
 import { startCountdown } from './countdown.ts';
 
-/** Resolves with the last judgement. The caller then aborts the signal. */
+/** Resolves with the last judgement of one job. The signal ends the time limits. */
 export function readReports(
   port: Pick<MessagePort, 'onmessage'>,
   onProgress: (judgement: StageJudgement) => void,
