@@ -13,12 +13,16 @@ export async function focusFaults(): Promise<string[]> {
   const { focus, frame } = quorumscope.player.store.getState();
   const isInView = (element: Element): boolean => {
     const { top, bottom, width } = element.getBoundingClientRect();
-    const room = element.closest('.board, .picture, .run-pair')?.getBoundingClientRect();
+    const room = element.closest('.board, .picture, .run-pair, .payments-key')?.getBoundingClientRect();
     return (
       width > 0 && room !== undefined && (top + bottom) / 2 > room.top && (top + bottom) / 2 < room.bottom
     );
   };
-  const strong = [...document.querySelectorAll(':is(.picture, .run-pair) [data-focus]:not([data-focus=out])')]
+  const strong = [
+    ...document.querySelectorAll(
+      ':is(.picture, .run-pair, .payments-key) [data-focus]:not([data-focus=out])',
+    ),
+  ]
     .filter(isInView)
     .flatMap((element) => element.getAttribute('data-marks')?.split('|') ?? []);
   const diagram = document.querySelector<WatchedCanvas>('.timeline.is-figure canvas');

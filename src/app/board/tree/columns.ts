@@ -18,6 +18,8 @@ export interface ColumnRequest extends Pick<TreeBoard, 'brackets'> {
   readonly opened?: string | undefined;
   /** The blocks that a lesson's step has in focus. */
   readonly named?: readonly BoardBlock[];
+  /** True if the blocks become narrow before any are folded, because a lesson counts them. */
+  readonly avoidsFolds?: boolean | undefined;
   /** The block that the narrator's step is about. */
   readonly subject?: string | null | undefined;
 }

@@ -22,10 +22,12 @@ export interface TreeItem {
 
 /** In units of the font. From this width on, a block always has the word for its number. */
 const WIDE = 60;
-const MIN_WIDTH = 4.1;
+/** The least width of a block, and the least gap between two. */
+const USUAL = { block: 4.1, gap: 1.3 };
+const NARROW = { block: 1.9, gap: 0.9 };
 /** The words of a fold stand above and below the arrows, so they may reach into the gaps. */
 const FOLD_WIDTH = 2.8;
-const GAP = { least: 1.3, most: 2.4 } as const;
+const MAX_GAP = 2.4;
 
 /** Each comes after its parent. The blocks give up the word for their number before the tree folds. */
 export function layoutItems(
@@ -35,8 +37,16 @@ export function layoutItems(
   font: number,
 ) {
   const worded = placeItems(board, branches, width, font);
-  const isWhole = worded.items.every(({ isFold }) => !isFold);
-  return isWhole || width >= WIDE * font ? worded : placeItems({ ...board, axis: '' }, branches, width, font);
+  if (isWhole(worded.items) || width >= WIDE * font) return worded;
+  const bare = { ...board, axis: '' };
+  const numbered = placeItems(bare, branches, width, font);
+  if (isWhole(numbered.items) || !board.avoidsFolds) return numbered;
+  const narrow = placeItems(bare, branches, width, font, NARROW);
+  return isWhole(narrow.items) ? narrow : numbered;
+}
+
+function isWhole(items: readonly TreeItem[]): boolean {
+  return items.every(({ isFold }) => !isFold);
 }
 
 function placeItems(
@@ -44,6 +54,7 @@ function placeItems(
   branches: readonly TreeBranch[],
   width: number,
   font: number,
+  least = USUAL,
 ) {
   const { axis } = board;
   const widths = new Map<number, number>();
@@ -55,14 +66,14 @@ function placeItems(
     const known = widths.get(from) ?? Math.max(0, ...labels().map((block) => labelWidth(block, axis, font)));
     widths.set(from, known);
     const tab = Math.max(0, ...labels().map((block) => tabWidth(block, font)));
-    return Math.max(MIN_WIDTH * font, known + tab);
+    return Math.max(least.block * font, known + tab);
   };
   // Half a gap stays free at each end, for the notes and for the arrow to a block that is left out.
   const gapOf = (some: readonly TreeColumn[]): number =>
     (width - some.reduce((sum, column) => sum + missedWidthOf(column) + widthOf(column), 0)) / some.length;
-  const columns = chooseColumns(branches, board, (some) => gapOf(some) >= GAP.least * font);
-  const gap = Math.min(gapOf(columns), GAP.most * font);
-  let right = -gap + (GAP.least * font) / 2;
+  const columns = chooseColumns(branches, board, (some) => gapOf(some) >= least.gap * font);
+  const gap = Math.min(gapOf(columns), MAX_GAP * font);
+  let right = -gap + (least.gap * font) / 2;
   const places = columns.map((column) => {
     const left = right + gap + missedWidthOf(column);
     right = left + widthOf(column);

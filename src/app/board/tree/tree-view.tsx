@@ -34,8 +34,8 @@ export function TreeView({ board: whole, room, isCentred }: TreeViewProps) {
   const named = useMemo(() => board.blocks.filter(({ id }) => marks?.[markKey.block(id)]), [board, marks]);
   const subject = useUi((state) => (selectIsNarrated(state) ? state.frame?.subject?.value : null));
   const { rows, tree } = useMemo(
-    () => fitTree({ ...board, opened, named, subject }, { width, height, font }),
-    [board, opened, named, subject, width, height, font],
+    () => fitTree({ ...board, opened, named, subject, avoidsFolds: isCentred }, { width, height, font }),
+    [board, opened, named, subject, isCentred, width, height, font],
   );
   const above = isCentred ? spaceAbove((rows?.top || height) - tree.height, font) : 0;
   return (

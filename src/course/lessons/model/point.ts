@@ -1,8 +1,12 @@
 /** The point of a beat, and where its parts are drawn. A part that the picture already shows has no place. */
+import type { ReplicaId } from '../../../core/kernel/ids.ts';
 import type { Explanation, QuorumGroup, ShownPart } from '../../../session/frames/reason.ts';
 
 export interface PlacedExplanation extends Explanation {
-  /** They are outlined on the ring, or on the rows of a board that is shown alone. */
+  /** The replica that recorded it. Absent for written relations. */
+  readonly replica?: ReplicaId;
+  /** True if the groups are outlined on the rows of the board, and not on the ring. */
+  readonly isOnRows: boolean;
   readonly groups: readonly PointGroup[];
   /** The parts that stand in a strip below the picture. */
   readonly boxed: readonly ShownPart[];

@@ -1,5 +1,5 @@
 /** The picture of a step: its run, and at the end of a beat the point that the beat makes. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { RowOverlayContext } from '../../../app/board/parts/row-overlay.ts';
 import { UnderlayContext } from '../../../app/stage/glyphs/additions.ts';
 import { useUi } from '../../../app/store/hooks/use-store.ts';
@@ -30,10 +30,14 @@ export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepP
   const { shot } = picture;
   const point = useUi((state) => (selectCursor(state) === shot.to ? shot.point : undefined));
   const groups = point?.flatMap((explanation) => explanation.groups) ?? [];
-  const isOnRows = groups.length > 0 && shot.show === 'board';
+  const isOnRows = point?.[0]?.isOnRows === true;
+  const isOnRing = groups.length > 0 && !isOnRows;
+  const [isRingCrowded, setRingCrowded] = useState(false);
   const owners = shot.beside === null && PICTURES.includes(shot.show) && shot.owners;
   const run = (
-    <UnderlayContext.Provider value={(ring) => groups.length > 0 && <RingGroups {...ring} groups={groups} />}>
+    <UnderlayContext.Provider
+      value={(ring) => isOnRing && <RingGroups {...ring} onCrowded={setRingCrowded} groups={groups} />}
+    >
       <RowOverlayContext.Provider value={(rows) => isOnRows && <RowGroups {...rows} groups={groups} />}>
         <RunPicture {...picture} />
       </RowOverlayContext.Provider>
@@ -49,7 +53,7 @@ export function StepPicture({ keepsRoom, playsLiars = false, ...picture }: StepP
         run
       )}
       <div className={keepsRoom || needsStrip(shot) ? 'point-strip' : undefined}>
-        {point && <PointFigure point={point} labelsGroups={isOnRows} />}
+        {point && <PointFigure point={point} labelsGroups={isOnRows || isRingCrowded} />}
       </div>
     </div>
   );

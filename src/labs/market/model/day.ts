@@ -59,12 +59,13 @@ export function booksOf({
     .filter(({ account, positions }) => account !== 0 || positions.length > 0)
     .map(({ account, cash, equity, initial, positions }) => {
       const own = defaults.find((entry) => entry.account === account);
-      const books = own?.closed === null ? own : { cash, worth: (equity ?? cash) - cash, positions };
+      const books =
+        own?.closed === null ? own : { cash, worth: (equity ?? cash) - cash, positions, margin: initial };
       return {
         account,
         cash: books.cash,
         worth: books.worth,
-        margin: account === 0 ? 0n : initial,
+        margin: account === 0 ? 0n : books.margin,
         positions: books.positions,
         isDefaulted: !!own,
       };

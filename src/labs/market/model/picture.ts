@@ -169,6 +169,8 @@ export interface Default {
   readonly positions: readonly OptionPosition[];
   /** What its options and claims were worth at the auction: below zero for promises. */
   readonly worth: bigint;
+  /** The initial margin that its positions needed then. */
+  readonly margin: bigint;
   /** The highest demand that could win. */
   readonly reserve: bigint;
   /** Who takes the positions, and what it gets for that; account 0 if nobody bids. */

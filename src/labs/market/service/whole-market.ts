@@ -139,13 +139,15 @@ function closedDefault({ execution, event }: RecordedEvent<Closed>, before: Mark
 function defaultOf(state: MarketState, account: number, closed: Closed, slot: number | null): Default {
   const estate = wholeBookOf(state.view, account);
   const { winner, demand, returned, penalty, shortfall } = closed;
+  const { value, initial } = marginSummaryOf(state.view, estate, state);
   return {
     account,
     opened: Number(estates.read(state.view, account)?.opened ?? 0n),
     closed: slot,
     cash: estate.cash,
     positions: listPositions(state, estate.positions),
-    worth: marginSummaryOf(state.view, estate, state).value,
+    worth: value,
+    margin: initial,
     reserve: reserveOf(state.view, account, state),
     buyer: winner,
     demand,

@@ -12,7 +12,7 @@ import {
 import { messageAt } from '../../../../session/inspection/inspect-message.ts';
 import type { ScriptLine } from '../../../script/model/lines.ts';
 import { atLine } from '../../../script/service/at-line.ts';
-import { fillForParsing } from '../../../script/service/blanks.ts';
+import { BLANK, fillForParsing } from '../../../script/service/blanks.ts';
 import { frameAt } from '../../../script/service/reading.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import type { PlacedExplanation } from '../../model/point.ts';
@@ -119,9 +119,9 @@ export async function computeFocus(scene: ScriptState, source: FocusSource): Pro
   };
 }
 
-/** Groups are drawn on the ring. All other points are about what the replicas hold. */
+/** A point is about what the replicas hold, unless it outlines groups on the ring. */
 function partOfPoint(point: readonly PlacedExplanation[]): StepFocus['part'] {
-  return point.some(({ groups }) => groups.length > 0) ? 'ring' : 'board';
+  return point.some(({ groups, isOnRows }) => groups.length > 0 && !isOnRows) ? 'ring' : 'board';
 }
 
 function linkName({ at, text, name, marks }: ResolvedName, drawn: readonly PictureMark[]): CaptionName {
@@ -133,7 +133,7 @@ type Omitted = Pick<StepFocus, 'unused' | 'slots'>;
 
 function findOmitted(
   { run, card, hasAccounts }: ScriptState,
-  { frame, marks }: FocusTargets,
+  { frame, marks, types }: FocusTargets,
   source: FocusSource,
 ): Omitted {
   const { caption, question, context, line, slot } = source;
@@ -151,7 +151,7 @@ function findOmitted(
   const kept = [hasClient && 'clients', hasCount && 'votes'];
   const unneeded = unused.filter((detail) => !kept.includes(detail));
   return {
-    unused: hasAccounts ? withUntold(unneeded, words) : unneeded,
+    unused: hasAccounts ? withUntold(unneeded, words.replace(BLANK, ''), types) : unneeded,
     ...(slots.length > 0 && { slots }),
   };
 }

@@ -37,7 +37,6 @@ const TERMS: Readonly<Record<string, RegExp>> = {
   clients: /client|\bc\d|\brepl(y|ie)/i,
   heartbeats: /heartbeat|\b(catch\w*|caught) up/i,
   views: /\b(view|term|ballot|epoch)s?\b/i,
-  types: /\b[A-Z]{4}/,
 };
 
 const STATE_WORDS = /ledger|balance|hash|\bstate|account|USD|money|execut|\bpa(id|ys?)\b/i;
@@ -91,8 +90,9 @@ export function findUnused(
 }
 
 /** What a ring with accounts leaves out. It always keeps the votes and the balances. */
-export function withUntold(unused: readonly string[], text: string): string[] {
+export function withUntold(unused: readonly string[], text: string, types: readonly string[]): string[] {
   const untold = Object.keys(TERMS).filter((detail) => !TERMS[detail]?.test(text));
+  if (!types.some((type) => text.includes(type))) untold.push('types');
   return [...new Set([...unused, ...untold])].filter((detail) => detail !== 'votes' && detail !== STATE);
 }
 

@@ -1,6 +1,7 @@
 /** Decides where the parts of a point are drawn: on the replicas, below the picture, or not at all. */
 import { weightOf } from '../../../../core/kernel/members.ts';
 import type { Explanation, ShownPart } from '../../../../session/frames/reason.ts';
+import type { ScriptLine } from '../../../script/model/lines.ts';
 import { BLANK } from '../../../script/service/blanks.ts';
 import { boardAt } from '../../../script/service/reading.ts';
 import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
@@ -15,18 +16,24 @@ const MAX_REPLICAS = { ring: 10, board: 5 } as const;
 
 /** The values that each kind of picture shows. */
 const SHOWN = {
+  ring: /^\{decision of /,
   accounts: /^\{(balance of account [123]|value of slot \S+) at /,
-  grid: /^\{(value of slot \S+ at|"[^"]+" at|log of|slots executed at) /,
+  grid: /^\{(value of slot \S+ at|"[^"]+" at|log of|decision of|slots executed at) /,
   tree: /^\{(blocks at|\w+ of block) /,
 } as const;
 
 /** @param hidden the parts that are only checked */
 export function placePoint(
   point: readonly Explanation[],
+  lines: readonly ScriptLine[],
   hidden: ReadonlySet<ShownPart>,
   scene: ScriptState,
 ): PlacedExplanation[] {
-  let room = canOutline(scene) ? MAX_GROUPS : 0;
+  const replicas = countReplicas(scene);
+  const fitsRing = hasRing(scene.show) && !scene.beside && replicas <= MAX_REPLICAS.ring;
+  const fitsRows = shownBoard(scene) === 'grid' && replicas <= MAX_REPLICAS.board;
+  const isOnRows = fitsRows && (!fitsRing || lines.some(({ text }) => text.includes('who holds')));
+  let room = fitsRing || fitsRows ? MAX_GROUPS : 0;
   return point.map((explanation) => {
     const groups: PointGroup[] = [];
     const boxed: ShownPart[] = [];
@@ -38,26 +45,30 @@ export function placePoint(
         room -= own.length;
       }
     }
-    return { ...explanation, groups, boxed };
+    return { ...explanation, groups, isOnRows, boxed };
   });
 }
 
 /** True if the picture shows both sides of a written relation. Only balances show their change. */
 export function repeatsPicture(line: string, { form }: ShownPart, scene: ScriptState): boolean {
-  const sides = (line.match(BLANK) ?? []).filter((blank) => blank !== '{it}');
+  const sides = line.match(BLANK) ?? [];
   const hasBalances =
     scene.hasAccounts && hasRing(scene.show) && !scene.beside && countReplicas(scene) <= MAX_RING_REPLICAS;
   if (hasBalances && sides.some((side) => side.startsWith('{balance') && SHOWN.accounts.test(side)))
     return true;
   const board = shownBoard(scene);
-  const patterns = [hasBalances && SHOWN.accounts, board && SHOWN[board]].flatMap((pattern) => pattern || []);
+  const patterns = [
+    hasRing(scene.show) && SHOWN.ring,
+    hasBalances && SHOWN.accounts,
+    board && SHOWN[board],
+  ].flatMap((pattern) => pattern || []);
   return form === 'comparison' && sides.every((side) => patterns.some((pattern) => pattern.test(side)));
 }
 
-/** True for a replica's own count beside arcs, which count the votes of all replicas. */
-export function contradictsArcs({ form }: ShownPart, scene: ScriptState): boolean {
+/** A chain marks its certified blocks, and its arcs count all votes. A replica's own count would compete. */
+export function isCountOnChain({ form }: ShownPart, { parts }: Explanation, scene: ScriptState): boolean {
   const board = shownBoard(scene) && boardAt(stretchOf(scene));
-  return form === 'count' && board?.kind === 'tree' && board.epochs !== undefined;
+  return form === 'count' && board?.kind === 'tree' && (board.epochs !== undefined || parts.length > 1);
 }
 
 function shownBoard(scene: ScriptState): 'grid' | 'tree' | null {
@@ -65,11 +76,6 @@ function shownBoard(scene: ScriptState): 'grid' | 'tree' | null {
   const board = boardAt(stretchOf(scene));
   if (board?.kind === 'tree') return 'tree';
   return board && 'columns' in board ? 'grid' : null;
-}
-
-function canOutline(scene: ScriptState): boolean {
-  if (hasRing(scene.show)) return !scene.beside && countReplicas(scene) <= MAX_REPLICAS.ring;
-  return shownBoard(scene) === 'grid' && countReplicas(scene) <= MAX_REPLICAS.board;
 }
 
 function countReplicas({ run }: ScriptState): number {

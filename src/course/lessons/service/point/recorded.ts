@@ -44,6 +44,7 @@ const phrases: readonly ReasonPhrase[] = [
 ];
 
 interface RecordedReason extends Explanation {
+  readonly replica: ReplicaId;
   /** True if the picture shows its replica in another view by now. */
   readonly isPast: boolean;
 }
@@ -61,6 +62,7 @@ export function findRecordedReason(text: string, scene: ScriptState): RecordedRe
     parts: reason.parts,
     outcome: reason.outcome,
     names: reason.names,
+    replica: reason.replica,
     isPast: hasMovedOn(reason, scene),
   };
 }

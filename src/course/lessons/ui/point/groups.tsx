@@ -2,7 +2,7 @@
  * Outlines the groups of a point on the ring, or on the rows of a board. The second outline is dashed, and
  * each label has the outline of its group.
  */
-import { type ReactNode, useContext } from 'react';
+import { type ReactNode, useContext, useLayoutEffect } from 'react';
 import type { PlacedRows } from '../../../../app/board/parts/row-overlay.ts';
 import { useValueColours } from '../../../../app/parts/value-chip.tsx';
 import { OwnLabelsContext, type RingDrawing } from '../../../../app/stage/glyphs/additions.ts';
@@ -10,10 +10,12 @@ import { placeReplicaLabel } from '../../../../app/stage/glyphs/label.tsx';
 import { type ShownVotes, seatedVoters } from '../../../../app/stage/glyphs/votes.ts';
 import { type Block, column, padded } from '../../../../app/stage/reason/blocks.tsx';
 import { type BubbleStyle, words } from '../../../../app/stage/reason/pieces.tsx';
+import { useFocus } from '../../../../app/store/hooks/use-focus.ts';
 import type { Point } from '../../../../app/widgets/geometry/curve.ts';
 import { endpointPosition } from '../../../../app/widgets/geometry/geometry.ts';
 import type { ReplicaId } from '../../../../core/kernel/ids.ts';
 import { endpointNames } from '../../../../core/text/names.ts';
+import { markKey } from '../../../../session/frames/step-focus.ts';
 import { markValue } from '../../../../session/narration/text/values.ts';
 import type { PointGroup } from '../../model/point.ts';
 import { countedVotes } from '../accounts/ring-label.tsx';
@@ -26,9 +28,15 @@ interface GroupsProps {
 
 /** The distance from a replica to the first outline, and from there to the second. */
 const MARGINS = { first: 5.5, next: 3.5 } as const;
-const MIN_LABEL_WIDTH = 100;
+/** In px. A narrower stage has no room for labels inside its ring. */
+const LABELS_FROM = 560;
 
-export function RingGroups({ groups: all, telling, layout }: GroupsProps & RingDrawing): ReactNode {
+interface RingGroupsProps extends GroupsProps, RingDrawing {
+  /** Says whether the labels have to stand below the picture. */
+  readonly onCrowded: (isCrowded: boolean) => void;
+}
+
+export function RingGroups({ groups: all, telling, layout, onCrowded }: RingGroupsProps): ReactNode {
   const colourOf = useValueColours();
   const hasAccounts = useContext(OwnLabelsContext) !== null;
   const seats = telling.frame.replicas.flatMap(
@@ -40,9 +48,19 @@ export function RingGroups({ groups: all, telling, layout }: GroupsProps & RingD
   const isSeated = (group: PointGroup): boolean =>
     seats.some((votes) => votes.colour === colourOf(group.value) && hasSameCount(votes, group));
   const groups = all.every(isSeated) ? [] : all;
+  const focus = useFocus();
+  const { inFlight, fates } = telling.frame;
+  const messages = [...inFlight, ...fates.filter(({ fate }) => fate !== 'taken'), ...(focus?.arrived ?? [])];
+  const hasMessages = messages.some(({ id }) => focus?.marks[markKey.message(id)] !== false);
+  const isBusy = hasMessages || telling.operators !== undefined || telling.frame.links.length > 0;
+  const isCrowded = groups.length > 0 && (isBusy || layout.width * layout.zoom < LABELS_FROM);
+  useLayoutEffect(() => {
+    onCrowded(isCrowded);
+    return () => onCrowded(false);
+  }, [isCrowded, onCrowded]);
   const { centre, radii, level } = layout;
   const radius = level.glyph / 2 + MARGINS.first;
-  const width = Math.max(MIN_LABEL_WIDTH, 1.7 * (radii.x - radius));
+  const width = 1.7 * (radii.x - radius);
   const labels = column(drawGroupLabels(groups, { width, density: 'low', names: {}, colourOf }), { gap: 3 });
   const placesOf = (ids: readonly ReplicaId[]): Point[] =>
     ids.toSorted((a, b) => a - b).map((id) => endpointPosition(layout, id));
@@ -57,7 +75,7 @@ export function RingGroups({ groups: all, telling, layout }: GroupsProps & RingD
         <circle key={`${x} ${y}`} className="point-shared" cx={x} cy={y} r={radius} />
       ))}
       <g transform={`translate(${centre.x - labels.width / 2} ${centre.y - labels.height / 2})`}>
-        {labels.node}
+        {!isCrowded && labels.node}
       </g>
     </g>
   );

@@ -1,10 +1,10 @@
 /** Draws the parts of a point that have no place in the picture, and tells all of it to screen readers. */
 import { type ReactNode, useRef } from 'react';
 import { useValueColours } from '../../../../app/parts/value-chip.tsx';
-import { type Block, flow } from '../../../../app/stage/reason/blocks.tsx';
+import { type Block, flow, row } from '../../../../app/stage/reason/blocks.tsx';
 import { drawReason, PADDING } from '../../../../app/stage/reason/content.tsx';
 import { BubbleFrame } from '../../../../app/stage/reason/frame.tsx';
-import { type BubbleStyle, DENSITIES } from '../../../../app/stage/reason/pieces.tsx';
+import { type BubbleStyle, DENSITIES, word } from '../../../../app/stage/reason/pieces.tsx';
 import { useTextSpacing } from '../../../../app/widgets/text-spacing.ts';
 import { type Size, useSize } from '../../../../app/widgets/use-size.ts';
 import { describeExplanation } from '../../../../session/narration/text/reason.ts';
@@ -22,7 +22,7 @@ const MARGIN = 1;
 
 interface PointFigureProps {
   readonly point: readonly PlacedExplanation[];
-  /** True if the labels of the groups stand here, because the picture has no ring. */
+  /** True if the labels of the groups stand here, because the picture has no room for them. */
   readonly labelsGroups?: boolean;
 }
 
@@ -71,16 +71,22 @@ function fitPoint(
   const groups = labelsGroups ? point.flatMap((explanation) => explanation.groups) : [];
   const drawings = DENSITIES.map((density) => {
     const style = { width: width - 2 * PADDING - 2 * MARGIN, density, colourOf, names: {} };
-    const boxes = point.map(
-      ({ boxed, names }) =>
-        boxed.length > 0 && framed(drawReason({ parts: boxed, outcome: '', names }, { ...style, names })),
-    );
+    const boxes = point.map((explanation) => drawBox(explanation, style));
     return flow([...drawGroupLabels(groups, style), ...boxes], width, GAP, { gap: GAP / 2 });
   });
   const lowest = drawings.reduce((best, other) => (other.height < best.height ? other : best));
   const drawing = (zoom > 1 && drawings.find(({ height }) => height <= USUAL_HEIGHT)) || lowest;
   const scale = Math.max(1, zoom * Math.min(1, USUAL_HEIGHT / drawing.height));
   return { drawing, scale: Math.min(scale, size.width / drawing.width) };
+}
+
+/** A recorded reason stands beside the name of its replica. */
+function drawBox({ boxed, names, replica }: PlacedExplanation, style: BubbleStyle): Block | null {
+  if (boxed.length === 0) return null;
+  const owner = replica !== undefined && boxed[0]?.form !== 'quorums' && word(`R${replica}`, 'strong');
+  const width = style.width - (owner ? owner.width + GAP : 0);
+  const box = framed(drawReason({ parts: boxed, outcome: '', names }, { ...style, names, width }));
+  return row([owner && { ...owner, node: <g className="reason-bubble">{owner.node}</g> }, box], GAP);
 }
 
 function framed({ width, height, node }: Block): Block {
