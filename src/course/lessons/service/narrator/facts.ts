@@ -9,9 +9,10 @@ import { receivedMessage } from '../../../../session/history/taken-in.ts';
 import { createTelling } from '../../../../session/narration/narrate.ts';
 import { findUnseenProposal, findWait } from '../../../../session/narration/reasons/wait.ts';
 import { ownerOf } from '../../../script/model/accounts.ts';
+import { unlessMistake } from '../../../script/model/mistake.ts';
 import { parseClaim } from '../../../script/service/expressions.ts';
 import { listPayments } from '../../../script/service/payments.ts';
-import { type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
+import { claimHolds, type ScriptState, stretchOf } from '../../../script/service/script-state.ts';
 import {
   type Deed,
   describeClients,
@@ -33,7 +34,7 @@ interface Outcome {
 }
 
 /** The sentences have no full stops, and some are empty. */
-export function listFacts(task: Task, end: ScriptState): readonly string[] {
+export async function listFacts(task: Task, end: ScriptState): Promise<readonly string[]> {
   const { scene, step } = task;
   const after = end.run.frame(end.cursor);
   if (after.replicas.every(({ status }) => status === 'crashed'))
@@ -48,12 +49,13 @@ export function listFacts(task: Task, end: ScriptState): readonly string[] {
   const decisions = listDecisions(outcome);
   const results = describePayments(outcome) ?? describeDeeds(decisions);
   const deciders = decisions.map(({ replica }) => replica);
+  const waits = describeShortfalls(listShortfalls(outcome, deciders));
   return [
     ...describeDeeds(listRefusals(outcome)),
     /lead/i.test(shownWords(step)) ? describeLeader(outcome) : '',
     ...describeDeeds(listQuorums(outcome, deciders)),
     ...(results.length > 0 ? results : ['Nothing new was decided']),
-    ...describeShortfalls(listShortfalls(outcome, deciders)),
+    ...(waits.length > 0 ? waits : [await describeSurvivors(outcome)]),
     /client/i.test(shownWords(step)) ? describeRequests(outcome) : '',
     /\bms\b/.test(shownWords(step))
       ? `The run has lasted ${groupDigits(Math.round(after.at / 1000))} ms`
@@ -133,6 +135,11 @@ function listShortfalls({ task, end, after }: Outcome, deciders: readonly Replic
     const what = `${type && needed > 1 ? pluralOf(name) : name}${letter ? ` for ${letter}` : ''}`;
     return { replica: id, what, count, needed, missing: wait.missing.filter(({ from }) => from !== id) };
   });
+}
+
+async function describeSurvivors({ task, end }: Outcome): Promise<string> {
+  const claim = { ...task.step.say, text: 'weight of {who is up} < quorum' };
+  return (await unlessMistake(claimHolds(end, claim))) ? 'Too few replicas are running to form a quorum' : '';
 }
 
 /** A wait is not worth telling if the messages that are on their way may end it. */

@@ -29,7 +29,11 @@ export async function narrate(
   const { run, cursor: to } = end;
   const from = task.scene.cursor;
   const isRight = goal !== undefined && (await unlessMistake(claimHolds(end, goal))) === true;
-  const sentences = [...opening, ...listFacts(task, end), isRight ? '' : await whyNotReached(goal, end)];
+  const sentences = [
+    ...opening,
+    ...(await listFacts(task, end)),
+    isRight ? '' : await whyNotReached(goal, end),
+  ];
   const caption = sentences.filter(Boolean).map(withFullStop).join(' ');
   const source = { caption, context: asked.caption, claims: [], slot: asked.slot, line: undefined, from };
   const shot = {
