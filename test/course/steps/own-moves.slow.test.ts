@@ -81,6 +81,12 @@ it('drops all messages of a clicked sender, although each answer drops only some
   expect(await answerTo(text, 'drop:0')).toMatchObject({ isRight: true });
 });
 
+it('does not narrow a delayed sender down to one of its messages', async () => {
+  const text = CRASHES.replace('crash R3', 'delay PRE-PREPARE to R1 by 30 ms');
+  const { shot } = await answerTo(text, 'delay:0');
+  expect(shot.session.session.commands[1]).toMatchObject({ do: 'delay-all', from: [0] });
+});
+
 it('refuses a condition that is false of its own answer', async () => {
   expect((await play(CRASHES.replace('when: somebody', 'when: nobody'))).problem).toMatch(/line 11$/);
 });

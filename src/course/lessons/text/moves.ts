@@ -93,7 +93,6 @@ const ADDED: Readonly<Record<string, (names: string) => string>> = {
   say: (names) => `made ${names} send a false message`,
   alter: () => 'altered a liar’s messages',
   expire: (names) => `made ${names} time out`,
-  cut: () => 'cut the other links that the picture marks',
   partition: () => 'split the network',
   link: (names) => `slowed links from ${names}`,
   drop: () => 'dropped some messages',
@@ -105,11 +104,19 @@ export function describeAdded(commands: readonly Command[]): string {
   const byName = groupBy(commands, (command) => command.do);
   const parts = [...byName].flatMap(([name, group]) => {
     if (name === 'drop-all' || name === 'delay-all') return group.map(describeRule);
+    if (name === 'cut') return describeCuts(group);
     // A rule also takes the messages that are on their way.
     if (byName.has(`${name}-all`)) return [];
     return ADDED[name]?.(nameEnds(group.flatMap(({ replica, from }) => replica ?? from))) ?? [];
   });
   return parts.length === 0 ? '' : `The lesson also ${joinClauses(parts)}.`;
+}
+
+function describeCuts(cuts: readonly Command[]): string {
+  const ends = cuts.flatMap(({ from, to }) => [from, to]);
+  const centre = ends.find((end) => cuts.every(({ from, to }) => from === end || to === end));
+  if (centre === undefined) return `cut links among ${nameEnds(ends)}`;
+  return `cut ${nameEnds(centre)} off from ${nameEnds(ends.filter((end) => end !== centre))}`;
 }
 
 function describeRule({ do: name, type = 'message', from, to }: Command): string {

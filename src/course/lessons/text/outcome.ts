@@ -93,6 +93,8 @@ const UNMET: readonly (readonly [RegExp, string])[] = [
   [/^(R\d+) leads$/, '$1 is not the leader'],
   [/^(R\d+) times out$/, '$1 did not time out'],
   [/^(R\d+) is convicted$/, 'Nobody has proof against $1'],
+  [/^(R\d+) refuses ([A-Z-]+)$/, '$1 refused no $2'],
+  [/^number of who leads = 2$/, 'The run does not end with two leaders'],
   [/^somebody times out$/, 'Nobody timed out'],
   [/^agreement is broken$/, 'No honest replica contradicts another'],
 ];

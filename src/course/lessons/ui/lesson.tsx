@@ -95,7 +95,7 @@ function secondButton(open: OpenStep, go: (cue: Cue) => void): Press | undefined
   if (!step.question?.isTask || place.presenting) return undefined;
   if (chosen?.isRight === false)
     return { label: 'Show me how', act: () => go({ step: place.step, ran: true }) };
-  const label = chosen === null ? 'Try it myself' : step.lie ? 'Try another lie' : 'Try another way';
+  const label = chosen === null ? 'Try it myself' : step.lie ? 'Try another lie' : 'Try another';
   return { label, act: () => go(cueOfNextTry(open)) };
 }
 

@@ -54,6 +54,21 @@ export function requirementsOf(command: ScenarioCommand, frame: Frame): readonly
   }
 }
 
+/** A click on a sender takes all its messages, so it does not make an answer that picks only some of them. */
+export function withoutWiderTargets(
+  requirements: readonly Requirement[],
+  commands: readonly ScenarioCommand[],
+  { inFlight }: Frame,
+): readonly Requirement[] {
+  if (commands.some((command) => command.do !== 'drop' && command.do !== 'delay')) return requirements;
+  const taken = requirements.flatMap(({ targets }) => targets);
+  const spared = inFlight.filter(({ id, idle }) => !idle && !taken.includes(id)).map(({ from }) => `${from}`);
+  return requirements.map(({ tool, targets }) => ({
+    tool,
+    targets: targets.filter((target) => !spared.includes(target)),
+  }));
+}
+
 /** One of the sender's messages among these, or the sender itself. */
 function sentBy(tool: FaultTool, sender: Endpoint, flights: readonly Flight[]): Requirement {
   const messages = flights.filter(({ from }) => from === sender).map(({ id }) => id);

@@ -20,7 +20,7 @@ import { hasRing } from '../focus/marks.ts';
 import { asDrawn } from '../focus/source.ts';
 import type { Task } from '../picture-task.ts';
 import type { Replay } from '../shot.ts';
-import { meets, type Requirement, requirementsOf } from './requirements.ts';
+import { meets, type Requirement, requirementsOf, withoutWiderTargets } from './requirements.ts';
 
 export interface ToolTask extends Task {
   readonly frame: Frame;
@@ -75,7 +75,7 @@ function readTool(name: string, frame: Frame, { line }: ScriptLine): FaultTool {
 
 /** What the tools make of an answer's lines, up to its first wait or new run. */
 function readOpening(
-  { item: { run }, end }: AnswerEnd,
+  { item: { run, when }, end }: AnswerEnd,
   { scene, frame, tools }: Pick<ToolTask, 'scene' | 'frame' | 'tools'>,
 ): Pick<ToolAnswer, 'lines' | 'commands' | 'requirements'> {
   const last = run.findIndex(({ key }) => key === 'until' || key === 'scenario');
@@ -88,10 +88,12 @@ function readOpening(
       .filter(({ tool }) => tools.includes(tool));
     return requirements.length > 0 ? { line, commands, requirements } : [];
   });
+  const commands = parts.flatMap((part) => part.commands);
+  const requirements = parts.flatMap((part) => part.requirements);
   return {
     lines: parts.map(({ line }) => line),
-    commands: parts.flatMap(({ commands }) => commands),
-    requirements: parts.flatMap(({ requirements }) => requirements),
+    commands,
+    requirements: when ? withoutWiderTargets(requirements, commands, frame) : requirements,
   };
 }
 
