@@ -77,6 +77,7 @@ it('does not turn one delayed message into a rule for its sender', async () => {
 it('drops all messages of a clicked sender, although each answer drops only some', async () => {
   const text = CRASHES.replace('crash, delay', 'drop')
     .replaceAll('do: crash', 'do: drop PRE-PREPARE to')
+    .replace('c0 is answered', '100 ms pass')
     .replace('number of who is down = 2', 'nobody decides');
   expect(await answerTo(text, 'drop:0')).toMatchObject({ isRight: true });
 });

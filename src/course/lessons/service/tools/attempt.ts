@@ -82,12 +82,9 @@ async function playAttempt(
   const words = describeGestures(gestures, frame, (type) => nameMessage(type, task));
   const isMessage = ({ target }: Gesture): boolean => frame.inFlight.some(({ id }) => id === target);
   const hasMessage = gestures.some(isMessage);
-  const matching = task.answers
+  const fitting = task.answers
     .filter(({ requirements }) => makesAnswer(gestures, requirements, frame))
     .filter((answer) => !(hasMessage && needsSender(answer)));
-  // A click on a sender fits each answer that drops some of its messages, so the outcome has to choose.
-  const isAmbiguous = matching.length > 1 && matching.every(({ item }) => item.when !== undefined);
-  const fitting = isAmbiguous && gestures.every(({ tool }) => tool === 'drop') ? [] : matching;
   // Until the learner has picked one of the answers' lies, the liar is only marked as one.
   const lies =
     fitting.length > 0
