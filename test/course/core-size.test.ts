@@ -20,7 +20,7 @@ const counts = arrangeLessons(lessons)
   .filter(({ kind }) => kind === 'core')
   .flatMap((part) =>
     part.lessons.map(({ id, text }) => {
-      const path = readLesson(text).steps.filter(({ section }) => !singleLine(section.lines, 'optional'));
+      const path = readLesson(text).steps.filter(({ isOptional }) => !isOptional);
       const screens = path.flatMap(listScreens);
       const tasks = screens.filter((screen) => screen === 'task').length;
       return { part: part.id, id, screens: screens.length, tasks, firstTask: screens.indexOf('task') + 1 };
@@ -33,6 +33,10 @@ function total(column: 'screens' | 'tasks'): number {
 
 it('the core has few screens, and many tasks on the picture', () => {
   if (process.env.COUNTS) console.table([...counts, { screens: total('screens'), tasks: total('tasks') }]);
-  expect(total('screens')).toBeLessThanOrEqual(395);
-  expect(total('tasks')).toBeGreaterThanOrEqual(17);
+  expect(total('screens')).toBeLessThanOrEqual(280);
+  expect(total('tasks')).toBeGreaterThanOrEqual(40);
+});
+
+it('each lesson of the core has a task on the picture within its first three screens', () => {
+  expect(counts.filter(({ tasks, firstTask }) => tasks === 0 || firstTask > 3)).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { SENSES } from '../../src/app/format/glossary.ts';
 import { readLesson } from '../../src/course/lessons/model/lesson.ts';
+import { arrangeLessons } from '../../src/course/path/model/curriculum.ts';
 import { singleLine } from '../../src/course/script/model/lines.ts';
 import { lessons } from '../support/course.ts';
 
@@ -63,6 +64,61 @@ it('no beat introduces two terms', () => {
     }),
   );
   expect(crowded).toEqual([]);
+});
+
+const SHOWN = ['say', 'note', 'ask', 'task', 'proof', '-', 'explain', 'summary'];
+
+/** The steps that Continue takes through the introduction and the core, and each lesson's summary. */
+const corePath = arrangeLessons(lessons)
+  .filter(({ kind }) => kind !== 'optional')
+  .flatMap((unit) => unit.lessons)
+  .flatMap(({ id, text }) => {
+    const { head, steps } = readLesson(text);
+    const sections = steps.filter(({ isOptional }) => !isOptional).map(({ section }) => section);
+    return [...sections, head].map(({ line, lines }) => ({
+      id,
+      place: `${id}, line ${line}`,
+      terms: singleLine(lines, 'terms')?.text.split(/,\s*/) ?? [],
+      words: [...lines, ...lines.flatMap((answer) => answer.lines)]
+        .filter(({ key }) => SHOWN.includes(key))
+        .map((shown) => shown.text)
+        .join(' '),
+    }));
+  });
+
+/** The core uses these in their everyday sense before a lesson gives them a narrower one. */
+const EVERYDAY_WORDS = ['block', 'crash', 'finality', 'honest', 'liar', 'majority', 'round'];
+
+/** These lessons explain a word where they first use it, but do not list it in that step's `terms:`. */
+const EXPLAINED_IN = {
+  fork: 'twenty-minutes',
+  f: 'twenty-minutes',
+  log: 'one-decision',
+  slashing: 'two-liars',
+  commit: 'why-commit',
+  'no-op': 'new-leader-proves',
+  termination: 'partial-synchrony',
+};
+
+it('the path of the core uses a term only after it has introduced it', () => {
+  const terms = new Set(lessons.flatMap(({ steps }) => steps.flatMap((step) => step.terms)));
+  const early = [...terms]
+    .filter((term) => !EVERYDAY_WORDS.includes(term))
+    .flatMap((term) => {
+      const first = corePath.find((step) => step.terms.includes(term) || says(step.words, term));
+      if (first === undefined || first.terms.includes(term) || first.id === EXPLAINED_IN[term]) return [];
+      return `${first.place}: ${term}`;
+    });
+  expect(early).toEqual([]);
+});
+
+it('the path of the core names only the protocols that it teaches', () => {
+  const taught = ['pbft', 'raft', 'paxos', 'nakamoto'];
+  const others = new Set(lessons.map(({ protocol }) => protocol).filter((id) => id && !taught.includes(id)));
+  const named = corePath.flatMap(({ place, words }) =>
+    [...others].filter((id) => says(words, id)).map((id) => `${place}: ${id}`),
+  );
+  expect(named).toEqual([]);
 });
 
 it('finds a term that only one answer or only a blank has', () => {
