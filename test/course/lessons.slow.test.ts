@@ -126,7 +126,7 @@ describe.each(chosenLessons)('$id', ({ id, text, minutes, licence, chapter, says
   });
 
   it('states the minutes that its words, beats and questions take', () => {
-    const estimate = estimateMinutes(all);
+    const estimate = estimateMinutes(all.filter(({ isOptional }) => !isOptional));
     // The introduction's title promises its minutes, and they leave time for a beginner's wrong tries.
     const excess = id === FIRST_LESSON.id ? estimate - minutes : Math.abs(estimate - minutes);
     expect(excess, `${id} takes ${estimate.toFixed(1)} minutes`).toBeLessThan(1);
