@@ -68,7 +68,8 @@ export function findReplacedTask(
     return current.answers[(place.cue.choice ?? 0) - 1]?.after === null ? current : undefined;
   const position = steps.slice(0, -1).findLastIndex(({ isOptional }) => !isOptional) + 1;
   const task = steps[position - 1];
-  if (beat > 1 || !task?.question?.isTask || task.after.some(({ startsRun }) => startsRun)) return undefined;
+  if (beat > 1 || !task?.question?.isTask || task.hasSizes) return undefined;
+  if (task.after.some(({ startsRun }) => startsRun)) return undefined;
   const chosen = task.answers[(givenAnswer(place, position)?.choice ?? 0) - 1];
   return chosen && chosen.text !== task.solution && chosen.after !== null ? task : undefined;
 }

@@ -3,7 +3,7 @@
  * If the column is too short, the main button first leads through the rest, and the question waits its turn.
  */
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { OpenStep } from './lesson-actions.ts';
+import { isAsking, type OpenStep } from './lesson-actions.ts';
 
 export interface Reading {
   /** The text of the current step. */
@@ -32,7 +32,7 @@ export function useReading(open: OpenStep | null, isMarked: boolean): Reading {
   const ref = useRef<HTMLDivElement>(null);
   const [readOn, setReadOn] = useState<Reading['readOn']>(null);
   const key = open && [open.place.step, open.beat, open.line, !open.ran, isMarked].join();
-  const isAnswering = (open?.chosen ?? open?.place.cue.did) !== undefined && open?.ran === null;
+  const isAnswering = open !== null && isAsking(open) && (open.chosen ?? open.place.cue.did) !== undefined;
   useLayoutEffect(() => {
     const [text, column] = [ref.current, ref.current?.closest<HTMLElement>('.course-text')];
     if (key === null || !text || !column) return;

@@ -11,7 +11,7 @@ import { computeFocus } from '../focus/focus.ts';
 import { asDrawn } from '../focus/source.ts';
 import { findHighlights } from '../highlights.ts';
 import type { Candidate, Explained, Task } from '../picture-task.ts';
-import { playAsFarAsPossible } from '../tools/unexpected.ts';
+import { playAsFarAsPossible } from './rest.ts';
 import { listFacts } from './facts.ts';
 
 /** After deliveries or a race, a wait takes this long at most. */

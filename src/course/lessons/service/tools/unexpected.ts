@@ -8,7 +8,8 @@ import { type ScriptLine, singleLine } from '../../../script/model/lines.ts';
 import { unlessMistake } from '../../../script/model/mistake.ts';
 import type { RunPosition } from '../../../script/service/moves.ts';
 import { msAt } from '../../../script/service/reading.ts';
-import { claimHolds, playLines, type ScriptState } from '../../../script/service/script-state.ts';
+import { claimHolds, type ScriptState } from '../../../script/service/script-state.ts';
+import { playAsFarAsPossible } from '../narrator/rest.ts';
 import type { ToolTask } from './task.ts';
 
 /** A wait may take this many times as long as the task's longest answer, and at least `MIN_WAIT_MS`. */
@@ -22,20 +23,6 @@ export async function runAfter(task: ToolTask, acted: RunPosition, it?: ReplicaI
   if (it !== undefined) names.set('it', [it]);
   const start = { ...scene, ...acted, names, since: scene.cursor };
   return playAsFarAsPossible(remainingLines(task), start, longestWait(task));
-}
-
-/** Leaves out the checks, and stops before a new scenario. */
-export async function playAsFarAsPossible(
-  lines: readonly ScriptLine[],
-  start: ScriptState,
-  waitMs: number,
-): Promise<ScriptState> {
-  let end = start;
-  for (const line of lines) {
-    if (line.key === 'scenario') break;
-    if (['do', 'until', 'let'].includes(line.key)) end = await playIfPossible(line, end, waitMs);
-  }
-  return end;
 }
 
 export async function reachesGoal(task: ToolTask, end: ScriptState): Promise<boolean> {
@@ -62,16 +49,3 @@ function longestWait({ scene, answers }: ToolTask): number {
   return Math.min(limits.waitMs, Math.max(MIN_WAIT_MS, Math.ceil(WAIT_FACTOR * longest)));
 }
 
-/**
- * A wait ends after `waitMs` at the latest. Any other line is skipped if the action has made it impossible.
- */
-async function playIfPossible(line: ScriptLine, scene: ScriptState, waitMs: number): Promise<ScriptState> {
-  const play = (text: string): Promise<ScriptState | null> => playLines([{ ...line, text }], scene, {});
-  if (line.key !== 'until') return (await unlessMistake(play(line.text))) ?? scene;
-  const timeout = `${waitMs} ms pass`;
-  const bounded = /deliver(y|ies)$/.test(line.text) ? line.text : `${line.text} or ${timeout}`;
-  const end = await unlessMistake(play(bounded));
-  // If nothing is on its way, a delivery would wait for a timer that the step is not about.
-  const isInTime = end !== null && msAt(end.run, end.cursor) - msAt(scene.run, scene.cursor) <= waitMs;
-  return isInTime ? end : ((await unlessMistake(play(timeout))) ?? end ?? scene);
-}
