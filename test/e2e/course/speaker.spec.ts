@@ -49,7 +49,7 @@ test(
       await expect(feedback(page)).toHaveAttribute('data-right', 'false');
       await expectNoAxeViolations(speaker);
       await speaker.keyboard.press('PageDown');
-      await expect(page.locator('.course-feedback')).toContainText('right answer');
+      await expect(page.locator('.course-feedback')).toContainText('solution');
       await speaker.keyboard.press('PageDown');
       await expectBoth(page, speaker, /\/7\?/, 'raft-first');
       await page.keyboard.press('ArrowLeft');

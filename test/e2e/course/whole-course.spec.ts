@@ -125,13 +125,16 @@ async function wordsOfStep([file, number]: readonly [string, number]) {
   const { before, shot, after, answers, order, proof, hasDeliveries, hasSizes } =
     await quorumscope.player.engine.lessonStep(file, {}, number);
   const told = ({ caption, point }) => ({ caption, point });
+  // The later beats go on from the right answer that the walk takes.
+  const offered = hasDeliveries || hasSizes ? answers : order.map((at) => answers[at]);
+  const later = offered.find(({ isRight }) => isRight)?.after ?? after;
   return {
-    beats: [...before, shot, ...after].map(told),
+    beats: [...before, shot, ...later].map(told),
     main: before.length,
     hasDeliveries,
     hasSizes,
     lines: proof?.lines.map(told) ?? [],
-    answers: order.map((at) => answers[at]).map(({ shot, ...rest }) => ({ ...rest, ...told(shot) })),
+    answers: offered.map(({ shot, after: _after, ...rest }) => ({ ...rest, ...told(shot) })),
   };
 }
 

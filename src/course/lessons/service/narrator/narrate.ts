@@ -11,8 +11,8 @@ import { computeFocus } from '../focus/focus.ts';
 import { asDrawn } from '../focus/source.ts';
 import { findHighlights } from '../highlights.ts';
 import type { Candidate, Explained, Task } from '../picture-task.ts';
-import { playAsFarAsPossible } from './rest.ts';
 import { listFacts } from './facts.ts';
+import { playAsFarAsPossible } from './rest.ts';
 
 /** After deliveries or a race, a wait takes this long at most. */
 const WAIT_MS = 1000;

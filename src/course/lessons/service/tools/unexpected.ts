@@ -48,4 +48,3 @@ function longestWait({ scene, answers }: ToolTask): number {
     Math.max(...answers.map(({ end }) => msAt(end.run, end.cursor))) - msAt(scene.run, scene.cursor);
   return Math.min(limits.waitMs, Math.max(MIN_WAIT_MS, Math.ceil(WAIT_FACTOR * longest)));
 }
-
