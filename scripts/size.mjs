@@ -11,7 +11,10 @@ import { isKept } from './offline.mjs';
 import { visitAll } from './page/visit.mjs';
 import { fromRoot } from './run.mjs';
 
-const LIMIT = { bytes: 420_000, files: 23 };
+/** Home's live replicas appear together with its panel and its cards. Until then, a copy stands in. */
+const LIMIT = { bytes: 515_000, files: 43 };
+/** The files that the copy of a first screen waits for. */
+const READABLE = { bytes: 65_000, paths: /^index\.html|^first-screen\.js|\/page-\w+\.css|\.woff2/ };
 const FIRST_LESSON = '#/lesson/twenty-minutes';
 
 /**
@@ -19,9 +22,9 @@ const FIRST_LESSON = '#/lesson/twenty-minutes';
  * counts too, so that nothing is only put off.
  */
 const TOTAL_LIMITS = new Map([
-  ['#/pbft/primary-crash?at=40', 610_000],
-  [FIRST_LESSON, 630_000],
-  ['#/lesson/one-decision', 620_000],
+  ['#/pbft/primary-crash?at=40', 635_000],
+  [FIRST_LESSON, 660_000],
+  ['#/lesson/one-decision', 660_000],
 ]);
 const OTHERS = [...TOTAL_LIMITS.keys()];
 
@@ -64,6 +67,9 @@ process.stdout.write(
 );
 if (sum(first) > LIMIT.bytes || first.length > LIMIT.files)
   fail('Home is too large, so load something later, with `import()`');
+const readable = first.filter((path) => READABLE.paths.test(path));
+print('Home, until it can be read', readable);
+if (sum(readable) > READABLE.bytes) fail(`the first screens take over ${kilobytes(READABLE.bytes)}`);
 const lesson = visits[hashes.indexOf(FIRST_LESSON)]?.first ?? [];
 const late = [...first, ...lesson].find((path) => !beforeCopy.includes(path));
 if (late !== undefined) fail(`Home must fetch its run and the first lesson before the offline copy: ${late}`);

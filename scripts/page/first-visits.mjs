@@ -59,6 +59,19 @@ export const LESSON = {
 export const POINT = 'src/course/lessons/service/point/point.ts';
 
 /**
+ * What a lesson needs if it opens with the ring and the accounts.
+ * @type {Starts}
+ */
+export const BANK = {
+  page: ['src/course/lessons/ui/accounts/ring-accounts.tsx'],
+  workers: [
+    'src/session/branches/carried.ts',
+    'src/session/run/last-act.ts',
+    'src/course/lessons/service/accounts/accounts.ts',
+  ],
+};
+
+/**
  * The lesson that Home's button starts, and what its first picture needs besides `LESSON`.
  * @type {Starts & { readonly id: string }}
  */
@@ -66,9 +79,7 @@ export const INTRODUCTION = {
   id: 'twenty-minutes',
   page: ['src/course/lessons/ui/accounts/accounts.tsx', 'src/course/lessons/ui/accounts/delivery-status.tsx'],
   workers: [
-    'src/session/branches/carried.ts',
-    'src/session/run/last-act.ts',
-    'src/course/lessons/service/accounts/accounts.ts',
+    ...BANK.workers,
     'src/course/lessons/service/accounts/deliveries.ts',
     'src/course/lessons/service/focus/figures.ts',
   ],

@@ -7,6 +7,7 @@ import { posix } from 'node:path';
 import { moduleId } from './chunks.mjs';
 import { classic } from './classic.mjs';
 import {
+  BANK,
   HOME,
   HOME_PROTOCOL,
   INTRODUCTION,
@@ -79,8 +80,10 @@ function listModules(ids) {
       const starts = { page: [id, ...INTRODUCTION.page], workers: INTRODUCTION.workers };
       return list(`#/lesson/${name}`, ['lesson screen', HOME_PROTOCOL], starts);
     }
-    const [, protocol = ''] = /^protocol: (\S+)/m.exec(readFileSync(id.replace(/\?.*/, ''), 'utf8')) ?? [];
-    const needs = ['lesson screen', ...protocols.filter((known) => known === protocol)];
+    const [head = '', firstStep = ''] = readFileSync(id.replace(/\?.*/, ''), 'utf8').split(/^## /m);
+    const [, protocol = ''] = /^protocol: (\S+)/m.exec(head) ?? [];
+    const screen = /^show: ring and accounts/m.test(firstStep) ? 'bank lesson' : 'lesson screen';
+    const needs = [screen, ...protocols.filter((known) => known === protocol)];
     return list(`#/lesson/${name}`, needs, { page: [id], workers: [POINT] });
   });
   return [
@@ -90,6 +93,7 @@ function listModules(ids) {
     list('sandbox screen', ['run'], SANDBOX),
     list('lesson screen', ['run'], LESSON),
     list('#/learn', [], { page: ['src/course/pages/ui/learn-screen.tsx'] }),
+    list('bank lesson', ['lesson screen'], BANK),
     ...packs,
     ...links,
     list('#/sandbox', [`#/${HOME_PROTOCOL}/`]),

@@ -19,7 +19,7 @@ class ResizeObserver extends SilentObserver {
   /** @param {OnResize} onResize */
   constructor(onResize) {
     super();
-    this.observe = (element) => void observed.set(element, onResize);
+    this.observe = (/** @type {ElementNode} */ element) => void observed.set(element, onResize);
   }
 }
 
